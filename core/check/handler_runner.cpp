@@ -35,9 +35,11 @@ void Judge::look_at(std::span<const HashedNodeState* const> nodes,
                     std::span<const Envelope* const> letters, const Records& history,
                     const Facts& facts) {
   moment_.nodes.clear();
+  moment_.node_hashes.clear();
   moment_.conditions.clear();
   for (const HashedNodeState* node : nodes) {
     moment_.nodes.push_back(node->content->state.get());
+    moment_.node_hashes.push_back(node->state_hash);
     moment_.conditions.push_back(node->condition);
   }
   moment_.messages.clear();
@@ -59,6 +61,7 @@ Verdict Judge::judge(std::size_t property, Asked& asked) {
 HashedNodeState HandlerRunner::part_of(NodeId node, NodeState local) const {
   HashedNodeState part;
   part.key = local.hash(types_, node);
+  part.state_hash = hash_of(*types_.node.schema, local.state.get());
   part.node = node;
   part.condition = local.condition;
   part.lines = local.lines;

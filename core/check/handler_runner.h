@@ -25,7 +25,8 @@ namespace netsplit::check {
 // A node by itself: its state with all that belongs to it.
 struct HashedNodeState {
   std::shared_ptr<const NodeState> content;
-  std::uint64_t key = 0;  // hash of the content and of which node it is
+  std::uint64_t key = 0;         // hash of the content and of which node it is
+  std::uint64_t state_hash = 0;  // of the role's fields alone, which properties see
   NodeId node;
   Condition condition = Condition::up;
   std::uint32_t lines = 0;           // of the script for this node, that have happened

@@ -296,7 +296,7 @@ export class Server {
     follower.next = Math.max(follower.next, follower.match.value + 1);
     if (success && match > this.commit) this.advance(ctx);
     if (!success || follower.next <= this.disk.log.last().value) this.sendEntries(ctx, from, follower);
-    this.renewLease(ctx, _round);
+    if (_round > 0) this.renewLease(ctx, _round);
     this.answerReaders(ctx);
     if (from === this._successor) this.invite(ctx, from);
     this.changeConfiguration(ctx);
@@ -400,7 +400,7 @@ export class Server {
   // It counts from when the heartbeat was sent: no follower's promise began before that.
   /** @type {On<number>} */
   renewLease(ctx, sent) {
-    if (ctx.parameters.reads !== "lease" || this._invited || sent === 0) return;
+    if (ctx.parameters.reads !== "lease" || this._invited) return;
     const end = sent + (ctx.parameters.lease || Math.floor(ctx.parameters.electionLow / 2));
     if (end <= Math.max(this._leaseEnd, ctx.clock()) || !this.majority(ctx, (one) => one._round >= sent)) return;
     this._leaseEnd = end;

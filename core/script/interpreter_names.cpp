@@ -54,11 +54,9 @@ const FieldName& FieldNames::add(JSAtom atom, std::string_view text, std::uint32
   return name;
 }
 
-const FieldName& FieldNames::of(JSAtom atom) {
-  const FieldName*& recent = recent_[atom % recent_.size()];
-  if (recent != nullptr && recent->atom == atom) return *recent;
+const FieldName& FieldNames::look_up(JSAtom atom) {
   const auto found = by_atom_.find(atom);
-  if (found != by_atom_.end()) return *(recent = found->second);
+  if (found != by_atom_.end()) return *found->second;
   const char* text = JS_AtomToCString(context_, atom);
   const FieldName& name =
       add(JS_DupAtom(context_, atom), text != nullptr ? text : "", not_in_source);

@@ -34,7 +34,11 @@ class FieldNames {
   // What is packed as `packed` is `name` in the script ("work_us", "work").
   void add_alias(std::string_view packed, std::string_view name);
 
-  const FieldName& of(JSAtom atom);
+  const FieldName& of(JSAtom atom) {
+    const FieldName*& recent = recent_[atom % recent_.size()];
+    if (recent == nullptr || recent->atom != atom) recent = &look_up(atom);
+    return *recent;
+  }
   // The script's, borrowed.
   JSAtom atom(std::string_view packed);
 
@@ -43,6 +47,7 @@ class FieldNames {
   void tidy();
 
  private:
+  const FieldName& look_up(JSAtom atom);
   const FieldName& add(JSAtom atom, std::string_view text, std::uint32_t place);
 
   JSContext* context_;

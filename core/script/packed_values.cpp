@@ -461,24 +461,45 @@ struct Writing {
   const Place* place;
   int depth;
   bool is_set;
-  std::size_t size = 0;
-  std::vector<std::pair<std::string, std::string>> entries;
+  std::string* bytes;
+  std::vector<std::size_t> begins;  // of the entries in them
 };
 
-// Of numbers and texts, as packed_before has it.
+// Of entries that begin with different keys, as packed_before has it.
 bool key_before(std::string_view a, std::string_view b) {
   if (a[0] != b[0]) return a[0] < b[0];
   ByteReader first(a.substr(1));
   ByteReader second(b.substr(1));
   if (static_cast<Kind>(a[0]) == Kind::text) return first.text() < second.text();
-  return a.size() > 1 && unzigzag(first.integer()) < unzigzag(second.integer());
+  return unzigzag(first.integer()) < unzigzag(second.integer());
+}
+
+// The entries at the end of `bytes`, by their keys. Most are in order as they are.
+void sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
+  const std::string_view all = bytes;
+  const auto before = [&](std::size_t a, std::size_t b) {
+    return key_before(all.substr(a), all.substr(b));
+  };
+  if (std::is_sorted(begins.begin(), begins.end(), before)) return;
+  std::vector<std::string_view> entries;
+  entries.reserve(begins.size());
+  for (std::size_t i = begins.size(), end = all.size(); i-- > 0; end = begins[i])
+    entries.push_back(all.substr(begins[i], end - begins[i]));
+  std::sort(entries.begin(), entries.end(), key_before);
+  std::string sorted;
+  for (const std::string_view entry : entries) sorted += entry;
+  bytes.replace(begins.front(), sorted.size(), sorted);
 }
 
 }  // namespace
 
 bool PackedValues::write_entries(JSValueConst value, const Place& place, std::string& bytes,
                                  int depth, bool is_set) {
-  Writing writing{this, &place, depth, is_set, 0, {}};
+  const std::uint32_t count = quickjs_entries(value);
+  add_kind(bytes, is_set ? Kind::set : Kind::map);
+  add_integer(bytes, count);
+  Writing writing{this, &place, depth, is_set, &bytes, {}};
+  writing.begins.reserve(count);
   const auto visit = [](void* to, JSValueConst key, JSValueConst entry) {
     auto& in = *static_cast<Writing*>(to);
     if (JS_IsObject(key) && number_of(key) == nullptr) {
@@ -487,20 +508,15 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
                         "found again: take a number, a text, a node or a token");
       return 1;
     }
-    auto& [key_bytes, entry_bytes] = in.entries.emplace_back();
+    in.begins.push_back(in.bytes->size());
     const Place inside{in.place, "key", -1};
-    if (!in.values->write_value(key, inside, key_bytes, in.depth + 1)) return 1;
+    if (!in.values->write_value(key, inside, *in.bytes, in.depth + 1)) return 1;
     const Place at{in.place, "value", -1};
-    if (!in.is_set && !in.values->write_value(entry, at, entry_bytes, in.depth + 1)) return 1;
-    in.size += key_bytes.size() + entry_bytes.size();
-    return in.size <= bytes_max || in.values->refuse_size(*in.place) ? 0 : 1;
+    if (!in.is_set && !in.values->write_value(entry, at, *in.bytes, in.depth + 1)) return 1;
+    return in.bytes->size() <= bytes_max || in.values->refuse_size(*in.place) ? 0 : 1;
   };
   if (quickjs_each_entry(value, visit, &writing) != 0) return false;
-  std::sort(writing.entries.begin(), writing.entries.end(),
-            [](const auto& a, const auto& b) { return key_before(a.first, b.first); });
-  add_kind(bytes, is_set ? Kind::set : Kind::map);
-  add_integer(bytes, writing.entries.size());
-  for (const auto& [key, entry] : writing.entries) bytes.append(key).append(entry);
+  sort_entries(bytes, writing.begins);
   return true;
 }
 

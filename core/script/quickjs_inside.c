@@ -89,6 +89,10 @@ uint32_t quickjs_length(JSValueConst array) {
   return JS_VALUE_GET_TAG(length) == JS_TAG_INT ? (uint32_t)JS_VALUE_GET_INT(length) : UINT32_MAX;
 }
 
+uint32_t quickjs_entries(JSValueConst map) {
+  return JS_VALUE_GET_OBJ(map)->u.map_state->record_count;
+}
+
 JSValueConst quickjs_element(JSValueConst array, uint32_t index) {
   JSObject* p = JS_VALUE_GET_OBJ(array);
   if (!p->fast_array)

@@ -38,6 +38,7 @@ typedef int QuickjsVisitEntry(void* to, JSValueConst key, JSValueConst value);
 int quickjs_each_field(JSContext* ctx, JSValueConst object, QuickjsVisitField* visit, void* to);
 /* Of a set `value` is undefined. */
 int quickjs_each_entry(JSValueConst map, QuickjsVisitEntry* visit, void* to);
+uint32_t quickjs_entries(JSValueConst map);
 
 /* An object with the prototype and the fields of `model`, in one go. Takes the values, one for
    each. Requires: the model is an ordinary object with plain fields, of which none was deleted. */

@@ -69,6 +69,7 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
     return has_changed();
   }
   Routine routine;
+  routine.steps.reserve(4);
   call_handler(node, context, happening, &routine);
   const bool changed = has_changed();
   if (!routine.repeats || happening.content == nullptr) return changed;

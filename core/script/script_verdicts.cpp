@@ -1,7 +1,6 @@
 #include "core/script/script_verdicts.h"
 
 #include <algorithm>
-#include <cstring>
 
 #include "core/base/hash.h"
 
@@ -9,7 +8,7 @@ namespace netsplit::script {
 namespace {
 
 constexpr std::size_t hashes_kept = 1 << 16;
-constexpr std::size_t findings_kept = 1 << 11;
+constexpr std::size_t findings_kept = 1 << 15;
 constexpr std::size_t finding_bytes_max = 1'000;
 
 // Of the script's own, and no budget, which always has something to say.
@@ -53,15 +52,6 @@ void add_numbers_to(Hasher& hasher, Numbers... numbers) {
   (hasher.integer(static_cast<std::uint64_t>(numbers)), ...);
 }
 
-// In the machine's own order of bytes, which is faster: these hashes reach no result.
-void add_bytes_to(Hasher& hasher, std::string_view bytes) {
-  for (std::uint64_t word = 0; bytes.size() >= sizeof word; bytes.remove_prefix(sizeof word)) {
-    std::memcpy(&word, bytes.data(), sizeof word);
-    hasher.integer(word);
-  }
-  hasher.text(bytes);
-}
-
 void add_facts_to(Hasher& hasher, const Reading& read, const Facts& facts) {
   const auto add = [&](const Fact& fact) {
     add_numbers_to(hasher, fact.key, fact.value, fact.node.value);
@@ -73,7 +63,7 @@ void add_facts_to(Hasher& hasher, const Reading& read, const Facts& facts) {
       name = fact.name;
       is_read = read.has(Reading::facts_named(name));
       const auto* two = read.has(Reading::contradictions) ? facts.contradiction(name) : nullptr;
-      if (is_read || two != nullptr) add_bytes_to(hasher, name);
+      if (is_read || two != nullptr) hasher.text(name);
       if (two != nullptr) {
         add(two->first);
         add(two->second);
@@ -88,14 +78,14 @@ std::uint64_t hash_of_read(std::size_t property, const Reading& read, const Mome
   add_numbers_to(hasher, property, read.roles, read.parts);
   for (std::size_t i = 0; i < moment.nodes.size(); ++i) {
     const Node& node = *static_cast<const Node*>(moment.nodes[i]);
-    if (read.has(node)) add_bytes_to(hasher, node.content.bytes);
+    if (read.has(node)) hasher.integer(moment.node_hashes[i]);
     if (read.has(Reading::conditions)) add_numbers_to(hasher, moment.conditions[i]);
   }
   if (read.has(Reading::history)) {
     add_numbers_to(hasher, moment.history->size());
     for (std::int64_t i = moment.history->first(); i < moment.history->size(); ++i) {
       const OperationRecord& one = (*moment.history)[i];
-      add_bytes_to(hasher, one.operation.name);
+      hasher.text(one.operation.name);
       add_numbers_to(hasher, one.client.value, one.number, one.operation.key,
                      one.operation.argument, one.operation.expected, one.invoked_us,
                      one.completed_us, one.outcome, one.result, one.effects);

@@ -29,6 +29,7 @@ struct Moment {
   const Topology* topology = nullptr;
   const void* params = nullptr;
   std::vector<const void*> nodes;
+  std::vector<std::uint64_t> node_hashes;
   std::vector<Condition> conditions;
   std::vector<InFlight> messages;
   // Its times only tell order: an operation was over before another began when its `completed_us`
