@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <set>
+#include <vector>
 
 #include "core/scenario/setup_json.h"
 
@@ -127,12 +127,15 @@ void read_groups(const JsonCursor& at, SetupNames& names, const ActionForm& form
 }
 
 void check_distinct(const JsonCursor& at, const SetupNames& names, const Input& input) {
-  std::set<NodeId> seen;
+  if (at.failed()) return;
+  std::vector<bool> seen;
   for (const auto& group : input.groups) {
     for (const NodeId node : group) {
-      if (!seen.insert(node).second) {
+      const auto place = static_cast<std::size_t>(node.value);
+      if (place >= seen.size()) seen.resize(2 * place + 1);
+      if (seen[place])
         return at.fail("the node " + in_quotes(names.nodes.name(node)) + " is named twice");
-      }
+      seen[place] = true;
     }
   }
 }
