@@ -48,6 +48,8 @@ foreach(part netsplit_window_core netsplit_ui netsplit_picture)
   target_compile_options(${part} PRIVATE -DNETSPLIT_SMALL_SORT -include ${PROJECT_SOURCE_DIR}/web/small_sort.h)
 endforeach()
 
+set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -Os)  # goes through every triangle of a frame
+
 # What works on long jobs, in a Worker: no window, loaded when the first job begins. It has its own scenarios, for links
 # and commands that name one.
 add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp)
@@ -93,7 +95,12 @@ add_executable(netsplit-page-texts web/tool/texts_main.cpp ui/text/strings.cpp
   ui/text/english.cpp ui/text/german.cpp)
 target_include_directories(netsplit-page-texts PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_options(netsplit-page-texts PRIVATE -sENVIRONMENT=node -O1)
-target_compile_definitions(netsplit-page-texts PRIVATE NETSPLIT_ALL_TEXTS)
+# So do the window's, for web/catalogues.cpp, which is linked in place of the two catalogues.
+set(joined_texts ${NETSPLIT_GENERATED}/joined_texts.cpp)
+add_custom_command(OUTPUT ${joined_texts} COMMAND netsplit-page-texts --window > ${joined_texts}
+  DEPENDS netsplit-page-texts VERBATIM)
+target_sources(netsplit-web PRIVATE ${joined_texts})
+set_source_files_properties(${joined_texts} ui/text/english.cpp ui/text/german.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # shell.html becomes index.html, and service.js.in service.js, once everything they name is there.
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
   COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE}

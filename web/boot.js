@@ -93,7 +93,7 @@ var Module = {};
       return netsplit.fail(words('no_wasm'), words('no_wasm_remedy'));
     }
     // The program asks for the same context again and gets this one; asked here, nobody downloads in vain.
-    const wanted = { alpha: false, depth: false, stencil: false, antialias: false };
+    const wanted = { alpha: false, depth: false, stencil: false, antialias: false, preserveDrawingBuffer: true };
     if (!by_id('canvas').getContext('webgl2', wanted)) return netsplit.no_webgl();
 
     const program = load_program();

@@ -18,6 +18,7 @@
 #include "ui/app.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/toolkit/damage.h"
 #include "ui/toolkit/theme.h"
 #include "web/browser_fonts.h"
 #include "web/interpreter_channel.h"
@@ -73,6 +74,7 @@ struct Page {
   std::unique_ptr<ui::App> app;
   int width = 0, height = 0;  // of the backing store
   float ratio = 0;
+  ui::Damage damage;
   bool context_lost = false;
   bool frame_asked = false;
   bool resting = true;  // no frame was asked for after the last one
@@ -111,6 +113,18 @@ const char* css_cursor(ImGuiMouseCursor cursor) {
 
 void fit_zoom();
 
+// The canvas keeps its pixels from frame to frame.
+void paint(ImDrawData& frame) {
+  const ImVec4 ground = ImGui::ColorConvertU32ToFloat4(ui::palette().ground);
+  glClearColor(ground.x, ground.y, ground.z, 1);
+  glEnable(GL_SCISSOR_TEST);
+  for (const ui::Damage::Area& area : page.damage.confine(frame, ui::palette().ground)) {
+    glScissor(area.left, page.height - area.bottom, area.right - area.left, area.bottom - area.top);
+    glClear(GL_COLOR_BUFFER_BIT);
+  }
+  ImGui_ImplOpenGL3_RenderDrawData(&frame);
+}
+
 void draw() {
   fit_zoom();
   const double now_ms = emscripten_get_now();
@@ -126,11 +140,7 @@ void draw() {
   scroll_by_touch();
   page.app->frame(dt_s);
   ImGui::Render();
-  const ImVec4 ground = ImGui::ColorConvertU32ToFloat4(ui::palette().ground);
-  glViewport(0, 0, page.width, page.height);
-  glClearColor(ground.x, ground.y, ground.z, 1);
-  glClear(GL_COLOR_BUFFER_BIT);
-  ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+  paint(*ImGui::GetDrawData());
   ++page.frames;
 
   if (const ImGuiMouseCursor cursor = ImGui::GetMouseCursor(); cursor != page.cursor) {
@@ -156,6 +166,7 @@ void resize(int width, int height, float ratio) {
   page.width = width;
   page.height = height;
   emscripten_set_canvas_element_size(canvas, width, height);
+  page.damage.forget();
   if (ratio == page.ratio) return;
   page.ratio = ratio;
   ui::load_fonts(ratio);
@@ -179,6 +190,7 @@ bool make_context() {
   wanted.depth = EM_FALSE;
   wanted.stencil = EM_FALSE;
   wanted.antialias = EM_FALSE;  // ImGui smooths its own edges
+  wanted.preserveDrawingBuffer = EM_TRUE;
   wanted.enableExtensionsByDefault = EM_FALSE;
   const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE context = emscripten_webgl_create_context(canvas, &wanted);
   return context > 0 && emscripten_webgl_make_context_current(context) == EMSCRIPTEN_RESULT_SUCCESS;
@@ -310,6 +322,7 @@ EMSCRIPTEN_KEEPALIVE void page_context(int lost) {
     ImGui_ImplOpenGL3_Shutdown();
   } else {
     ImGui_ImplOpenGL3_Init(glsl);
+    page.damage.forget();
     wake();
   }
 }

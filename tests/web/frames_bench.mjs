@@ -1,5 +1,6 @@
 // How soon the page answers, for `./dev bench`: the window's own work in a frame while Raft plays, and the time from a key in
-// the editor to the frame that shows the changed run. What the graphics card does is left out.
+// the editor to the frame that shows the changed run. What the graphics card does is left out of both. Then how
+// many frames come where there is none.
 //
 //   node frames_bench.mjs        (environment as for the page's tests: see browser.mjs)
 /* global netsplit */
@@ -12,6 +13,7 @@ const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
 await page.addInitScript(() => {
   WebGL2RenderingContext.prototype.drawElements = () => {};
+  addEventListener('DOMContentLoaded', () => document.getElementById('canvas').style.setProperty('opacity', 0));
   const ask = requestAnimationFrame;
   window.frames_ms = [];
   window.requestAnimationFrame = (draw) => ask((now) => {
@@ -66,5 +68,20 @@ for (const key of 'abcdefghi') {
   keys_ms.push(await page.evaluate(() => window.answered));
 }
 tell('from a key in the editor to the new picture, 1 000 events', keys_ms, 100);
+await page.close();
+
+const painted = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
+const playing = await new At(painted, server.url, []).open('#raft-election');
+await playing.command('seek', 1_500_000);
+await playing.rests();
+await playing.command('play');
+const rate = await painted.evaluate(async () => {
+  const wait = (ms) => new Promise((done) => setTimeout(done, ms));
+  await wait(1_000);
+  const [begun, before] = [performance.now(), netsplit.frames()];
+  await wait(3_000);
+  return (netsplit.frames() - before) * 1_000 / (performance.now() - begun);
+});
+console.log(`Raft plays in software rendering, 1280 by 800: ${rate.toFixed(0)} frames a second`);
 await browser.close();
 await server.close();

@@ -700,7 +700,7 @@ constexpr Strings in_english{
     .code = code_in_english,
     .own_lesson = own_lesson_in_english,
     .history = history_in_english,
-    .page = has_page_texts ? page_in_english : PageStrings{},
+    .page = page_in_english,
 };
 
 // The struct is nothing but its texts, so that a catalogue can be walked through.

@@ -723,7 +723,7 @@ constexpr Strings in_german{
     .code = code_in_german,
     .own_lesson = own_lesson_in_german,
     .history = history_in_german,
-    .page = has_page_texts ? page_in_german : PageStrings{},
+    .page = page_in_german,
 };
 
 }  // namespace

@@ -1,0 +1,170 @@
+#include "ui/toolkit/damage.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstring>
+
+namespace netsplit::ui {
+namespace {
+
+// Beyond these, to find and paint the parts takes longer than to paint all.
+constexpr int compared_triangles_max = 60'000;
+constexpr int touched_tiles_max = 400'000;
+constexpr int damaged_areas_max = 16;
+
+Damage::Area common_to(const Damage::Area& a, const Damage::Area& b) {
+  return {std::max(a.left, b.left), std::max(a.top, b.top), std::min(a.right, b.right),
+          std::min(a.bottom, b.bottom)};
+}
+
+bool has_pixels(const Damage::Area& area) {
+  return area.left < area.right && area.top < area.bottom;
+}
+
+// Rounded as Dear ImGui's OpenGL back end rounds it.
+Damage::Area scissor_of(const ImDrawCmd& command, const Damage::Area& screen) {
+  const ImVec4& clip = command.ClipRect;
+  const int left = static_cast<int>(clip.x);
+  const int bottom = screen.bottom - static_cast<int>(static_cast<float>(screen.bottom) - clip.w);
+  return common_to(screen, {left, bottom - static_cast<int>(clip.w - clip.y),
+                            left + static_cast<int>(clip.z - clip.x), bottom});
+}
+
+int pixel_within(float place, int low, int high) {
+  if (place >= static_cast<float>(high)) return high;
+  return place > static_cast<float>(low) ? static_cast<int>(place) : low;
+}
+
+std::uint64_t stirred(std::uint64_t hash, std::uint64_t word) {
+  return std::rotl((hash ^ word) * 0x9e3779b97f4a7c15U, 29);
+}
+
+// With the first sixteen bytes of something.
+std::uint64_t stirred_with(std::uint64_t hash, const void* bytes) {
+  std::uint64_t words[2];
+  std::memcpy(words, bytes, sizeof words);
+  return stirred(stirred(hash, words[0]), words[1]);
+}
+
+}  // namespace
+
+const ImVector<Damage::Area>& Damage::confine(ImDrawData& frame, ImU32 ground) {
+  screen_ = {0, 0, static_cast<int>(frame.DisplaySize.x), static_cast<int>(frame.DisplaySize.y)};
+  tile_width_ = screen_.right / side + 1;
+  tile_height_ = screen_.bottom / side + 1;
+  for (const ImTextureData* texture : *frame.Textures)
+    if (texture->Status != ImTextureStatus_OK) forget();
+
+  Tiles tiles;
+  for (auto& row : tiles)
+    row.fill(stirred_with(std::uint64_t{generation_} << 32 | ground, &screen_));
+  const bool known = hash_triangles(frame, tiles);
+  find_areas(tiles);
+  shown_ = tiles;
+  if (!known) forget();
+  if (known && areas_.Size <= damaged_areas_max) {
+    rewrite(frame, ground);
+  } else {
+    areas_.resize(0);
+    areas_.push_back(screen_);
+  }
+  return areas_;
+}
+
+// False when there are too many.
+bool Damage::hash_triangles(const ImDrawData& frame, Tiles& tiles) {
+  if (frame.TotalIdxCount > 3 * compared_triangles_max) return false;
+  bounds_.resize(frame.TotalIdxCount / 3);
+  Area* next = bounds_.Data;
+  int touched = 0;
+  for (const ImDrawList* list : frame.CmdLists) {
+    for (const ImDrawCmd& command : list->CmdBuffer) {
+      const Area clip = scissor_of(command, screen_);
+      const ImDrawIdx* index = list->IdxBuffer.Data + command.IdxOffset;
+      for (const ImDrawIdx* end = index + command.ElemCount; index != end;) {
+        auto hash = std::uint64_t{reinterpret_cast<std::uintptr_t>(command.TexRef._TexData)};
+        Area box{clip.right, clip.bottom, clip.left, clip.top};
+        for (int corner = 0; corner < 3; ++corner) {
+          const ImDrawVert& vertex = list->VtxBuffer.Data[command.VtxOffset + *index++];
+          hash = stirred(stirred_with(hash, &vertex), vertex.col);
+          const int x = pixel_within(vertex.pos.x, clip.left - 1, clip.right);
+          const int y = pixel_within(vertex.pos.y, clip.top - 1, clip.bottom);
+          box = {std::min(box.left, x), std::min(box.top, y), std::max(box.right, x + 1),
+                 std::max(box.bottom, y + 1)};
+        }
+        *next++ = box = common_to(box, clip);
+        if (!has_pixels(box)) continue;
+        hash = stirred_with(hash, &box);
+        for (int y = box.top / tile_height_; y * tile_height_ < box.bottom; ++y) {
+          for (int x = box.left / tile_width_; x * tile_width_ < box.right; ++x, ++touched)
+            tiles[y][x] = stirred(tiles[y][x], hash);
+        }
+        if (touched > touched_tiles_max) return false;
+      }
+    }
+  }
+  return true;
+}
+
+// Rows with a change that follow each other are a band, which is parted at its unchanged columns.
+void Damage::find_areas(const Tiles& tiles) {
+  areas_.resize(0);
+  std::uint64_t band = 0;  // its columns
+  for (int top = 0, y = 0; y <= side; ++y) {
+    std::uint64_t row = 0;
+    for (int x = 0; x < side && y < side; ++x)
+      if (tiles[y][x] != shown_[y][x]) row |= std::uint64_t{1} << x;
+    band |= row;
+    if (row != 0) continue;
+    while (band != 0) {
+      const int left = std::countr_zero(band);
+      const int right = left + std::countr_one(band >> left);
+      areas_.push_back(common_to(screen_, {left * tile_width_, top * tile_height_,
+                                           right * tile_width_, y * tile_height_}));
+      band = band >> right << right;
+    }
+    top = y + 1;
+  }
+}
+
+// A command is given once for each area, with those of its triangles that touch it.
+void Damage::rewrite(ImDrawData& frame, ImU32 ground) const {
+  std::array<bool, damaged_areas_max> painted{};  // till then, ground on ground changes nothing
+  const Area* bounds = bounds_.Data;
+  frame.CmdListsCount = 0;
+  for (ImDrawList* list : frame.CmdLists) {
+    ImVector<ImDrawCmd> parts;
+    ImVector<ImDrawIdx> corners;
+    corners.reserve(list->IdxBuffer.Capacity);
+    for (const ImDrawCmd& command : list->CmdBuffer) {
+      const auto is_ground = [&](ImDrawIdx corner) {
+        return list->VtxBuffer.Data[command.VtxOffset + corner].col == ground;
+      };
+      for (int area = 0; area < areas_.Size; ++area) {
+        const Area clip = common_to(areas_[area], scissor_of(command, screen_));
+        if (!has_pixels(clip)) continue;
+        ImDrawCmd part = command;
+        part.ClipRect = {static_cast<float>(clip.left), static_cast<float>(clip.top),
+                         static_cast<float>(clip.right), static_cast<float>(clip.bottom)};
+        part.IdxOffset = static_cast<unsigned>(corners.Size);
+        const ImDrawIdx* three = list->IdxBuffer.Data + command.IdxOffset;
+        for (unsigned i = 0; i < command.ElemCount / 3; ++i, three += 3) {
+          if (!has_pixels(common_to(clip, bounds[i]))) continue;
+          if (!painted[area] && std::all_of(three, three + 3, is_ground)) continue;
+          painted[area] = true;
+          for (int corner = 0; corner < 3; ++corner) corners.push_back(three[corner]);
+        }
+        part.ElemCount = static_cast<unsigned>(corners.Size) - part.IdxOffset;
+        if (part.ElemCount > 0) parts.push_back(part);
+      }
+      bounds += command.ElemCount / 3;
+    }
+    if (parts.empty()) continue;
+    list->CmdBuffer.swap(parts);
+    list->IdxBuffer.swap(corners);
+    frame.CmdLists[frame.CmdListsCount++] = list;
+  }
+  frame.CmdLists.shrink(frame.CmdListsCount);
+}
+
+}  // namespace netsplit::ui
