@@ -58,6 +58,9 @@ target_compile_definitions(imgui PUBLIC
   IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS
   $<$<BOOL:${EMSCRIPTEN}>:IMGUI_DISABLE_FILE_FUNCTIONS>)
 netsplit_borrowed(imgui)
+if(NETSPLIT_SANITIZE)  # its triangles are a third of a frame; what we hand it is still watched
+  set_source_files_properties(${imgui_SOURCE}/imgui_draw.cpp PROPERTIES COMPILE_OPTIONS "-O1;-fno-sanitize=undefined")
+endif()
 netsplit_runs_seldom(imgui)
 if(EMSCRIPTEN)
   target_compile_options(imgui PRIVATE -fno-rtti)
