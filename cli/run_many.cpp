@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <fstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,17 @@ struct Line {
 constexpr std::size_t right_aligned_from = 1;
 constexpr std::size_t verdicts_column = 4;
 
+// A script counts when it brings a scenario; others serve the files that name them.
+bool is_scenario_file(const std::filesystem::path& path) {
+  if (path.extension() != ".js") return path.extension() == ".json";
+  std::error_code fault;
+  if (!std::filesystem::is_regular_file(path, fault)) return false;
+  std::ifstream file(path);
+  for (std::string before, word; file >> word; before = word)
+    if (before == "const" && (word == "scenario" || word.starts_with("scenario="))) return true;
+  return false;
+}
+
 // Errors: the folder has none.
 Result<std::vector<std::string>> scenarios_in(const std::string& folder) {
   namespace fs = std::filesystem;
@@ -49,12 +61,14 @@ Result<std::vector<std::string>> scenarios_in(const std::string& folder) {
   std::error_code fault;
   for (fs::recursive_directory_iterator at(folder, fault), end; !fault && at != end;
        at.increment(fault)) {
-    if (at->path().extension() == ".json" && at->is_regular_file(fault))
+    if (is_scenario_file(at->path()) && at->is_regular_file(fault))
       files.push_back(at->path().string());
   }
   if (fault) return Error{folder + ": " + fault.message()};
   if (files.empty())
-    return Error{folder + ": there is no scenario in this folder; expected files named *.json"};
+    return Error{folder +
+                 ": there is no scenario in this folder; expected files named *.json, or *.js with "
+                 "a scenario"};
   std::sort(files.begin(), files.end());
   return files;
 }
@@ -86,13 +100,20 @@ Result<std::vector<Case>> cases_of(const RunOptions& options) {
 std::string verdicts_text(const HeadlessRun& run) {
   std::string expected;
   std::string unexpected;
+  std::string open;
   for (const JudgedProperty& property : run.properties) {
-    if (property.state.standing != PropertyStatus::violated && property.as_expected) continue;
-    std::string& names = property.as_expected ? expected : unexpected;
+    const PropertyStatus standing = property.state.standing;
+    if (standing != PropertyStatus::violated && property.as_expected) continue;
+    std::string& names = property.as_expected               ? expected
+                         : standing == PropertyStatus::open ? open
+                                                            : unexpected;
     names += (names.empty() ? "" : ", ") + std::string(property.state.name);
   }
-  const std::string text = expected.empty() ? "all hold" : expected + " violated";
-  return unexpected.empty() ? text : text + "; not as expected: " + unexpected;
+  std::string text;
+  if (!expected.empty()) text += "; " + expected + " violated";
+  if (!unexpected.empty()) text += "; not as expected: " + unexpected;
+  if (!open.empty()) text += "; undecided: " + open;
+  return text.empty() ? "all hold" : text.substr(2);
 }
 
 // Each property that is not as expected, with its witness, and how to see it.
@@ -104,7 +125,7 @@ void explain(const Scenario& scenario, const HeadlessRun& run, const std::string
     const std::string line =
         std::string(state.name) + ": " +
         (state.standing == PropertyStatus::violated ? "violated"
-         : state.standing == PropertyStatus::open   ? "undecided, since the run was cut off"
+         : state.standing == PropertyStatus::open   ? "undecided"
                                                     : "holds, and was expected not to") +
         (state.witness.why.empty() ? "" : ": " + state.witness.why);
     if (test.message.empty()) test.message = line;
@@ -240,6 +261,9 @@ int run_many(const RunOptions& options) {
   const Result<std::vector<Case>> cases = cases_of(options);
   if (!cases) return refuse(cases.error());
   OutputFile junit;
+  if (options.junit.ends_with(".js") || options.junit.ends_with(".json"))
+    return refuse("--junit " + options.junit +
+                  ": expected the report's name, such as verdicts.xml");
   if (!options.junit.empty()) {
     Result<OutputFile> file = OutputFile::open("--junit", options.junit);
     if (!file) return refuse(file.error());

@@ -36,7 +36,7 @@ int shrink(const ShrinkWords& words) {
   Result<Source> source = open_source(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  std::string property = words.property;
+  std::string property = snake_case(words.property);
   if (property.empty()) {
     Result<std::string> first = first_violated(scenario);
     if (!first) return refuse(first.error());

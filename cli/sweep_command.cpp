@@ -351,7 +351,10 @@ class SweepRun {
   bool is_whole() const { return totals_.runs == runs_of_shard(header_); }
 
  private:
+  static constexpr std::size_t unjudged_seeds_max = 3;
+
   void add(const check::SweptBlock& block);
+  std::string unjudged_seeds_text() const;
   bool tells() const { return !words_.json && words_.out != "-"; }
 
   const SweepWords& words_;
@@ -360,12 +363,18 @@ class SweepRun {
   SweepHeader header_;
   SweepTotals totals_{0};
   std::vector<FoundSeed> first_failing_;
+  std::vector<std::uint64_t> violating_blocks_;  // the first, of what is not judged
   Clock::duration taken_{};
   std::uint64_t fresh_runs_ = 0;
 };
 
 void SweepRun::add(const check::SweptBlock& block) {
   totals_.add(block);
+  if (violating_blocks_.size() < unjudged_seeds_max) {
+    SweepTotals own(header_.properties.size());
+    own.add(block);
+    if (!unjudged_violated(header_, own).empty()) violating_blocks_.push_back(block.index);
+  }
   for (const check::FailingSeed& failing : block.failing) {
     if (first_failing_.size() >= shown_seeds_max) return;
     first_failing_.push_back(
@@ -432,13 +441,29 @@ Status SweepRun::run(int threads) {
   return Done{};
 }
 
+// Where no seed fails: the first that violate what was not judged. Blocks only count these.
+std::string SweepRun::unjudged_seeds_text() const {
+  const auto judging = sweep_.told_by(header_.properties, unjudged_violated(header_, totals_));
+  if (totals_.failing > 0 || !judging) return {};
+  std::string text;
+  std::size_t shown = 0;
+  for (const std::uint64_t index : violating_blocks_) {
+    for (const check::FailingSeed& one : judging->run_block(header_.seeds, index).failing) {
+      const FoundSeed found = found_seed(scenario_, *judging, one, command_of(words_, one.seed));
+      text += found_seed_text(header_, found) + "\n";
+      if (++shown == unjudged_seeds_max) return text;
+    }
+  }
+  return text;
+}
+
 int SweepRun::report() const {
   if (words_.out != "-") {
     if (words_.json) {
       print(sweep_json(header_, totals_, first_failing_));
     } else {
       const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken_).count();
-      std::string text = totals_text(header_, totals_);
+      std::string text = unjudged_seeds_text() + totals_text(header_, totals_);
       if (fresh_runs_ > 0 && ms > 0) {
         text += "Took " + format_time_for_people(milliseconds(ms)) + ": " +
                 std::to_string(fresh_runs_ * 1000 / static_cast<std::uint64_t>(ms)) +
@@ -469,6 +494,7 @@ int sweep(const SweepWords& words) {
     threads = static_cast<int>(number.value());
   }
   std::vector<std::string> judged = words.property;
+  for (std::string& name : judged) name = snake_case(name);
   if (judged.empty()) {
     Result<std::vector<std::string>> usual = judged_properties(scenario);
     if (!usual) return refuse(usual.error());

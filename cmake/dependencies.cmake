@@ -100,6 +100,12 @@ foreach(function
   netsplit_patch_quickjs("${CMAKE_MATCH_1}\n{"
     "${CMAKE_MATCH_1}\n{\n    if (js_poll_interrupts(ctx)) return ${CMAKE_MATCH_2};")
 endforeach()
+# So does what built-in functions and spreading go through; steps that were counted at once are carried over.
+netsplit_patch_quickjs(".call = js_call_c_function" ".call = counted_call")
+netsplit_patch_quickjs("sp[-2] = JS_NewInt32(ctx, pos);" "sp[-2] = JS_NewInt32(ctx, pos); count_elements(ctx, pos);")
+netsplit_patch_quickjs("*plen = atom_count;" "*plen = atom_count; count_elements(ctx, 8 * atom_count);")
+netsplit_patch_quickjs("ctx->interrupt_counter = JS_INTERRUPT_COUNTER_INIT;\n    if (rt->interrupt_handler) {"
+  "while (ctx->interrupt_counter <= 0) {\n ctx->interrupt_counter += JS_INTERRUPT_COUNTER_INIT;\n if (rt->interrupt_handler)")
 netsplit_patch_quickjs("unlikely(sp < rt->stack_limit)" "unlikely(sp < rt->stack_limit || calls_are_too_deep(rt))")
 netsplit_patch_quickjs("#elif defined(EMSCRIPTEN)\n    return 0;\n" "")  # memory is counted in wasm too
 file(CONFIGURE OUTPUT ${quickjs_counted} CONTENT "${text}" @ONLY)

@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "core/base/hash.h"
+#include "core/run/faulty_property.h"
 #include "ui/analysis/handler_calls.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -421,7 +422,7 @@ void write_code_marks(Writer& out, const Scene& scene) {
   out.key("ran").text(handler_at(session, trace, chosen)).key("faults").open('[');
   for (const PropertyState& state : scene.timeline->head().properties()) {
     const bool thrown = state.name == "no_fault" && state.standing == PropertyStatus::violated;
-    if (!thrown && state.witness.decided) continue;
+    if (!thrown && state.witness.decided && !is_faulty(state.witness)) continue;
     out.open('{')
         .key("why")
         .text(state.witness.why)

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/base/assert.h"
 #include "core/linearizability/history_from_run.h"
 #include "core/linearizability/history_picture.h"
+#include "core/run/faulty_property.h"
 
 namespace netsplit::check {
 namespace {
@@ -19,7 +19,7 @@ Verdict judge_clients(ObjectKind object, const std::vector<OperationRecord>& rec
                       const std::function<std::string(NodeId)>& name) {
   if (records.empty()) return holds();
   const Result<History> made = history_of_run(records, {}, object);
-  NETSPLIT_ASSERT(made.ok());
+  if (!made) return faulty(made.error());
   const History& history = made.value();
   const Judgement judgement = judge(history, limits);
   if (judgement.ruling == Ruling::linearizable) return holds();

@@ -36,7 +36,7 @@ Status assign(Setup& setup, std::string_view assignment) {
   if (equals == std::string_view::npos) {
     return Error{in_quotes(assignment) + ": expected key=value, such as \"lease=5s\""};
   }
-  const std::string name(assignment.substr(0, equals));
+  const std::string name = snake_case(assignment.substr(0, equals));
   std::vector<std::string> known;
   for (const ParameterInfo& info : parameters_of(setup)) {
     known.emplace_back(info.name);

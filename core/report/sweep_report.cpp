@@ -81,11 +81,28 @@ std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
   return text + "    netsplit run '" + found.link + "'\n";
 }
 
+std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    const std::string& name = header.properties[i];
+    if (totals.violated[i] > 0 && !is_among(header.judged, name) &&
+        !is_among(header.sometimes, name))
+      names.push_back(name);
+  }
+  return names;
+}
+
 std::string totals_text(const SweepHeader& header, const SweepTotals& totals) {
-  std::string text =
-      counted(totals.runs, "seed", "seeds") + ", " + counted(totals.steps, "step", "steps") + ": " +
-      (totals.failing == 0 ? std::string("none fails") : counted(totals.failing, "fails", "fail")) +
-      "\n";
+  const std::vector<std::string> unjudged = unjudged_violated(header, totals);
+  std::string besides;
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    if (!is_among(unjudged, header.properties[i])) continue;
+    besides += counted(totals.violated[i], "violates ", "violate ") + header.properties[i] + ", ";
+  }
+  const std::string none = besides.empty() ? "none fails" : besides + "none fails otherwise";
+  std::string text = counted(totals.runs, "seed", "seeds") + ", " +
+                     counted(totals.steps, "step", "steps") + ": " +
+                     (totals.failing == 0 ? none : counted(totals.failing, "fails", "fail")) + "\n";
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     if (is_among(header.sometimes, name)) {

@@ -41,6 +41,8 @@ FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
 std::string header_for_people(const SweepHeader& header);
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found);
 std::string totals_text(const SweepHeader& header, const SweepTotals& totals);
+// The properties that some seed violates without failing for it.
+std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals);
 std::string failing_seeds_text(const SweepFile& file);  // the first ones
 
 // One JSON document. docs/formats.md.

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/run/faulty_property.h"
 #include "core/run/setup.h"
 #include "core/script/interpreter_machine.h"
 
@@ -172,18 +173,21 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   const Owned& function = machine.properties.at(property);
   JSValueConst world = machine.world_object.get();
   const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
-  if (value.failed()) return undecided(with_line(machine.fault(function.get())));
   const PropertyKind kind = machine.declaration.properties[property].kind;
+  if (value.failed()) {
+    const std::string why = with_line(machine.fault(function.get()));
+    return kind == PropertyKind::sometimes ? undecided(why) : faulty(why);
+  }
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
-    return verdict ? *verdict : undecided(with_line(machine.fault(function.get())));
+    return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));
   }
   const bool said = JS_ToBool(machine.context(), value.get()) == 1;
   if (!said) return kind == PropertyKind::sometimes ? not_seen() : holds();
   Answer answer = answer_of(machine, value.get());
   if (kind == PropertyKind::sometimes) return seen(std::move(answer.why), std::move(answer.nodes));
   if (answer.why.empty())
-    return undecided("it returns true: return why it does not hold, in a sentence, or nothing");
+    return faulty("it returns true: return why it does not hold, in a sentence, or nothing");
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/base/names.h"
+#include "core/linearizability/history_from_run.h"
 #include "core/script/interpreter_machine.h"
 
 namespace netsplit::script {
@@ -34,6 +35,11 @@ std::optional<std::uint16_t> kind_of(Machine& machine, JSValueConst name, bool i
     const auto found = index.find(atom);
     JS_FreeAtom(context, atom);
     if (found != index.end()) return found->second;
+  }
+  if (!JS_IsString(name)) {
+    throw_text(context, is_message ? "name the method that handles it: ctx.send(to, \"Ping\")"
+                                   : "name the method to call: ctx.after(\"1s\", \"retry\")");
+    return std::nullopt;
   }
   std::vector<std::string> names;
   for (const auto& [atom, kind] : index) {
@@ -149,10 +155,8 @@ JSValue chance(JSContext* context, JSValueConst, int, JSValueConst* given, int) 
   const auto ppm = JS_IsString(given[0]) ? ppm_of(machine.text(given[0]))
                                          : number_of(machine, given[0], "the chance");
   if (!ppm) {
-    return JS_HasException(context) != 0
-               ? JS_EXCEPTION
-               : throw_text(context, "the chance is " + machine.text(given[0]) +
-                                         ": expected \"10%\", or parts in a million");
+    return throw_text(context, "the chance is " + machine.text(given[0]) +
+                                   ": expected \"10%\", or parts in a million");
   }
   return JS_NewBool(context, handler->chance(*ppm));
 }
@@ -245,7 +249,14 @@ JSValue invoke(JSContext* context, JSValueConst, int, JSValueConst* given, int) 
   if (!expected) return JS_EXCEPTION;
   if (machine.declaration.value_is_node && (*value < 0 || *value >= handler->node_count()))
     return throw_text(context, "operations.valueIsNode is set, and this value is no node");
-  return JS_NewInt64(context, handler->invoke({*name, *key, *value, *expected}));
+  OperationRecord record;
+  record.operation = {*name, *key, *value, *expected};
+  if (machine.declaration.history && *name != machine.known_operation) {
+    const auto judged = check::history_of_run({record}, {}, machine.declaration.history);
+    if (!judged) return throw_text(context, judged.error(), *name);
+    machine.known_operation = *name;
+  }
+  return JS_NewInt64(context, handler->invoke(record.operation));
 }
 
 // ctx.complete(number, "ok", result)

@@ -77,6 +77,21 @@ class Reader {
       const std::string meant = nearest_name(name, known);
       if (!meant.empty())
         return at_name(machine_, name, "nobody reads " + name + ": did you mean " + meant + "?");
+      for (const auto& [inner, given] : entries_of(machine_, value.get())) {
+        if (JS_IsFunction(machine_.context(), given.get()) == 0) continue;
+        return at_name(machine_, name,
+                       "nobody reads " + name +
+                           ": properties stand in always, eventually, sometimes or budget");
+      }
+    }
+    const auto& tokens = machine_.source().tokens();
+    for (std::size_t i = 0; i + 3 < tokens.size(); ++i) {
+      const std::string name(tokens[i + 1].text);
+      if (tokens[i].text != "const" || tokens[i + 3].text != "{") continue;
+      if (name != "always" && name != "eventually" && name != "sometimes") continue;
+      if (machine_.field(exports_, name.c_str()).exists()) continue;
+      return machine_.source().fault_at(tokens[i].begin,
+                                        "nobody reads " + name + ": write export before it");
     }
     return std::nullopt;
   }

@@ -160,7 +160,8 @@ class Machine {
   Surroundings* around = nullptr;
   Surroundings* handler = nullptr;
   Surroundings* view = nullptr;
-  std::int32_t asked = 0;  // sends and timers of this call
+  std::int32_t asked = 0;            // sends and timers of this call
+  std::string_view known_operation;  // the last name found to be one of the shared object's
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

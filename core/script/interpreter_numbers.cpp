@@ -5,7 +5,6 @@
 namespace netsplit::script {
 namespace {
 
-using Kind = PackedKind;
 using Number = PackedValues::Number;
 
 const Number* self_of(JSContext* context, JSValueConst self) {
@@ -17,7 +16,7 @@ const Number* self_of(JSContext* context, JSValueConst self) {
 JSValue make(JSContext* context, JSValueConst, int, JSValueConst* given, int kind) {
   Machine& machine = Machine::of(context);
   const auto number = number_of(machine, given[0], "the number");
-  return number ? machine.values().number(static_cast<Kind>(kind), *number) : JS_EXCEPTION;
+  return number ? machine.values().number(static_cast<PackedKind>(kind), *number) : JS_EXCEPTION;
 }
 
 // `next` and `previous`.
@@ -36,7 +35,7 @@ JSValue text(JSContext* context, JSValueConst self, int, JSValueConst*, int) {
   const Number* number = self_of(context, self);
   if (number == nullptr) return JS_EXCEPTION;
   Machine& machine = Machine::of(context);
-  if (number->kind != Kind::node) return machine.text_value(std::to_string(number->number));
+  if (number->kind != PackedKind::node) return machine.text_value(std::to_string(number->number));
   return machine.text_value(
       machine.name_of_node(NodeId{static_cast<std::int32_t>(number->number)}));
 }
@@ -46,12 +45,13 @@ JSValue text(JSContext* context, JSValueConst self, int, JSValueConst*, int) {
 void add_numbers(Machine& machine) {
   JSContext* context = machine.context();
   const Owned global = machine.own(JS_GetGlobalObject(context));
-  for (const Kind kind : {Kind::token, Kind::epoch, Kind::log_index, Kind::node}) {
+  for (const PackedKind kind :
+       {PackedKind::token, PackedKind::epoch, PackedKind::log_index, PackedKind::node}) {
     const JSValue prototype = JS_NewObject(context);
     machine.add_function(prototype, "valueOf", 0, value);
     machine.add_function(prototype, "toString", 0, text);
-    machine.add_function(prototype, "toJSON", 0, kind == Kind::node ? text : value);
-    if (kind == Kind::node) {
+    machine.add_function(prototype, "toJSON", 0, kind == PackedKind::node ? text : value);
+    if (kind == PackedKind::node) {
       machine.add_getter(prototype, "name", text);
       machine.add_getter(prototype, "id", value);
     } else {
@@ -61,9 +61,9 @@ void add_numbers(Machine& machine) {
     }
     machine.values().set_number_prototype(kind, prototype);
   }
-  machine.add_function(global.get(), "token", 1, make, static_cast<int>(Kind::token));
-  machine.add_function(global.get(), "epoch", 1, make, static_cast<int>(Kind::epoch));
-  machine.add_function(global.get(), "logIndex", 1, make, static_cast<int>(Kind::log_index));
+  machine.add_function(global.get(), "token", 1, make, static_cast<int>(PackedKind::token));
+  machine.add_function(global.get(), "epoch", 1, make, static_cast<int>(PackedKind::epoch));
+  machine.add_function(global.get(), "logIndex", 1, make, static_cast<int>(PackedKind::log_index));
 }
 
 std::optional<std::int64_t> number_of(Machine& machine, JSValueConst value, const char* what) {

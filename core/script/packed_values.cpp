@@ -11,8 +11,6 @@
 namespace netsplit::script {
 namespace {
 
-using Kind = PackedKind;
-
 constexpr double whole_max = 9007199254740991;  // 2^53 - 1: up to here every whole number is exact
 
 JSClassID number_class() {
@@ -30,7 +28,7 @@ void add_integer(std::string& bytes, std::uint64_t value) {
   }
   bytes.push_back(static_cast<char>(value));
 }
-void add_kind(std::string& bytes, Kind kind) { bytes.push_back(static_cast<char>(kind)); }
+void add_kind(std::string& bytes, PackedKind kind) { bytes.push_back(static_cast<char>(kind)); }
 
 std::string text_of(const Place& place) {
   std::string text = place.around != nullptr ? text_of(*place.around) : std::string();
@@ -73,7 +71,7 @@ PackedValues::~PackedValues() {
 }
 
 void PackedValues::set_prototype(Prototype which, JSValue object) { made_by_[which] = object; }
-void PackedValues::set_number_prototype(Kind kind, JSValue object) {
+void PackedValues::set_number_prototype(PackedKind kind, JSValue object) {
   number_prototypes_[static_cast<std::size_t>(kind)] = object;
 }
 
@@ -96,7 +94,7 @@ const PackedValues::Number* PackedValues::number_of(JSValueConst value) {
   return static_cast<const Number*>(JS_GetOpaque(value, number_class()));
 }
 
-JSValue PackedValues::number(Kind kind, std::int64_t number) {
+JSValue PackedValues::number(PackedKind kind, std::int64_t number) {
   const Number key{kind, number};
   const std::size_t place = static_cast<std::size_t>(number) * 4 + static_cast<std::size_t>(kind);
   JSValue& recent = recent_numbers_[place % recent_numbers_.size()];
@@ -128,7 +126,7 @@ JSValue PackedValues::read_group(std::string_view bytes, JSValueConst prototype)
   if (JS_IsUndefined(prototype)) prototype = made_by_[plain];
   if (bytes.empty()) return JS_NewObjectProto(context_, prototype);
   ByteReader from(bytes);
-  if (from.integer() != static_cast<std::uint64_t>(Kind::group))
+  if (from.integer() != static_cast<std::uint64_t>(PackedKind::group))
     return throw_text(context_, "unreadable bytes instead of a group");
   return read_object(from, 0, prototype);
 }
@@ -232,46 +230,46 @@ JSValue PackedValues::read_value(ByteReader& from, int depth, bool is_disk) {
 JSValue PackedValues::read_unfixed(ByteReader& from, int depth, bool is_disk) {
   const std::uint64_t kind = from.integer();
   if (!from.ok() || depth > packed_depth_max) return throw_text(context_, "unreadable bytes");
-  switch (static_cast<Kind>(kind)) {
-    case Kind::nothing:
+  switch (static_cast<PackedKind>(kind)) {
+    case PackedKind::nothing:
       return JS_NULL;
-    case Kind::no:
+    case PackedKind::no:
       return JS_FALSE;
-    case Kind::yes:
+    case PackedKind::yes:
       return JS_TRUE;
-    case Kind::integer:
+    case PackedKind::integer:
       return JS_NewInt64(context_, unzigzag(from.integer()));
-    case Kind::text: {
+    case PackedKind::text: {
       const std::string_view text = from.text();
       return JS_NewStringLen(context_, text.data(), text.size());
     }
-    case Kind::node:
-    case Kind::token:
-    case Kind::epoch:
-    case Kind::log_index: {
+    case PackedKind::node:
+    case PackedKind::token:
+    case PackedKind::epoch:
+    case PackedKind::log_index: {
       const std::int64_t number = unzigzag(from.integer());
       // Nobody is nothing in a script.
-      if (static_cast<Kind>(kind) == Kind::node && number < 0) return JS_NULL;
-      return this->number(static_cast<Kind>(kind), number);
+      if (static_cast<PackedKind>(kind) == PackedKind::node && number < 0) return JS_NULL;
+      return this->number(static_cast<PackedKind>(kind), number);
     }
-    case Kind::list:
+    case PackedKind::list:
       return read_list(from, depth);
-    case Kind::set:
-    case Kind::map:
-      return read_entries(from, depth, static_cast<Kind>(kind) == Kind::set);
-    case Kind::lock: {
+    case PackedKind::set:
+    case PackedKind::map:
+      return read_entries(from, depth, static_cast<PackedKind>(kind) == PackedKind::set);
+    case PackedKind::lock: {
       const JSValue owner = read_value(from, depth + 1, false);
       if (JS_IsException(owner)) return owner;
       return record({{"owner", owner}}, lock, field_flags());
     }
-    case Kind::log: {
+    case PackedKind::log: {
       const std::int64_t gone = unzigzag(from.integer());
       const JSValue list = read_list(from, depth);
       if (JS_IsException(list)) return list;
-      return record({{"entries", list}, {"dropped", number(Kind::log_index, gone)}}, log,
+      return record({{"entries", list}, {"dropped", number(PackedKind::log_index, gone)}}, log,
                     field_flags());
     }
-    case Kind::group:
+    case PackedKind::group:
       return read_object(from, depth + 1, made_by_[is_disk ? disk : plain]);
   }
   return throw_text(context_, "unreadable bytes");
@@ -305,13 +303,13 @@ bool PackedValues::write_value(JSValueConst value, const Place& place, std::stri
   if (bytes.size() > bytes_max) return refuse_size(place);
   switch (JS_VALUE_GET_NORM_TAG(value)) {
     case JS_TAG_NULL:
-      add_kind(bytes, Kind::nothing);
+      add_kind(bytes, PackedKind::nothing);
       return true;
     case JS_TAG_BOOL:
-      add_kind(bytes, JS_VALUE_GET_BOOL(value) != 0 ? Kind::yes : Kind::no);
+      add_kind(bytes, JS_VALUE_GET_BOOL(value) != 0 ? PackedKind::yes : PackedKind::no);
       return true;
     case JS_TAG_INT:
-      add_kind(bytes, Kind::integer);
+      add_kind(bytes, PackedKind::integer);
       add_integer(bytes, zigzag(JS_VALUE_GET_INT(value)));
       return true;
     case JS_TAG_FLOAT64:
@@ -344,7 +342,7 @@ bool PackedValues::write_number(double value, const Place& place, std::string& b
                              ": numbers in state and messages are whole (Math.floor, or count "
                              "in smaller units)");
   }
-  add_kind(bytes, Kind::integer);
+  add_kind(bytes, PackedKind::integer);
   add_integer(bytes, zigzag(static_cast<std::int64_t>(value)));
   return true;
 }
@@ -364,7 +362,7 @@ bool PackedValues::write_text(JSValueConst value, const Place& place, std::strin
        at = view.find('\xed', at + 1))
     half = half || (at + 1 < size && static_cast<unsigned char>(view[at + 1]) >= 0xa0);
   if (!half) {
-    add_kind(bytes, Kind::text);
+    add_kind(bytes, PackedKind::text);
     add_integer(bytes, size);
     bytes.append(view);
   }
@@ -383,7 +381,7 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
   }
   switch (quickjs_kind(value)) {
     case QUICKJS_ARRAY:
-      add_kind(bytes, Kind::list);
+      add_kind(bytes, PackedKind::list);
       return write_elements(value, place, bytes, depth);
     case QUICKJS_SET:
       return write_entries(value, place, bytes, depth, true);
@@ -427,7 +425,7 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
   const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(begin);
   if (!std::is_sorted(first, fields_.end(), before)) std::sort(first, fields_.end(), before);
   const std::size_t end = fields_.size();
-  add_kind(bytes, Kind::group);
+  add_kind(bytes, PackedKind::group);
   add_integer(bytes, end - begin);
   for (std::size_t i = begin; i < end; ++i) {
     const Field field = fields_[i];
@@ -470,7 +468,7 @@ bool key_before(std::string_view a, std::string_view b) {
   if (a[0] != b[0]) return a[0] < b[0];
   ByteReader first(a.substr(1));
   ByteReader second(b.substr(1));
-  if (static_cast<Kind>(a[0]) == Kind::text) return first.text() < second.text();
+  if (static_cast<PackedKind>(a[0]) == PackedKind::text) return first.text() < second.text();
   return unzigzag(first.integer()) < unzigzag(second.integer());
 }
 
@@ -496,7 +494,7 @@ void sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
 bool PackedValues::write_entries(JSValueConst value, const Place& place, std::string& bytes,
                                  int depth, bool is_set) {
   const std::uint32_t count = quickjs_entries(value);
-  add_kind(bytes, is_set ? Kind::set : Kind::map);
+  add_kind(bytes, is_set ? PackedKind::set : PackedKind::map);
   add_integer(bytes, count);
   Writing writing{this, &place, depth, is_set, &bytes, {}};
   writing.begins.reserve(count);
@@ -522,7 +520,7 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
 
 bool PackedValues::write_lock(JSValueConst value, const Place& place, std::string& bytes,
                               int depth) {
-  add_kind(bytes, Kind::lock);
+  add_kind(bytes, PackedKind::lock);
   return write_value(quickjs_own(value, owner_), Place{&place, "owner", -1}, bytes, depth + 1);
 }
 
@@ -532,7 +530,7 @@ bool PackedValues::write_log(JSValueConst value, const Place& place, std::string
   const Number* gone = number_of(quickjs_own(value, dropped_));
   if (gone == nullptr || !JS_IsObject(entries) || quickjs_kind(entries) != QUICKJS_ARRAY)
     return refuse(place, "a log whose entries are no list: change it by its methods");
-  add_kind(bytes, Kind::log);
+  add_kind(bytes, PackedKind::log);
   add_integer(bytes, zigzag(gone->number));
   return write_elements(entries, place, bytes, depth);
 }

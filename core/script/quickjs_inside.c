@@ -20,10 +20,12 @@ static double power(double base, double exponent) {
 }
 
 static int calls_are_too_deep(JSRuntime* rt);
+static void count_elements(JSContext* ctx, uint32_t count);
+static JSClassCall counted_call;
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
-#include "quickjs_counted.c"  /* quickjs.c, see cmake/dependencies.cmake */
+#include "quickjs_counted.c" /* quickjs.c, see cmake/dependencies.cmake */
 #undef pow
 
 /* Counted, since the bytes that a call takes differ from one build to the next. */
@@ -31,6 +33,49 @@ static int calls_are_too_deep(JSRuntime* rt) {
   int depth = 0;
   for (JSStackFrame* frame = rt->current_stack_frame; frame; frame = frame->prev_frame) depth++;
   return depth >= QUICKJS_CALLS_MAX;
+}
+
+/* Eight are a step. */
+static void count_elements(JSContext* ctx, uint32_t count) {
+  if (ctx->interrupt_counter > INT32_MIN / 2) ctx->interrupt_counter -= (int)(count / 8);
+}
+
+/* An entry of a set or map takes as long as several of a list. */
+static uint32_t elements_of(JSValueConst value) {
+  if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING) return JS_VALUE_GET_STRING(value)->len;
+  if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING_ROPE) return JS_VALUE_GET_STRING_ROPE(value)->len;
+  if (!JS_IsObject(value)) return 0;
+  const QuickjsKind kind = quickjs_kind(value);
+  if (kind == QUICKJS_MAP || kind == QUICKJS_SET) return 8 * quickjs_entries(value);
+  return kind == QUICKJS_ARRAY ? quickjs_length(value) : 0;
+}
+
+/* Whether it searches or moves all of `this`. With magic, pop is shift, push is unshift, and slice
+   is splice. */
+static int goes_through(const JSObject* function) {
+  const JSCFunctionType is = function->u.cfunc.c_function;
+  if (is.generic_magic == js_array_pop || is.generic_magic == js_array_push ||
+      is.generic_magic == js_array_slice)
+    return function->u.cfunc.magic;
+  return is.generic == js_array_includes || is.generic == js_array_indexOf ||
+         is.generic == js_array_reverse || is.generic == js_array_fill ||
+         is.generic == js_array_copyWithin || is.generic == js_string_split ||
+         is.generic_magic == js_string_indexOf || is.generic_magic == js_string_includes ||
+         is.generic_magic == js_string_replace;
+}
+
+/* A built-in function, counted by what it goes through and what it makes. */
+static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst self, int count,
+                            JSValueConst* given, int flags) {
+  const uint32_t elements = elements_of(self);
+  if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
+    count_elements(ctx, elements);
+    if (js_poll_interrupts(ctx)) return JS_EXCEPTION;
+  }
+  const JSValue made = js_call_c_function(ctx, function, self, count, given, flags);
+  if (JS_VALUE_HAS_REF_COUNT(made) && ((JSRefCountHeader*)JS_VALUE_GET_PTR(made))->ref_count == 1)
+    count_elements(ctx, elements_of(made));
+  return made;
 }
 
 QuickjsKind quickjs_kind(JSValueConst object) {

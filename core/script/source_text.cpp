@@ -7,7 +7,7 @@
 namespace netsplit::script {
 namespace {
 
-using Kind = SourceToken::Kind;
+using TokenKind = SourceToken::Kind;
 
 bool begins_word(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$' || c == '#' ||
@@ -20,7 +20,7 @@ bool is_in_word(char c) { return (begins_word(c) && c != '#') || is_digit(c); }
 
 SourceText::SourceText(std::string source) : source_(std::move(source)) { read(); }
 
-void SourceText::add(Kind kind, std::size_t begin, std::size_t end) {
+void SourceText::add(TokenKind kind, std::size_t begin, std::size_t end) {
   tokens_.push_back({kind, depth_, begin, std::string_view(source_).substr(begin, end - begin)});
 }
 
@@ -30,8 +30,8 @@ bool SourceText::pattern_may_begin() const {
                                                              "of",     "delete", "void", "else"};
   if (tokens_.empty()) return true;
   const SourceToken& last = tokens_.back();
-  if (last.kind == Kind::text) return false;
-  if (last.kind == Kind::word) return std::count(before.begin(), before.end(), last.text) != 0;
+  if (last.kind == TokenKind::text) return false;
+  if (last.kind == TokenKind::word) return std::count(before.begin(), before.end(), last.text) != 0;
   return last.text != ")" && last.text != "]" && last.text != "}";
 }
 
@@ -61,7 +61,7 @@ void SourceText::read() {
     while (at < all.size() && all[at] != '`' && all.substr(at, 2) != "${")
       at += all[at] == '\\' ? 2 : 1;
     at = std::min(at, all.size());
-    add(Kind::text, begin, at);
+    add(TokenKind::text, begin, at);
     if (at < all.size() && all[at] == '$') {
       templates.push_back(depth_++);
       return at + 2;
@@ -73,10 +73,10 @@ void SourceText::read() {
     if (begins_word(c) || is_digit(c)) {
       const std::size_t begin = at++;
       while (at < all.size() && (is_in_word(all[at]) || (is_digit(c) && all[at] == '.'))) ++at;
-      add(Kind::word, begin, at);
+      add(TokenKind::word, begin, at);
     } else if (c == '"' || c == '\'') {
       const std::size_t end = skip_text(at + 1, c);
-      add(Kind::text, at + 1, end);
+      add(TokenKind::text, at + 1, end);
       at = end + 1;
     } else if (c == '`') {
       at = go_on_in_template(at + 1);
@@ -86,7 +86,7 @@ void SourceText::read() {
       at = std::min(all.find("*/", at + 2), all.size() - 2) + 2;
     } else if (c == '/' && pattern_may_begin()) {
       const std::size_t end = skip_pattern(at + 1);
-      add(Kind::text, at + 1, end);
+      add(TokenKind::text, at + 1, end);
       at = end + 1;
     } else if (c == '}' && !templates.empty() && templates.back() == depth_ - 1) {
       depth_ = templates.back();
@@ -94,10 +94,10 @@ void SourceText::read() {
       at = go_on_in_template(at + 1);
     } else if (c == '}' || c == ')' || c == ']') {
       --depth_;
-      add(Kind::sign, at, at + 1);
+      add(TokenKind::sign, at, at + 1);
       ++at;
     } else {
-      if (c > ' ') add(Kind::sign, at, at + 1);
+      if (c > ' ') add(TokenKind::sign, at, at + 1);
       if (c == '{' || c == '(' || c == '[') ++depth_;
       ++at;
     }
@@ -111,7 +111,7 @@ std::optional<Fault> SourceText::refusal() const {
       return i + 1 < tokens_.size() && tokens_[i + 1].text == text;
     };
     const bool is_name = (i > 0 && tokens_[i - 1].text == ".") || is_next(":");
-    if (token.kind != Kind::word || is_name) continue;
+    if (token.kind != TokenKind::word || is_name) continue;
     const std::string_view word = token.text;
     if (token.depth == 0 && (word == "let" || word == "var") && i + 1 < tokens_.size()) {
       return fault_at(token.begin, "a handler's memory belongs into the role: make " +
@@ -145,8 +145,8 @@ std::vector<std::string_view> SourceText::classes() const {
   std::vector<std::string_view> names;
   for (std::size_t i = 0; i + 1 < tokens_.size(); ++i) {
     const bool stands_alone = i == 0 || tokens_[i - 1].text != "=";
-    if (tokens_[i].depth == 0 && tokens_[i].kind == Kind::word && tokens_[i].text == "class" &&
-        tokens_[i + 1].kind == Kind::word && stands_alone)
+    if (tokens_[i].depth == 0 && tokens_[i].kind == TokenKind::word && tokens_[i].text == "class" &&
+        tokens_[i + 1].kind == TokenKind::word && stands_alone)
       names.push_back(tokens_[i + 1].text);
   }
   return names;
@@ -156,9 +156,9 @@ std::vector<std::string_view> SourceText::declared() const {
   std::vector<std::string_view> names;
   for (std::size_t i = 0; i + 1 < tokens_.size(); ++i) {
     const std::string_view word = tokens_[i].text;
-    if (tokens_[i].depth == 0 && tokens_[i].kind == Kind::word &&
+    if (tokens_[i].depth == 0 && tokens_[i].kind == TokenKind::word &&
         (word == "class" || word == "const" || word == "function") &&
-        tokens_[i + 1].kind == Kind::word)
+        tokens_[i + 1].kind == TokenKind::word)
       names.push_back(tokens_[i + 1].text);
   }
   return names;
@@ -166,7 +166,7 @@ std::vector<std::string_view> SourceText::declared() const {
 
 bool SourceText::has_text(std::string_view text) const {
   return std::any_of(tokens_.begin(), tokens_.end(), [&](const SourceToken& token) {
-    return token.kind == Kind::text && token.text == text;
+    return token.kind == TokenKind::text && token.text == text;
   });
 }
 
@@ -189,7 +189,7 @@ Fault SourceText::fault_at_member(std::string_view of_class, std::string_view me
   bool inside = false;
   for (std::size_t i = 1; i < tokens_.size(); ++i) {
     const SourceToken& token = tokens_[i];
-    if (token.depth == 0 && token.kind == Kind::word && tokens_[i - 1].text == "class") {
+    if (token.depth == 0 && token.kind == TokenKind::word && tokens_[i - 1].text == "class") {
       inside = token.text == of_class;
       if (inside) found = token.begin;
     }

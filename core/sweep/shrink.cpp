@@ -140,6 +140,11 @@ bool Shrinker::violates(const Setup& setup) {
 bool Shrinker::ends_as_well(const Session& session) const {
   constexpr std::int32_t links_of_nodes_max = 256;
   if (session.ending() != original_->ending()) return false;
+  // By hand, what is not delivered or fired waits for ever: any run that stops early would do.
+  if (kind_ == PropertyKind::finally && best_.manual &&
+      session.state_hash() != original_->state_hash() &&
+      !(session.messages().empty() && session.timers().empty()))
+    return false;
   const std::int32_t count = session.node_count();
   std::vector<NodeId> before;
   for (std::int32_t i = 0; i < count; ++i) {

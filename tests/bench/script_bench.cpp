@@ -64,7 +64,7 @@ void checked(benchmark::State& state, const std::string& id, bool as_script) {
   state.counters["states"] = static_cast<double>(states);
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool scripts_added = [] {
   for (const bool as_script : {false, true}) {
     const auto add = [&](const std::string& what, auto run, const std::string& id) {
       const std::string name = what + (as_script ? "/script/" : "/twin/") + id;

@@ -56,5 +56,38 @@ echo 'let count = 0; export class A {}' >state.js
 expect 2 run state.js
 grep -q "state.js: code: line 1, column 1" err || fail "the line of what is refused"
 
+# A property that throws passes nothing, though the run leaves that state again.
+mkdir own
+cat >own/typo.js <<'END'
+export const parameters = { firstWait: "1s" };
+export class A {
+  n = 0;
+  start(ctx) { ctx.after(ctx.parameters.firstWait, "tick"); }
+  tick(ctx) { if (++this.n < 2) ctx.after("1s", "tick"); }
+}
+export const always = { neverOne(world) { if (world.first(A).n === 1) return world.first(A).nmae; } };
+export const scenario = { nodes: { a: A } };
+END
+for command in run check "sweep --property neverOne --count 5 --faults none"; do
+  expect 1 $command own/typo.js --set firstWait=2s
+  prints "The property itself fails: A has no nmae: did you mean name? (line 7)"
+done
+
+# A folder's scripts are run where they have a scenario; no report takes a script's place.
+cp wrong.js own
+expect 1 run own
+prints "1 scenario, 1 not as expected"
+! grep -q "all hold" out || fail "a violated run is said to hold"
+expect 3 run own --steps 1
+prints "undecided: never_one, no_fault"
+expect 2 run --junit own/wrong.js own/typo.js
+cmp -s wrong.js own/wrong.js || fail "a script was overwritten"
+
+for name in lookup write; do
+  echo "export const history = 'queue'; export class A { start(ctx) { ctx.invoke('$name'); } }" >foreign.js
+  expect 1 run foreign.js
+  grep -q "line 1, column .*$name" out || fail "an operation that a queue does not have"
+done
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

@@ -229,5 +229,15 @@ for command in sweep merge shrink; do
   prints "--out"
 done
 
+# A faulty system's sweep says how many seeds violate it, and shows three.
+expect 0 sweep lock-gc-pause --count 100
+prints "22 violate "
+[ "$(grep -c '^Seed ' "$work/out")" = 3 ] || fail "three seeds to open"
+
+# What blocks for ever is not shrunk to a run that merely stops early.
+expect 0 check 2pc-blocking --states 30000 --out "$work/blocked.json"
+expect 0 shrink "$work/blocked.json" --out -
+prints '"crash"'
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

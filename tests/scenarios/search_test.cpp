@@ -29,6 +29,8 @@ TEST_CASE("search: what people call it leads to where it begins") {
   CHECK(first_for("crdt") == "reconcile-crdt");
   CHECK(first_for("split brain") == "partition-split-brain");
   CHECK(first_for("exactly once") == "log-redelivery");
+  CHECK(first_for("Chandy-Lamport") == "global-snapshot");
+  CHECK(first_for("COPS") == "causal-order");
   CHECK(first_for("Skeen") == "3pc-nonblocking");
   CHECK(first_for("What is the CAP theorem?") == "partition-cp");
 }

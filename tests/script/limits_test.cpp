@@ -3,6 +3,16 @@
 
 namespace netsplit::script::test::limits_test {
 
+TEST_CASE("script: what a built-in function goes through counts as steps") {
+  for (const std::string work : {"a.includes(undefined)", "s.indexOf('x')", "s.slice(1)"}) {
+    check_fault(
+        "const a = Array.from({length: 8000}), s = 'x'.repeat(8000); "
+        "for (let i = 0; i < 6000; ++i) " +
+            work + ";",
+        "2:3 this takes more than 5 million steps");
+  }
+}
+
 TEST_CASE("script: each limit has a name") {
   check_fault("for (;;) {}", "2:3 this takes more than 5 million steps");
   check_fault("const a = []; for (;;) a.push([1, 2, 3]);",

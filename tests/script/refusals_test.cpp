@@ -80,6 +80,8 @@ TEST_CASE(
                "0:0 an iterator outside of the roles");
   check_source("export class A { X() {\n", "2:1 the source ends too early");
   check_source("export class A { X() { 1 + ; } }", "1:28 unexpected token");
+  check_source("export class A {}\nconst always = { p() {} };", "2:1 nobody reads always");
+  check_source("export class A {}\nexport const rules = { p() {} };", "2:14 nobody reads rules");
   check_source("export const title = 'x';", "1:1 a protocol has roles");
   check_source("for (;;) {}\nexport class A { }", "1:1 this takes more than 5 million steps");
   check_source(std::string(std::size_t{2} << 20, ' '), "1:1 a script is at most 1 MiB long");

@@ -77,9 +77,9 @@ TEST_CASE("script: a property looks, and changes nothing") {
   CHECK(answer("return [...world.first(Server).list].sort().join()") == "1,3");
 }
 
-TEST_CASE("script: a property that cannot answer is undecided, and says why") {
+TEST_CASE("script: a property that cannot answer fails, and says why") {
   CHECK(answer("return world.first(Server).lst") ==
-        "Server has no lst: did you mean list? (line 3)");
+        "The property itself fails: Server has no lst: did you mean list? (line 3)");
   CHECK(answer("return true").find("return why it does not hold") != std::string::npos);
   CHECK(answer("for (;;) {}").find("more than 5 million steps") != std::string::npos);
   CHECK(answer("return world.first(5)").find("expected a role") != std::string::npos);

@@ -1,0 +1,17 @@
+// A property that is wrong in itself, such as a script's that throws. It counts as violated, so
+// that no run, sweep or check passes on it, and each of them shows the way there.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/run/property.h"
+
+namespace netsplit {
+
+inline constexpr std::string_view faulty_words = "The property itself fails: ";
+
+inline Verdict faulty(const std::string& why) { return violated(std::string(faulty_words) + why); }
+inline bool is_faulty(const Verdict& verdict) { return verdict.why.starts_with(faulty_words); }
+
+}  // namespace netsplit
