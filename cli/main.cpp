@@ -90,13 +90,32 @@ int dispatch(const CLI::App& app, const Arguments& arguments) {
   return completion(app, arguments.shell);
 }
 
+// --set and --property take the words that follow, up to a scenario: "--" tells CLI11 so.
+std::vector<std::string> with_lists_ended(int count, char** words) {
+  std::vector<std::string> all;
+  std::string_view option;
+  for (int i = 1; i < count; ++i) {
+    const std::string_view word = words[i];
+    if (word.starts_with("--")) {
+      option = word.substr(0, word.find('='));
+    } else if (words[i - 1] != option && ((option == "--set" && word.find('=') >= word.find('#')) ||
+                                          (option == "--property" && all[0] == "sweep" &&
+                                           word.find_first_of("-./#") != word.npos))) {
+      all.emplace_back("--");
+      option = {};
+    }
+    all.emplace_back(word);
+  }
+  return {all.rbegin(), all.rend()};  // as CLI11 takes them
+}
+
 int main_of(int count, char** words) {
   script::run_scripts();
   CLI::App app("Netsplit: a deterministic laboratory for distributed systems", "netsplit");
   Arguments arguments;
   describe(app, arguments);
   try {
-    app.parse(count, words);
+    app.parse(with_lists_ended(count, words));
   } catch (const CLI::Success& help) {
     std::ostringstream out;
     const int status = app.exit(help, out, out);

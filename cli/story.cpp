@@ -5,6 +5,7 @@
 
 #include "cli/common.h"
 #include "core/base/names.h"
+#include "core/scenario/meters.h"
 
 namespace netsplit::cli {
 namespace {
@@ -257,6 +258,15 @@ std::string verdicts_of(const HeadlessRun& run, const StoryStyle& style) {
   }
   const Session& session = *run.session;
   text += "\nPrice  " + price_of(session.counters()) + "\n";
+  const std::vector<MeterInfo>& meters = session.protocol().meters;
+  for (std::int64_t i = 0; i < std::ssize(meters); ++i) {
+    const MeterInfo& meter = meters[static_cast<std::size_t>(i)];
+    const std::string fault = session.meter_fault(i);
+    const std::int64_t value = session.meter(i);
+    if (value == 0 && fault.empty()) continue;
+    text += "       " + std::string(meter.name) +
+            (fault.empty() ? ": " + format_reading(meter.unit, value) : " fails: " + fault) + "\n";
+  }
   text += "End    at " + clock_time(session.now_us()) + " after " +
           counted(session.steps(), "step", "steps") + " and " +
           counted(static_cast<std::uint64_t>(session.events()), "event", "events");

@@ -2,9 +2,6 @@
 // asked for: a table of their addresses would hardly compress.
 #include "ui/text/catalogues.h"
 
-#include <array>
-#include <string_view>
-
 namespace netsplit::ui {
 
 // By language; a zero ends each text. Written by web/tool.
@@ -14,7 +11,7 @@ namespace {
 
 // Without the page's own texts, which it has in a script.
 Strings taken_apart(Language language) {
-  std::array<std::string_view, sizeof(Strings) / sizeof(std::string_view)> texts;
+  Texts texts;
   const char* next = joined_texts[static_cast<int>(language)];
   for (std::size_t i = 0; i < texts_of_window; ++i) {
     texts[i] = next;

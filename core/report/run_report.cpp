@@ -81,6 +81,7 @@ Json meters_json(const Session& session, const Trace& trace) {
                     {"value", reading.value},
                     {"sentence", reading.sentence}});
     if (i < own) continue;
+    if (!reading.fault.empty()) json.back()["fault"] = reading.fault;
     const std::vector<std::int64_t> parts = session.meter_by_node(i - own);
     for (std::int32_t node = 0; node < std::ssize(parts); ++node) {
       const std::int64_t part = parts[static_cast<std::size_t>(node)];

@@ -129,6 +129,8 @@ class Session {
   virtual const Counters& counters() const = 0;
   virtual std::int64_t meter(
       std::int64_t index) const = 0;  // of ProtocolInfo::meters, as it stands
+  // Why a meter cannot be read, as one that throws; empty when it can.
+  virtual std::string meter_fault(std::int64_t /*index*/) const { return {}; }
   // The part of each node; empty when the meter does not go by nodes.
   virtual std::vector<std::int64_t> meter_by_node(std::int64_t index) const = 0;
   virtual std::vector<OperationRecord> history() const = 0;

@@ -124,7 +124,8 @@ std::vector<Reading> read_meters(const Session& session, const Trace& trace) {
   const std::vector<MeterInfo>& meters = session.protocol().meters;
   for (std::size_t i = 0; i < meters.size(); ++i) {
     readings.push_back({meters[i].name, meters[i].sentence, meters[i].unit,
-                        session.meter(static_cast<std::int64_t>(i))});
+                        session.meter(static_cast<std::int64_t>(i)),
+                        session.meter_fault(static_cast<std::int64_t>(i))});
   }
   return readings;
 }

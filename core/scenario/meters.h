@@ -14,6 +14,7 @@ struct Reading {
   std::string_view sentence;
   MeterUnit unit{};
   std::int64_t value = 0;
+  std::string fault{};  // why the value says nothing
 };
 
 // In an order that does not change from run to run of a protocol. `trace` is the run's, and may

@@ -128,16 +128,13 @@ void read_groups(const JsonCursor& at, SetupNames& names, const ActionForm& form
 
 void check_distinct(const JsonCursor& at, const SetupNames& names, const Input& input) {
   if (at.failed()) return;
-  std::vector<bool> seen;
+  std::vector<std::int32_t> named;
   for (const auto& group : input.groups) {
-    for (const NodeId node : group) {
-      const auto place = static_cast<std::size_t>(node.value);
-      if (place >= seen.size()) seen.resize(2 * place + 1);
-      if (seen[place])
-        return at.fail("the node " + in_quotes(names.nodes.name(node)) + " is named twice");
-      seen[place] = true;
-    }
+    for (const NodeId node : group) named.push_back(node.value);
   }
+  std::sort(named.begin(), named.end());
+  if (const auto twice = std::adjacent_find(named.begin(), named.end()); twice != named.end())
+    at.fail("the node " + in_quotes(names.nodes.name(NodeId{*twice})) + " is named twice");
 }
 
 MessageChoice read_message(const JsonCursor& at, const SetupNames& names) {

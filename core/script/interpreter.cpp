@@ -86,8 +86,8 @@ class QuickjsInterpreter final : public Interpreter {
   std::optional<Fault> handle(Surroundings&& around, Node& node,
                               const Happening& happening) override;
   Verdict judge(Surroundings&& around, std::size_t property) override;
-  std::int64_t read_meter(Surroundings&& around, std::size_t meter) override;
-  bool stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override;
+  Measure read_meter(Surroundings&& around, std::size_t meter) override;
+  Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override;
   std::string caption(Surroundings&& around, const Node& node) override;
   std::optional<std::string> describe(Surroundings&& around, const OperationRecord& record,
                                       bool its_answer) override;
@@ -191,25 +191,25 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }
 
-std::int64_t QuickjsInterpreter::read_meter(Surroundings&& around, std::size_t meter) {
+Measure QuickjsInterpreter::read_meter(Surroundings&& around, std::size_t meter) {
   Machine& machine = *machine_;
   const Call call(machine, around, &Machine::view);
   JSValueConst world = machine.world_object.get();
   const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 1, &world);
   const auto number =
       value.failed() ? std::nullopt : number_of(machine, value.get(), "what is measured");
-  if (!number) machine.fault();
-  return number.value_or(0);
+  if (!number) return {0, with_line(machine.fault(machine.meters[meter].get()))};
+  return {*number, {}};
 }
 
-bool QuickjsInterpreter::stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) {
+Measure QuickjsInterpreter::stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) {
   Machine& machine = *machine_;
   const Call call(machine, around, &Machine::view);
   const Owned seen = machine.own(seen_node(machine, around, node));
   JSValueConst given[] = {machine.world_object.get(), seen.get()};
   const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 2, given);
-  if (value.failed()) machine.fault();
-  return !value.failed() && JS_ToBool(machine.context(), value.get()) == 1;
+  if (value.failed()) return {0, with_line(machine.fault(machine.meters[meter].get()))};
+  return {JS_ToBool(machine.context(), value.get()), {}};
 }
 
 std::string QuickjsInterpreter::caption(Surroundings&& around, const Node& node) {

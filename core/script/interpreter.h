@@ -16,6 +16,13 @@
 
 namespace netsplit::script {
 
+// What a meter reads; of a stopwatch, 1 while it runs. 0 with a fault, which names its line.
+struct Measure {
+  std::int64_t value = 0;
+  std::string fault;
+  FIELDS(value, fault)
+};
+
 class Interpreter {
  public:
   using OrFault = std::variant<std::unique_ptr<Interpreter>, Fault>;
@@ -32,8 +39,8 @@ class Interpreter {
 
   // A property that throws is undecided, and says why.
   virtual Verdict judge(Surroundings&& around, std::size_t property) = 0;
-  virtual std::int64_t read_meter(Surroundings&& around, std::size_t meter) = 0;
-  virtual bool stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) = 0;
+  virtual Measure read_meter(Surroundings&& around, std::size_t meter) = 0;
+  virtual Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) = 0;
   // A few words for a newcomer; empty where the role has none.
   virtual std::string caption(Surroundings&& around, const Node& node) = 0;
   // A client's operation in words, or what it was told; nothing where the script does not say.

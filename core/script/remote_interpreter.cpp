@@ -47,14 +47,14 @@ class RemoteInterpreter final : public Interpreter {
     return in.ok() ? wire::take<Verdict>(in) : undecided(broke_down);
   }
 
-  std::int64_t read_meter(Surroundings&& around, std::size_t meter) override {
+  Measure read_meter(Surroundings&& around, std::size_t meter) override {
     ByteReader in = call(around, wire::Call::read_meter, wire::bytes(meter));
-    return wire::take<std::int64_t>(in);
+    return wire::take<Measure>(in);
   }
 
-  bool stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override {
+  Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override {
     ByteReader in = call(around, wire::Call::stopwatch_runs, wire::bytes(meter, node));
-    return wire::take<bool>(in);
+    return wire::take<Measure>(in);
   }
 
   std::string caption(Surroundings&& around, const Node& node) override {

@@ -40,17 +40,28 @@ Verdict ScriptSession::ask(std::size_t property, Looks& looks) const {
 }
 
 std::int64_t ScriptSession::read_meter(std::size_t index) const {
-  return script().interpreter().read_meter(EngineSurroundings(view()), index);
+  return script().interpreter().read_meter(EngineSurroundings(view()), index).value;
+}
+
+std::string ScriptSession::meter_fault(std::int64_t index) const {
+  const auto meter = static_cast<std::size_t>(index);
+  if (!script().declaration().meters[meter].stopwatch)
+    return script().interpreter().read_meter(EngineSurroundings(view()), meter).fault;
+  return meter < stopwatch_faults_.size() ? stopwatch_faults_[meter] : std::string();
 }
 
 bool ScriptSession::stopwatch_runs(std::size_t stopwatch, Looks& looks) const {
   const auto meters =
       static_cast<std::size_t>(std::ssize(protocol().meters) - script().rules().stopwatches);
   Reading read{looks.own};
-  const bool runs = script().interpreter().stopwatch_runs(EngineSurroundings(view(&looks), &read),
-                                                          meters + stopwatch, looks.own);
+  const Measure runs = script().interpreter().stopwatch_runs(
+      EngineSurroundings(view(&looks), &read), meters + stopwatch, looks.own);
   looks.roles = read.roles;
-  return runs;
+  if (!runs.fault.empty()) {
+    stopwatch_faults_.resize(protocol().meters.size());
+    stopwatch_faults_[meters + stopwatch] = runs.fault;
+  }
+  return runs.value != 0;
 }
 
 std::string ScriptSession::caption(NodeId id) const {
@@ -67,8 +78,10 @@ bool ScriptSession::roles_talk(std::int32_t a, std::int32_t b) const {
 
 std::string ScriptSession::describe_operation(const OperationRecord& record) const {
   const auto said = script().interpreter().describe(EngineSurroundings(view()), record, false);
-  return said.value_or(std::string(record.operation.name) + " " +
-                       std::to_string(record.operation.argument));
+  const std::string name(record.operation.name);
+  if (record.operation.argument == 0 && (name == "read" || name == "dequeue"))
+    return said.value_or(name);
+  return said.value_or(name + " " + std::to_string(record.operation.argument));
 }
 
 std::string ScriptSession::describe_answer(const OperationRecord& record) const {

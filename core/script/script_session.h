@@ -22,6 +22,7 @@ class ScriptSession final : public WorldSession {
   std::int64_t parameter(std::int64_t index) const override {
     return world_.params().values[static_cast<std::size_t>(index)];
   }
+  std::string meter_fault(std::int64_t index) const override;
   std::string describe_operation(const OperationRecord& record) const override;
   std::string describe_answer(const OperationRecord& record) const override;
 
@@ -44,6 +45,7 @@ class ScriptSession final : public WorldSession {
   bool roles_talk(std::int32_t a, std::int32_t b) const override;
 
   mutable ScriptWorld world_;
+  mutable std::vector<std::string> stopwatch_faults_;  // by meter, as far as one has failed
 };
 
 }  // namespace netsplit::script

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "core/base/names.h"
+
 namespace netsplit::script {
 namespace {
 
@@ -137,6 +139,35 @@ std::optional<Fault> SourceText::refusal() const {
     if (word == "import") {
       return fault_at(token.begin, "a protocol is one file: copy what it needs into it");
     }
+  }
+  return unknown_fact();
+}
+
+// A property that reads a misspelt fact would hold for ever. Only names that are written out tell.
+std::optional<Fault> SourceText::unknown_fact() const {
+  std::vector<std::string> established;
+  std::vector<const SourceToken*> asked;
+  for (std::size_t i = 2; i + 3 < tokens_.size(); ++i) {
+    const std::string_view word = tokens_[i].text;
+    const SourceToken& name = tokens_[i + 2];
+    const bool is_written = tokens_[i + 1].text == "(" && name.kind == TokenKind::text &&
+                            (tokens_[i + 3].text == "," || tokens_[i + 3].text == ")");
+    if (word == "establish") {
+      if (!is_written) return std::nullopt;
+      established.emplace_back(name.text);
+    } else if (is_written && (word == "facts" || word == "neverTwo") &&
+               tokens_[i - 2].text != "this") {
+      asked.push_back(&name);
+    }
+  }
+  for (const SourceToken* token : asked) {
+    const std::string name(token->text);
+    if (std::count(established.begin(), established.end(), name) != 0) continue;
+    const std::string meant = nearest_name(name, established);
+    return fault_at(token->begin,
+                    "nobody establishes " + name +
+                        (meant.empty() ? ": a handler does, by ctx.establish(name, key, value)"
+                                       : ": did you mean " + meant + "?"));
   }
   return std::nullopt;
 }

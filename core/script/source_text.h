@@ -48,6 +48,7 @@ class SourceText {
   std::size_t word_at(std::size_t offset, std::string_view word) const;
 
  private:
+  std::optional<Fault> unknown_fact() const;
   void read();
   std::size_t skip_text(std::size_t at, char quote) const;
   std::size_t skip_pattern(std::size_t at) const;

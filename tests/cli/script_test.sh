@@ -89,5 +89,23 @@ for name in lookup write; do
   grep -q "line 1, column .*$name" out || fail "an operation that a queue does not have"
 done
 
+cat >meters.js <<'END'
+export class A { n = 7; }
+export const meters = { good: (world) => world.first(A).n, bad: (world) => world.first(A).nmae };
+export const stopwatches = { waits: (world, node) => node.nmae };
+END
+expect 0 run meters.js
+prints "good: 7"
+prints "bad fails: A has no nmae: did you mean name? (line 2)"
+prints "waits fails: A has no nmae: did you mean name? (line 3)"
+expect 0 run meters.js --json
+prints '"fault": "A has no nmae'
+
+# A scenario may follow the parameters.
+expect 1 run --set fencing=token lease=4s lock-gc-pause --quiet
+prints "no_stale_write (always): holds"
+expect 1 sweep --set=firstWait=2s own/typo.js --count 5 --faults none
+expect 1 sweep --property neverOne own/typo.js --count 5 --faults none
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

@@ -53,6 +53,16 @@ TEST_CASE("script: there is no time, no chance and no code but what the engine k
     check_fault(std::string(name) + ";", "3:5 ");
 }
 
+TEST_CASE("script: a fact that nobody establishes is refused, unless names are computed") {
+  const std::string asks = "export const always = { p(world) { world.facts('decded'); } };";
+  check_source(doing("ctx.establish('decided', 1);") + asks,
+               "7:49 nobody establishes decded: did you mean decided?");
+  check_source(doing("") + asks, "7:49 nobody establishes decded: a handler does");
+  for (const std::string name :
+       {"'decded'", "'dec' + 'ded'", "`dec${message.rest}`", "message.name"})
+    CHECK(Interpreter::read(doing("ctx.establish(" + name + ", 1);") + asks).index() == 0);
+}
+
 TEST_CASE("script: an exception is a fault with its own text") {
   check_fault("throw new Error('my own');", "3:15 my own");
   check_fault("throw 'text';", "2:3 text");

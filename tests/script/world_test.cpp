@@ -114,9 +114,11 @@ TEST_CASE("script: each kind of property answers in its way") {
   CHECK_FALSE(seen.judge("sum").holds);
   const Declaration& declared = world.script->declaration();
   REQUIRE(declared.meters.size() == 2);
-  CHECK(world.script->read_meter(EngineSurroundings(RunView(seen.moment)), 0) == 4);
+  CHECK(world.script->read_meter(EngineSurroundings(RunView(seen.moment)), 0).value == 4);
   CHECK(declared.meters[1].stopwatch);
-  CHECK(world.script->stopwatch_runs(EngineSurroundings(RunView(seen.moment)), 1, NodeId{2}));
+  CHECK(
+      world.script->stopwatch_runs(EngineSurroundings(RunView(seen.moment)), 1, NodeId{2}).value ==
+      1);
   CHECK(declared.properties[0].sentence == "It stays small.");
   CHECK(declared.properties[3].sentence == "Sum.");
 }

@@ -36,6 +36,11 @@ void costs_panel(const Scene& scene, Controls& controls, CostsState& state, Colu
   panel_heading(scene, column, "price", t().price);
   column.begin_card();
   for (const Reading& reading : state.readings) {
+    if (!reading.fault.empty()) {
+      column.row(meter_name(reading.name), "?", p.vermilion, Type::mono, 0.56f);
+      column.paragraph(Type::caption, p.vermilion, reading.fault);
+      continue;
+    }
     if (reading.value == 0 && !always_shown(reading.name)) continue;
     const bool bad = reading.name == "lost" || reading.name == "violations" ||
                      reading.name == "unavailable" || reading.name == "operations_failed";

@@ -1,11 +1,15 @@
 // The catalogues as they were written, one for each language.
 #pragma once
 
+#include <array>
 #include <cstddef>
+#include <string_view>
 
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
+
+using Texts = std::array<std::string_view, sizeof(Strings) / sizeof(std::string_view)>;
 
 // They come first; the rest are the page's own.
 inline constexpr std::size_t texts_of_window = offsetof(Strings, page) / sizeof(std::string_view);

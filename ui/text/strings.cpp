@@ -10,7 +10,6 @@
 namespace netsplit::ui {
 namespace {
 
-using Texts = std::array<std::string_view, sizeof(Strings) / sizeof(std::string_view)>;
 static_assert(std::is_trivially_copyable_v<Strings> && sizeof(Texts) == sizeof(Strings));
 
 Texts texts_of(const Strings& strings) {

@@ -7,7 +7,7 @@
 namespace netsplit::ui {
 namespace {
 
-// Beyond these, to find and paint the parts takes longer than to paint all.
+// Beyond these the whole frame is painted. Estimates of where the parts would take longer.
 constexpr int compared_triangles_max = 60'000;
 constexpr int touched_tiles_max = 400'000;
 constexpr int damaged_areas_max = 16;
