@@ -245,7 +245,8 @@ struct Protocol {
             "both_ways",
             "A heartbeat also tells whom its sender hears; who is left out suspects the sender."),
         flag_parameter<&Params::forgive>(
-            "forgive", "Who is heard of again is trusted again. Off, a suspicion stays for ever."),
+            "forgive",
+            "Whoever is heard of again is trusted again. Off, a suspicion stays for ever."),
     };
   }
   static std::vector<Property<Protocol>> properties() {

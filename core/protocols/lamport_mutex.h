@@ -198,8 +198,8 @@ struct Protocol {
   static std::vector<Property<Protocol>> properties() {
     return {
         {"one_inside", "At most one process is inside.", PropertyKind::always, one_inside},
-        {"in_order", "Who is inside has the earliest of all open requests.", PropertyKind::always,
-         in_order},
+        {"in_order", "Whoever is inside has the earliest of all open requests.",
+         PropertyKind::always, in_order},
         {"all_served", "Every request is granted in the end.", PropertyKind::finally, all_served},
     };
   }

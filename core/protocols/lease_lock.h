@@ -79,7 +79,7 @@ struct Protocol {
          PropertyKind::always, one_believer<Protocol>},
         {"all_answered", "Every client learns what became of its write, if only that nobody knows.",
          PropertyKind::finally, all_answered<Protocol>},
-        {"no_lost_update", "Who reads before it writes replaces only what it has read.",
+        {"no_lost_update", "Whoever reads before it writes replaces only what it has read.",
          PropertyKind::always, no_lost_update<Protocol>},
         {"answers_true", "Storage never takes a write whose client is told that it failed.",
          PropertyKind::always, answers_true<Protocol>},

@@ -256,7 +256,7 @@ export const sentences = {
   noStaleWrite: "Storage never takes a write from a holder after one from a later holder.",
   oneBeliever: "At most one client believes that it holds the lock.",
   allAnswered: "Every client learns what became of its write, if only that nobody knows.",
-  noLostUpdate: "Who reads before it writes replaces only what it has read.",
+  noLostUpdate: "Whoever reads before it writes replaces only what it has read.",
   answersTrue: "Storage never takes a write whose client is told that it failed.",
   leases: "How often the lock was lent.",
   writes: "Writes that storage took.",

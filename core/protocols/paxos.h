@@ -79,7 +79,7 @@ struct Protocol {
         {"validity", "Only a value that somebody was asked to propose is decided.",
          PropertyKind::always, validity<Protocol>},
         {"decides", "A value is decided.", PropertyKind::sometimes, decides<Protocol>},
-        {"all_answered", "Who proposed has an answer, if only that nobody knows.",
+        {"all_answered", "Whoever proposed has an answer, if only that nobody knows.",
          PropertyKind::finally, all_answered<Protocol>},
     };
   }

@@ -61,7 +61,8 @@ struct Protocol {
   }
   static std::vector<Property<Protocol>> properties() {
     return {
-        {"symmetric", "Who can be called can answer.", PropertyKind::always, symmetric<Protocol>},
+        {"symmetric", "Whoever can be called can answer.", PropertyKind::always,
+         symmetric<Protocol>},
         {"few_failed", "At most 3 calls fail.", PropertyKind::budget, few_failed<Protocol>},
         {"one_policy", "In the end all sites have the same policy.", PropertyKind::finally,
          one_policy<Protocol>},

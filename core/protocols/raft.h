@@ -156,7 +156,7 @@ struct Protocol {
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {{"leaderless", "How long servers knew of no leader.", leaderless<Protocol>}};
+    return {{"leaderless", "How long servers knew of no leader, added up.", leaderless<Protocol>}};
   }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Server" || b == "Server";

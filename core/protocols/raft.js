@@ -756,7 +756,7 @@ export const sentences = {
   prompt: "No answer takes longer than answer_limit.",
   terms: "The highest term that was begun.",
   logEntries: "Entries in the longest log.",
-  leaderless: "How long servers knew of no leader.",
+  leaderless: "How long servers knew of no leader, added up.",
 };
 
 export const parameters = {

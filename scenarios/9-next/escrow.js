@@ -55,8 +55,9 @@ export class Branch {
     if (amount <= 0 || amount > this.balance) return ctx.complete(call, "failed");
     if (this.rights === null || amount <= this.rights) return this.spend(ctx, call, amount);
     this._waiting.set(call, amount);
+    const lacking = sum([...this._waiting.values()]) - this.rights;
     for (const other of ctx.others(Branch))
-      ctx.send(other, "Need", { amount: amount - this.rights, _had: this.disk.given[other.id][ctx.self.id] });
+      ctx.send(other, "Need", { amount: lacking, _had: this.disk.given[other.id][ctx.self.id] });
     ctx.after("1s", "giveUp", { call });
   }
   /** @type {(ctx: Context, call: number, amount: number) => void} */

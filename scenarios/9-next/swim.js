@@ -151,5 +151,5 @@ export const sentences = {
   noFalseDeath: "Only a member that has crashed is declared dead.",
   crashNoticed: "In the end all know of every member that is down.",
   expelledAlive: "Times a member heard of its own death and had to join again.",
-  crashUnnoticed: "How long members had not yet declared dead one that was down.",
+  crashUnnoticed: "How long a crash went unnoticed, added up over all members.",
 };

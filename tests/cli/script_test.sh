@@ -101,6 +101,15 @@ prints "waits fails: A has no nmae: did you mean name? (line 3)"
 expect 0 run meters.js --json
 prints '"fault": "A has no nmae'
 
+# Escrow asks for what all payments that wait lack.
+cat >payments.json <<'END'
+[{"at": "1s", "request": "pay", "node": "west", "arguments": {"amount": 50}},
+ {"at": "2s", "request": "pay", "node": "west", "arguments": {"amount": 10}},
+ {"at": "2.1s", "request": "pay", "node": "west", "arguments": {"amount": 10}}]
+END
+expect 0 run payment-escrow-shares --script payments.json
+[ "$(grep -c 'is OK' out)" = 3 ] || fail "a covered payment is refused"
+
 # A scenario may follow the parameters.
 expect 1 run --set fencing=token lease=4s lock-gc-pause --quiet
 prints "no_stale_write (always): holds"

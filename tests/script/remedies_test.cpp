@@ -123,6 +123,14 @@ TEST_CASE("remedies: SWIM notices every crash, and errs less often, but not neve
         failing_seeds(experiment(swim.compare), {"no_false_death"}, check::all_faults, 30));
 }
 
+TEST_CASE("remedies: a learner and a hand-over answer promptly under faults that delay nothing") {
+  constexpr check::FaultSet faults = clock_faults | set_of(FaultKind::duplicate);
+  for (const char* id : {"raft-learner", "raft-hand-over"}) {
+    CHECK(failing_seeds(experiment(id), {"prompt"}, faults, 30) == 0);
+    CHECK(failing_seeds(experiment(experiment(id).compare), {"prompt"}, faults, 10) > 5);
+  }
+}
+
 TEST_CASE("remedies: other parameters do what the lessons say") {
   for (const char* alone : {"deadlines=on", "breaker=on"})
     CHECK(at_end(changed("retry-storm", alone), "recovers") == PropertyStatus::holds);

@@ -283,6 +283,25 @@ TEST_CASE("why: what is violated, and what the step speaks of, stand above the o
   CHECK(violated < holding);
 }
 
+TEST_CASE("why: all of Raft's properties are in sight, and a click tells one in full") {
+  Harness window(1280, 800);
+  REQUIRE(window.app->open_scenario("raft-election").ok());
+  window.app->command("end");
+  window.frames(4);
+  const auto shows = [&](const std::string& name) {
+    const auto control = Harness::named(window.seen()["controls"], name);
+    return !control.is_null() && control["y"].get<double>() < 700;
+  };
+  const auto seen = window.seen();
+  for (const auto& property : seen["properties"]) {
+    const std::string name = property["name"];
+    CHECK_MESSAGE(shows("unfold." + name) != shows("what_if." + name), name);
+  }
+  REQUIRE(window.press("unfold.log_matching"));
+  window.frames(2);
+  CHECK(shows("what_if.log_matching"));
+}
+
 TEST_CASE("why: a verdict that came with the question is told, of whatever property") {
   Harness window;
   REQUIRE(window.app->open_scenario("lock-clock-jump").ok());

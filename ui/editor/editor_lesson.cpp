@@ -375,7 +375,7 @@ void edit_lesson(Editing& edit) {
     edit.column.end_card();
   }
   edit.column.skip(6);
-  const std::string now = duration_text(workspace.timeline->cursor_us());
+  const std::string now = clock_text(workspace.timeline->cursor_us());
   if (!edit.changed &&
       wide_button(edit, "lesson.add", Icon::plus, say(t().own_lesson.add_step, {now})))
     workspace.add_lesson_step();

@@ -236,7 +236,7 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
 
 // An experiment without a lesson can get one.
 void first_step(Workspace& workspace, Column& column) {
-  const std::string now = duration_text(workspace.timeline->cursor_us());
+  const std::string now = clock_text(workspace.timeline->cursor_us());
   const std::string label = say(t().own_lesson.add_step, {now});
   const ButtonLook look{.icon = Icon::plus, .label = label, .left = true, .type = Type::caption};
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));

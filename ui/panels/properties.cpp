@@ -230,6 +230,33 @@ std::vector<std::size_t> order_told(const Scene& scene) {
   return order;
 }
 
+// Where there are many, those with nothing to tell take a line each, so that all are in sight. The
+// one that was pressed last is told in full: false then.
+bool folded_line(Workspace& workspace, Column& column, std::size_t index, const Told& told) {
+  constexpr std::size_t cards_most = 5;
+  const std::string name = "unfold." + std::string(told.state->name);
+  const auto id = static_cast<int>(ImGui::GetID(name.c_str()));
+  ImGuiStorage& kept = *ImGui::GetStateStorage();
+  const ImGuiID unfolded = ImGui::GetID("unfolded");
+  if (workspace.session().properties().size() <= cards_most || told.broken || told.will_break ||
+      told.withheld || workspace.what_if.is_about(index) || kept.GetInt(unfolded) == id)
+    return false;
+  const Palette& p = palette();
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 28));
+  const Touch touch = touch_area(workspace.controls, name, row);
+  draw::card(list, row, p.line, touch.hovered ? p.hover : p.raised, px(7));
+  draw_icon(list, told.icon, {row.x + px(18), row.y + row.h / 2}, px(12), told.ink);
+  draw::text_in(list, {row.x + px(31), row.y, row.w - px(60), row.h}, Type::body, p.text,
+                in_plain_words(translated(told.state->name)));
+  draw_icon(list, Icon::chevron_down, {row.right() - px(16), row.y + row.h / 2}, px(11), p.muted);
+  if (touch.hovered)
+    tip(std::string(told.word) + ": " + in_plain_words(translated(told.state->sentence)));
+  if (touch.pressed) kept.SetInt(unfolded, id);
+  column.skip(4);
+  return true;
+}
+
 // One property; true when it led to another moment or run.
 bool property_card(Workspace& workspace, Column& column, std::size_t index) {
   const Palette& p = palette();
@@ -241,6 +268,7 @@ bool property_card(Workspace& workspace, Column& column, std::size_t index) {
   const std::string name(state.name);
   const float top = column.y();
   const bool meant = points_at(workspace, Highlight::Kind::property, now.name);
+  if (!meant && folded_line(workspace, column, index, how)) return false;
   column.begin_card(meant ? p.orange : how.broken ? with_alpha(p.vermilion, 0.55f) : 0);
   head_line(column, how, now.kind);
   column.paragraph(Type::body, p.text, in_plain_words(translated(now.sentence)));

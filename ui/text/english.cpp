@@ -417,7 +417,7 @@ constexpr Strings in_english{
     .found_opened = "Opened beside your run, which is kept. Step through it.",
     .found_too_long = "This run is too long for a link. Save it as a file instead.",
     .looking_at_found = "You are looking at a run that was found.",
-    .back_to = "Back to {}",
+    .back_to = "Back to \"{}\"",
     .check_nothing_there = "There is nothing to show there.",
     .check_no_answer = "The work ended without an answer.",
     .check_no_jobs = "Long work cannot be done here: the browser offers no Workers.",

@@ -433,7 +433,7 @@ constexpr Strings in_german{
         "Neben Ihrem Lauf geöffnet, der erhalten bleibt. Gehen Sie ihn Schritt für Schritt durch.",
     .found_too_long = "Dieser Lauf ist zu lang für einen Link. Sichern Sie ihn als Datei.",
     .looking_at_found = "Sie sehen einen gefundenen Lauf.",
-    .back_to = "Zurück zu {}",
+    .back_to = "Zurück zu „{}“",
     .check_nothing_there = "Dort gibt es nichts zu zeigen.",
     .check_no_answer = "Die Arbeit endete ohne Antwort.",
     .check_no_jobs = "Lange Arbeit geht hier nicht: der Browser bietet keine Worker an.",
