@@ -422,13 +422,18 @@ void write_code_marks(Writer& out, const Scene& scene) {
   out.key("ran").text(handler_at(session, trace, chosen)).key("faults").open('[');
   for (const PropertyState& state : scene.timeline->head().properties()) {
     const bool thrown = state.name == "no_fault" && state.standing == PropertyStatus::violated;
-    if (!thrown && state.witness.decided && !is_faulty(state.witness)) continue;
+    if (!thrown && !is_faulty(state.witness)) continue;
     out.open('{')
         .key("why")
         .text(state.witness.why)
         .key("event")
         .number(thrown ? state.first_event : no_event);
     out.key("at").text(duration_text(state.first_us)).close('}');
+  }
+  for (std::int64_t i = 0; scene.coding && i < std::ssize(session.protocol().meters); ++i) {
+    const std::string fault = scene.timeline->head().meter_fault(i);
+    if (!fault.empty())
+      out.open('{').key("why").text(fault).key("event").number(no_event).close('}');
   }
   const HandlerCalls calls = calls_of(session, trace, scene.listed_handler);
   out.close(']').key("listed").text(scene.listed_handler).key("count").number(calls.count);

@@ -55,9 +55,10 @@
   // experiment gets an entry of its own, so that Back leaves the experiment and not the page.
   let shown_link = '';
   let another = false;
-  let travelled = false;  // the run was opened by the address
+  let travelled = true;  // the next run is the first, or is opened by the address
 
   function show_link(link) {
+    if (link === shown_link) another = false;
     shown_link = link;
     const address = link || location.pathname + location.search;
     try {
@@ -86,6 +87,7 @@
       netsplit.open_scenario(link.slice(1)) : netsplit.open_link(link);
     if (opened) shown_link = link;
     else show_link(shown_link);
+    travelled &&= opened;
   }
 
   // --- The window as text ---------------------------------------------------------------------------------------

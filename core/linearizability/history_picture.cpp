@@ -111,6 +111,7 @@ std::string value_text(const History& history, std::int64_t value, std::size_t b
   const auto place = static_cast<std::size_t>(value);
   if (place >= history.texts.size()) return "nil";
   const std::string text = shortened(history.texts[place], bytes_max);
+  if (history.of_run) return text.empty() ? "nil" : text;
   return history.named ? text : "\"" + text + "\"";
 }
 

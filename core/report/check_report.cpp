@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
 #include "core/report/run_report.h"
+#include "core/run/faulty_property.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
 
@@ -40,6 +41,7 @@ bool holds_in_time(const Scenario& scenario, std::string_view property) {
 }
 
 bool is_as_expected(const Scenario& scenario, const check::CheckedProperty& property) {
+  if (is_faulty(property.witness)) return false;
   const auto expected = expected_of(scenario, property.name);
   // A cost of which the scenario says nothing is shown, and no more.
   const bool is_cost = property.kind == PropertyKind::budget && !expected;

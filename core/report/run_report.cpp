@@ -4,6 +4,7 @@
 
 #include "core/base/hash.h"
 #include "core/report/run_verdict.h"
+#include "core/run/faulty_property.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/meters.h"
@@ -132,6 +133,7 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
           state.standing == PropertyStatus::holds ||
           (state.standing == PropertyStatus::violated && state.kind != PropertyKind::always);
     }
+    if (is_faulty(state.witness)) one.as_expected = false;
     judged.push_back(std::move(one));
     known.emplace_back(state.name);
   }

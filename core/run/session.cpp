@@ -5,6 +5,7 @@
 
 #include "core/base/bytes.h"
 #include "core/base/names.h"
+#include "core/run/faulty_property.h"
 
 namespace netsplit {
 namespace {
@@ -233,6 +234,8 @@ void detail::judge(PropertyState& state, bool at_end, const Instant& now,
     Verdict verdict = check();
     if (verdict.holds) {
       decide(PropertyStatus::holds, std::move(verdict));
+    } else if (is_faulty(verdict)) {
+      decide(PropertyStatus::violated, std::move(verdict));
     } else if (at_end) {
       decide(PropertyStatus::violated, violated("This never happened in the run."));
     }

@@ -31,6 +31,26 @@ std::string place_of_refusal(std::string_view source, std::string_view refusal) 
          ", column " + std::to_string(at - before.rfind('\n')) + ": ";
 }
 
+// Two changes of one scenario. Of a key that both have changed the written one counts, but lines
+// that were added to the script by hand stay.
+Result<Scenario> merged(const Json& base, Json by_hand, Json written) {
+  const auto part = [](const Json& json, const std::string& key) {
+    return json.contains(key) ? json[key] : Json();
+  };
+  Json added = part(by_hand, "script");
+  for (const Json& line : part(base, "script")) {
+    std::size_t at = 0;
+    while (at < added.size() && added[at] != line) ++at;
+    if (at == added.size()) return Error{"the run has another script"};
+    added.erase(at);
+  }
+  for (const Json& line : added) written["script"].push_back(line);
+  for (auto at = by_hand.begin(); at != by_hand.end(); ++at) {
+    if (part(written, at.key()) == part(base, at.key())) written[at.key()] = at.value();
+  }
+  return scenario_of_json(written, "run", format_version);
+}
+
 }  // namespace
 
 bool is_javascript(std::string_view text) {
@@ -59,7 +79,7 @@ Result<Scenario> scenario_of_script(std::string_view source, std::string_view wh
   return Error{in + "code: " + place_of_refusal(source, scenario.error()) + scenario.error()};
 }
 
-Result<Scenario> with_script(const Scenario& scenario, std::string_view source) {
+Result<Scenario> with_script(const Scenario& scenario, std::string_view source, bool* lost) {
   const Result<ProtocolEntry> entry = protocol_in(source);
   if (!entry) return Error{entry.error()};
   const ProtocolInfo& after = *entry.value().info;
@@ -67,7 +87,17 @@ Result<Scenario> with_script(const Scenario& scenario, std::string_view source) 
   if (const std::string* was = scenario.setup.code.text.get()) {
     const Result<Scenario> own = scenario_of_script(*was, {});
     const bool untouched = own && scenario_json(own.value()) == scenario_json(scenario);
-    if (untouched || after.scenario != before.scenario) return scenario_of_script(source, {});
+    if (untouched || after.scenario != before.scenario) {
+      Result<Scenario> written = scenario_of_script(source, {});
+      if (untouched || !written) return written;
+      if (own) {
+        Result<Scenario> both = merged(scenario_json(own.value()), scenario_json(scenario),
+                                       scenario_json(written.value()));
+        if (both) return both;
+      }
+      if (lost != nullptr) *lost = true;
+      return written;
+    }
   }
   Json json = scenario_json(scenario);
   json["protocol"] = script_protocol;

@@ -17,9 +17,11 @@ bool is_javascript(std::string_view text);
 // Errors: what is wrong in the script or in its scenario, and where.
 Result<Scenario> scenario_of_script(std::string_view source, std::string_view where);
 
-// The same run with this source for its protocol; the source's own scenario where that is what
-// changed. Errors: as above, or after "run: " what the run names and the source does not have.
-Result<Scenario> with_script(const Scenario& scenario, std::string_view source);
+// The same run with this source for its protocol, and with what has changed in the source's own
+// scenario. Where the two do not fit together it is that scenario alone, and `lost` is set.
+// Errors: as above, or after "run: " what the run names and the source does not have.
+Result<Scenario> with_script(const Scenario& scenario, std::string_view source,
+                             bool* lost = nullptr);
 
 // A scenario's file may name its script's, which lies beside it: "code": {"file": "lock.js"}. Gives
 // the text with the script in place of the name; any other text as it is.

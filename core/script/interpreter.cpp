@@ -97,7 +97,9 @@ class QuickjsInterpreter final : public Interpreter {
 };
 
 std::string with_line(const Fault& fault) {
-  return fault.text + (fault.line > 0 ? " (line " + std::to_string(fault.line) + ")" : "");
+  if (fault.line == 0) return fault.text;
+  return fault.text + " (line " + std::to_string(fault.line) + ", column " +
+         std::to_string(fault.column) + ")";
 }
 
 // `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
@@ -174,10 +176,7 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   JSValueConst world = machine.world_object.get();
   const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
   const PropertyKind kind = machine.declaration.properties[property].kind;
-  if (value.failed()) {
-    const std::string why = with_line(machine.fault(function.get()));
-    return kind == PropertyKind::sometimes ? undecided(why) : faulty(why);
-  }
+  if (value.failed()) return faulty(with_line(machine.fault(function.get())));
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
     return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));

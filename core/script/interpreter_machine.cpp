@@ -191,6 +191,7 @@ Fault Machine::fault(JSValueConst blamed) {
   }
   if (interrupts_ > interrupts_max)
     fault.text = "this takes more than 5 million steps: does a loop never end?";
+  quickjs_count_steps_anew(context_);
   interrupts_ = 0;
   fault.text = one_line(std::move(fault.text));
   if (fault.line != 0) {

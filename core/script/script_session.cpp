@@ -78,10 +78,13 @@ bool ScriptSession::roles_talk(std::int32_t a, std::int32_t b) const {
 
 std::string ScriptSession::describe_operation(const OperationRecord& record) const {
   const auto said = script().interpreter().describe(EngineSurroundings(view()), record, false);
-  const std::string name(record.operation.name);
-  if (record.operation.argument == 0 && (name == "read" || name == "dequeue"))
-    return said.value_or(name);
-  return said.value_or(name + " " + std::to_string(record.operation.argument));
+  const Operation& asked = record.operation;
+  std::string text(asked.name);
+  if (asked.argument != 0 || (text != "read" && text != "dequeue"))
+    text += " " + std::to_string(asked.argument);
+  if (script().declaration().history == ObjectKind::key_value)
+    text += " (key " + std::to_string(asked.key) + ")";
+  return said.value_or(text);
 }
 
 std::string ScriptSession::describe_answer(const OperationRecord& record) const {

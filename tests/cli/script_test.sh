@@ -70,7 +70,7 @@ export const scenario = { nodes: { a: A } };
 END
 for command in run check "sweep --property neverOne --count 5 --faults none"; do
   expect 1 $command own/typo.js --set firstWait=2s
-  prints "The property itself fails: A has no nmae: did you mean name? (line 7)"
+  prints "The property itself fails: A has no nmae: did you mean name? (line 7, column 93)"
 done
 
 # A folder's scripts are run where they have a scenario; no report takes a script's place.
@@ -90,16 +90,21 @@ for name in lookup write; do
 done
 
 cat >meters.js <<'END'
-export class A { n = 7; }
+export class A { n = 7; start(ctx) { ctx.after("1s", "tick"); } tick() {} }
 export const meters = { good: (world) => world.first(A).n, bad: (world) => world.first(A).nmae };
 export const stopwatches = { waits: (world, node) => node.nmae };
 END
 expect 0 run meters.js
 prints "good: 7"
-prints "bad fails: A has no nmae: did you mean name? (line 2)"
-prints "waits fails: A has no nmae: did you mean name? (line 3)"
+prints "bad fails: A has no nmae: did you mean name? (line 2, column 91)"
+prints "waits fails: A has no nmae: did you mean name? (line 3, column 59)"
 expect 0 run meters.js --json
 prints '"fault": "A has no nmae'
+
+echo 'export class A {} export const sometimes = { it: (world) => world.first(A).nmae };' >never.js
+expect 1 run never.js
+prints "The property itself fails: A has no nmae"
+expect 1 check never.js
 
 # Escrow asks for what all payments that wait lack.
 cat >payments.json <<'END'

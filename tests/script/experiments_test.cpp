@@ -28,7 +28,7 @@ TEST_CASE("experiments: they are listed and searched without a script being read
                             {"handover", "raft-hand-over"},
                             {"lamport", "lamport"},
                             {"tombstones", "deleted-comes-back-tombstones"},
-                            {"swim", "failure-suspicion-swim"},
+                            {"swim", "failure-suspicion"},
                             {"chandy", "global-snapshot"},
                             {"byzantine", "byzantine-three"}}) {
     const std::vector<SearchHit> hits = search_library(meant.first);

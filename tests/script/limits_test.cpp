@@ -5,11 +5,12 @@ namespace netsplit::script::test::limits_test {
 
 TEST_CASE("script: what a built-in function goes through counts as steps") {
   for (const std::string work : {"a.includes(undefined)", "s.indexOf('x')", "s.slice(1)"}) {
-    check_fault(
-        "const a = Array.from({length: 8000}), s = 'x'.repeat(8000); "
-        "for (let i = 0; i < 6000; ++i) " +
-            work + ";",
-        "2:3 this takes more than 5 million steps");
+    SmallWorld world(
+        doing("const a = Array.from({length: 8000}), s = 'x'.repeat(8000); "
+              "for (let i = 0; i < 6000; ++i) " +
+              work + ";"));
+    const std::string fault = in_short(world.call("Go"));
+    CHECK_MESSAGE(fault.find("this takes more than 5 million steps") != fault.npos, work);
   }
 }
 

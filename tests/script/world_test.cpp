@@ -30,7 +30,8 @@ struct Seen {
 std::string with_always(std::string_view body) {
   return "export class Server { n = 1; list = [3, 1]; even() { return this.n % 2 === 0; } Go() {} "
          "}\n"
-         "export class Client { static shape = 'client'; of = null; }\n"
+         "export class Client { static shape = 'client'; of = null; "
+         "lead(ctx) { ctx.establish('led'); } }\n"
          "export const always = { it(world) { " +
          std::string(body) + " } };";
 }
@@ -79,7 +80,7 @@ TEST_CASE("script: a property looks, and changes nothing") {
 
 TEST_CASE("script: a property that cannot answer fails, and says why") {
   CHECK(answer("return world.first(Server).lst") ==
-        "The property itself fails: Server has no lst: did you mean list? (line 3)");
+        "The property itself fails: Server has no lst: did you mean list? (line 3, column 64)");
   CHECK(answer("return true").find("return why it does not hold") != std::string::npos);
   CHECK(answer("for (;;) {}").find("more than 5 million steps") != std::string::npos);
   CHECK(answer("return world.first(5)").find("expected a role") != std::string::npos);

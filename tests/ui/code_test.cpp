@@ -54,8 +54,22 @@ TEST_CASE("code: what was done to the run stays while its handlers are changed")
   CHECK(writer.seen()["time_us"] == 1'000'000);
   CHECK(writer.types(starter_with("server: Server", "bank: Server")).empty());
   CHECK(writer.link("alice", "bank")["state"] == "open");
-  writer.does({"undo"});  // keys are the editor's to undo
+  CHECK(writer.seen()["toast"].get<std::string>().starts_with("The scenario in the code"));
+  writer.does({"undo"});
+  CHECK(writer.node("alice")["caption"] == "is patient");
+  writer.does({"undo"});
   CHECK(writer.node("alice")["caption"] != "is patient");
+  CHECK(writer.link("alice", "server")["state"] == "cut");
+}
+
+TEST_CASE("code: what was done by hand stays while the scenario in the code is changed") {
+  Writer writer;
+  writer.does({"parameter:patience=2s", "seek:200000", "cut:alice,server", "seek:1000000"});
+  const auto parameters = writer.seen().at("parameters");
+  CHECK(writer.types(starter_with("server: Server", "server: Server, spare: Server")).empty());
+  CHECK(writer.link("alice", "spare")["state"] == "open");
+  CHECK(writer.link("alice", "server")["state"] == "cut");
+  CHECK(writer.seen()["parameters"] == parameters);
 }
 
 TEST_CASE("code: what does not fit is refused with its place, and the run stands") {

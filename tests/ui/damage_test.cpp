@@ -9,7 +9,7 @@ namespace {
 
 constexpr int side = 640;
 constexpr int screen = side * side;
-constexpr int tile = 20 * 20;
+constexpr int tile = 21 * 21;
 
 // Of a frame with so many dots, each in a tile that touches no other's, until they come round.
 int pixels_painted(Damage& damage, int dots, ImU32 color) {
@@ -19,10 +19,12 @@ int pixels_painted(Damage& damage, int dots, ImU32 color) {
   list.Flags |= ImDrawListFlags_AllowVtxOffset;
   list.PushClipRect({0, 0}, {side, side});
   for (int i = 0; i < dots; ++i) {
-    const ImVec2 at(static_cast<float>(i % 16 * 40 + 5), static_cast<float>(i / 16 % 16 * 40 + 5));
+    const ImVec2 at(static_cast<float>(i % 16 * 42 + 2), static_cast<float>(i / 16 % 16 * 42 + 2));
     list.AddRectFilled(at, {at.x + 5, at.y + 5}, color);
   }
+  ImVector<ImTextureData*> textures;
   ImDrawData frame;
+  frame.Textures = &textures;
   frame.DisplaySize = {side, side};
   frame.AddDrawList(&list);
   int pixels = 0;

@@ -83,6 +83,49 @@ lab.test('what cannot be read or run is told with its line, the page lives on, a
   await at.node('bank');
 }, options);
 
+lab.test('neither a new protocol nor another tab writes over what was written', async (at) => {
+  const starter = await begin(at, 'new');
+  const mine = starter.replace('My protocol', 'Mine');
+  await write(at, mine);
+  await at.shows((state) => state.scenario.title === 'Mine' && state.link, 'the address has it');
+  await at.rests();
+  await at.page.reload();
+  await says(at, '.cm-line', 'Mine');
+  const other = await at.new_page();
+  await other.page.goto(at.page.url());
+  await write(other, `${mine} unfinished(`);
+  await says(other, '#status', /last version that worked/);
+  await other.page.close();
+  await write(at, `${mine}// more`);
+  await at.shows((state) => state.link, 'the address follows');
+
+  await at.page.locator('#begin').press('Enter');
+  for (const key of ['ArrowDown', 'ArrowUp']) await at.page.keyboard.press(key);
+  assert.equal(await text(at), `${mine}// more`, 'arrows choose nothing');
+  await at.page.keyboard.press('Enter');
+  await write(at, `${starter}// another`);
+  await at.shows((state) => state.scenario.title === 'My protocol' && state.link, 'the address has the new one');
+  await at.page.goBack();
+  await at.shows((state) => state.scenario.title === 'Mine', 'Back leads to the first');
+  await begin(at, '');
+  await at.page.locator('#begin').click();
+  await at.page.locator('#offers button', { hasText: 'Mine' }).last().click();
+  assert.equal(await text(at), `${mine} unfinished(`);
+}, options);
+
+lab.test('an inherited handler has its events, and a property or meter that throws its place', async (at) => {
+  await begin(at, 'new');
+  const roles = 'class Base { n = 0;\nstart() { this.n = 1; } }\nexport class A extends Base {}\nexport class B extends Base {}\n';
+  await write(at, roles);
+  await at.page.locator('.cm-line', { hasText: 'start()' }).click();
+  await says(at, '#calls', 'start ran 2 times');
+  await says(at, '.ran', 'start()');
+  for (const group of ['always', 'sometimes', 'meters']) {
+    await write(at, `${roles}export const ${group} = { it: (world) =>\nworld.first(A).${group} };`);
+    await says(at, '#status', new RegExp(`Line 6, column 16: .*A has no ${group}`));
+  }
+}, options);
+
 lab.test('the first protocol: its counter is broken by a check in a Worker, and mended', async (at) => {
   await begin(at, 'lesson');
   for (const outcome of [/counts 1/, /Bob is there/, /counts 2/, /in this run/, /update is lost/, /in every order/]) {

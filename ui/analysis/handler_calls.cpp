@@ -43,10 +43,11 @@ std::string handler_at(const Session& session, const Trace& trace, EventIndex ev
 HandlerCalls calls_of(const Session& session, const Trace& trace, const std::string& handler) {
   constexpr std::size_t listed_max = 40;
   HandlerCalls calls;
+  const std::string wanted = "," + handler + ",";
   for (EventIndex at = trace.first(); at < trace.size() && !handler.empty(); ++at) {
     const std::string_view name = handler_called_by(session.protocol(), trace[at]);
-    if (name.empty() || !handler.ends_with(name) ||
-        with_role(session, trace[at].node, name) != handler)
+    if (name.empty() || wanted.find(name) == wanted.npos ||
+        wanted.find("," + with_role(session, trace[at].node, name) + ",") == wanted.npos)
       continue;
     ++calls.count;
     if (calls.listed.size() == listed_max) {

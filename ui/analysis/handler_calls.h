@@ -17,6 +17,7 @@ struct HandlerCalls {
   std::int64_t count = 0;
   std::vector<EventIndex> listed;  // some dozens, around the step that is looked at
 };
+// `handler` may be several with commas between, as of roles that inherit one method.
 HandlerCalls calls_of(const Session& session, const Trace& trace, const std::string& handler);
 
 }  // namespace netsplit::ui

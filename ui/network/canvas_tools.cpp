@@ -117,6 +117,7 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
 // only when there is one.
 std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
   const bool narrow = scene.places.form == Form::narrow;
+  const bool cramped = narrow || scene.places.canvas.w < px(500);  // as beside the code on a tablet
   const bool by_hand = scene.manual();
   const bool away = zoom_ != 1 || pan_.x != 0 || pan_.y != 0;
   const float side = px(narrow ? 44 : 32);
@@ -134,12 +135,12 @@ std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
   // While it is on, it says so.
   buttons.back().look.on = by_hand;
   if (by_hand) {
-    if (scene.places.view.w == 0) buttons.back().look.label = t().by_hand;
+    if (scene.places.view.w == 0 && (narrow || !cramped)) buttons.back().look.label = t().by_hand;
     buttons.back().width = std::max(side, button_width(buttons.back().look));
   }
-  if (!narrow) add("view.closer", find_command("zoom", "in"));
-  if (!narrow) add("view.further", find_command("zoom", "out"));
-  if (!narrow || away) add("view.fit", find_command("fit"));
+  if (!cramped) add("view.closer", find_command("zoom", "in"));
+  if (!cramped) add("view.further", find_command("zoom", "out"));
+  if (!cramped || away) add("view.fit", find_command("fit"));
   return buttons;
 }
 

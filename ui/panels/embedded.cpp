@@ -73,7 +73,14 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
   const Rect at{rect.right() - px(8) - full_w, y, full_w, side};
   if (workspace.host.open_in_full && button(workspace.controls, "full", at, full))
     workspace.host.open_in_full();
-  const float x = rect.x + px(64);
+  float x = rect.x + px(64);
+  if (workspace.scenario.setup.code.text) {
+    const ButtonLook code{
+        .icon = Icon::code, .label = t().code.heading, .tip = t().code.carried, .plain = true};
+    if (button(workspace.controls, "code.carried", {x - px(6), y, button_width(code), side}, code))
+      workspace.say_toast(std::string(t().code.carried));
+    x += button_width(code) + px(4);
+  }
   const std::string clock = clock_text(workspace.timeline->cursor_us(), 1);
   const float clock_w =
       draw::text_width(Type::mono_small, clock_text(workspace.session().setup().until_us, 1)) +

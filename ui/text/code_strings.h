@@ -7,7 +7,7 @@ namespace netsplit::ui {
 
 struct CodeStrings {
   std::string_view heading, carried, show, save, about_lesson, no_twin, unknown, in_the_page,
-      loading;
+      loading, replaced;
 };
 
 inline constexpr CodeStrings code_in_english{
@@ -27,6 +27,7 @@ inline constexpr CodeStrings code_in_english{
         "The editor and its lesson are in the page. Here, netsplit new mine.js writes a protocol "
         "for any editor.",
     .loading = "This run carries code: its interpreter is on its way.",
+    .replaced = "The scenario in the code has replaced this run. Undo brings it back.",
 };
 
 inline constexpr CodeStrings code_in_german{
@@ -47,6 +48,7 @@ inline constexpr CodeStrings code_in_german{
         "Den Editor und seine Lektion hat die Webseite. Hier schreibt netsplit new mine.js ein "
         "Protokoll für jeden Editor.",
     .loading = "Dieser Lauf bringt Code mit: Sein Interpreter wird geladen.",
+    .replaced = "Das Szenario im Quelltext hat diesen Lauf ersetzt. Rückgängig holt ihn zurück.",
 };
 
 }  // namespace netsplit::ui

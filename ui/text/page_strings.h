@@ -40,7 +40,7 @@ namespace netsplit::ui {
   TEXT(code_new) TEXT(code_lesson) TEXT(code_gossip) TEXT(code_lease_lock) TEXT(code_raft) \
   TEXT(code_two_phase_commit) TEXT(code_kept) TEXT(code_download) TEXT(code_hint) \
   TEXT(code_keys) TEXT(code_search) TEXT(code_place) TEXT(code_last_good) \
-  TEXT(code_own_scenario) TEXT(code_not_judged) TEXT(code_thrown) TEXT(code_no_event) \
+  TEXT(code_own_scenario) TEXT(code_no_result) TEXT(code_thrown) TEXT(code_no_event) \
   TEXT(code_one_event) TEXT(code_events) TEXT(first_1) TEXT(first_2) TEXT(first_3) TEXT(first_4) \
   TEXT(first_5) TEXT(first_6) TEXT(first_next) TEXT(first_skip) TEXT(first_end)
 // clang-format on

@@ -32,7 +32,7 @@ Scenario run_to_change(const Workspace& workspace) {
 }
 
 Result<Scenario> changed_scenario(const Workspace& workspace, const std::string& source,
-                                  CodeChange change) {
+                                  CodeChange change, bool& lost) {
   if (change == CodeChange::begun || !workspace.open()) return scenario_of_script(source, {});
   Scenario run = run_to_change(workspace);
   if (change == CodeChange::forked) {
@@ -44,7 +44,7 @@ Result<Scenario> changed_scenario(const Workspace& workspace, const std::string&
              workspace.session().protocol().scenario.find("\"chapter\"") == std::string::npos) {
     run = without_librarys_words(run);
   }
-  return with_script(run, source);
+  return with_script(run, source, &lost);
 }
 
 // Whoever writes wants to see what is to come, and a fault before playing reaches it.
@@ -70,16 +70,19 @@ bool has_twin(const Scene& scene) {
 bool shows_code(const Scene& scene) { return scene.coding && code_of(scene) != nullptr; }
 
 Status change_code(Workspace& workspace, const std::string& source, CodeChange change) {
-  const Result<Scenario> scenario = changed_scenario(workspace, source, change);
+  bool lost = false;
+  const Result<Scenario> scenario = changed_scenario(workspace, source, change, lost);
   if (!scenario) return Error{scenario.error()};
   const bool stays = change != CodeChange::begun && workspace.open();
   const Time looking_us = stays ? workspace.timeline->cursor_us() : 0;
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
   // The run before may not have come as far yet as the reader was.
   const std::optional<PendingSeek> heading = stays ? workspace.pending_seek : std::nullopt;
-  const Status done = stays && change == CodeChange::typed ? workspace.replace_run(scenario.value())
-                                                           : workspace.start(scenario.value());
+  const Status done = stays && change == CodeChange::typed
+                          ? workspace.replace_run(scenario.value(), lost)
+                          : workspace.start(scenario.value());
   if (!done) return done;
+  if (lost) workspace.say_toast(std::string(t().code.replaced));
   look_ahead(*workspace.timeline);
   if (heading ? heading->to_end : at_end)
     workspace.to_end();

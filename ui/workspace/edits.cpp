@@ -142,6 +142,7 @@ void Workspace::bring_back(const UndoState& what) {
     Result<Timeline> again = Timeline::open(what.scenario.setup, make_session);
     if (!again) return say_toast(again.error(), Tone::bad);
     show_run(what.scenario, std::move(again).value());
+    leave_address();
   } else if (timeline->find_branch(what.branch) != nullptr &&
              timeline->head(what.branch).setup() == what.scenario.setup) {
     keep_scenario();

@@ -17,15 +17,23 @@ std::optional<UndoState> exchange(std::vector<UndoState>& from, std::vector<Undo
 }  // namespace
 
 void UndoStack::push(UndoState before) {
+  typing_ = false;
   future_.clear();
   if (past_.size() == depth_max) past_.erase(past_.begin());
   past_.push_back(std::move(before));
 }
 
+void UndoStack::push_typed(UndoState before, bool lost) {
+  if (lost || !typing_) push(std::move(before));
+  typing_ = true;
+}
+
 std::optional<UndoState> UndoStack::undo(UndoState now) {
+  typing_ = false;
   return exchange(past_, future_, std::move(now));
 }
 std::optional<UndoState> UndoStack::redo(UndoState now) {
+  typing_ = false;
   return exchange(future_, past_, std::move(now));
 }
 

@@ -25,6 +25,8 @@ class UndoStack {
 
   // A change was made to `before`. What had been undone can no longer be redone.
   void push(UndoState before);
+  // Likewise, of code. Such changes in a row are undone together, back to one that `lost` work.
+  void push_typed(UndoState before, bool lost);
   bool can_undo() const { return !past_.empty(); }
   bool can_redo() const { return !future_.empty(); }
   // The state to go to; `now` is kept for the way back. Nothing when there is none.
@@ -33,6 +35,7 @@ class UndoStack {
 
  private:
   std::vector<UndoState> past_, future_;
+  bool typing_ = false;
 };
 
 }  // namespace netsplit::ui

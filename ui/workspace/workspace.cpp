@@ -26,11 +26,17 @@ void Workspace::show_run(const Scenario& what, Timeline run) {
   ++generation;
 }
 
+void Workspace::leave_address() {
+  last_link.clear();
+  if (host.other_run) host.other_run();
+}
+
 Status Workspace::start(const Scenario& what) {
   Result<Timeline> started = Timeline::open(what.setup, make_session);
   if (!started) return Error{started.error()};
   if (open()) undo_stack.push(work());
   show_run(what, std::move(started).value());
+  leave_address();
   library_open = false;
   coding = false;
   set_speed(static_cast<double>(what.speed_ppm) / 1e6);
@@ -42,13 +48,12 @@ Status Workspace::start(const Scenario& what) {
   return Done{};
 }
 
-Status Workspace::replace_run(const Scenario& what) {
+Status Workspace::replace_run(const Scenario& what, bool lost) {
   Result<Timeline> started = Timeline::open(what.setup, make_session);
   if (!started) return Error{started.error()};
   if (what.speed_ppm != scenario.speed_ppm) set_speed(static_cast<double>(what.speed_ppm) / 1e6);
-  const bool was_linked = linked_run == opened;
+  undo_stack.push_typed(work(), lost);
   show_run(what, std::move(started).value());
-  if (was_linked) linked_run = opened;
   // Variants stay beside it, as far as the protocol still has them.
   const std::vector<std::string> variants = std::exchange(compared, {});
   compared_shown = {};
@@ -152,8 +157,6 @@ void Workspace::advance(double dt_s) {
       // Of a run that no link holds the address says nothing: a reload then finds what was kept.
       if (const std::string link = text ? text.value() : std::string(); link != last_link) {
         last_link = link;
-        if (linked_run != opened && host.other_run) host.other_run();
-        linked_run = opened;
         host.link_changed(last_link);
       }
     }

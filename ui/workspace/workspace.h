@@ -44,14 +44,13 @@ struct Workspace : Scene {
   bool recording = false;                 // until playing stops
   double link_due_s = 1e18;               // when the host learns of the changed link
   std::string last_link;
-  std::uint64_t linked_run = 1;  // which of the opened ones `last_link` is of
 
   Status open_scenario(std::string_view id);
   Status open_link(std::string_view text);
   Status open_file(std::string_view text, std::string_view name);
   Status start(const Scenario& what);
-  // In place of the open one, and looked at in the same way; nothing to undo.
-  Status replace_run(const Scenario& what);
+  // In place of the open one, and looked at in the same way. Undone as UndoStack::push_typed says.
+  Status replace_run(const Scenario& what, bool lost);
   // From here on this run is the one that is open; where a reader stands in it is left alone.
   void show_run(const Scenario& what, Timeline run);
 
@@ -167,6 +166,7 @@ struct Workspace : Scene {
   double pace();
   void play_on(double dt_s);
   void judge_final_properties();
+  void leave_address();
   void keep_scenario();
   void take_scenario();
   UndoState work() const;

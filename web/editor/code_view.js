@@ -62,10 +62,11 @@ export function rewrite(view, text) {
  * @param {string} sentence
  */
 export function fault_in(state, sentence) {
-  const [place = '', number, column = '0', other] = sentence.match(/^.*?line (\d+)(?:, column (\d+))?: | \(line (\d+)\)$/) ?? [];
+  const [place = '', number, column = '0'] = sentence.match(/ \(line (\d+), column (\d+)\)$/) ??
+    sentence.match(/^.*?line (\d+)(?:, column (\d+))?: /) ?? [];
   const message = sentence.replace(place, '').replace(/^(code|run): /, '');
   if (!place) return { message };
-  const line = state.doc.line(Math.min(Math.max(Number(number ?? other), 1), state.doc.lines));
+  const line = state.doc.line(Math.min(Math.max(Number(number), 1), state.doc.lines));
   const from = Math.min(line.from + (Number(column) ? Number(column) - 1 : line.text.search(/\S|$/)), line.to);
   return { message, place: { from, to: state.wordAt(from)?.to ?? from, line: line.number, column: from - line.from + 1 } };
 }

@@ -4,11 +4,14 @@ import { setDiagnostics } from '@codemirror/lint';
 import { EditorSelection } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { code_state, fault_in, rewrite } from './code_view.js';
-import { keep_draft, kept_draft } from './draft.js';
+import { keep_draft, keep_visit, kept_drafts, last_visit } from './draft.js';
 import { button, element, fill, words } from './elements.js';
 import { beginning } from './first_protocol.js';
-import { find_handler, handler_name, mark_handler, methods_in } from './handlers.js';
+import { find_handler, mark_handler, methods_in } from './handlers.js';
 import { LessonPanel } from './lesson_panel.js';
+import { Offers } from './offers.js';
+
+/** @typedef {import('./draft.js').KeptDraft} KeptDraft */
 
 const change = { typed: 0, forked: 1, begun: 2 };  // CodeChange in ui/workspace/code_edit.h
 const rest_ms = 600;  // half a word is no fault yet
@@ -20,7 +23,9 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(BUNDLED.style);
 root.adoptedStyleSheets = [sheet];
 
-const bar = element('div', { id: 'bar', className: 'row' });
+const offers = new Offers((what) => open(what, change.begun));
+const actions = element('div', { className: 'row' });
+const bar = element('div', { id: 'bar', className: 'row' }, offers.opener, actions);
 const status = element('div', { id: 'status', role: 'status' });
 const calls = element('div', { id: 'calls' });
 const view = new EditorView({ root });
@@ -28,11 +33,13 @@ const lesson = new LessonPanel((source) => {
   rewrite(view, source);
   run();
 });
-root.append(bar, lesson.element, view.dom, status, calls);
+root.append(bar, offers.list, lesson.element, view.dom, status, calls);
 
 let running = '';       // the source that the window has
 let refusal = '';       // why it does not have the text
 let edited = false;     // since this source came into the editor
+/** @type {KeptDraft | undefined} */
+let draft;              // as it was kept last
 let run_took_ms = 0;
 let run_timer = 0;
 let rest_timer = 0;     // runs while somebody types
@@ -42,8 +49,9 @@ let shown = { run: -1, ran: '', fault: '', place: '', open: false };
 const text = () => view.state.doc.toString();
 
 function keep() {
-  if (edited) keep_draft({ text: text(), running, address: location.hash });
-  keep_draft({ lesson: lesson.step, open: shown.open });
+  const title = running.match(/\btitle = (["'`])(.{1,60}?)\1/)?.[2] ?? 'protocol.js';
+  if (edited) draft = keep_draft({ text: text(), running, address: location.hash, title }, draft);
+  keep_visit({ lesson: lesson.step, open: shown.open });
 }
 
 /** @type {(source: string, how: number) => string} Why not, or nothing. */
@@ -82,7 +90,7 @@ function method_at_cursor() {
 
 function list_calls() {
   const method = method_at_cursor();
-  netsplit.command('handler', method ? handler_name(method) : '');
+  netsplit.command('handler', method?.handlers.join() ?? '');
 }
 
 function play() {
@@ -102,9 +110,14 @@ function close() {
   document.getElementById('canvas')?.focus();
 }
 
-/** @param {string} source Another protocol, which the window has. */
-function take(source) {
+/** @param {string} source */
+const draft_of = (source) => kept_drafts().find((one) => one.running === source);
+
+/** @type {(source: string, kept?: KeptDraft) => void} Another protocol, which the window has, and what was typed in it since. */
+function take(source, kept) {
   clearTimeout(run_timer);
+  if (edited && draft?.text !== text()) keep();
+  draft = kept;
   running = source;
   refusal = shown.ran = shown.fault = '';
   edited = false;
@@ -114,20 +127,19 @@ function take(source) {
       if (update.docChanged) typed();
       if (update.selectionSet) list_calls();
     })));
+  if (kept && kept.text !== source) rewrite(view, kept.text);
 }
 
-/** @param {string} what "lesson", "kept", or one of the bundled sources; with nothing the script that is open. */
+/** @param {string | KeptDraft} what "lesson", a draft, or one of the bundled sources; with nothing the script that is open. */
 function open(what, how = what === 'new' || what === 'lesson' ? change.begun : change.forked) {
-  const draft = kept_draft();
   if (what) {
-    const source = { ...BUNDLED.sources, lesson: beginning, kept: draft.running }[what] ?? '';
+    const source = typeof what === 'string' ? { ...BUNDLED.sources, lesson: beginning }[what] ?? '' : what.running;
     const why_not = hand_over(source, how);
     if (why_not) return netsplit.say(why_not);
-    take(source);
+    take(source, typeof what === 'string' ? undefined : what);
   }
   follow(netsplit.mirror());
   if (what === 'lesson') lesson.go_to(0);
-  if ((!what || what === 'kept') && !edited && draft.text && draft.running === running) rewrite(view, draft.text);
   // A phone's keyboard would cover what there is to read.
   wants_focus = what !== 'lesson' && !matchMedia('(pointer: coarse)').matches;
   list_calls();
@@ -135,26 +147,18 @@ function open(what, how = what === 'new' || what === 'lesson' ? change.begun : c
 
 /** @param {string} address Goes on where the last visit ended, if this is its run. */
 function resume(address) {
-  const draft = kept_draft();
+  const step = last_visit().lesson ?? -1;
   const source = Module.ccall('page_code', 'string');
-  const is_draft = draft.running === source || draft.address === address;
-  if (!source || !(is_draft || source === beginning || Object.values(BUNDLED.sources).includes(source))) return;
-  take(source);
-  if (is_draft && draft.text) rewrite(view, draft.text);
-  lesson.go_to(draft.lesson ?? -1);
+  const kept = kept_drafts().find((one) => one.running === source || (address && one.address === address));
+  if (!source || !(kept || source === beginning || Object.values(BUNDLED.sources).includes(source))) return;
+  take(source, kept);
+  lesson.go_to(step);
   netsplit.command('code');
 }
 
 function show_bar() {
-  const offers = ['new', 'lesson', ...Object.keys(BUNDLED.sources).slice(1), ...kept_draft().running ? ['kept'] : []];
-  const begin = element('select', { id: 'begin', ariaLabel: words('code_begin') },
-    element('option', { value: '' }, words('code_begin')),
-    ...offers.map((value) => element('option', { value }, words(`code_${value}`))));
-  begin.onchange = () => {
-    open(begin.value, change.begun);
-    begin.value = '';
-  };
-  fill(bar, begin, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
+  fill(offers.opener, element('span', {}, words('code_begin')));
+  fill(actions, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
 }
 
 /** @param {CodeMarks} marks */
@@ -174,7 +178,7 @@ function show_fault(marks) {
   if (place) said.prepend(button('fault', words('code_place', place.line, place.column), go_there, 'link'), ' ');
   const remedy = refusal.startsWith('run: ') ? button('own', words('code_own_scenario'), () => run(change.begun), 'link') :
     !thrown ? words('code_last_good') :
-      thrown.event < 0 ? words('code_not_judged') :
+      thrown.event < 0 ? words('code_no_result') :
         button(`thrown-${thrown.event}`, words('code_thrown', thrown.at), () => netsplit.command('event', thrown.event), 'link');
   fill(status, said, element('p', { className: 'muted' }, remedy));
 }
@@ -182,7 +186,7 @@ function show_fault(marks) {
 /** @param {CodeMarks} marks */
 function show_calls(marks) {
   const method = method_at_cursor();
-  if (!method || handler_name(method) !== marks.listed) {
+  if (!method || method.handlers.join() !== marks.listed) {
     return fill(calls, element('p', {}, words('code_hint'), ' ', element('span', { className: 'keys' }, words('code_keys'))));
   }
   const count = words(['code_no_event', 'code_one_event'][marks.count] ?? 'code_events', method.name, marks.count);
@@ -193,11 +197,11 @@ function show_calls(marks) {
 /** @param {Mirror} state */
 function follow(state) {
   const marks = state.code;
-  if (shown.open !== Boolean(marks?.shown)) keep_draft({ open: shown.open = !shown.open });
+  if (shown.open !== Boolean(marks?.shown)) keep_visit({ open: shown.open = !shown.open });
   if (!marks?.shown) return;
   if (shown.run !== marks.run) {
     const source = Module.ccall('page_code', 'string');
-    if (source !== running) take(source);
+    if (source !== running) take(source, draft_of(source));
   }
   if (shown.run !== marks.run || shown.ran !== marks.ran) {
     const method = find_handler(view.state, marks.ran);

@@ -4,37 +4,45 @@ import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 
 /** @typedef {import('@codemirror/state').EditorState} EditorState */
-/** @typedef {{role: string, name: string, from: number, to: number}} Method */
+/**
+ * `handlers` as the window names them, "lock_service.Acquire": of its class, and of each that inherits it.
+ * @typedef {{role: string, name: string, from: number, to: number, handlers: string[]}} Method
+ */
+
+/** @param {string} name */
+const snake_case = (name) => name.replace(/([^A-Z])([A-Z])/g, '$1_$2').toLowerCase();
 
 /** @param {EditorState} state */
 export function methods_in(state) {
   /** @type {Method[]} */
   const methods = [];
+  /** @type {Map<string, string>} */
+  const bases = new Map();
   /** @param {import('@lezer/common').SyntaxNode | null} [node] */
   const text = (node) => node ? state.sliceDoc(node.from, node.to) : '';
   (ensureSyntaxTree(state, state.doc.length) ?? syntaxTree(state)).iterate({
     enter({ name, node, from, to }) {
+      if (name === 'ClassDeclaration') bases.set(text(node.getChild('VariableDefinition')), text(node.getChild('VariableName')));
       if (name !== 'MethodDeclaration') return true;
       const role = text(node.parent?.parent?.getChild('VariableDefinition'));
-      methods.push({ role, name: text(node.getChild('PropertyDefinition')), from, to });
+      methods.push({ role, name: text(node.getChild('PropertyDefinition')), from, to, handlers: [] });
       return false;
     },
   });
+  /** @type {Map<string, Map<string, Method>>} by class and name; a class stands after its base */
+  const known = new Map();
+  for (const [role, base] of bases) {
+    const own = new Map(known.get(base));
+    for (const method of methods) if (method.role === role) own.set(method.name, method);
+    for (const [name, { handlers }] of own) handlers.push(`${snake_case(role)}.${/^[A-Z]/.test(name) ? name : snake_case(name)}`);
+    if (!own.has('restart')) own.get('start')?.handlers.push(`${snake_case(role)}.restart`);
+    known.set(role, own);
+  }
   return methods;
 }
 
-/** @param {string} name */
-const snake_case = (name) => name.replace(/([^A-Z])([A-Z])/g, '$1_$2').toLowerCase();
-
-/** @param {Method} method As the window names it: "lock_service.Acquire", "client.give_up". */
-export const handler_name = ({ role, name }) => `${snake_case(role)}.${/^[A-Z]/.test(name) ? name : snake_case(name)}`;
-
 /** @type {(state: EditorState, handler: string) => Method | undefined} */
-export function find_handler(state, handler) {
-  const methods = methods_in(state);
-  return methods.find((method) => handler_name(method) === handler) ??
-    methods.find((method) => handler_name(method) === handler.replace(/\.restart$/, '.start'));
-}
+export const find_handler = (state, handler) => methods_in(state).find(({ handlers }) => handlers.includes(handler));
 
 /** @type {import('@codemirror/state').StateEffectType<Method | undefined>} */
 export const mark_handler = StateEffect.define();

@@ -7,6 +7,7 @@ export class LessonPanel {
   #told = element('div', { className: 'told', ariaLive: 'polite', tabIndex: 0 });
   #buttons = element('div', { className: 'row' });
   #done = false;
+  #skipped = false;  // the step before: the code lacks what this one builds on
   step = -1;  // outside of the lesson
 
   /** @param {(source: string) => void} write puts a source into the editor and runs it. */
@@ -17,6 +18,7 @@ export class LessonPanel {
 
   /** @param {number} step */
   go_to(step) {
+    this.#skipped = this.step >= 0 && step > 0 && !this.#done;
     this.step = steps[step] ? step : -1;
     this.#done = false;
     this.follow(netsplit.mirror());
@@ -24,7 +26,7 @@ export class LessonPanel {
 
   #show_me() {
     const { write, command } = steps[this.step];
-    if (write) this.write(source_after(this.step));
+    if (write || this.#skipped) this.write(source_after(this.step));
     if (command?.[0] === 'check' && !netsplit.mirror().checker.open) netsplit.command('checks');
     if (command) netsplit.command(...command);
   }
