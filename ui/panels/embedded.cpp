@@ -75,8 +75,7 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
     workspace.host.open_in_full();
   float x = rect.x + px(64);
   if (workspace.scenario.setup.code.text) {
-    const ButtonLook code{
-        .icon = Icon::code, .label = t().code.heading, .tip = t().code.carried, .plain = true};
+    const ButtonLook code{.icon = Icon::code, .label = t().code.heading, .plain = true};
     if (button(workspace.controls, "code.carried", {x - px(6), y, button_width(code), side}, code))
       workspace.say_toast(std::string(t().code.carried));
     x += button_width(code) + px(4);

@@ -85,7 +85,9 @@ function typed() {
 
 function method_at_cursor() {
   const at = view.state.selection.main.head;
-  return methods_in(view.state).find(({ from, to }) => view.state.doc.lineAt(from).from <= at && at <= to);
+  const line = view.state.doc.lineAt(at);
+  const in_line = methods_in(view.state).filter(({ from, to }) => from <= line.to && line.from <= to);
+  return in_line.find(({ to }) => at <= to) ?? in_line.at(-1);
 }
 
 function list_calls() {
