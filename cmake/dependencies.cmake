@@ -56,6 +56,7 @@ target_include_directories(imgui SYSTEM PUBLIC ${imgui_SOURCE})
 target_compile_definitions(imgui PUBLIC
   IMGUI_DISABLE_OBSOLETE_FUNCTIONS IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS
   IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS
+  ImDrawIdx=unsigned  # a panel may have more than 65535 vertices, and WebGL cannot offset indices
   $<$<BOOL:${EMSCRIPTEN}>:IMGUI_DISABLE_FILE_FUNCTIONS>)
 netsplit_borrowed(imgui)
 if(NETSPLIT_SANITIZE)  # its triangles are a third of a frame; what we hand it is still watched

@@ -67,6 +67,8 @@ void side_column(const char* name, const Rect& rect, float margin_css, Fill fill
 void run_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (workspace.check_open && workspace.places.form != Form::narrow)
     return checker_panel(workspace, column);
+  if (std::exchange(panels.opened, workspace.opened) != workspace.opened && !workspace.coding)
+    ImGui::SetScrollY(0);
   compare_panel(workspace, workspace.controls, column);
   // Whoever picks a node wants to look inside it, not to scroll for it.
   const bool picked = workspace.open() && workspace.selected_node != nobody;
@@ -350,7 +352,9 @@ void App::frame(double dt_seconds) {
   if (!panels_->history.keyboard(workspace)) keyboard(workspace);
   workspace.controls.begin_frame();
   if (io.MouseDelta.x != 0 || io.MouseDelta.y != 0 || io.MouseWheel != 0 ||
-      ImGui::IsAnyMouseDown() || ImGui::IsMouseReleased(0) || ImGui::IsMouseReleased(1)) {
+      ImGui::IsAnyMouseDown() || ImGui::IsMouseReleased(0) || ImGui::IsMouseReleased(1) ||
+      ImGui::IsKeyPressed(ImGuiKey_Enter) || ImGui::IsKeyPressed(ImGuiKey_KeypadEnter) ||
+      !io.InputQueueCharacters.empty()) {
     workspace.touched_s = workspace.now_s;
   }
   // A host that slept hands over a long time; effects must not be over before they are seen.
@@ -404,6 +408,11 @@ bool App::animating() const {
 bool App::checking() const { return is_checking(*workspace_) || panels_->history.working(); }
 
 void App::keep() { workspace_->keep(); }
+
+void App::leave(bool for_another_run) {
+  workspace_->tell_link();
+  if (for_another_run) panels_->history.close(*workspace_);
+}
 
 std::string App::mirror() const { return panels_->history.mirror(ui_state_json(*workspace_)); }
 

@@ -68,6 +68,8 @@ class App {
   std::string mirror() const;
   // Saves the work now: the page may never come back.
   void keep();
+  // The host is about to go elsewhere, and learns of a changed link at once.
+  void leave(bool for_another_run);
 
   // The run as it is drawn, as SVG on a light ground: for a printer.
   std::string picture();

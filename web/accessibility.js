@@ -57,13 +57,38 @@
   let another = false;
   let travelled = true;  // the next run is the first, or is opened by the address
 
+  // An entry that is being left can no longer be changed: its last link waits under the entry's name until it is visited again.
+  const new_entry = () => `netsplit entry ${Math.random()}`;
+  let entry = history.state?.entry ?? new_entry();
+  let leaving = false;
+
+  function last_link(link = '') {
+    try {
+      const before = sessionStorage.getItem(entry);
+      if (link) sessionStorage.setItem(entry, link);
+      else sessionStorage.removeItem(entry);
+      return before;
+    } catch {
+      return null;
+    }
+  }
+
+  function leave(for_another_run) {
+    if (!netsplit.running) return;
+    leaving = true;
+    Module._page_leave(for_another_run);
+    leaving = false;
+  }
+
   function show_link(link) {
+    if (leaving) return another || last_link(link);
     if (link === shown_link) another = false;
     shown_link = link;
     const address = link || location.pathname + location.search;
     try {
-      if (another && link) history.pushState(null, '', address);
-      else history.replaceState(null, '', address);
+      if (another && link) history.pushState({ entry: entry = new_entry() }, '', address);
+      else history.replaceState({ entry }, '', address);
+      last_link();
       another = false;
     } catch { /* some browsers allow only so many changes; the next one will stand */ }
   }
@@ -76,7 +101,7 @@
 
   // "#v1.…" is a run, "#lock-fenced" an experiment. What cannot be opened changes nothing but earns a sentence.
   function open_address(address) {
-    const link = new URL(address).hash;
+    const link = last_link() ?? new URL(address).hash;
     if (link === shown_link) return;
     if (link.length < 2) {
       shown_link = '';
@@ -86,7 +111,7 @@
     const opened = /^#[a-z0-9][a-z0-9-]*$/.test(link) && !/^#v\d/.test(link) ?
       netsplit.open_scenario(link.slice(1)) : netsplit.open_link(link);
     if (opened) shown_link = link;
-    else show_link(shown_link);
+    show_link(shown_link);
     travelled &&= opened;
   }
 
@@ -277,6 +302,8 @@
   }
 
   function show(state) {
+    // Back leaves a recorded history for the run.
+    if (state.history && !history.state?.judged) history.pushState({ entry, judged: true }, '');
     if (state.language !== netsplit.language) netsplit.speak(state.language);
     if (state.told_in !== listed_in) fill_library(state.told_in);
     set_text(by_id('mirror-status'), state.toast);
@@ -377,6 +404,11 @@
     by_id('notice-close').addEventListener('click', () => {
       netsplit.say('');
       by_id('canvas').focus();
+    });
+    addEventListener('pagehide', () => leave(false));
+    addEventListener('popstate', (event) => {
+      leave(true);
+      entry = event.state?.entry ?? new_entry();
     });
     // The event's own address: the window may have written its run into the page's since.
     addEventListener('hashchange', (event) => open_address(event.newURL));

@@ -28,6 +28,10 @@
     }
     // As it is: a history may be packed, or in another encoding. The program takes it.
     netsplit.file = new Uint8Array(await file.arrayBuffer());
+    // An address, also as desktops save one.
+    const text = file.size < link_longest ? new TextDecoder().decode(netsplit.file) : '';
+    const [, link, id] = text.match(/^\s*(?:\[InternetShortcut\]\s+URL=)?https?:[^\s#]*(?:(#v\d+\.\S+)|#([a-z0-9-]+))/) ?? [];
+    if (link || id) return link ? netsplit.open_link(link) : netsplit.open_scenario(id);
     string_call('open_file', file.name.slice(0, 200));
   };
 
@@ -222,7 +226,7 @@
   function listen_to_files() {
     const dropping = (on) => document.body.classList.toggle('dropping', on);
     addEventListener('dragover', (event) => {
-      if (![...event.dataTransfer.types].includes('Files')) return;
+      if (!event.dataTransfer.types.some((type) => type === 'Files' || type === 'text/uri-list')) return;
       event.preventDefault();
       event.dataTransfer.dropEffect = 'copy';
       dropping(true);
@@ -230,9 +234,10 @@
     addEventListener('dragleave', (event) => { if (!event.relatedTarget) dropping(false); });
     addEventListener('drop', (event) => {
       dropping(false);
-      if (!event.dataTransfer.files.length) return;
+      const link = event.dataTransfer.getData('text/uri-list');
+      if (!event.dataTransfer.files.length && !link) return;
       event.preventDefault();
-      netsplit.open_file(event.dataTransfer.files[0]);
+      netsplit.open_file(event.dataTransfer.files[0] ?? new File([link], link.trim()));
     });
   }
 

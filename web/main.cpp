@@ -11,6 +11,7 @@
 #include <emscripten/html5.h>
 #include <imgui.h>
 #include <imgui_impl_opengl3.h>
+#include <imgui_internal.h>
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
@@ -130,7 +131,7 @@ void draw() {
   const double now_ms = emscripten_get_now();
   // A page that rested, or whose tab was hidden, has not lived through the pause.
   const double since_s = (now_ms - page.drawn_ms) / 1000;
-  const double dt_s = page.resting || since_s > 1 ? 1.0 / 60 : since_s;
+  const double dt_s = page.resting || (since_s > 1 && !page.app->seeking()) ? 1.0 / 60 : since_s;
   page.drawn_ms = now_ms;
   ImGuiIO& io = ImGui::GetIO();
   io.DeltaTime = static_cast<float>(std::max(dt_s, 1e-5));
@@ -234,6 +235,7 @@ ui::Host host() {
   host.keep = [](const std::string& text) { js_keep(text.c_str()); };
   js_kept();
   host.kept = page.kept;
+  host.kept_now = [] { return js_kept(), page.kept; };
   host.jobs = jobs_in_workers();
   host.reduced_motion = js_matches("(prefers-reduced-motion: reduce)") != 0;
   host.prefers_light = js_matches("(prefers-color-scheme: light)") != 0;
@@ -351,6 +353,14 @@ EMSCRIPTEN_KEEPALIVE void page_restore() {
   if (!open_or_wait([] { return page.app->restore(); })) page.app->start();
 }
 EMSCRIPTEN_KEEPALIVE void page_keep() { page.app->keep(); }
+EMSCRIPTEN_KEEPALIVE void page_leave(int for_another_run) {
+  if (ImGui::GetIO().WantTextInput) {  // what is being typed counts as entered
+    ImGui::ClearActiveID();
+    draw_now();
+  }
+  page.app->leave(for_another_run != 0);
+  wake();
+}
 EMSCRIPTEN_KEEPALIVE int page_open_file(const char* name) {
   return open_or_wait([bytes = taken_file(), name = std::string(name)] {
     return page.app->open_file(bytes, name).ok();

@@ -150,9 +150,11 @@ int worth_of(const Words& words, std::string_view word) {
 
 bool says_little(std::string_view word) {
   constexpr std::string_view little[] = {
-      "a",   "an",   "and", "are", "do",  "does", "for", "how",  "in",  "is",  "it",
-      "of",  "on",   "or",  "the", "to",  "what", "why", "with", "das", "der", "die",
-      "ein", "eine", "im",  "ist", "mit", "oder", "und", "von",  "was", "wie", "zu"};
+      "a",    "an",        "and",         "are",      "do",       "does", "for", "how",
+      "in",   "is",        "it",          "of",       "on",       "or",   "the", "to",
+      "what", "why",       "with",        "das",      "der",      "die",  "ein", "eine",
+      "im",   "ist",       "mit",         "oder",     "und",      "von",  "was", "wie",
+      "zu",   "algorithm", "algorithmus", "protocol", "protokoll"};
   return std::find(std::begin(little), std::end(little), word) != std::end(little);
 }
 

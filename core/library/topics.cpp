@@ -69,7 +69,7 @@ constexpr Topic all_topics[] = {
      "raft-read-index raft-lease-read raft-lease-margin raft-stale-read"},
     {"Linearizability",
      "linearizable, strong consistency, atomic register, stale read, Herlihy, "
-     "Wing, ABD, Attiya",
+     "Wing, ABD, Attiya, Jepsen",
      "quorum-not-linearizable quorum-write-back raft-stale-read partition-split-brain"},
     {"Quorums",
      "quorum, majority, N R W, R + W > N, sloppy quorum, hinted handoff, read repair, "

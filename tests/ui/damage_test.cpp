@@ -16,7 +16,6 @@ int pixels_painted(Damage& damage, int dots, ImU32 color) {
   ImDrawListSharedData shared;
   ImDrawList list(&shared);
   list._ResetForNewFrame();
-  list.Flags |= ImDrawListFlags_AllowVtxOffset;
   list.PushClipRect({0, 0}, {side, side});
   for (int i = 0; i < dots; ++i) {
     const ImVec2 at(static_cast<float>(i % 16 * 42 + 2), static_cast<float>(i / 16 % 16 * 42 + 2));

@@ -60,7 +60,7 @@ TEST_CASE("first screen: a topic is found by what one types, and a protocol can 
   window.app->command("free_play:raft");
   window.frames(3);
   CHECK(window.seen()["nodes"].size() >= 3);
-  CHECK(window.seen()["editing"] == "nodes");
+  CHECK(window.seen()["editing"] == "");  // on a phone it would cover them
   window.app->command("free_play:rfat");
   window.frames(1);
   CHECK(window.seen()["toast"] == "There is no protocol \"rfat\"; did you mean \"raft\"?");

@@ -300,6 +300,9 @@ TEST_CASE("why: all of Raft's properties are in sight, and a click tells one in 
   REQUIRE(window.press("unfold.log_matching"));
   window.frames(2);
   CHECK(shows("what_if.log_matching"));
+  REQUIRE(window.press("unfold.log_matching"));
+  window.frames(2);
+  CHECK_FALSE(shows("what_if.log_matching"));
 }
 
 TEST_CASE("why: a verdict that came with the question is told, of whatever property") {

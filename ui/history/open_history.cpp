@@ -124,7 +124,7 @@ void begin(Jobs& jobs, OpenHistory& history) {
 
 FileKind kind_of_file(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
-  if (first == text.npos) return FileKind::scenario;
+  if (first == text.npos) return FileKind::unknown;
   const std::string_view from = text.substr(first);
   if (is_link(from.substr(0, from.find_last_not_of(" \t\r\n") + 1))) return FileKind::link;
   // Whatever else is Jepsen's, the reader of histories has a sentence for.

@@ -102,6 +102,10 @@ Status HistoryPanel::open_path(Workspace& workspace, const std::string& path) {
   return open_file(workspace, bytes.value(), path.substr(path.find_last_of('/') + 1));
 }
 
+void HistoryPanel::close(Workspace& workspace) {
+  if (history_.shown()) history_.close(*workspace.host.jobs);
+}
+
 bool HistoryPanel::follow(Workspace& workspace) {
   if (!history_.shown()) return false;
   if (workspace.opened != opened_) history_.close(*workspace.host.jobs);

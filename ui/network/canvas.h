@@ -47,6 +47,7 @@ class Canvas : private NetworkDrawing {
   void press_row(Workspace& workspace, const InboxRow& row);
   void finish_knife(Workspace& workspace);
   void finish_lasso(Workspace& workspace);
+  void step_aside(const Scene& scene);
   void keep_places(Workspace& workspace);
   std::vector<NodeId> nodes_in_lasso(const Scene& scene) const;
   std::int64_t island_at(ImVec2 point) const;

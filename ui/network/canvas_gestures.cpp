@@ -99,8 +99,34 @@ void Canvas::end_drag(Workspace& workspace) {
   if (!moved_) return press(workspace, pressed_on_);
   if (was == Drag::knife) finish_knife(workspace);
   if (was == Drag::lasso) finish_lasso(workspace);
-  if (was == Drag::node) keep_places(workspace);
+  if (was == Drag::node) {
+    step_aside(workspace);
+    keep_places(workspace);
+  }
   if (was == Drag::clock) workspace.set_drift(dragged_, drift_of_drag());
+}
+
+// A node that is dropped on another takes the nearest free place, if there is one.
+void Canvas::step_aside(const Scene& scene) {
+  ImVec2& dropped = places_[static_cast<std::size_t>(dragged_.value)];
+  // A few nodes shrink while two are close, and shall grow again.
+  const float least = places_.size() <= 8 ? px(90) : 0;
+  const float apart = std::max(least, 2.6f * scene.network.node_radius / zoom_);
+  const ImVec2 unit{1000 * apart / area_.w, 1000 * apart / area_.h};
+  constexpr float golden_angle = 2.39996f;
+  for (int i = 0; i < 400; ++i) {
+    const float angle = golden_angle * static_cast<float>(i);
+    const float away = 0.15f * std::sqrt(static_cast<float>(i));
+    const ImVec2 at{std::clamp(dropped.x + away * std::cos(angle) * unit.x, 0.f, 1000.f),
+                    std::clamp(dropped.y + away * std::sin(angle) * unit.y, 0.f, 1000.f)};
+    const auto covers = [&](const ImVec2& other) {
+      return &other != &dropped &&
+             length({(other.x - at.x) / unit.x, (other.y - at.y) / unit.y}) < 1;
+    };
+    if (std::any_of(places_.begin(), places_.end(), covers)) continue;
+    dropped = at;
+    return;
+  }
 }
 
 // Where nodes were dragged to goes into the scenario, and with it into files and links. Of a few

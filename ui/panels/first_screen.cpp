@@ -85,7 +85,9 @@ void ways_page(Workspace& workspace, StartState& state, Column& column) {
   const std::string count = std::to_string(course().size());
   const std::string about = done == 0 ? say(t().start_about, {count})
                                       : say(t().start_progress, {std::to_string(done), count});
-  if (entry(workspace, column, {"start.course", Icon::play, t().start_here, about, true})) {
+  if (entry(workspace, column, {"start.course", Icon::play, t().start_here, about, true}) ||
+      (workspace.controls.focus.empty() && ImGui::IsKeyPressed(ImGuiKey_Enter, false) &&
+       !ImGui::IsWindowAppearing())) {
     // Who begins plays at once; who has begun sees what is done.
     if (done == 0 && next != nullptr) return open(workspace, next->scenario);
     workspace.start_page = Page::course;

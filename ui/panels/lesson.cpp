@@ -72,6 +72,13 @@ void question(Workspace& workspace, Column& column, std::size_t index, bool now)
           translated(workspace.scenario, step.question));
   column.skip(now ? 6 : 2);
   const LessonPlayer::Truth* truth = truth_of(workspace, index);
+  // On a phone short answers share a row, so that all are in sight.
+  const float pitch =
+      (column.width() - px(indent_css - 6)) / static_cast<float>(step.answers.size());
+  bool in_row = workspace.places.form == Form::narrow;
+  for (const std::string& answer : step.answers)
+    in_row &= draw::text_width(Type::body, translated(workspace.scenario, answer)) + px(58) < pitch;
+  Rect row;
   for (std::size_t i = 0; now && i < step.answers.size(); ++i) {
     const bool mine = guessed && picked->second == i;
     const bool right = truth != nullptr && truth->right == i;
@@ -82,14 +89,16 @@ void question(Workspace& workspace, Column& column, std::size_t index, bool now)
     if (truth != nullptr && mine && !right) look.icon = Icon::cross;
     const float height =
         button_height(look, column.width() - px(indent_css), row_height(workspace));
-    const Rect r = indented(column, height);
+    if (!in_row || i == 0) row = indented(column, height + px(6));
+    const Rect r = in_row
+                       ? Rect{row.x + pitch * static_cast<float>(i), row.y, pitch - px(6), height}
+                       : Rect{row.x, row.y, row.w, height};
     const std::string name = "answer." + std::to_string(index) + "." + std::to_string(i);
     if (button(workspace.controls, name, r, look) && !guessed) return pick_answer(workspace, i);
     if (mine || right) {
       const ImU32 ink = truth == nullptr ? p.sky : right ? p.green : p.vermilion;
       draw::frame(ImGui::GetWindowDrawList(), r, ink, px(7), px(1.5f));
     }
-    column.skip(6);
   }
   if (guessed) return verdict(workspace, column, index, now);
   if (now) column.skip(2);
@@ -173,13 +182,15 @@ float paging(Workspace& workspace, const Column& column) {
   const float y = column.y() + px(10) - side / 2;
   const float x = column.x() + column.width() - 2 * side;
   const std::size_t place = workspace.lesson.place;
-  if (button(
-          workspace.controls, "lesson.previous", {x, y, side, side},
-          {.icon = Icon::step_back, .tip = t().does_lesson, .plain = true, .enabled = place > 0}))
+  if (button(workspace.controls, "lesson.previous", {x, y, side, side},
+             {.icon = Icon::step_back,
+              .tip = t().tip_step_before,
+              .plain = true,
+              .enabled = place > 0}))
     workspace.command("lesson_previous", {});
   if (button(workspace.controls, "lesson.next", {x + side, y, side, side},
              {.icon = Icon::step,
-              .tip = t().does_lesson,
+              .tip = t().tip_step_after,
               .plain = true,
               .enabled = place + 1 < steps}))
     workspace.command("lesson_next", {});
@@ -213,7 +224,10 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
     const bool seen = area.y > top && area.bottom() + below < top + ImGui::GetWindowHeight();
     // A phone's sheet has room for the step and its question, not for what was before.
     const float lead = workspace.places.form == Form::narrow ? 0.02f : 0.3f;
-    if (!seen) ImGui::SetScrollFromPosY(area.y - top, lead);
+    // But for what came of a guess.
+    const float verdict_h =
+        answers == 0 && state.picked.count(index - 1) != 0 && lead < 0.1f ? px(60) : 0;
+    if (!seen) ImGui::SetScrollFromPosY(area.y - verdict_h - top, lead);
   }
   const Touch touch = touch_area(workspace.controls, "lesson." + std::to_string(index), area);
   if (touch.hovered && !now) draw::fill(list, area, with_alpha(p.hover, 0.5f), px(6));
@@ -347,8 +361,10 @@ void lesson_panel(Workspace& workspace, Column& column) {
   const std::uint64_t generation = workspace.generation;
   for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i)
     step_panel(workspace, column, i);
-  stagings_panel(workspace, column);
-  if (generation == workspace.generation) next_panel(workspace, column);
+  // After the last step the way on comes first.
+  const bool at_end = workspace.lesson.place + 1 >= workspace.scenario.lesson.size();
+  (at_end ? next_panel : stagings_panel)(workspace, column);
+  if (generation == workspace.generation) (at_end ? stagings_panel : next_panel)(workspace, column);
   column.skip(10);
 }
 

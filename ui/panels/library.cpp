@@ -94,7 +94,10 @@ void library_panel(Workspace& workspace, LibraryState& state, Column& column) {
   state.opened = workspace.opened;
   column.heading(t().library);
   // Whoever has opened an experiment reads its lesson; on a phone the list follows the lesson.
+  const bool was_open = workspace.library_open;
   if (workspace.open() && !touch_sized && !library_switch(workspace, column)) return;
+  // What is typed next is looked for, and is no shortcut.
+  if (workspace.library_open && !was_open && !workspace.touch) ImGui::SetKeyboardFocusHere();
   if (found_ones(workspace, state, column, touch_sized)) return;
   const auto scenarios = netsplit::catalogue();
   for (std::size_t first = 0; first < scenarios.size();) {

@@ -76,7 +76,8 @@ struct Panels {
   ClockPlot clock_plot;
   LibraryState library;
   TopBarState transport;
-  NodeId inspected;  // that the column was last scrolled up for
+  NodeId inspected;          // that the column was last scrolled up for
+  std::uint64_t opened = 0;  // likewise, the run
   EditorState editor;
   PaletteState palette;
   PathState path;

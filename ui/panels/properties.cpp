@@ -231,7 +231,7 @@ std::vector<std::size_t> order_told(const Scene& scene) {
 }
 
 // Where there are many, those with nothing to tell take a line each, so that all are in sight. The
-// one that was pressed last is told in full: false then.
+// one that was pressed last is told in full below: false then.
 bool folded_line(Workspace& workspace, Column& column, std::size_t index, const Told& told) {
   constexpr std::size_t cards_most = 5;
   const std::string name = "unfold." + std::string(told.state->name);
@@ -239,8 +239,9 @@ bool folded_line(Workspace& workspace, Column& column, std::size_t index, const 
   ImGuiStorage& kept = *ImGui::GetStateStorage();
   const ImGuiID unfolded = ImGui::GetID("unfolded");
   if (workspace.session().properties().size() <= cards_most || told.broken || told.will_break ||
-      told.withheld || workspace.what_if.is_about(index) || kept.GetInt(unfolded) == id)
+      told.withheld || workspace.what_if.is_about(index))
     return false;
+  const bool open = kept.GetInt(unfolded) == id;
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 28));
@@ -249,12 +250,13 @@ bool folded_line(Workspace& workspace, Column& column, std::size_t index, const 
   draw_icon(list, told.icon, {row.x + px(18), row.y + row.h / 2}, px(12), told.ink);
   draw::text_in(list, {row.x + px(31), row.y, row.w - px(60), row.h}, Type::body, p.text,
                 in_plain_words(translated(told.state->name)));
-  draw_icon(list, Icon::chevron_down, {row.right() - px(16), row.y + row.h / 2}, px(11), p.muted);
-  if (touch.hovered)
+  draw_icon(list, open ? Icon::chevron_up : Icon::chevron_down,
+            {row.right() - px(16), row.y + row.h / 2}, px(11), p.muted);
+  if (touch.hovered && !open)
     tip(std::string(told.word) + ": " + in_plain_words(translated(told.state->sentence)));
-  if (touch.pressed) kept.SetInt(unfolded, id);
+  if (touch.pressed) kept.SetInt(unfolded, open ? 0 : id);
   column.skip(4);
-  return true;
+  return !open;
 }
 
 // One property; true when it led to another moment or run.

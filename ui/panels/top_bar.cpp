@@ -117,7 +117,12 @@ void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
   if (entered || (was_editing && !state.editing_seed)) {
     std::uint64_t value = 0;
     const auto parsed = std::from_chars(state.seed, state.seed + std::strlen(state.seed), value);
-    if (parsed.ec == std::errc()) workspace.set_seed(value);
+    if (parsed.ec == std::errc() && *parsed.ptr == 0) {
+      workspace.set_seed(value);
+    } else {
+      workspace.say_toast(std::string(t().seed_refused), Tone::bad);
+      if (entered) ImGui::SetKeyboardFocusHere(-1);
+    }
   }
 }
 

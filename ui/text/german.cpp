@@ -37,6 +37,7 @@ constexpr Strings in_german{
     .tip_share = "Einen Link kopieren, der diesen Lauf Ereignis für Ereignis wiederholt",
     .tip_speed = "Simulierte Zeit je wirklicher Zeit; ziehen oder das Mausrad drehen",
     .tip_seed = "Ein anderer Seed zieht andere Laufzeiten, Verluste und Entscheidungen",
+    .seed_refused = "Ein Seed ist eine ganze Zahl von 0 bis 18446744073709551615.",
 
     .select = "Auswählen",
     .cut = "Schneiden",
@@ -259,7 +260,9 @@ constexpr Strings in_german{
     .network_tab = "Lektion",
     .time_tab = "Zeit",
     .run_tab = "Details",
-    .answer_later = "Das zeigt sich bei {}.",
+    .tip_step_before = "Der Schritt davor",
+    .tip_step_after = "Der nächste Schritt",
+    .answer_later = "Das zeigt sich bis {}.",
     .answer_said = "Ihre Antwort: {}.",
     .answer_right = "Richtig: {}.",
     .answer_wrong = "Der Lauf sagt: {}.",

@@ -27,7 +27,7 @@ struct Strings {
       network;
   // transport
   std::string_view play, pause, step, step_back, share, seed, show_panels, show_library, tip_play,
-      tip_pause, tip_step, tip_step_back, tip_restart, tip_share, tip_speed, tip_seed;
+      tip_pause, tip_step, tip_step_back, tip_restart, tip_share, tip_speed, tip_seed, seed_refused;
   // tools
   std::string_view select, cut, pause_tool, crash_tool, tip_select, tip_cut, tip_pause_tool,
       tip_crash;
@@ -74,8 +74,8 @@ struct Strings {
   std::string_view hint_play, hint_cut, hint_back, hint_play_brief, hint_cut_brief, hint_back_brief;
   // empty states and the rest
   std::string_view no_scenario, no_scenario_help, message_line, sent_arrives, sent_held,
-      sent_waiting, close, network_tab, time_tab, run_tab, answer_later, answer_said, answer_right,
-      answer_wrong, next_experiment, moments, event_line;
+      sent_waiting, close, network_tab, time_tab, run_tab, tip_step_before, tip_step_after,
+      answer_later, answer_said, answer_right, answer_wrong, next_experiment, moments, event_line;
   // the network's tools, menus and marks
   std::string_view by_hand, partition_tool, clock_tool, tip_partition, tip_clock, tip_by_hand,
       tip_closer, tip_further, tip_fit, apart_both, apart_not_heard, apart_deaf, apart_each,

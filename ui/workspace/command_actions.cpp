@@ -278,6 +278,7 @@ Status choose_reading_pace(Workspace& w, std::string_view argument) {
 
 Status record(Workspace& w, std::string_view) {
   if (!w.host.record) return Error{std::string(t().no_recorder)};
+  if (w.over()) w.seek_time(0);
   w.play(true);
   if (!w.playing) return Done{};
   w.host.record(true);
@@ -313,7 +314,9 @@ Status play_freely(Workspace& w, std::string_view what) {
   const Status started = w.start(made.value());
   if (!started) return started;
   w.changed();
-  // What comes next is to add nodes, or to ask one of those that are there.
+  // What comes next is to add nodes, or to ask one of those that are there. On a phone the editor
+  // would cover them.
+  if (comma == what.npos && w.places.form == Form::narrow) return Done{};
   return edit(w, "nodes");
 }
 

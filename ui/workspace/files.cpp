@@ -75,7 +75,11 @@ void Workspace::save_picture(bool png) {
 }
 
 void Workspace::keep() {
-  if (!host.keep) return;
+  if (!host.keep || embedded) return;
+  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : "")) {
+    for (const std::string& id : other.value().done)
+      if (!saved.has_read(id)) saved.done.push_back(id);
+  }
   // A run that no link holds is saved as the file that opens it.
   if (open()) {
     const Result<std::string> link = encode_share_link(link_of_run());

@@ -37,6 +37,7 @@ struct Host {
   std::function<Result<std::string>(const std::string& name, const std::string& bytes)> save_file;
   // Keeps a text (ui/workspace/saved_session.h) for the next visit, which finds it in `kept`.
   std::function<void(const std::string&)> keep;
+  std::function<std::string()> kept_now = {};  // another window may have kept its own since
   // A page shows its own dialogue and hands the file to App::open_file.
   std::function<void()> choose_file;
   // A page fetches what experiments and protocols say in German, and hands it to

@@ -34,6 +34,8 @@ void Workspace::leave_address() {
 Status Workspace::start(const Scenario& what) {
   Result<Timeline> started = Timeline::open(what.setup, make_session);
   if (!started) return Error{started.error()};
+  tell_link();
+  toast = {};
   if (open()) undo_stack.push(work());
   show_run(what, std::move(started).value());
   leave_address();
@@ -150,18 +152,21 @@ void Workspace::advance(double dt_s) {
     host.record(false);
     say_toast(std::string(t().recorded), Tone::good);
   }
-  if (now_s >= link_due_s && !playing && !pending_seek) {
-    link_due_s = 1e18;
-    if (open() && host.link_changed) {
-      const Result<std::string> text = encode_share_link(link_of_run());
-      // Of a run that no link holds the address says nothing: a reload then finds what was kept.
-      if (const std::string link = text ? text.value() : std::string(); link != last_link) {
-        last_link = link;
-        host.link_changed(last_link);
-      }
+  if (now_s >= link_due_s && !pending_seek) tell_link();
+}
+
+void Workspace::tell_link() {
+  if (std::exchange(link_due_s, 1e18) > 1e17 || !open()) return;
+  if (host.link_changed) {
+    const Result<std::string> text = encode_share_link(link_of_run());
+    // Of a run that no link holds the address says nothing: a reload then finds what was kept.
+    if (const std::string link = text ? text.value() : std::string();
+        link != last_link || link.empty()) {
+      last_link = link;
+      host.link_changed(last_link);
     }
-    if (open()) keep();
   }
+  keep();
 }
 
 void Workspace::changed() { link_due_s = now_s + 0.4; }

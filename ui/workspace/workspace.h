@@ -128,6 +128,7 @@ struct Workspace : Scene {
   void choose_theme(ThemeChoice choice);
   // Hands what outlasts this visit to the host, with the work as it stands.
   void keep();
+  void tell_link();  // to the host, if it is due to learn of a change
   // The run that the lesson is about, in place of the changed one.
   void show_original();
   void undo();

@@ -1,0 +1,64 @@
+// What was done is there again, however soon and in whatever way the page was left.
+/* global netsplit */
+import assert from 'node:assert/strict';
+import { laboratory } from './browser.mjs';
+
+const lab = laboratory();
+const alone = { alone: true };
+const is_down = (name) => (state) => state.nodes.find((node) => node.name === name)?.condition === 'down';
+
+lab.test('a change outlasts a reload and Back in the same instant', async (at) => {
+  await at.open('#raft-election');
+  await at.shows((state) => state.scenario.id === 'raft-election' && state.link, 'the address has the run');
+  await Promise.all([at.page.waitForEvent('load'), at.page.evaluate(() => {
+    netsplit.command('play');
+    netsplit.command('crash', 's2');
+    location.reload();
+  })]);
+  await at.started();
+  await at.shows(is_down('s2'), 'the crash is there after the reload');
+  await at.command('open', 'lock-fenced');
+  await at.shows((state) => state.link, 'the next has an entry of its own');
+  await at.page.evaluate(() => {
+    netsplit.command('crash', 'bob');
+    history.back();
+  });
+  await at.shows(is_down('s2'), 'Back leads to the link');
+  await at.page.goForward();
+  await at.shows(is_down('bob'), 'and Forward to the last change');
+}, alone);
+
+lab.test('what is being typed outlasts a reload, and an embedded page leaves it alone', async (at) => {
+  await at.command('lesson_add');
+  await at.type('Half a thought');
+  await at.rests();
+  const is_mine = (state) => state.lesson.title === 'Half a thought';
+  await at.page.reload();
+  await at.started();
+  await at.shows(is_mine, 'the title is there');
+  await at.open('?embed#gossip');
+  await at.shows((state) => state.link, 'the embedded run has come to rest');
+  await at.open();
+  await at.shows(is_mine, 'the plain address has the work');
+}, alone);
+
+lab.test('a lesson stays read when an older tab keeps its work', async (at) => {
+  const other = await at.new_page();
+  await other.open('#2pc-commit');
+  await other.command('end');
+  const kept = () => at.page.evaluate(() => netsplit.kept());
+  await at.until(async () => (await kept()).includes('2pc-commit'), 'it is read');
+  await other.page.close();
+  await at.command('theme', 'dark');
+  assert.match(await kept(), /dark[^]*2pc-commit/);
+}, alone);
+
+lab.test('Back leaves a recorded history for the run, and a saved address opens', async (at) => {
+  const drop = (name, text) => at.page.locator('#mirror-file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await drop('h.csv', 'process,type,f,value\n0,invoke,write,1\n0,ok,write,1\n');
+  await at.until(() => at.page.evaluate(() => history.state?.judged), 'it has an entry');
+  await at.page.goBack();
+  await at.shows((state) => !state.history, 'the run is back');
+  await drop('run.url', `[InternetShortcut]\r\nURL=${at.url}#2pc-commit\r\n`);
+  await at.shows((state) => state.scenario.id === '2pc-commit', 'its experiment is open');
+}, alone);
