@@ -5,27 +5,27 @@ import { laboratory } from './browser.mjs';
 
 const lab = laboratory();
 const alone = { alone: true };
-const is_down = (name) => (state) => state.nodes.find((node) => node.name === name)?.condition === 'down';
+const is_cut = (name) => ({ links }) => links.some(({ from, to, state }) => state === 'cut' && [from, to].includes(name));
 
 lab.test('a change outlasts a reload and Back in the same instant', async (at) => {
   await at.open('#raft-election');
   await at.shows((state) => state.scenario.id === 'raft-election' && state.link, 'the address has the run');
   await Promise.all([at.page.waitForEvent('load'), at.page.evaluate(() => {
     netsplit.command('play');
-    netsplit.command('crash', 's2');
+    netsplit.command('cut', 's1,s2');
     location.reload();
   })]);
   await at.started();
-  await at.shows(is_down('s2'), 'the crash is there after the reload');
+  await at.shows(is_cut('s2'), 'the cut is there after the reload');
   await at.command('open', 'lock-fenced');
   await at.shows((state) => state.link, 'the next has an entry of its own');
   await at.page.evaluate(() => {
-    netsplit.command('crash', 'bob');
+    netsplit.command('cut', 'bob,lock');
     history.back();
   });
-  await at.shows(is_down('s2'), 'Back leads to the link');
+  await at.shows(is_cut('s2'), 'Back leads to the link');
   await at.page.goForward();
-  await at.shows(is_down('bob'), 'and Forward to the last change');
+  await at.shows(is_cut('bob'), 'and Forward to the last change');
 }, alone);
 
 lab.test('what is being typed outlasts a reload, and an embedded page leaves it alone', async (at) => {
