@@ -108,6 +108,7 @@ netsplit_patch_quickjs("*plen = atom_count;" "*plen = atom_count; count_elements
 netsplit_patch_quickjs("ctx->interrupt_counter = JS_INTERRUPT_COUNTER_INIT;\n    if (rt->interrupt_handler) {"
   "while (ctx->interrupt_counter <= 0) {\n ctx->interrupt_counter += JS_INTERRUPT_COUNTER_INIT;\n if (rt->interrupt_handler)")
 netsplit_patch_quickjs("unlikely(sp < rt->stack_limit)" "unlikely(sp < rt->stack_limit || calls_are_too_deep(rt))")
+netsplit_patch_quickjs("val = JS_GetProperty(ctx, sp[-1], " "val = field_of(ctx, sp[-1], ")  # for speed
 netsplit_patch_quickjs("#elif defined(EMSCRIPTEN)\n    return 0;\n" "")  # memory is counted in wasm too
 file(CONFIGURE OUTPUT ${quickjs_counted} CONTENT "${text}" @ONLY)
 add_library(quickjs STATIC core/script/quickjs_inside.c
@@ -116,7 +117,7 @@ target_include_directories(quickjs SYSTEM PUBLIC ${quickjs_SOURCE}
   PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED}/quickjs)
 target_compile_definitions(quickjs PRIVATE _GNU_SOURCE CONFIG_VERSION="${quickjs_VERSION}"
   $<$<BOOL:${EMSCRIPTEN}>:EMSCRIPTEN>)
-target_compile_options(quickjs PRIVATE $<IF:$<CONFIG:Debug>,-O1;-g0,-O2>)
+target_compile_options(quickjs PRIVATE $<IF:$<CONFIG:Debug>,-O1;-g0,-O3>)
 if(EMSCRIPTEN)
   target_compile_options(quickjs PRIVATE -Os -finline-functions)
 endif()

@@ -53,9 +53,7 @@ void add_numbers(Machine& machine) {
     machine.add_function(prototype, "toJSON", 0, kind == PackedKind::node ? text : value);
     if (kind == PackedKind::node) {
       machine.add_getter(prototype, "name", text);
-      machine.add_getter(prototype, "id", value);
     } else {
-      machine.add_getter(prototype, "value", value);
       machine.add_function(prototype, "next", 0, beside, 1);
       machine.add_function(prototype, "previous", 0, beside, -1);
     }

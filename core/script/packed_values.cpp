@@ -110,6 +110,11 @@ JSValue PackedValues::find_or_make(const Number& key) {
       context_, number_prototypes_[static_cast<std::size_t>(key.kind)], number_class());
   if (JS_IsException(made)) return made;
   JS_SetOpaque(made, new Number(key));
+  if (JS_DefinePropertyValueStr(context_, made, key.kind == PackedKind::node ? "id" : "value",
+                                JS_NewInt64(context_, key.number), 0) < 0) {
+    JS_FreeValue(context_, made);
+    return JS_EXCEPTION;
+  }
   JS_PreventExtensions(context_, made);
   numbers_.emplace(key, JS_VALUE_GET_PTR(made));
   return made;

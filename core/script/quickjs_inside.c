@@ -22,6 +22,7 @@ static double power(double base, double exponent) {
 static int calls_are_too_deep(JSRuntime* rt);
 static void count_elements(JSContext* ctx, uint32_t count);
 static JSClassCall counted_call;
+static inline JSValue field_of(JSContext* ctx, JSValueConst object, JSAtom name);
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
@@ -33,6 +34,17 @@ static int calls_are_too_deep(JSRuntime* rt) {
   int depth = 0;
   for (JSStackFrame* frame = rt->current_stack_frame; frame; frame = frame->prev_frame) depth++;
   return depth >= QUICKJS_CALLS_MAX;
+}
+
+/* As JS_GetProperty, without a call where the object or its prototypes hold a plain value. */
+static force_inline JSValue field_of(JSContext* ctx, JSValueConst object, JSAtom name) {
+  for (JSObject* at = JS_IsObject(object) ? JS_VALUE_GET_OBJ(object) : NULL; at;) {
+    JSProperty* own = NULL;
+    const JSShapeProperty* found = find_own_property(&own, at, name);
+    if (found && !(found->flags & JS_PROP_TMASK)) return JS_DupValue(ctx, own->u.value);
+    at = found || at->is_exotic ? NULL : at->shape->proto;
+  }
+  return JS_GetProperty(ctx, object, name);
 }
 
 /* Eight are a step. */
