@@ -37,7 +37,7 @@ class Interpreter {
   virtual std::optional<Fault> handle(Surroundings&& around, Node& node,
                                       const Happening& happening) = 0;
 
-  // A property that throws is undecided, and says why.
+  // A property that throws is violated, and says why (core/run/faulty_property.h).
   virtual Verdict judge(Surroundings&& around, std::size_t property) = 0;
   virtual Measure read_meter(Surroundings&& around, std::size_t meter) = 0;
   virtual Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) = 0;
