@@ -3,34 +3,13 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "core/base/escape.h"
+
 namespace netsplit::cli {
 namespace {
 
-// XML has no way to write most control characters.
-std::string escaped(const std::string& text) {
-  std::string made;
-  for (const char c : text) {
-    const auto code = static_cast<unsigned char>(c);
-    if (c == '&')
-      made += "&amp;";
-    else if (c == '<')
-      made += "&lt;";
-    else if (c == '>')
-      made += "&gt;";
-    else if (c == '"')
-      made += "&quot;";
-    else if (c == '\n')
-      made += "&#10;";
-    else if (code < 0x20 || code == 0x7f)
-      made += "?";
-    else
-      made += c;
-  }
-  return made;
-}
-
 std::string attribute(const char* name, const std::string& value) {
-  return std::string(" ") + name + "=\"" + escaped(value) + "\"";
+  return std::string(" ") + name + "=\"" + xml_escaped(value) + "\"";
 }
 
 std::string seconds_text(double seconds) {
@@ -59,7 +38,7 @@ std::string element(const TestCase& one) {
   if (one.outcome == TestCase::Outcome::passed) return text + "/>\n";
   const std::string kind = one.outcome == TestCase::Outcome::failed ? "failure" : "error";
   return text + ">\n      <" + kind + attribute("message", one.message) + ">" +
-         escaped(one.details) + "</" + kind + ">\n    </testcase>\n";
+         xml_escaped(one.details) + "</" + kind + ">\n    </testcase>\n";
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
 #include "cli/set_aside.h"
+#include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/report/found_scenario.h"
 #include "core/report/sweep_file.h"
@@ -308,24 +309,12 @@ class ProgressBar {
   std::size_t columns_ = 0;
 };
 
-// For a shell that reads the line again.
-std::string quoted(const std::string& word) {
-  const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-           std::strchr("-_./=,+:", c) != nullptr;
-  });
-  if (plain) return word;
-  std::string text = "'";
-  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + "'";
-}
-
 // The command that runs this one seed again.
 std::string command_of(const SweepWords& words, std::uint64_t seed) {
-  std::string text = "netsplit sweep " + quoted(words.what);
-  for (const std::string& one : words.set) text += " --set " + quoted(one);
-  for (const std::string& one : words.property) text += " --property " + quoted(one);
-  if (!words.faults.empty()) text += " --faults " + quoted(words.faults);
+  std::string text = "netsplit sweep " + shell_quoted(words.what);
+  for (const std::string& one : words.set) text += " --set " + shell_quoted(one);
+  for (const std::string& one : words.property) text += " --property " + shell_quoted(one);
+  if (!words.faults.empty()) text += " --faults " + shell_quoted(words.faults);
   if (words.vary_script) text += " --vary-script";
   return text + " --seeds " + std::to_string(seed) + ".." + std::to_string(seed);
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 
 #include "core/base/hash.h"
 #include "core/run/faulty_property.h"
@@ -14,74 +13,6 @@
 namespace netsplit::ui {
 namespace {
 
-// Just enough of a JSON writer: the library the core uses for reading is no part of the window.
-class Writer {
- public:
-  Writer& open(char bracket) {
-    separate();
-    out_ += bracket;
-    fresh_ = true;
-    return *this;
-  }
-  Writer& close(char bracket) {
-    out_ += bracket;
-    fresh_ = false;
-    return *this;
-  }
-  Writer& key(std::string_view name) {
-    text(name);
-    out_ += ':';
-    fresh_ = true;
-    return *this;
-  }
-  Writer& text(std::string_view value) {
-    separate();
-    out_ += '"';
-    for (const char c : value) {
-      if (c == '"' || c == '\\') {
-        out_ += '\\';
-        out_ += c;
-      } else if (static_cast<unsigned char>(c) < 0x20) {
-        char escaped[8];
-        std::snprintf(escaped, sizeof escaped, "\\u%04x", static_cast<unsigned char>(c));
-        out_ += escaped;
-      } else {
-        out_ += c;
-      }
-    }
-    out_ += '"';
-    return *this;
-  }
-  Writer& number(std::int64_t value) {
-    separate();
-    out_ += std::to_string(value);
-    return *this;
-  }
-  Writer& flag(bool value) {
-    separate();
-    out_ += value ? "true" : "false";
-    return *this;
-  }
-  // CSS pixels, to a tenth.
-  Writer& pixels(float value) {
-    separate();
-    char digits[32];
-    std::snprintf(digits, sizeof digits, "%.1f", static_cast<double>(value / density()));
-    out_ += digits;
-    return *this;
-  }
-  Writer& at(ImVec2 point) { return key("x").pixels(point.x).key("y").pixels(point.y); }
-  std::string take() { return std::move(out_); }
-
- private:
-  void separate() {
-    if (!fresh_) out_ += ',';
-    fresh_ = false;
-  }
-  std::string out_;
-  bool fresh_ = true;
-};
-
 std::string_view condition_word(Condition condition) {
   constexpr std::array<std::string_view, 4> words{"up", "paused", "down", "absent"};
   return words[static_cast<std::size_t>(condition)];
@@ -90,7 +21,7 @@ std::string_view condition_word(Condition condition) {
 constexpr std::size_t listed_max = 200;
 constexpr EventIndex events_listed = 30;
 
-void write_properties(Writer& out, const Workspace& workspace) {
+void write_properties(JsonBuilder& out, const Workspace& workspace) {
   constexpr std::array<std::string_view, 4> kinds{"always", "finally", "sometimes", "budget"};
   constexpr std::array<std::string_view, 3> standings{"open", "holds", "violated"};
   const auto& ahead = workspace.timeline->head().properties();
@@ -115,7 +46,7 @@ void write_properties(Writer& out, const Workspace& workspace) {
   out.close(']');
 }
 
-void write_network(Writer& out, const Workspace& workspace) {
+void write_network(JsonBuilder& out, const Workspace& workspace) {
   const WorldSnapshot& moment = workspace.moment;
   const Session& session = workspace.session();
   out.key("nodes").open('[');
@@ -179,7 +110,7 @@ void write_network(Writer& out, const Workspace& workspace) {
   out.close(']');
 }
 
-void write_diagram(Writer& out, const Workspace& workspace) {
+void write_diagram(JsonBuilder& out, const Workspace& workspace) {
   const TimeView& view = workspace.time_view;
   out.key("diagram").open('{').key("axis").text(view.axis == Axis::real ? "real" : "logical");
   out.key("from").number(std::llround(view.from)).key("to").number(std::llround(view.to));
@@ -215,7 +146,7 @@ void write_diagram(Writer& out, const Workspace& workspace) {
   }
 }
 
-void write_step(Writer& out, const Workspace& workspace, const LessonStep& step) {
+void write_step(JsonBuilder& out, const Workspace& workspace, const LessonStep& step) {
   const auto told = [&](std::string_view text) { return translated(workspace.scenario, text); };
   const LessonPlayer& state = workspace.lesson;
   out.key("title").text(told(step.title)).key("text").text(told(step.text));
@@ -238,7 +169,7 @@ void write_step(Writer& out, const Workspace& workspace, const LessonStep& step)
 }
 
 // The step told, what it asks, what was answered and what the run has said.
-void write_lesson(Writer& out, const Workspace& workspace) {
+void write_lesson(JsonBuilder& out, const Workspace& workspace) {
   if (workspace.scenario.lesson.empty()) return;
   const auto told = [&](std::string_view text) { return translated(workspace.scenario, text); };
   const LessonPlayer& state = workspace.lesson;
@@ -265,7 +196,7 @@ void write_lesson(Writer& out, const Workspace& workspace) {
 }
 
 // The clients' last operations.
-void write_operations(Writer& out, const Workspace& workspace) {
+void write_operations(JsonBuilder& out, const Workspace& workspace) {
   constexpr std::size_t listed = 12;
   const Session& session = workspace.session();
   const std::vector<OperationRecord> history = session.history();
@@ -283,7 +214,7 @@ void write_operations(Writer& out, const Workspace& workspace) {
   out.close(']');
 }
 
-void write_compared(Writer& out, const Workspace& workspace) {
+void write_compared(JsonBuilder& out, const Workspace& workspace) {
   if (workspace.compared.empty()) return;
   out.key("compare").open('{').key("runs").open('[');
   for (const std::string& name : workspace.compared_shown.names) out.text(name);
@@ -297,7 +228,7 @@ void write_compared(Writer& out, const Workspace& workspace) {
   out.close(']').close('}');
 }
 
-void write_time(Writer& out, const Workspace& workspace) {
+void write_time(JsonBuilder& out, const Workspace& workspace) {
   const Timeline& timeline = *workspace.timeline;
   out.key("time_us")
       .number(timeline.cursor_us())
@@ -352,7 +283,7 @@ void write_time(Writer& out, const Workspace& workspace) {
   out.close(']');
 }
 
-void write_task(Writer& out, const Workspace& workspace, JobKind kind) {
+void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   const CheckerTask& task = workspace.checker.task(kind);
   out.open('{').key("kind").text(job_names[static_cast<std::size_t>(kind)]);
   out.key("running").flag(task.job != 0).key("cancelled").flag(task.cancelled);
@@ -391,7 +322,7 @@ void write_task(Writer& out, const Workspace& workspace, JobKind kind) {
   out.close(']').close('}');
 }
 
-void write_legend(Writer& out, const Legend& legend) {
+void write_legend(JsonBuilder& out, const Legend& legend) {
   out.key("legend").open('{').key("open").flag(legend.open).key("parts").open('[');
   for (const LegendPart& part : legend.parts()) {
     out.open('{').key("title").text(part.title).key("rows").open('[');
@@ -402,7 +333,7 @@ void write_legend(Writer& out, const Legend& legend) {
   out.close(']').close('}');
 }
 
-void write_checker(Writer& out, const Workspace& workspace) {
+void write_checker(JsonBuilder& out, const Workspace& workspace) {
   out.key("checker").open('{').key("open").flag(workspace.check_open ||
                                                 workspace.sheet == Sheet::check);
   out.key("shown").text(job_names[static_cast<std::size_t>(workspace.checker.shown)]);
@@ -412,7 +343,7 @@ void write_checker(Writer& out, const Workspace& workspace) {
 }
 
 // What an editor shows in the code.
-void write_code_marks(Writer& out, const Scene& scene) {
+void write_code_marks(JsonBuilder& out, const Scene& scene) {
   const Session& session = scene.session();
   const Trace& trace = scene.timeline->trace();
   const EventIndex chosen =
@@ -448,9 +379,8 @@ void write_code_marks(Writer& out, const Scene& scene) {
 
 }  // namespace
 
-std::string ui_state_json(const Workspace& workspace) {
-  Writer out;
-  out.open('{').key("open").flag(workspace.open());
+void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
+  out.key("open").flag(workspace.open());
   out.key("playing")
       .flag(workspace.playing)
       .key("speed_ppm")
@@ -510,7 +440,7 @@ std::string ui_state_json(const Workspace& workspace) {
         .flag(control.enabled)
         .close('}');
   }
-  return out.close(']').close('}').take();
+  out.close(']');
 }
 
 }  // namespace netsplit::ui

@@ -2,12 +2,12 @@
 // screen readers and tests.
 #pragma once
 
-#include <string>
-
+#include "ui/toolkit/json_builder.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 
-std::string ui_state_json(const Workspace& workspace);
+// Adds members to the object that `out` has open.
+void write_ui_state(JsonBuilder& out, const Workspace& workspace);
 
 }  // namespace netsplit::ui

@@ -414,7 +414,12 @@ void App::leave(bool for_another_run) {
   if (for_another_run) panels_->history.close(*workspace_);
 }
 
-std::string App::mirror() const { return panels_->history.mirror(ui_state_json(*workspace_)); }
+std::string App::mirror() const {
+  JsonBuilder out;
+  write_ui_state(out.open('{'), *workspace_);
+  panels_->history.write_state(out);
+  return out.close('}').dump();
+}
 
 std::string App::picture() {
   if (!workspace_->open()) return {};

@@ -20,6 +20,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/toolkit/damage.h"
+#include "ui/toolkit/json_builder.h"
 #include "ui/toolkit/theme.h"
 #include "web/browser_fonts.h"
 #include "web/interpreter_channel.h"
@@ -273,15 +274,6 @@ void after_scripts(const char* command, std::string_view id) {
   });
 }
 
-void json_text(std::string& out, std::string_view text) {
-  out += '"';
-  for (const char c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    if (static_cast<unsigned char>(c) >= 0x20) out += c;
-  }
-  out += '"';
-}
-
 }  // namespace
 
 void wake() {
@@ -400,18 +392,14 @@ EMSCRIPTEN_KEEPALIVE const char* page_mirror() {
 // The experiments one can open, as JSON: id, title, chapter; in the window's language.
 EMSCRIPTEN_KEEPALIVE const char* page_library() {
   static std::string text;
-  text = "[";
+  netsplit::ui::JsonBuilder out;
+  out.open('[');
   for (const netsplit::Scenario& scenario : netsplit::catalogue()) {
-    if (text.size() > 1) text += ',';
-    text += "{\"id\":";
-    json_text(text, scenario.id);
-    text += ",\"title\":";
-    json_text(text, netsplit::ui::translated(scenario, scenario.title));
-    text += ",\"chapter\":";
-    json_text(text, netsplit::ui::translated(scenario, scenario.chapter));
-    text += '}';
+    out.open('{').key("id").text(scenario.id);
+    out.key("title").text(netsplit::ui::translated(scenario, scenario.title));
+    out.key("chapter").text(netsplit::ui::translated(scenario, scenario.chapter)).close('}');
   }
-  text += ']';
+  text = out.close(']').dump();
   return text.c_str();
 }
 

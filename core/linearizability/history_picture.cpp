@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/linearizability/object_names.h"
 
@@ -22,51 +23,13 @@ constexpr int overview_width = 1'040;
 constexpr int overview_row = 4;
 constexpr int overview_rows_max = 24;
 
-// How many bytes the well-formed UTF-8 character at `at` takes; 0 when it is none that XML allows.
-std::size_t character_at(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) {
-    return at + i < text.size() ? static_cast<unsigned char>(text[at + i]) : 0u;
-  };
-  const unsigned first = byte(0);
-  if (first < 0x80) return first >= 0x20 && first != 0x7f ? 1 : 0;
-  const std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  if (first < 0xc2 || first > 0xf4) return 0;
-  unsigned code = first & (0xffu >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xc0) != 0x80) return 0;
-    code = code << 6 | (byte(i) & 0x3f);
-  }
-  const bool shortest = code >= (length == 2 ? 0x80u : length == 3 ? 0x800u : 0x10000u);
-  const bool allowed = code < 0xd800 || (code > 0xdfff && code < 0xfffe) || code > 0xffff;
-  return shortest && allowed && code <= 0x10ffff ? length : 0;
-}
-
 // At most so many characters; the rest is an ellipsis. `columns` counts them.
 std::string escaped(std::string_view text, int columns_max, int& columns) {
-  std::string safe;
-  columns = 0;
-  for (std::size_t at = 0; at < text.size();) {
-    if (columns == columns_max - 1) {
-      ++columns;
-      return safe + "…";
-    }
-    const std::size_t length = character_at(text, at);
-    const char c = text[at];
-    if (length == 0) {
-      safe += "\xef\xbf\xbd";
-    } else if (length > 1) {
-      safe += text.substr(at, length);
-    } else {
-      safe += c == '&'   ? "&amp;"
-              : c == '<' ? "&lt;"
-              : c == '>' ? "&gt;"
-              : c == '"' ? "&quot;"
-                         : std::string(1, c);
-    }
-    at += std::max<std::size_t>(length, 1);
-    ++columns;
+  std::size_t end = 0;
+  for (columns = 0; end < text.size(); end += first_character_size(text.substr(end))) {
+    if (++columns == columns_max) return xml_escaped(text.substr(0, end)) + "…";
   }
-  return safe;
+  return xml_escaped(text);
 }
 
 std::string escaped(std::string_view text) {

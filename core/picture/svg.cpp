@@ -2,6 +2,7 @@
 #include <cmath>
 #include <cstdio>
 
+#include "core/base/escape.h"
 #include "core/picture/lettering.h"
 #include "core/picture/picture.h"
 
@@ -16,23 +17,6 @@ std::string number(float value) {
   while (text.back() == '0') text.pop_back();
   if (text.back() == '.') text.pop_back();
   return text == "-0" ? "0" : text;
-}
-
-std::string escaped(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    if (c == '&')
-      out += "&amp;";
-    else if (c == '<')
-      out += "&lt;";
-    else if (c == '>')
-      out += "&gt;";
-    else if (c == '"')
-      out += "&quot;";
-    else if (static_cast<unsigned char>(c) >= 0x20)  // XML 1.0 knows no control characters
-      out += c;
-  }
-  return out;
 }
 
 std::string attribute(std::string_view name, std::string_view value) {
@@ -92,7 +76,7 @@ std::string element(const Item& item) {
   text += paint_of("fill", item.style.fill) + attribute("xml:space", "preserve") + ">";
   for (std::string_view rest = item.text; !rest.empty();) {
     const Piece piece = take_piece(rest);
-    text += escaped(piece.text);
+    text += xml_escaped(piece.text);
     // The left-to-right mark keeps the pieces in the window's order.
     if (runs_right_to_left(piece.letter) && !rest.empty()) text += "&#x200E;";
   }
@@ -107,8 +91,8 @@ std::string to_svg(const Picture& picture) {
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\"" + attribute("width", w) +
                     attribute("height", h) + attribute("viewBox", "0 0 " + w + " " + h) +
                     attribute("role", "img") + ">\n";
-  if (!picture.title.empty()) out += "<title>" + escaped(picture.title) + "</title>\n";
-  if (!picture.description.empty()) out += "<desc>" + escaped(picture.description) + "</desc>\n";
+  if (!picture.title.empty()) out += "<title>" + xml_escaped(picture.title) + "</title>\n";
+  if (!picture.description.empty()) out += "<desc>" + xml_escaped(picture.description) + "</desc>\n";
   for (std::size_t i = 0; i < picture.clips.size(); ++i) {
     const Box& box = picture.clips[i];
     out += "<clipPath" + attribute("id", "clip" + std::to_string(i)) + "><rect" +

@@ -5,6 +5,7 @@
 #include <cstring>
 #include <utility>
 
+#include "core/base/escape.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/report/job.h"
@@ -118,18 +119,6 @@ JobResult read_result(const JsonCursor& at) {
   return result;
 }
 
-// For a shell that reads the line again.
-std::string quoted(const std::string& word) {
-  const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-           std::strchr("-_./=,+:", c) != nullptr;
-  });
-  if (plain) return word;
-  std::string text = "'";
-  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + "'";
-}
-
 // " lock-gc-pause --set fencing=on", or a link. `seeded`: what is done depends on the seed.
 std::string words_of_scenario(const Scenario& scenario, bool settable, bool seeded) {
   const Scenario* known = scenario.id.empty() ? nullptr : find_scenario(scenario.id);
@@ -149,7 +138,7 @@ std::string words_of_scenario(const Scenario& scenario, bool settable, bool seed
         };
         const std::int64_t value = value_in(scenario.setup);
         if (value == value_in(known->setup)) continue;
-        text += " --set " + quoted(std::string(info.name) + "=" + format_parameter(info, value));
+        text += " --set " + shell_quoted(std::string(info.name) + "=" + format_parameter(info, value));
       }
       return text;
     }
@@ -157,7 +146,7 @@ std::string words_of_scenario(const Scenario& scenario, bool settable, bool seed
   ShareLink link;
   link.scenario = scenario;
   const Result<std::string> text = encode_share_link(link);
-  return text ? " " + quoted(text.value()) : "";
+  return text ? " " + shell_quoted(text.value()) : "";
 }
 
 }  // namespace
@@ -277,7 +266,7 @@ std::string job_command(const JobRequest& request) {
     }
   }
   if (request.kind == JobKind::shrink && !request.property.empty())
-    text += " --property " + quoted(request.property);
+    text += " --property " + shell_quoted(request.property);
   return text;
 }
 

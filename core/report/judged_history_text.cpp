@@ -3,6 +3,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/history_picture.h"
@@ -112,8 +113,8 @@ std::string object_text(const JudgedHistory& judged, bool with_order) {
     text +=
         part_text(history, part, !part.misfits.empty() && explained++ < explained_max, with_order);
   if (!judged.first_value.empty()) {
-    text += "\nIt would be linearizable if this had been there at first: --initial '" +
-            harmless(judged.first_value) + "'\n";
+    text += "\nIt would be linearizable if this had been there at first: --initial " +
+            shell_quoted(harmless(judged.first_value)) + "\n";
   }
   if (history.object == ObjectKind::queue && judged.ruling == Ruling::not_linearizable)
     text += "\nA queue that promises no order is judged by --model total-queue.\n";

@@ -389,7 +389,7 @@ TEST_CASE("files: what is told outdoes what is guessed") {
   REQUIRE(plain.ok());
   CHECK(plain.value().ruling == Ruling::not_linearizable);
   CHECK(plain.value().first_value == "5");
-  CHECK(judged_text(plain.value(), false).find("--initial '5'") != std::string::npos);
+  CHECK(judged_text(plain.value(), false).find("--initial 5\n") != std::string::npos);
   JudgeQuestion question;
   question.initial = "5";
   CHECK(verdict_of(judge(five, question)) == "cas-register: yes");

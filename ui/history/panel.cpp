@@ -27,22 +27,6 @@ Verdict verdict_of(check::Ruling ruling) {
   return {words.fits_not, Icon::cross, palette().vermilion};
 }
 
-// As JSON writes it.
-std::string quoted_text(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (static_cast<unsigned char>(c) < 0x20) {
-      char code[8];
-      std::snprintf(code, sizeof code, "\\u%04x", static_cast<unsigned char>(c));
-      out += code;
-      continue;
-    }
-    if (c == '"' || c == '\\') out += '\\';
-    out += c;
-  }
-  return out + "\"";
-}
-
 // Line by line, each as far to the right as it was indented.
 void sentences(Column& column, std::string_view text) {
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -366,23 +350,19 @@ void HistoryPanel::legend(Column& column) const {
   if (!history_.view->faults.empty()) entry(palette().pink, t().history.fault);
 }
 
-std::string HistoryPanel::mirror(std::string window) const {
-  if (!history_.shown() || window.empty() || window.back() != '}') return window;
-  window.pop_back();
-  window += ",\"history\":{\"source\":" + quoted_text(history_.request.source);
-  window += ",\"working\":" + std::string(working() ? "true" : "false");
-  window += ",\"error\":" + quoted_text(history_.error);
+void HistoryPanel::write_state(JsonBuilder& out) const {
+  if (!history_.shown()) return;
+  out.key("history").open('{').key("source").text(history_.request.source);
+  out.key("working").flag(working()).key("error").text(history_.error);
   if (history_.view) {
-    window += ",\"ruling\":" + quoted_text(enumerator_name_of(history_.view->ruling));
-    window += ",\"text\":" + quoted_text(history_.view->text);
-    window += ",\"misfits\":" + std::to_string(history_.view->misfits.size());
-    if (history_.chosen >= 0) {
-      const HistoryBar& bar = history_.view->bars[static_cast<std::size_t>(history_.chosen)];
-      window += ",\"chosen\":" + quoted_text(bar.label);
-    }
-    window += ",\"answer\":" + quoted_text(history_.answer);
+    out.key("ruling").text(enumerator_name_of(history_.view->ruling));
+    out.key("text").text(history_.view->text);
+    out.key("misfits").number(std::ssize(history_.view->misfits));
+    if (history_.chosen >= 0)
+      out.key("chosen").text(history_.view->bars[static_cast<std::size_t>(history_.chosen)].label);
+    out.key("answer").text(history_.answer);
   }
-  return window + "}}";
+  out.close('}');
 }
 
 }  // namespace netsplit::ui

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "ui/history/drawing.h"
+#include "ui/toolkit/json_builder.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -27,8 +28,8 @@ class HistoryPanel {
   bool keyboard(Workspace& workspace);
 
   bool working() const { return history_.working(); }
-  // `window` (ui/accessibility.h) with what is shown here.
-  std::string mirror(std::string window) const;
+  // Adds the member "history" to the window's state (ui/accessibility.h) while one is shown.
+  void write_state(JsonBuilder& out) const;
 
  private:
   void draw_head(Workspace& workspace, const Rect& rect);
