@@ -1,11 +1,11 @@
 # Netsplit: one core, shown by a window (desktop and browser), judged by a command line.
 #
-# Sources are found by folder, so a new file needs no line here. A target whose folder is still empty, or whose
-# library is missing, is left out with one sentence.
+# Sources are assigned to targets by folder, so a new file needs no line here. docs/building.md describes the presets.
 cmake_minimum_required(VERSION 3.25)
-project(netsplit VERSION 0.1.0 LANGUAGES C CXX
+project(netsplit VERSION 0.2.0 LANGUAGES C CXX
   DESCRIPTION "A deterministic laboratory for distributed systems")
 
+option(NETSPLIT_REQUIRE_CLI "Fail when the command line cannot be built" ${PROJECT_IS_TOP_LEVEL})
 option(NETSPLIT_WERROR "Treat warnings in our own code as errors" OFF)
 option(NETSPLIT_FUZZ "Build tests/fuzz with libFuzzer instead of the replay driver (clang only)" OFF)
 set(NETSPLIT_SANITIZE "" CACHE STRING "Sanitizers for everything, e.g. address,undefined")
@@ -40,111 +40,119 @@ function(netsplit_sources out)
   set(${out} ${files} PARENT_SCOPE)
 endfunction()
 
-# --- The core: no window, no files, no clock. One library, of parts that are compiled differently. ----------------
+# --- The core: no window, no files, no clock. One library, compiled once for each preset. --------------------------
 add_library(netsplit_core STATIC)
 target_include_directories(netsplit_core PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(netsplit_core PUBLIC netsplit_flags PRIVATE netsplit_zlib)
 
-# netsplit_core_objects(target source...): sources of the core, compiled by themselves.
-function(netsplit_core_objects target)
-  add_library(${target} OBJECT ${ARGN})
-  target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED})
-  target_link_libraries(${target} PRIVATE netsplit_flags netsplit_json netsplit_zlib)
-endfunction()
-
-# netsplit_core_part(name source...)
+# netsplit_core_part(name source...): sources of the core that share their optimisation level.
 function(netsplit_core_part name)
-  netsplit_core_objects(netsplit_${name} ${ARGN})
+  add_library(netsplit_${name} OBJECT ${ARGN})
+  target_include_directories(netsplit_${name} PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED})
+  target_link_libraries(netsplit_${name} PRIVATE netsplit_flags netsplit_json netsplit_zlib)
+  target_compile_options(netsplit_${name} PRIVATE ${NETSPLIT_QUICK_OPTIONS})
   target_sources(netsplit_core PRIVATE $<TARGET_OBJECTS:netsplit_${name}>)
 endfunction()
 
-netsplit_sources(hot_sources RECURSE core)
-list(FILTER hot_sources EXCLUDE REGEX "/core/(picture|script|threads)/")  # libraries of their own, below
-set(cold_sources ${hot_sources})  # what runs once for a file, a button or a finding, and not for each step
-list(FILTER cold_sources INCLUDE REGEX "/core/((scenario|library|report)/.*|base/(inspect|names|time)\
-|trace/trace_difference|run/(parameter|protocol_info|topology|validate_setup)|sim/(link_actions|world_inputs)\
-|linearizability/(edn|history_.*|jepsen_file|object_names)|check/(run_check|world_model_checkpoint)\
-|sweep/(shrink|varied_script))\\.cpp")
-list(REMOVE_ITEM hot_sources ${cold_sources})
-set(check_sources ${hot_sources})  # what looks at millions of states
-list(FILTER check_sources INCLUDE REGEX "/core/(check|explorer|linearizability|sweep)/")
-list(REMOVE_ITEM hot_sources ${check_sources})
+netsplit_sources(engine_sources core/base core/trace core/run core/sim)
+netsplit_sources(search_sources core/explorer core/check core/sweep core/linearizability)
+netsplit_sources(history_sources core/history core/transactions core/workloads)
+netsplit_sources(format_sources core/scenario core/library core/report)
 netsplit_embed_scenarios(embedded_scenarios)
 netsplit_instantiate_protocols(protocol_sources)
-netsplit_core_part(hot ${hot_sources})
-netsplit_core_part(check ${check_sources})
-netsplit_core_part(cold ${cold_sources} ${embedded_scenarios})
 netsplit_core_part(protocols ${protocol_sources})
-netsplit_runs_seldom(netsplit_cold)
-if(NETSPLIT_SANITIZE)  # millions of their steps are run in tests
-  foreach(part hot check protocols)
+netsplit_core_part(engine ${engine_sources})
+netsplit_core_part(search ${search_sources})
+netsplit_core_part(history ${history_sources})
+netsplit_core_part(formats ${format_sources} ${embedded_scenarios})
+netsplit_runs_seldom(netsplit_formats)
+netsplit_small_batches(netsplit_protocols 4)
+if(NETSPLIT_SANITIZE)  # tests run millions of their steps
+  foreach(part engine search history protocols)
     target_compile_options(netsplit_${part} PRIVATE -O1)
   endforeach()
 endif()
-if(EMSCRIPTEN)  # downloaded with the first long job, and hardly faster at -O3
-  target_compile_options(netsplit_protocols PRIVATE -O2)
+if(EMSCRIPTEN)  # every visitor downloads the protocols, and optimising them for speed doubles the build time
+  target_compile_options(netsplit_protocols PRIVATE ${NETSPLIT_SMALL})
+  target_compile_options(netsplit_history PRIVATE ${NETSPLIT_SMALL})
 endif()
 if(NETSPLIT_FUZZ)  # the decoders are fuzzed; protocols are not
-  foreach(part hot check cold)
+  foreach(part engine search history formats)
     target_compile_options(netsplit_${part} PRIVATE -fsanitize=fuzzer-no-link)
   endforeach()
 endif()
 
-# --- Threads, for who has them. ---------------------------------------------------------------------------------
-if(NOT EMSCRIPTEN)
+# --- Threads. WebAssembly can start none, so there the calling thread does all the work. ---------------------------
+netsplit_sources(thread_sources core/threads)
+add_library(netsplit_threads STATIC ${thread_sources})
+target_link_libraries(netsplit_threads PUBLIC netsplit_core)
+if(EMSCRIPTEN)
+  target_compile_options(netsplit_threads PRIVATE -fexceptions)  # it catches the failure to start a thread
+else()
   find_package(Threads REQUIRED)
-  add_library(netsplit_threads STATIC core/threads/threads.cpp)
-  target_link_libraries(netsplit_threads PUBLIC netsplit_core Threads::Threads)
+  target_link_libraries(netsplit_threads PUBLIC Threads::Threads)
 endif()
 
-# --- Protocols that are written as scripts. -----------------------------------------------------------------------
-# The engine's side is compiled apart from the interpreter: in the page that is a program of its own.
-netsplit_sources(script_sources core/script)
-netsplit_embed_script_texts(embedded_texts)
-add_library(netsplit_script STATIC ${script_sources} ${embedded_texts})
-target_link_libraries(netsplit_script PUBLIC netsplit_core PRIVATE quickjs netsplit_json)
-set_target_properties(netsplit_script PROPERTIES UNITY_BUILD_MODE GROUP)
-foreach(source IN LISTS script_sources)
-  if(source MATCHES "/(script|remote)[a-z_]*\\.cpp$")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP engine)
-  elseif(NOT source MATCHES "/(interpreter_world|source_text|surroundings)\\.cpp$")  # names clash; both need it
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP interpreter)
+# --- Protocols in JavaScript. In the page the interpreter is a separate program, reached over the wire protocol. ---
+# netsplit_script_library(name folder library...)
+function(netsplit_script_library name folder)
+  netsplit_sources(sources ${folder})
+  add_library(${name} STATIC ${sources})
+  target_link_libraries(${name} PUBLIC ${ARGN})
+  if(EMSCRIPTEN)
+    # With bulk memory LLVM 14 keeps thread_local variables as such, and cannot link them without threads.
+    target_compile_options(${name} PRIVATE ${NETSPLIT_SMALL} -mno-bulk-memory)
   endif()
-endforeach()
-if(EMSCRIPTEN)
-  target_compile_options(netsplit_script PRIVATE ${NETSPLIT_SMALL})
-endif()
+endfunction()
+netsplit_script_library(netsplit_script_base core/script netsplit_core)
+netsplit_script_library(netsplit_script_engine core/script/engine netsplit_script_base)
+netsplit_script_library(netsplit_script_interpreter core/script/interpreter netsplit_script_base)
+netsplit_script_library(netsplit_script_wire core/script/wire netsplit_script_base)
+netsplit_embed_script_texts(embedded_texts)
+target_sources(netsplit_script_base PRIVATE ${embedded_texts})
+set_target_properties(netsplit_script_base PROPERTIES UNITY_BUILD OFF)  # each program links only the parts it uses
+set_target_properties(netsplit_script_wire PROPERTIES UNITY_BUILD OFF)
+target_link_libraries(netsplit_script_interpreter PRIVATE quickjs netsplit_json)
+add_library(netsplit_script INTERFACE)  # the engine with the interpreter in the same program
+target_link_libraries(netsplit_script INTERFACE netsplit_script_engine netsplit_script_interpreter)
 
 # --- Pictures of a run, for window and command line: no window, no graphics card. --------------------------------
 netsplit_sources(picture_sources core/picture)
 netsplit_embed_fonts(embedded_fonts)
 add_library(netsplit_picture STATIC ${picture_sources} ${embedded_fonts})
 target_include_directories(netsplit_picture SYSTEM PRIVATE ${imgui_SOURCE})  # imstb_truetype.h
-target_link_libraries(netsplit_picture PUBLIC netsplit_core PRIVATE netsplit_zlib ${CMAKE_DL_LIBS})
+target_link_libraries(netsplit_picture PUBLIC netsplit_core PRIVATE netsplit_zlib)
 netsplit_runs_seldom(netsplit_picture)
-
-# --- The window: the same sources on the desktop and in the browser. --------------------------------------------
-netsplit_sources(ui_sources RECURSE ui)
-list(FILTER ui_sources EXCLUDE REGEX "/ui/desktop/")
-netsplit_embed_translations(embedded_translations)
-add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations})
-target_link_libraries(netsplit_ui PUBLIC netsplit_picture imgui)
-netsplit_runs_seldom(netsplit_ui)
-if(TARGET imgui_glfw AND NOT EMSCRIPTEN AND EXISTS ${PROJECT_SOURCE_DIR}/ui/desktop/main.cpp)
-  netsplit_sources(desktop_sources ui/desktop)
-  add_executable(netsplit-desktop ${desktop_sources})
-  target_link_libraries(netsplit-desktop PRIVATE netsplit_ui netsplit_script netsplit_threads imgui_glfw)
+# A program that draws links one of two typesetters for letters that the built-in fonts lack.
+add_library(netsplit_no_typesetter STATIC core/picture/typesetter/none.cpp)
+target_link_libraries(netsplit_no_typesetter PUBLIC netsplit_picture)
+if(NOT EMSCRIPTEN)
+  add_library(netsplit_pango STATIC core/picture/typesetter/pango.cpp)
+  target_link_libraries(netsplit_pango PUBLIC netsplit_picture PRIVATE ${CMAKE_DL_LIBS})
 endif()
 
-# --- The command line. ------------------------------------------------------------------------------------------
-netsplit_sources(cli_sources cli)
-if(cli_sources AND TARGET CLI11::CLI11)
-  add_executable(netsplit ${cli_sources})
-  target_link_libraries(netsplit PRIVATE netsplit_ui netsplit_script netsplit_threads CLI11::CLI11)
-  netsplit_runs_seldom(netsplit)
+# --- The window: the same sources on the desktop and in the browser. --------------------------------------------
+netsplit_sources(ui_sources ui ui/analysis ui/editor ui/history ui/network ui/panels ui/space_time ui/text ui/toolkit
+  ui/workspace)
+netsplit_embed_translations(embedded_translations)
+add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations})
+target_link_libraries(netsplit_ui PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)
+target_compile_options(netsplit_ui PRIVATE ${NETSPLIT_QUICK_OPTIONS})
+netsplit_runs_seldom(netsplit_ui)
+if(TARGET imgui_glfw)
+  netsplit_sources(desktop_sources ui/desktop)
+  add_executable(netsplit-desktop ${desktop_sources})
+  target_link_libraries(netsplit-desktop PRIVATE netsplit_pango netsplit_ui netsplit_script netsplit_threads imgui_glfw)
+endif()
+
+if(TARGET netsplit_cli11)
+  include(cmake/cli.cmake)
 endif()
 if(EMSCRIPTEN)
   include(cmake/web.cmake)
+endif()
+if(EMSCRIPTEN AND TARGET netsplit)
+  include(cmake/npm_package.cmake)
 endif()
 
 if(BUILD_TESTING)

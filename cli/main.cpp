@@ -9,7 +9,7 @@
 #include "cli/memory.h"
 #include "cli/options.h"
 #include "core/base/names.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 
 namespace netsplit::cli {
 namespace {

@@ -55,7 +55,7 @@ std::int64_t machine_memory() {
 #endif
 }
 
-void keep_to_memory(std::int64_t bytes, bool asked_for, std::int64_t on_top) {
+void keep_to_memory(std::int64_t bytes, bool asked_for, [[maybe_unused]] std::int64_t on_top) {
   std::set_new_handler(on_no_memory);
   if (bytes <= 0) return;
   std::snprintf(sentence, sizeof sentence,

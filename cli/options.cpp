@@ -1,5 +1,7 @@
 #include "cli/options.h"
 
+#include "cli/version.h"
+
 namespace netsplit::cli {
 namespace {
 
@@ -67,7 +69,7 @@ void describe_memory(CLI::App& app, Arguments& arguments) {
 
 void describe(CLI::App& app, Arguments& arguments) {
   app.require_subcommand(1);
-  app.set_version_flag("--version", NETSPLIT_VERSION);
+  app.set_version_flag("--version", version());
   app.footer(
       "Exit status: 0 when every verdict is as expected, 1 when not, 2 for bad input, 3 when a "
       "limit stopped a run before it was decided.");

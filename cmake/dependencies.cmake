@@ -44,7 +44,8 @@ if(EMSCRIPTEN)
   target_link_libraries(netsplit_zlib INTERFACE zlib)
 else()
   find_package(ZLIB REQUIRED)
-  target_link_libraries(netsplit_zlib INTERFACE ZLIB::ZLIB)
+  # A fully static program needs libz.a, which the linker finds by name.
+  target_link_libraries(netsplit_zlib INTERFACE $<IF:$<BOOL:$<TARGET_PROPERTY:NETSPLIT_STATIC>>,z,ZLIB::ZLIB>)
 endif()
 
 # --- Dear ImGui: `imgui` knows no window; `imgui_glfw` adds the desktop's, the page has its own (web/page.h) --------
@@ -76,42 +77,21 @@ if(TARGET glfw AND TARGET OpenGL::GL)
   netsplit_borrowed(imgui_glfw)
   target_link_libraries(imgui_glfw PUBLIC imgui glfw OpenGL::GL ${CMAKE_DL_LIBS})
 elseif(NOT EMSCRIPTEN)
-  message(STATUS "netsplit-desktop is left out: GLFW 3.3 or OpenGL was not found (Debian: libglfw3-dev libgl-dev).")
+  message(NOTICE "netsplit-desktop is left out: GLFW 3.3 or OpenGL was not found (Debian: libglfw3-dev libgl-dev).")
 endif()
 
 # --- QuickJS, which runs protocols that are written as scripts ------------------------------------------------------
-# Its main source is compiled within ours, which looks where its interface does not reach. What goes through an array
-# without a call counts as steps there, so that one of a billion holes ends at the limit of an endless loop.
+# quickjs_inside.c includes a patched copy of its main source; the patch gives the reason for each change.
 netsplit_fetch(quickjs quickjs.h)
-set(quickjs_counted ${NETSPLIT_GENERATED}/quickjs/quickjs_counted.c)
-file(READ ${quickjs_SOURCE}/quickjs.c text)
-function(netsplit_patch_quickjs before after)
-  string(REPLACE "${before}" "${after}" patched "${text}")
-  if(patched STREQUAL text)
-    message(FATAL_ERROR "These sources of QuickJS are not those of ${quickjs_VERSION}: no ${before}")
-  endif()
-  set(text "${patched}" PARENT_SCOPE)
-endfunction()
-foreach(function
-    "static int JS_TryGetPropertyInt64(JSContext *ctx, JSValueConst obj, int64_t idx, JSValue *pval)|-1"
-    "JSValue JS_GetPropertyUint32(JSContext *ctx, JSValueConst this_obj,
-                             uint32_t idx)|JS_EXCEPTION"
-    "static JSValue JS_GetPropertyInt64(JSContext *ctx, JSValueConst obj, int64_t idx)|JS_EXCEPTION")
-  string(REGEX MATCH "^(.*)[|](.*)$" _ "${function}")
-  netsplit_patch_quickjs("${CMAKE_MATCH_1}\n{"
-    "${CMAKE_MATCH_1}\n{\n    if (js_poll_interrupts(ctx)) return ${CMAKE_MATCH_2};")
-endforeach()
-# So does what built-in functions and spreading go through; steps that were counted at once are carried over.
-netsplit_patch_quickjs(".call = js_call_c_function" ".call = counted_call")
-netsplit_patch_quickjs("sp[-2] = JS_NewInt32(ctx, pos);" "sp[-2] = JS_NewInt32(ctx, pos); count_elements(ctx, pos);")
-netsplit_patch_quickjs("*plen = atom_count;" "*plen = atom_count; count_elements(ctx, 8 * atom_count);")
-netsplit_patch_quickjs("ctx->interrupt_counter = JS_INTERRUPT_COUNTER_INIT;\n    if (rt->interrupt_handler) {"
-  "while (ctx->interrupt_counter <= 0) {\n ctx->interrupt_counter += JS_INTERRUPT_COUNTER_INIT;\n if (rt->interrupt_handler)")
-netsplit_patch_quickjs("unlikely(sp < rt->stack_limit)" "unlikely(sp < rt->stack_limit || calls_are_too_deep(rt))")
-netsplit_patch_quickjs("val = JS_GetProperty(ctx, sp[-1], " "val = field_of(ctx, sp[-1], ")  # for speed
-netsplit_patch_quickjs("#elif defined(EMSCRIPTEN)\n    return 0;\n" "")  # memory is counted in wasm too
-file(CONFIGURE OUTPUT ${quickjs_counted} CONTENT "${text}" @ONLY)
-add_library(quickjs STATIC core/script/quickjs_inside.c
+find_program(PATCH patch REQUIRED NO_CMAKE_FIND_ROOT_PATH)
+set(quickjs_patch ${PROJECT_SOURCE_DIR}/core/script/interpreter/quickjs.patch)
+set(quickjs_patched ${NETSPLIT_GENERATED}/quickjs/quickjs_patched.c)
+file(MAKE_DIRECTORY ${NETSPLIT_GENERATED}/quickjs)
+add_custom_command(OUTPUT ${quickjs_patched}
+  COMMAND ${PATCH} -f -s -F 0 -o ${quickjs_patched} -i ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c
+  DEPENDS ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c COMMENT "Patching QuickJS ${quickjs_VERSION}" VERBATIM)
+set_source_files_properties(${quickjs_patched} PROPERTIES HEADER_FILE_ONLY ON)
+add_library(quickjs STATIC core/script/interpreter/quickjs_inside.c ${quickjs_patched}
   ${quickjs_SOURCE}/libregexp.c ${quickjs_SOURCE}/libunicode.c ${quickjs_SOURCE}/cutils.c ${quickjs_SOURCE}/dtoa.c)
 target_include_directories(quickjs SYSTEM PUBLIC ${quickjs_SOURCE}
   PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED}/quickjs)
@@ -131,9 +111,10 @@ target_compile_options(quickjs INTERFACE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-
 netsplit_borrowed(quickjs)
 
 # --- The command line's parser ----------------------------------------------------------------------------------
-if(NOT EMSCRIPTEN)
-  find_package(CLI11 QUIET)
-  if(NOT TARGET CLI11::CLI11)
-    message(STATUS "The program netsplit is left out: CLI11 was not found (Debian: libcli11-dev).")
-  endif()
+netsplit_header_only(netsplit_cli11 CLI CLI.hpp)
+if(NOT TARGET netsplit_cli11 AND NETSPLIT_REQUIRE_CLI)
+  message(FATAL_ERROR "CLI/CLI.hpp was not found: install CLI11 (Debian: libcli11-dev, Homebrew: cli11), or configure "
+    "with -DNETSPLIT_REQUIRE_CLI=OFF to build without the command line.")
+elseif(NOT TARGET netsplit_cli11)
+  message(NOTICE "The program netsplit is left out: CLI11 was not found (Debian: libcli11-dev, Homebrew: cli11).")
 endif()

@@ -27,7 +27,7 @@ endfunction()
 function(netsplit_embed_script_texts out)
   set(folder ${PROJECT_SOURCE_DIR}/core/script)
   file(GLOB twins CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/protocols/*.js)
-  set(files ${twins} ${folder}/prelude.js ${folder}/starter.js ${folder}/netsplit.d.ts)
+  set(files ${twins} ${folder}/interpreter/prelude.js ${folder}/starter.js ${folder}/netsplit.d.ts)
   set(generated ${NETSPLIT_GENERATED}/embedded_script_texts.cpp)
   add_custom_command(OUTPUT ${generated}
     COMMAND ${CMAKE_COMMAND} -D KIND=script_texts -D OUT=${generated} -D "FILES=${files}"
@@ -71,12 +71,18 @@ function(netsplit_embed_fonts out)
   set(list ${NETSPLIT_FONTS})
   while(list)
     list(POP_FRONT list name font)
-    find_file(NETSPLIT_FONT_${name} NAMES ${font}.otf ${font}.ttf NO_CMAKE_FIND_ROOT_PATH
-      PATHS /usr/share/fonts /usr/local/share/fonts $ENV{HOME}/Library/Fonts /Library/Fonts
-      PATH_SUFFIXES opentype/inter truetype/jetbrains-mono)
+    if(NOT NETSPLIT_FONT_${name})  # each distribution has its own folder for a font
+      set(patterns /usr/share /usr/local/share $ENV{HOME}/.local/share)
+      list(TRANSFORM patterns APPEND /fonts)
+      list(APPEND patterns $ENV{HOME}/Library/Fonts /Library/Fonts)
+      list(TRANSFORM patterns APPEND /${font}.[ot]tf)
+      file(GLOB_RECURSE found ${patterns})
+      list(TRANSFORM found REPLACE "/[^/]*$" "")
+      find_file(NETSPLIT_FONT_${name} NAMES ${font}.otf ${font}.ttf PATHS ${found} NO_CMAKE_FIND_ROOT_PATH)
+    endif()
     set(file ${NETSPLIT_FONT_${name}})
     if(NOT file)
-      message(STATUS "The font ${font} was not found: the window does without it "
+      message(NOTICE "The font ${font} was not found: the window does without it "
         "(Debian: fonts-inter fonts-jetbrains-mono).")
     elseif(PYFTSUBSET)
       set(subset ${NETSPLIT_GENERATED}/${name}.font)

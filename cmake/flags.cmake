@@ -16,6 +16,10 @@ else()
   set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
 endif()
 
+if(EMSCRIPTEN)  # -O3 makes the download larger and the build longer
+  set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
+endif()
+
 # As small as can be. Emscripten 3.1.6 forbids all inlining with -Oz, even of std::move, which makes C++ larger and slower.
 set(NETSPLIT_SMALL -Oz -finline-functions -fno-exceptions
   -mbulk-memory -mnontrapping-fptoint -msign-ext)  # what every browser with WebGL2 has
@@ -30,10 +34,27 @@ function(netsplit_runs_seldom target)
   endif()
 endfunction()
 
+# The core and the window throw nothing. They compile faster without the code for unwinding.
+set(NETSPLIT_QUICK_OPTIONS $<$<OR:$<CONFIG:Debug>,$<BOOL:${EMSCRIPTEN}>>:-fno-exceptions>)
+
+# Compiles fewer sources together than the presets do, so that an edit to one of them rebuilds quickly.
+function(netsplit_small_batches target size)
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT NETSPLIT_SANITIZE)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${size})
+  endif()
+endfunction()
+
 find_program(CCACHE ccache)
 if(CCACHE AND NOT EMSCRIPTEN)  # emcc takes it through EM_COMPILER_WRAPPER: see toolchain-emscripten.cmake
   set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+endif()
+
+if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT NETSPLIT_SANITIZE)
+  find_program(GOLD ld.gold)  # links a test program several times faster than the default linker
+  if(GOLD)
+    add_link_options(-fuse-ld=gold)
+  endif()
 endif()
 
 if(NETSPLIT_SANITIZE)
@@ -52,7 +73,5 @@ target_compile_options(netsplit_flags INTERFACE
   # g++ 12 warns of copies onto themselves that its own string library makes when optimised.
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>
   $<$<BOOL:${NETSPLIT_WERROR}>:-Werror>
-  $<$<BOOL:${EMSCRIPTEN}>:-fno-rtti>)
-target_compile_definitions(netsplit_flags INTERFACE
-  NETSPLIT_VERSION="${PROJECT_VERSION}"
-  $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
+  $<$<AND:$<BOOL:${EMSCRIPTEN}>,$<NOT:$<BOOL:$<TARGET_PROPERTY:NETSPLIT_RTTI>>>>:-fno-rtti>)
+target_compile_definitions(netsplit_flags INTERFACE $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)

@@ -19,14 +19,8 @@ file(GLOB taken RELATIVE ${PROJECT_SOURCE_DIR}/core/protocols core/protocols/*.h
 list(TRANSFORM taken REPLACE "\\.h$" "")
 set_target_properties(netsplit_library PROPERTIES
   EXPORT_NAME netsplit EXPORT_NO_SYSTEM ON NETSPLIT_PROTOCOLS "${taken};script" EXPORT_PROPERTIES NETSPLIT_PROTOCOLS)
-if(NOT TARGET netsplit)
+if(NOT TARGET netsplit OR EMSCRIPTEN)
   return()
-endif()
-
-set(dependencies Threads ZLIB)
-get_target_property(cli11_type CLI11::CLI11 TYPE)
-if(NOT cli11_type STREQUAL "INTERFACE_LIBRARY")  # mostly it is headers alone, and has done its part
-  list(APPEND dependencies CLI11)
 endif()
 
 # netsplit::NAME: a program's objects, its `main` among them, to be linked once more.
@@ -35,9 +29,6 @@ function(netsplit_program_as_library name program)
   add_library(netsplit::${name} ALIAS netsplit_${name})
   add_dependencies(netsplit_${name} ${program})
   get_target_property(libraries ${program} LINK_LIBRARIES)
-  if(NOT CLI11 IN_LIST dependencies)
-    list(REMOVE_ITEM libraries CLI11::CLI11)
-  endif()
   target_link_libraries(netsplit_${name} PRIVATE ${libraries})
   set_target_properties(netsplit_${name} PROPERTIES EXPORT_NAME ${name} LINKER_LANGUAGE CXX)
 endfunction()

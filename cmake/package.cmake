@@ -8,6 +8,9 @@ if(EMSCRIPTEN)
     COMMAND ${CMAKE_COMMAND} -E chdir ${NETSPLIT_SITE} ${CMAKE_COMMAND} -E tar czf ${archive} --format=gnutar .
     VERBATIM)
   add_dependencies(packages site)
+  if(TARGET npm_package)
+    add_dependencies(packages npm_package)
+  endif()
   return()
 endif()
 include(GNUInstallDirs)
@@ -116,3 +119,12 @@ include(CPack)
 
 add_custom_target(packages COMMAND ${CMAKE_CPACK_COMMAND} --config ${CMAKE_BINARY_DIR}/CPackConfig.cmake ${left_out} VERBATIM)
 add_dependencies(packages told ${packaged})
+if(TARGET netsplit-static)  # its name has no version, so that the Dockerfile and the GitHub Action can name it
+  add_dependencies(packages netsplit-static)
+  add_custom_command(TARGET packages POST_BUILD
+    COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:netsplit-static> netsplit-linux-${CMAKE_SYSTEM_PROCESSOR}
+    COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/packaging/Dockerfile ${PROJECT_SOURCE_DIR}/LICENSE
+      ${PROJECT_SOURCE_DIR}/packaging/NOTICES.txt .
+    WORKING_DIRECTORY ${CPACK_PACKAGE_DIRECTORY} VERBATIM)
+  file(MAKE_DIRECTORY ${CPACK_PACKAGE_DIRECTORY})
+endif()

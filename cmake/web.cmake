@@ -1,9 +1,5 @@
 # The page: build/web/site is a complete static site, to be served from any host under any path.
 netsplit_sources(web_sources web)
-if(NOT web_sources)
-  message(STATUS "netsplit-web is left out: web/ has no sources yet.")
-  return()
-endif()
 
 set(NETSPLIT_SITE ${CMAKE_BINARY_DIR}/site)
 set(page_link_options
@@ -11,42 +7,36 @@ set(page_link_options
   -sEXPORTED_RUNTIME_METHODS=ccall
   -sDYNAMIC_EXECUTION=0  # the page's security policy allows no eval
   $<IF:$<CONFIG:Debug>,-sASSERTIONS=2;-sSTACK_OVERFLOW_CHECK=2,-sASSERTIONS=0>)
+
+# wasm-opt makes the programs a tenth smaller and takes most of the linking time. A page served locally can do without.
+option(NETSPLIT_WASM_OPT "Run wasm-opt on the page's programs" ON)
+# netsplit_wasm_opt(target option...)
+function(netsplit_wasm_opt target)
+  if(NETSPLIT_WASM_OPT AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+    target_link_options(${target} PRIVATE ${ARGN})
+  else()
+    target_link_options(${target} PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O1>)
+  endif()
+endfunction()
 # Functions that are alike compress better than one large one that has taken them in.
 set(compressible -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=45,--traps-never-happen)
 
-# The window. What it is made of is compiled to be small, since everybody waits for it; where millions of steps are taken,
-# it is the Worker's program that runs. So it has a core of its own, without searches, and takes the libraries that stand on the
-# core as files, which do not bring the other along.
-set(window_sources ${protocol_sources} ${check_sources} ${hot_sources})
-list(FILTER window_sources EXCLUDE REGEX "/core/(check|explorer|sweep|transactions|workloads)/")
-netsplit_core_objects(netsplit_window_core ${window_sources})
-target_sources(netsplit_window_core PRIVATE core/check/check.cpp)  # the bounds that its panel offers
-add_library(netsplit_window_cold STATIC $<TARGET_OBJECTS:netsplit_cold>)  # of which web/scenarios.cpp replaces a part
-target_compile_definitions(netsplit_window_core PRIVATE NETSPLIT_WITHOUT_SEARCHES)
-target_compile_options(netsplit_window_core PRIVATE ${NETSPLIT_SMALL})
+# The window. It shares the core with the Worker; the linker drops the searches, which only the Worker runs.
 # WebGL2 straight from the canvas: web/page.h says why not GLFW.
-add_executable(netsplit-web ${web_sources} $<TARGET_OBJECTS:netsplit_window_core>
-  ${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp)
+add_executable(netsplit-web ${web_sources} ${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp)
 set_source_files_properties(${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp PROPERTIES
   COMPILE_OPTIONS "-Oz;-w;-include;${PROJECT_SOURCE_DIR}/web/owned_context.h"
   OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/web/owned_context.h)
 set_target_properties(netsplit-web PROPERTIES
   OUTPUT_NAME netsplit RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} CXX_EXTENSIONS ON)  # EM_JS needs extensions
 target_include_directories(netsplit-web SYSTEM PRIVATE ${imgui_SOURCE}/backends)
-target_include_directories(netsplit-web PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(netsplit-web PRIVATE $<TARGET_FILE:netsplit_ui> $<TARGET_FILE:netsplit_picture>
-  $<TARGET_FILE:netsplit_script> netsplit_window_cold imgui netsplit_zlib netsplit_flags)
+set(remote_scripts netsplit_script_engine netsplit_script_wire)
+target_link_libraries(netsplit-web PRIVATE netsplit_ui ${remote_scripts})
 target_compile_options(netsplit-web PRIVATE ${NETSPLIT_SMALL})
 target_link_options(netsplit-web PRIVATE ${page_link_options} -sENVIRONMENT=web
-  -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 "$<$<NOT:$<CONFIG:Debug>>:-Os;${compressible}>")
+  -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2)
+netsplit_wasm_opt(netsplit-web -Os ${compressible})
 target_link_options(netsplit-web PRIVATE -sMALLOC=emmalloc -sJS_MATH=1)  # the browser's mathematics: only drawing has floating point
-foreach(function strtod sscanf _ZN5ImGui31TableSettingsAddSettingsHandlerEv _ZN5ImGui8EndTableEv _ZN5ImGui9EndTabBarEv
-    _ZN5ImGui10EndColumnsEv)
-  target_link_options(netsplit-web PRIVATE -Wl,--wrap=${function})  # web/left_out.cpp
-endforeach()
-foreach(part netsplit_window_core netsplit_ui netsplit_picture)
-  target_compile_options(${part} PRIVATE -DNETSPLIT_SMALL_SORT -include ${PROJECT_SOURCE_DIR}/web/small_sort.h)
-endforeach()
 
 set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -Os)  # goes through every triangle of a frame
 
@@ -54,15 +44,17 @@ set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -Os
 # and commands that name one.
 add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp)
 set_target_properties(netsplit-worker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} CXX_EXTENSIONS ON)
-target_link_libraries(netsplit-worker PRIVATE netsplit_script netsplit_flags)
-target_link_options(netsplit-worker PRIVATE ${page_link_options} -sENVIRONMENT=worker $<$<NOT:$<CONFIG:Debug>>:-O2>)
+target_link_libraries(netsplit-worker PRIVATE ${remote_scripts})
+target_link_options(netsplit-worker PRIVATE ${page_link_options} -sENVIRONMENT=worker)
+netsplit_wasm_opt(netsplit-worker -O2)
 
 # The interpreter of scripts, loaded with the first one: a program without Emscripten's JavaScript.
 add_executable(netsplit-interpreter web/interpreter/interpreter_main.cpp)
 set_target_properties(netsplit-interpreter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} SUFFIX .wasm CXX_EXTENSIONS ON)
-target_link_libraries(netsplit-interpreter PRIVATE netsplit_script)
+target_link_libraries(netsplit-interpreter PRIVATE netsplit_script_wire netsplit_script_interpreter)
 target_link_options(netsplit-interpreter PRIVATE --no-entry -sSTANDALONE_WASM=1 -sERROR_ON_UNDEFINED_SYMBOLS=0
-  -sWARN_ON_UNDEFINED_SYMBOLS=0 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=512MB ${NETSPLIT_STACK_OPTION} -Os ${compressible})
+  -sWARN_ON_UNDEFINED_SYMBOLS=0 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=512MB ${NETSPLIT_STACK_OPTION})
+netsplit_wasm_opt(netsplit-interpreter -Os ${compressible})
 
 # The editor of scripts, loaded when it is opened: CodeMirror from npm and our part, in one file.
 find_program(NPM npm REQUIRED NO_CMAKE_FIND_ROOT_PATH)
@@ -91,16 +83,10 @@ netsplit_write_scenarios(page_scripted ${NETSPLIT_SITE}/scripted.txt)
 netsplit_write_translations(page_translations ${NETSPLIT_SITE}/german.txt)
 list(APPEND copied ${NETSPLIT_SITE}/scenarios.txt ${NETSPLIT_SITE}/scripted.txt ${NETSPLIT_SITE}/german.txt)
 # The page's texts come out of the window's catalogue, printed by a little program under Node.
-add_executable(netsplit-page-texts web/tool/texts_main.cpp ui/text/strings.cpp
-  ui/text/english.cpp ui/text/german.cpp)
-target_include_directories(netsplit-page-texts PRIVATE ${PROJECT_SOURCE_DIR})
+add_executable(netsplit-page-texts web/tool/texts_main.cpp)
+target_link_libraries(netsplit-page-texts PRIVATE netsplit_ui)
+target_compile_options(netsplit-page-texts PRIVATE -O0)
 target_link_options(netsplit-page-texts PRIVATE -sENVIRONMENT=node -O1)
-# So do the window's, for web/catalogues.cpp, which is linked in place of the two catalogues.
-set(joined_texts ${NETSPLIT_GENERATED}/joined_texts.cpp)
-add_custom_command(OUTPUT ${joined_texts} COMMAND netsplit-page-texts --window > ${joined_texts}
-  DEPENDS netsplit-page-texts VERBATIM)
-target_sources(netsplit-web PRIVATE ${joined_texts})
-set_source_files_properties(${joined_texts} ui/text/english.cpp ui/text/german.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # shell.html becomes index.html, and service.js.in service.js, once everything they name is there.
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
   COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE}

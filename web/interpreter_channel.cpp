@@ -7,8 +7,8 @@
 #include <emscripten.h>
 
 #include "core/library/embedded.h"
-#include "core/script/remote_interpreter.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
+#include "core/script/wire/remote_interpreter.h"
 
 EM_JS(int, js_has_interpreter, (), { return !!Module.interpreter; });
 EM_JS(std::size_t, js_call_interpreter, (const char* bytes, std::size_t size),

@@ -15,7 +15,7 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 #include "ui/app.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

@@ -10,7 +10,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4
@@ -28,8 +28,7 @@ jobs:
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v4
-      - run: brew install ninja nlohmann-json doctest cli11 glfw
-      - run: cmake --workflow --preset dev
+      - run: ./dev test
 
   # The page by emsdk's newest Emscripten. What breaks shows here; publishing does not wait for it.
   newest-emscripten:
@@ -39,7 +38,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: >-
           sudo apt-get -qq update && sudo apt-get -qq -y install --no-install-recommends
-          ninja-build nlohmann-json3-dev doctest-dev fonts-inter fonts-jetbrains-mono fonttools
+          ninja-build nlohmann-json3-dev doctest-dev libcli11-dev fonts-inter fonts-jetbrains-mono fonttools
       - run: |
           git clone --depth 1 https://github.com/emscripten-core/emsdk.git "$RUNNER_TEMP/emsdk"
           "$RUNNER_TEMP/emsdk/emsdk" install latest

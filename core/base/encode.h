@@ -83,9 +83,8 @@ constexpr std::int64_t size_in_bytes(const T& value) {
     size += detail::visit_one(value,
                               [](const auto& alternative) { return size_in_bytes(alternative); });
   } else {
-    std::apply(
-        [&](const auto&... member) { size = (std::int64_t{0} + ... + size_in_bytes(member)); },
-        value.field_references());
+    value.apply_fields(
+        [&](const auto&... member) { size = (std::int64_t{0} + ... + size_in_bytes(member)); });
   }
   return size;
 }

@@ -25,19 +25,27 @@
 
 #include "core/base/ids.h"
 
+// apply_fields(visit) calls visit(a, b). It is a template so that only its users pay for it: a
+// std::tie in every described struct costs a tenth of the compile time.
 #define FIELDS(...)                                                               \
   static constexpr std::string_view field_list() { return #__VA_ARGS__; }         \
-  constexpr auto field_references() { return std::tie(__VA_ARGS__); }             \
-  constexpr auto field_references() const { return std::tie(__VA_ARGS__); }       \
+  template <class NetsplitVisit>                                                  \
+  constexpr decltype(auto) apply_fields(NetsplitVisit&& netsplit_visit) {         \
+    return netsplit_visit(__VA_ARGS__);                                           \
+  }                                                                               \
+  template <class NetsplitVisit>                                                  \
+  constexpr decltype(auto) apply_fields(NetsplitVisit&& netsplit_visit) const {   \
+    return netsplit_visit(__VA_ARGS__);                                           \
+  }                                                                               \
   template <class Self>                                                           \
   static constexpr auto field_offsets() {                                         \
     constexpr std::size_t n = netsplit::detail::count_names(field_list());        \
     return std::array<std::size_t, n>{NETSPLIT_EACH_OFFSET(__VA_ARGS__)};         \
   }                                                                               \
   template <class Same>                                                           \
-  constexpr bool operator==(const Same& other)                                    \
+  constexpr bool operator==(const Same& netsplit_other)                           \
       const requires std::is_same_v<Same, std::remove_cvref_t<decltype(*this)>> { \
-    return field_references() == other.field_references();                        \
+    return netsplit::detail::equal_fields(*this, netsplit_other);                 \
   }
 
 #define FIELDS_NONE FIELDS()
@@ -80,12 +88,18 @@ struct PerNode : std::vector<T> {
 };
 
 template <class T>
-concept Described = requires(const T& t) {
+concept Described = requires {
   T::field_list();
-  t.field_references();
 };
 
 namespace detail {
+
+template <class T>
+constexpr bool equal_fields(const T& left, const T& right) {
+  return left.apply_fields([&](const auto&... a) {
+    return right.apply_fields([&](const auto&... b) { return ((a == b) && ...); });
+  });
+}
 
 constexpr std::size_t count_names(std::string_view list) {
   if (list.empty()) return 0;

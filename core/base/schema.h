@@ -219,20 +219,26 @@ struct HolderOf {
 template <class T>
 inline constexpr Holder holder_constant = HolderOf<T>::make();
 
+template <class... Ts>
+struct FieldSchemas {
+  static constexpr std::array<const Schema*, sizeof...(Ts)> list{&schema_constant<Ts>...};
+};
+// For apply_fields in an unevaluated operand: its result names the types of the fields.
+struct SchemasOfFields {
+  template <class... Ts>
+  constexpr FieldSchemas<Ts...> operator()(const Ts&...) const {
+    return {};
+  }
+};
+
 template <class T>
 constexpr auto members_of() {
   constexpr std::size_t n = count_names(T::field_list());
   constexpr auto names = split_names<n>(T::field_list());
   constexpr auto offsets = T::template field_offsets<T>();
-  using References = decltype(std::declval<T&>().field_references());
+  using Schemas = decltype(std::declval<const T&>().apply_fields(SchemasOfFields{}));
   std::array<Member, n> members{};
-  [&]<std::size_t... i>(std::index_sequence<i...>) {
-    ((members[i] =
-          {names[i], offsets[i],
-           &schema_constant<std::remove_reference_t<std::tuple_element_t<i, References>>>}),
-     ...);
-  }
-  (std::make_index_sequence<n>{});
+  for (std::size_t i = 0; i != n; ++i) members[i] = {names[i], offsets[i], Schemas::list[i]};
   return members;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,7 +12,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/explorer/explorer.h"
+#include "core/explorer/exploration.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
 

@@ -47,7 +47,6 @@ for (const auto& one : properties_of<P>())
 protocol.session = [](const Setup& setup) {
   return TypedSession<P>::make(setup, properties_of<P>());
 };
-#ifndef NETSPLIT_WITHOUT_SEARCHES  // the page's window leaves them to its Worker
 protocol.params = [](const Setup& setup) -> Content {
   return std::make_shared<const Params>(params_of<P>(setup).value());
 };
@@ -60,7 +59,6 @@ protocol.call = call_handler<P>;
 protocol.judge = [](std::size_t property, const Moment& moment) {
   return properties_of<P>()[property].check(View<P>(moment));
 };
-#endif
 return protocol;
 }
 ();

@@ -92,7 +92,8 @@ std::string to_svg(const Picture& picture) {
                     attribute("height", h) + attribute("viewBox", "0 0 " + w + " " + h) +
                     attribute("role", "img") + ">\n";
   if (!picture.title.empty()) out += "<title>" + xml_escaped(picture.title) + "</title>\n";
-  if (!picture.description.empty()) out += "<desc>" + xml_escaped(picture.description) + "</desc>\n";
+  if (!picture.description.empty())
+    out += "<desc>" + xml_escaped(picture.description) + "</desc>\n";
   for (std::size_t i = 0; i < picture.clips.size(); ++i) {
     const Box& box = picture.clips[i];
     out += "<clipPath" + attribute("id", "clip" + std::to_string(i)) + "><rect" +

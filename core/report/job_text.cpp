@@ -138,7 +138,8 @@ std::string words_of_scenario(const Scenario& scenario, bool settable, bool seed
         };
         const std::int64_t value = value_in(scenario.setup);
         if (value == value_in(known->setup)) continue;
-        text += " --set " + shell_quoted(std::string(info.name) + "=" + format_parameter(info, value));
+        text +=
+            " --set " + shell_quoted(std::string(info.name) + "=" + format_parameter(info, value));
       }
       return text;
     }

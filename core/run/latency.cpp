@@ -64,14 +64,7 @@ constexpr Log2Table logarithms() {
 
 }  // namespace
 
-#ifdef NETSPLIT_WITHOUT_SEARCHES  // the page's window computes them sooner than it downloads them
-const Log2Table detail::log2_table = [] {
-  Log2Table (*volatile at_start)() = logarithms;
-  return at_start();
-}();
-#else
 constinit const Log2Table detail::log2_table = logarithms();
-#endif
 
 Time detail::draw_other(const Latency& latency, Rng& rng) {
   if (latency.model == LatencyModel::uniform) {

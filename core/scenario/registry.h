@@ -31,7 +31,7 @@ std::span<const ProtocolEntry> protocols();
 // Null when there is none of that name.
 const ProtocolEntry* find_protocol(std::string_view name);
 
-// How scripts are read, for programs that can run them (core/script/script_protocols.h).
+// How scripts are read, for programs that can run them (core/script/engine/script_protocols.h).
 using ReadScript = Result<ProtocolEntry> (*)(const Setup& setup);
 void read_scripts_with(ReadScript read);
 

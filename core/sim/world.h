@@ -43,11 +43,7 @@ class World final : public HandlerWorld<typename P::Node, typename P::Message, t
   // Where there are few kinds of messages an unrecorded step is made in one piece with its
   // handlers: it does little else, and calls and what they save and restore are a fifth of it. With
   // many kinds that piece would grow beyond measure.
-#ifdef NETSPLIT_WITHOUT_SEARCHES
-  static constexpr bool in_one_piece = false;
-#else
   static constexpr bool in_one_piece = std::variant_size_v<Message> <= 3;
-#endif
 
   static void forget_memory(const WorldTypes&, void* node) {
     detail::forget_memory(*static_cast<Node*>(node));

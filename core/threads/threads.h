@@ -1,7 +1,7 @@
 // Work shared between threads, for the checks of the core, which starts none itself.
 #pragma once
 
-#include "core/explorer/explorer.h"
+#include "core/explorer/exploration.h"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 #   kubectl wait --for=condition=complete --timeout=2h job/netsplit-sweep
 #   netsplit merge sweep-*.jsonl --out sweep.jsonl      # in the volume
 #
-# `image` is one in which the Debian package is installed; the claim must allow many writers.
+# `image` is built from packaging/Dockerfile; the claim must allow many writers.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -18,6 +18,7 @@ spec:
   template:
     spec:
       restartPolicy: OnFailure
+      securityContext: {fsGroup: 65534}  # the group of the image's user
       containers:
         - name: sweep
           image: netsplit
@@ -26,12 +27,16 @@ spec:
             - name: JOB_COMPLETIONS
               value: "64"
           # Status 1 says that a property was violated: a result, so the pod must not be retried.
+          # Kubernetes sends SIGTERM to the shell, which passes it on so that the sweep saves its work.
           command:
             - sh
             - -c
-            - >-
-              netsplit sweep lock-fenced --seeds 1..100000000 --threads 2 --resume
-              --out "/results/sweep-$JOB_COMPLETION_INDEX.jsonl" || [ $? = 1 ]
+            - |
+              netsplit sweep lock-fenced --seeds 1..100000000 --threads 2 --resume \
+                --out "/results/sweep-$JOB_COMPLETION_INDEX.jsonl" &
+              sweep=$!
+              trap 'kill -TERM "$sweep"; wait "$sweep"; exit 143' TERM
+              wait "$sweep" || [ $? = 1 ]
           resources:
             requests: {cpu: "2", memory: 256Mi}
             limits: {memory: 1Gi}

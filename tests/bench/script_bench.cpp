@@ -7,7 +7,7 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 #include "tests/bench/yardsticks.h"
 #include "tests/script/twin.h"
 
@@ -24,20 +24,9 @@ Setup setup_of(const std::string& id, bool as_script) {
   return setup;
 }
 
-std::int64_t handlers_in(const Trace& trace) {
-  std::int64_t count = 0;
-  for (EventIndex i = 0; i < trace.size(); ++i) {
-    const EventKind kind = trace[i].kind;
-    if (kind == EventKind::deliver || kind == EventKind::timer || kind == EventKind::request)
-      ++count;
-  }
-  return count;
-}
-
 void timed(benchmark::State& state, const std::string& id, bool as_script) {
   Setup setup = setup_of(id, as_script);
   std::int64_t events = 0;
-  std::int64_t handlers = 0;
   while (state.KeepRunning()) {
     ++setup.seed;
     const std::unique_ptr<Session> session = make_session(setup).value();
@@ -45,11 +34,8 @@ void timed(benchmark::State& state, const std::string& id, bool as_script) {
     while (session->step(&trace)) {
     }
     events += session->events();
-    handlers += handlers_in(trace);
   }
   state.SetItemsProcessed(events);
-  state.counters["handlers_per_second"] = {static_cast<double>(handlers),
-                                           benchmark::Counter::kIsRate};
 }
 
 void checked(benchmark::State& state, const std::string& id, bool as_script) {

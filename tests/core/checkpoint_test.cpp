@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "core/check/run_check.h"
+#include "core/explorer/explorer.h"
 #include "core/scenario/registry.h"
 #include "tests/models/two_phase.h"
 

@@ -100,6 +100,7 @@ const std::vector<std::vector<std::string>>& floors() {
       {"core/scenario"},
       {"core/library"},
       {"core/report", "core/picture", "core/script"},
+      {"core/script/engine", "core/script/interpreter", "core/script/wire"},
       {"ui/text"},
       {"ui/toolkit"},
       {"ui/analysis"},
@@ -193,8 +194,9 @@ TEST_CASE("sources: every file is in a folder that has its place, and includes p
 }
 
 TEST_CASE("sources: only protocols and what judges their states see the simulator") {
-  const std::set<std::string> inner = {"core/sim", "core/protocols", "core/linearizability",
-                                       "core/check", "core/script"};
+  const std::set<std::string> inner = {
+      "core/sim",    "core/protocols",     "core/linearizability",    "core/check",
+      "core/script", "core/script/engine", "core/script/interpreter", "core/script/wire"};
   for_each_include(
       "", [&](const Source& source, std::size_t line, const std::string& name, bool quoted) {
         const std::string from = folder_of(source.path);

@@ -1,5 +1,5 @@
 // Checks new sources: C++ by clang-tidy, JavaScript by ESLint and, but for tests, by TypeScript, which reads the types in
-// its comments. New is what baseline.txt does not name.
+// its comments; shell scripts by ShellCheck. New is what baseline.txt does not name.
 //
 //   node tests/lint/lint.mjs [FILE...]     checks these files instead, new or not
 //
@@ -8,12 +8,13 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, normalize } from 'node:path';
 import { clang_tidy } from './clang_tidy.mjs';
-import { eslint, typescript } from './scripts.mjs';
+import { eslint, shellcheck, typescript } from './scripts.mjs';
 
 const baseline = 'tests/lint/baseline.txt';
 
 const is_cpp = (file) => /\.(cpp|h|inl)$/.test(file);
 const is_script = (file) => /\.m?js$/.test(file);
+const is_shell = (file) => file.endsWith('.sh');
 const is_test = (file) => file.startsWith('tests/');
 const must_not_compile = (file) => file.startsWith('tests/core/compile_fail/');
 
@@ -45,9 +46,9 @@ function read_baseline() {
 const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
 const named = process.argv.slice(2).map(normalize);
-const unknown = named.find((file) => !existsSync(file) || !(is_cpp(file) || is_script(file)));
+const unknown = named.find((file) => !existsSync(file) || !(is_cpp(file) || is_script(file) || is_shell(file)));
 if (unknown) {
-  console.error(`lint: ${unknown} is ${existsSync(unknown) ? 'neither C++ nor JavaScript' : 'not there'}`);
+  console.error(`lint: ${unknown} is ${existsSync(unknown) ? 'not C++, JavaScript or shell' : 'not there'}`);
   process.exit(2);
 }
 const { old, findings } = read_baseline();
@@ -58,6 +59,7 @@ let found = findings.length;
 for (const [name, check, subject] of [
   ['ESLint', eslint, files.filter(is_script)],
   ['TypeScript', typescript, files.filter((file) => is_script(file) && !is_test(file))],
+  ['ShellCheck', shellcheck, files.filter(is_shell)],
   ['clang-tidy', clang_tidy, files.filter((file) => is_cpp(file) && !must_not_compile(file))],
 ]) {
   const findings = subject.length ? await check(subject) : [];

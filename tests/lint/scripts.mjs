@@ -1,6 +1,7 @@
-// JavaScript's two checks. Each takes files and resolves to its findings, a line of text each.
+// The checks of JavaScript and of shell scripts. Each takes files and resolves to its findings, a line of text each.
 
 import { ESLint } from 'eslint';
+import { spawnSync } from 'node:child_process';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
@@ -11,6 +12,13 @@ export async function eslint(files) {
   const results = await new ESLint({ overrideConfigFile: here('eslint.config.mjs') }).lintFiles(files);
   return results.flatMap(({ filePath, messages }) => messages.map(({ line, column, message, ruleId }) =>
     `${relative('', filePath)}:${line}:${column}: ${message} [${ruleId ?? 'syntax'}]`));
+}
+
+export function shellcheck(files) {
+  const options = ['--format=gcc', '--shell=bash', '--external-sources'];
+  const { stdout, stderr, status, error } = spawnSync('shellcheck', [...options, ...files], { encoding: 'utf8' });
+  if (error || status > 1) throw new Error(`shellcheck stopped: ${error ?? stderr}`);
+  return stdout.split('\n').filter(Boolean);
 }
 
 const strict = {

@@ -12,7 +12,7 @@
 
 #include "core/library/claims.h"
 #include "core/scenario/registry.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 
 namespace netsplit::test::coverage_test {
 namespace {

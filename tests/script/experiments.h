@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/library/library.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 
 namespace netsplit::test {
 

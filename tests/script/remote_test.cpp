@@ -5,8 +5,8 @@
 
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
-#include "core/script/interpreter_service.h"
-#include "core/script/script.h"
+#include "core/script/engine/script.h"
+#include "core/script/wire/interpreter_service.h"
 
 namespace netsplit::script::test::remote_test {
 namespace {

@@ -9,7 +9,7 @@
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 
 namespace netsplit::script::test::run_test {
 namespace {

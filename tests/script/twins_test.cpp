@@ -13,7 +13,7 @@
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 #include "core/sweep/fault_injection.h"
 #include "tests/protocols/raft_churn.h"
 #include "tests/script/twin.h"

@@ -7,7 +7,7 @@
 #include <random>
 
 #include "core/script/embedded_texts.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 #include "ui/desktop/followed_file.h"
 

@@ -39,6 +39,8 @@ function browser_path() {
     const found = folders.map((folder) => join(folder, name)).find(existsSync);
     if (found) return found;
   }
+  const on_macos = '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome';
+  if (existsSync(on_macos)) return on_macos;
   throw new Error('No Chromium was found: install it (Debian: chromium) or name it in CHROMIUM.');
 }
 

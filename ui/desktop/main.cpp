@@ -25,7 +25,7 @@
 #include "core/picture/system_fonts.h"
 #include "core/scenario/registry.h"
 #include "core/script/embedded_texts.h"
-#include "core/script/script_protocols.h"
+#include "core/script/engine/script_protocols.h"
 #include "ui/app.h"
 #include "ui/desktop/followed_file.h"
 #include "ui/desktop/jobs.h"

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <array>
-#include <cstddef>
 #include <string_view>
 
 #include "ui/text/strings.h"
@@ -10,9 +9,6 @@
 namespace netsplit::ui {
 
 using Texts = std::array<std::string_view, sizeof(Strings) / sizeof(std::string_view)>;
-
-// They come first; the rest are the page's own.
-inline constexpr std::size_t texts_of_window = offsetof(Strings, page) / sizeof(std::string_view);
 
 const Strings& english();
 const Strings& german();

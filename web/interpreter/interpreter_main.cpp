@@ -6,7 +6,7 @@
 
 #include <emscripten.h>
 
-#include "core/script/interpreter_service.h"
+#include "core/script/wire/interpreter_service.h"
 
 extern "C" {
 // Hands bytes to the engine as the answer to its call, or as a call, of whose answer it returns the

@@ -1,6 +1,6 @@
 // Prints the page's texts in every language as a script, texts.js: run under Node when the site is
 // built. So the catalogue is the only place that has them, and the page speaks before its program
-// has arrived. With --window it prints the other texts as C++, for web/catalogues.cpp.
+// has arrived.
 #include <cstdio>
 #include <string_view>
 
@@ -25,28 +25,9 @@ void text(std::string_view name, std::string_view value) {
   std::puts(",");
 }
 
-void print_texts_of_window() {
-  std::puts("namespace netsplit::ui { extern const char* const joined_texts[] = {");
-  for (std::size_t i = 0; i < languages.size(); ++i) {
-    auto texts = catalogue(static_cast<Language>(i));
-    texts.resize(texts_of_window);
-    for (const std::string_view one : texts) {
-      std::putchar('"');
-      for (const unsigned char byte : one) std::printf("\\%o", byte);
-      std::puts("\\0\"");
-    }
-    std::puts(",");
-  }
-  std::puts("}; }");
-}
-
 }  // namespace
 
-int main(int count, char** arguments) {
-  if (count > 1 && std::string_view(arguments[1]) == "--window") {
-    print_texts_of_window();
-    return 0;
-  }
+int main() {
   std::puts("// Written when the site was built, from the catalogue in ui/text.");
   std::puts("'use strict';\nvar netsplit_texts = {");
   for (std::size_t i = 0; i < languages.size(); ++i) {

@@ -1,0 +1,15 @@
+# The npm package: the command line as WebAssembly, the built site, and the launcher in packaging/npm.
+set(NETSPLIT_NPM_TARBALL ${CMAKE_BINARY_DIR}/packages/netsplit-${PROJECT_VERSION}.tgz)
+set(stage ${CMAKE_BINARY_DIR}/npm)
+configure_file(packaging/npm/package.json.in ${NETSPLIT_GENERATED}/package.json @ONLY)
+file(GLOB launcher CONFIGURE_DEPENDS packaging/npm/*.mjs packaging/npm/README.md)
+set(files ${launcher} ${NETSPLIT_GENERATED}/package.json ${PROJECT_SOURCE_DIR}/web/serve.mjs ${PROJECT_SOURCE_DIR}/LICENSE
+  ${PROJECT_SOURCE_DIR}/packaging/NOTICES.txt)
+add_custom_command(OUTPUT ${NETSPLIT_NPM_TARBALL}
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${stage}
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${CMAKE_BINARY_DIR}/packages
+  COMMAND ${CMAKE_COMMAND} -E copy_directory ${NETSPLIT_SITE} ${stage}/site
+  COMMAND ${CMAKE_COMMAND} -E copy ${files} $<TARGET_FILE:netsplit> $<TARGET_FILE_DIR:netsplit>/netsplit.wasm ${stage}
+  COMMAND ${NPM} pack --loglevel=error --pack-destination ${CMAKE_BINARY_DIR}/packages ${stage}
+  DEPENDS ${files} netsplit site ${NETSPLIT_SITE}/index.html COMMENT "Packing the npm package" VERBATIM)
+add_custom_target(npm_package DEPENDS ${NETSPLIT_NPM_TARBALL})

@@ -1,0 +1,204 @@
+#include "core/script/engine/script.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "core/base/hash.h"
+#include "core/linearizability/history_property.h"
+#include "core/script/engine/script_info.h"
+#include "core/script/engine/script_session.h"
+#include "core/script/engine/script_world.h"
+
+namespace netsplit::script {
+namespace {
+
+constexpr std::string_view fault_fact = "fault";
+
+template <class List, class Describe>
+std::vector<Kind> kinds_of(const List& list, Describe describe) {
+  std::vector<Kind> kinds;
+  kinds.reserve(list.size());
+  for (const auto& one : list) kinds.push_back(describe(one));
+  if (kinds.empty()) kinds.push_back({"Never"});  // as compiled protocols have it
+  return kinds;
+}
+
+std::unique_ptr<bool[]> leases_of(const Declaration& declaration) {
+  const auto& timers = declaration.timers;
+  std::unique_ptr<bool[]> leases(new bool[timers.size() + 1]());
+  for (std::size_t i = 0; i < timers.size(); ++i) leases[i] = timers[i].lease;
+  return leases;
+}
+
+PackedTree* disk_in(PackedTree& state) {
+  const auto name = std::find(state.names.begin(), state.names.end(), "disk");
+  return name == state.names.end()
+             ? nullptr
+             : &state.parts[static_cast<std::size_t>(name - state.names.begin())];
+}
+
+// All but `disk` is again what the role begins with.
+void forget_memory(const WorldTypes& types, void* state) {
+  Node& node = *static_cast<Node*>(state);
+  auto before = packed_tree(node.content.bytes);
+  hold_alternative(*types.node.schema, state, node.kind);
+  auto after = packed_tree(node.content.bytes);
+  NETSPLIT_ASSERT(before && after);
+  PackedTree* kept = disk_in(*before);
+  PackedTree* place = disk_in(*after);
+  if (kept == nullptr || place == nullptr) return;
+  *place = std::move(*kept);
+  node.content = packed_of(*std::move(after));
+}
+
+ReadInterpreter read_interpreter = nullptr;
+
+std::mutex known_guard;
+std::vector<std::shared_ptr<const Script>> known_scripts;  // the one asked for last comes last
+
+// Of this thread, in the same order. Few at a time: each holds a heap of its own.
+constexpr std::size_t interpreters_max = 4;
+thread_local std::vector<std::pair<const Script*, std::unique_ptr<Interpreter>>> interpreters;
+
+void keep_interpreter(const Script* script, std::unique_ptr<Interpreter> interpreter) {
+  if (interpreters.size() == interpreters_max) interpreters.erase(interpreters.begin());
+  interpreters.emplace_back(script, std::move(interpreter));
+}
+
+// False: there is none such.
+template <class List, class Is>
+bool move_to_back(List& list, Is is) {
+  for (std::size_t at = list.size(); at > 0; --at) {
+    if (!is(list[at - 1])) continue;
+    for (; at < list.size(); ++at) list[at - 1].swap(list[at]);
+    return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+Script::Script(std::string source, Declaration declaration)
+    : source_(std::move(source)),
+      declaration_(std::move(declaration)),
+      nodes_(kinds_of(declaration_.roles,
+                      [](const auto& role) {
+                        return Kind{role.name, &role.state};
+                      })),
+      messages_(kinds_of(declaration_.messages, [](const auto& name) { return Kind{name}; })),
+      timers_(kinds_of(declaration_.timers, [](const auto& timer) { return Kind{timer.name}; })),
+      requests_(kinds_of(declaration_.requests,
+                         [](const auto& one) {
+                           return Kind{one.name, &one.arguments};
+                         })),
+      leases_(leases_of(declaration_)),
+      types_{nodes_.type(),
+             messages_.type(),
+             timers_.type(),
+             requests_.type(),
+             ScriptWorld::node_slot(nodes_.type()),
+             ScriptWorld::message_slot(messages_.type()),
+             ScriptWorld::timer_slot(timers_.type()),
+             {leases_.get(), declaration_.timers.size() + 1},
+             &ScriptWorld::same_event,
+             &forget_memory},
+      info_(info_of(declaration_)),
+      rules_{&info_,
+             std::count_if(declaration_.meters.begin(), declaration_.meters.end(),
+                           [](const auto& meter) { return meter.stopwatch; }),
+             steps_max, false},
+      checked_(checked_protocol()) {}
+
+std::variant<std::shared_ptr<const Script>, Fault> Script::of(const std::string& source) {
+  const std::lock_guard lock(known_guard);
+  if (move_to_back(known_scripts, [&](const auto& one) { return one->source_ == source; }))
+    return known_scripts.back();
+  Interpreter::OrFault read = read_interpreter(source);
+  if (const Fault* fault = std::get_if<Fault>(&read)) return *fault;
+  const std::shared_ptr<const Script> made(new Script(source, std::get<0>(read)->declaration()));
+  known_scripts.push_back(made);
+  keep_interpreter(made.get(), std::get<0>(std::move(read)));
+  return made;
+}
+
+void Script::read_with(ReadInterpreter read) {
+  read_interpreter = read;
+  interpreters.clear();
+}
+
+void Script::forget_idle() {
+  constexpr std::ptrdiff_t recent = 16;
+  for (std::ptrdiff_t at = std::ssize(known_scripts) - recent; at-- > 0;) {
+    const auto script = known_scripts.begin() + at;
+    if (script->use_count() > 1) continue;
+    std::erase_if(interpreters, [&](const auto& one) { return one.first == script->get(); });
+    known_scripts.erase(script);
+  }
+}
+
+Result<std::shared_ptr<const Script>> Script::of(const Setup& setup) {
+  NETSPLIT_ASSERT(setup.code.text != nullptr);
+  auto read = of(*setup.code.text);
+  if (const Fault* fault = std::get_if<Fault>(&read)) return Error{"code: " + in_words(*fault)};
+  return std::get<0>(std::move(read));
+}
+
+Interpreter& Script::interpreter() const {
+  if (!move_to_back(interpreters, [&](const auto& one) { return one.first == this; })) {
+    Interpreter::OrFault read = read_interpreter(source_);
+    NETSPLIT_ASSERT(read.index() == 0);  // it could be read before
+    keep_interpreter(this, std::get<0>(std::move(read)));
+  }
+  return *interpreters.back().second;
+}
+
+Result<Parameters> Script::parameters(const Setup& setup) const {
+  Parameters parameters{shared_from_this(), {}};
+  for (const ParameterInfo& one : info_.parameters) parameters.values.push_back(one.usual);
+  for (const auto& [name, value] : setup.parameters) {
+    const Result<std::size_t> found = find_parameter(info_.parameters, name, value);
+    if (!found) return Error{found.error()};
+    parameters.values[found.value()] = value;
+  }
+  return parameters;
+}
+
+Fact Script::fact_of(const Fault& fault) const {
+  const std::string text = in_words(fault);
+  Hasher hasher;
+  hasher.text(text);
+  const auto value = static_cast<std::int64_t>(hasher.digest() >> 1);
+  const std::lock_guard lock(faults_guard_);
+  faults_.emplace(value, text);
+  return {fault_fact, fault.line, value, nobody};
+}
+
+Verdict Script::judge_faults(const RunView& view) const {
+  const Facts::List& faults = view.facts().of(fault_fact);
+  if (faults.size() == 0) return holds();
+  const EstablishedFact& first = faults[0];
+  const std::lock_guard lock(faults_guard_);
+  const auto text = faults_.find(first.value);
+  const std::string who = first.by == nobody ? "" : view.name(first.by) + ", ";
+  // What went on from a checkpoint knows the line alone.
+  const std::string what =
+      text != faults_.end() ? text->second : "line " + std::to_string(first.key) + " failed.";
+  return violated(who + what, first.by == nobody ? std::vector<NodeId>() : std::vector{first.by},
+                  first.event == no_event ? std::vector<EventIndex>() : std::vector{first.event});
+}
+
+Verdict Script::judge(std::size_t property, const RunView& view) const {
+  if (property < declaration_.properties.size())
+    return interpreter().judge(EngineSurroundings(view), property);
+  if (property == declaration_.properties.size()) return judge_faults(view);
+  return check::judge_clients(*declaration_.history, view);
+}
+
+std::string in_words(const Fault& fault) {
+  if (fault.line == 0) return fault.text;
+  return "line " + std::to_string(fault.line) +
+         (fault.column > 0 ? ", column " + std::to_string(fault.column) : "") + ": " + fault.text;
+}
+
+}  // namespace netsplit::script

@@ -1,0 +1,96 @@
+#include "core/script/engine/script_session.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/script/engine/script_verdicts.h"
+
+namespace netsplit::script {
+
+Result<std::unique_ptr<Session>> ScriptSession::make(const Setup& setup) {
+  const auto script = Script::of(setup);
+  if (!script) return Error{script.error()};
+  auto topology = topology_of(*script.value()->checked().info, setup, INT32_MAX);
+  if (!topology) return Error{topology.error()};
+  const auto parameters = script.value()->parameters(setup);
+  if (!parameters) return Error{parameters.error()};
+  std::unique_ptr<ScriptSession> session(
+      new ScriptSession(topology.value(), parameters.value(), setup));
+  const Status known = session->check_script();
+  if (!known) return Error{known.error()};
+  return std::unique_ptr<Session>(std::move(session));
+}
+
+ScriptSession::ScriptSession(const std::shared_ptr<const Topology>& topology,
+                             const Parameters& parameters, const Setup& setup)
+    : WorldSession(parameters.script->rules(), setup, topology->node_count()),
+      world_(topology, parameters, setup) {
+  open(unjudged());
+}
+
+std::vector<PropertyState> ScriptSession::unjudged() const {
+  std::vector<PropertyState> states;
+  for (const check::PropertyEntry& one : script().checked().properties)
+    states.push_back(detail::unjudged(one.name, one.sentence, one.kind, one.of_history));
+  return states;
+}
+
+Verdict ScriptSession::ask(std::size_t property, Looks& looks) const {
+  return judge_after_step(world_, property, view(&looks), looks);
+}
+
+std::int64_t ScriptSession::read_meter(std::size_t index) const {
+  return script().interpreter().read_meter(EngineSurroundings(view()), index).value;
+}
+
+std::string ScriptSession::meter_fault(std::int64_t index) const {
+  const auto meter = static_cast<std::size_t>(index);
+  if (!script().declaration().meters[meter].stopwatch)
+    return script().interpreter().read_meter(EngineSurroundings(view()), meter).fault;
+  return meter < stopwatch_faults_.size() ? stopwatch_faults_[meter] : std::string();
+}
+
+bool ScriptSession::stopwatch_runs(std::size_t stopwatch, Looks& looks) const {
+  const auto meters =
+      static_cast<std::size_t>(std::ssize(protocol().meters) - script().rules().stopwatches);
+  Reading read{looks.own};
+  const Measure runs = script().interpreter().stopwatch_runs(
+      EngineSurroundings(view(&looks), &read), meters + stopwatch, looks.own);
+  looks.roles = read.roles;
+  if (!runs.fault.empty()) {
+    stopwatch_faults_.resize(protocol().meters.size());
+    stopwatch_faults_[meters + stopwatch] = runs.fault;
+  }
+  return runs.value != 0;
+}
+
+std::string ScriptSession::caption(NodeId id) const {
+  return script().interpreter().caption(EngineSurroundings(world_.topology().names()),
+                                        world_.node(id).state);
+}
+
+bool ScriptSession::roles_talk(std::int32_t a, std::int32_t b) const {
+  const auto& links = script().declaration().links;
+  return links.empty() || std::any_of(links.begin(), links.end(), [&](const auto& link) {
+           return std::minmax(link.one, link.other) == std::minmax(a, b);
+         });
+}
+
+std::string ScriptSession::describe_operation(const OperationRecord& record) const {
+  const auto said = script().interpreter().describe(EngineSurroundings(view()), record, false);
+  const Operation& asked = record.operation;
+  std::string text(asked.name);
+  if (asked.argument != 0 || (text != "read" && text != "dequeue"))
+    text += " " + std::to_string(asked.argument);
+  if (script().declaration().history == ObjectKind::key_value)
+    text += " (key " + std::to_string(asked.key) + ")";
+  return said.value_or(text);
+}
+
+std::string ScriptSession::describe_answer(const OperationRecord& record) const {
+  if (record.outcome != Outcome::ok) return {};
+  const auto said = script().interpreter().describe(EngineSurroundings(view()), record, true);
+  return said.value_or(answer_of_object(record));
+}
+
+}  // namespace netsplit::script

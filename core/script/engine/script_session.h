@@ -1,0 +1,51 @@
+// A run of a script, behind the edge that every other protocol's runs have (core/run/session.h).
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/script/engine/script.h"
+#include "core/script/engine/script_world.h"
+#include "core/sim/world_session.h"
+
+namespace netsplit::script {
+
+class ScriptSession final : public WorldSession {
+ public:
+  // Errors: what in the setup does not fit the script, with its path.
+  static Result<std::unique_ptr<Session>> make(const Setup& setup);
+
+  std::unique_ptr<Session> clone() const override {
+    return std::unique_ptr<Session>(new ScriptSession(*this));
+  }
+  std::int64_t parameter(std::int64_t index) const override {
+    return world_.params().values[static_cast<std::size_t>(index)];
+  }
+  std::string meter_fault(std::int64_t index) const override;
+  std::string describe_operation(const OperationRecord& record) const override;
+  std::string describe_answer(const OperationRecord& record) const override;
+
+ private:
+  ScriptSession(const std::shared_ptr<const Topology>& topology, const Parameters& parameters,
+                const Setup& setup);
+  ScriptSession(const ScriptSession&) = default;
+
+  const Script& script() const { return *world_.params().script; }
+  RunView view(Looks* looks = nullptr) const {
+    return RunView(world_, &world_.params(), own_trace(), looks);
+  }
+
+  WorldBase& world() const override { return world_; }
+  std::vector<PropertyState> unjudged() const override;
+  Verdict ask(std::size_t property, Looks& looks) const override;
+  std::int64_t read_meter(std::size_t index) const override;
+  bool stopwatch_runs(std::size_t stopwatch, Looks& looks) const override;
+  std::string caption(NodeId id) const override;
+  bool roles_talk(std::int32_t a, std::int32_t b) const override;
+
+  mutable ScriptWorld world_;
+  mutable std::vector<std::string> stopwatch_faults_;  // by meter, as far as one has failed
+};
+
+}  // namespace netsplit::script

@@ -1,0 +1,241 @@
+#include "core/script/interpreter.h"
+
+#include <utility>
+
+#include "core/run/faulty_property.h"
+#include "core/run/setup.h"
+#include "core/script/interpreter/interpreter_machine.h"
+
+namespace netsplit::script {
+namespace {
+
+const Owned* handler_in(const std::vector<Owned>& handlers, std::size_t kind) {
+  return kind < handlers.size() && handlers[kind].exists() ? &handlers[kind] : nullptr;
+}
+
+const Owned* handler_of(const Role& role, const Happening& happening) {
+  const auto kind = [&] { return static_cast<const Event*>(happening.content)->kind; };
+  switch (happening.kind) {
+    case Happening::Kind::restart:
+      if (role.restart.exists()) return &role.restart;
+      [[fallthrough]];
+    case Happening::Kind::start:
+      return role.start.exists() ? &role.start : nullptr;
+    case Happening::Kind::message:
+      return handler_in(role.messages, kind());
+    case Happening::Kind::timer:
+      return handler_in(role.timers, kind());
+    case Happening::Kind::request:
+      return handler_in(role.requests, kind());
+  }
+  return nullptr;
+}
+
+// A look's answer in words: a text, or {why, nodes}.
+struct Answer {
+  std::string why;
+  std::vector<NodeId> nodes;
+  std::vector<EventIndex> events;
+};
+
+NodeId node_of(Machine& machine, JSValueConst value) {
+  const PackedValues::Number* number = PackedValues::number_of(value);
+  if (number != nullptr && number->kind == PackedKind::node)
+    return NodeId{static_cast<std::int32_t>(number->number)};
+  if (!JS_IsObject(value) || number != nullptr) return nobody;
+  return node_of(machine, machine.field(value, "node").get());
+}
+
+Answer answer_of(Machine& machine, JSValueConst value) {
+  if (!JS_IsObject(value)) return {JS_IsBool(value) ? "" : machine.text(value), {}, {}};
+  Answer answer{machine.text(machine.field(value, "why").get()), {}, {}};
+  if (const Owned name = machine.field(value, "contradiction"); JS_IsString(name.get())) {
+    for (const EstablishedFact& fact : machine.view->contradiction(machine.text(name.get()))) {
+      if (fact.by != nobody) answer.nodes.push_back(fact.by);
+      if (fact.event != no_event) answer.events.push_back(fact.event);
+    }
+  }
+  const Owned nodes = machine.field(value, "nodes");
+  if (!JS_IsObject(nodes.get()) || quickjs_kind(nodes.get()) != QUICKJS_ARRAY) return answer;
+  for (std::uint32_t i = 0; i < quickjs_length(nodes.get()); ++i) {
+    const NodeId id = node_of(machine, quickjs_element(nodes.get(), i));
+    if (id != nobody) answer.nodes.push_back(id);
+  }
+  return answer;
+}
+
+// While it lives the script has these surroundings, and `use` is what may ask them.
+class Call {
+ public:
+  Call(Machine& machine, Surroundings& around, Surroundings* Machine::*use) : machine_(machine) {
+    machine.around = &around;
+    machine.*use = &around;
+  }
+  ~Call() { machine_.around = machine_.handler = machine_.view = nullptr; }
+  Call(const Call&) = delete;
+
+ private:
+  Machine& machine_;
+};
+
+class QuickjsInterpreter final : public Interpreter {
+ public:
+  explicit QuickjsInterpreter(std::unique_ptr<Machine> machine) : machine_(std::move(machine)) {}
+
+  const Declaration& declaration() const override { return machine_->declaration; }
+  std::optional<Fault> handle(Surroundings&& around, Node& node,
+                              const Happening& happening) override;
+  Verdict judge(Surroundings&& around, std::size_t property) override;
+  Measure read_meter(Surroundings&& around, std::size_t meter) override;
+  Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override;
+  std::string caption(Surroundings&& around, const Node& node) override;
+  std::optional<std::string> describe(Surroundings&& around, const OperationRecord& record,
+                                      bool its_answer) override;
+
+ private:
+  std::unique_ptr<Machine> machine_;
+};
+
+std::string with_line(const Fault& fault) {
+  if (fault.line == 0) return fault.text;
+  return fault.text + " (line " + std::to_string(fault.line) + ", column " +
+         std::to_string(fault.column) + ")";
+}
+
+// `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
+std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSValueConst limit) {
+  const bool has_words = JS_IsObject(measure) && quickjs_kind(measure) == QUICKJS_OBJECT;
+  const Owned value = has_words ? machine.field(measure, "value") : Owned();
+  const Owned why = has_words ? machine.field(measure, "why") : Owned();
+  if (value.failed() || why.failed()) return std::nullopt;
+  const auto found = number_of(machine, has_words ? value.get() : measure, "what is measured");
+  if (!found) return std::nullopt;
+  JSValueConst world = machine.world_object.get();
+  const Owned said =
+      JS_IsNumber(limit) ? machine.own(limit) : machine.call(limit, JS_UNDEFINED, 1, &world);
+  if (said.failed()) return std::nullopt;
+  const auto most = number_of(machine, said.get(), "the limit");
+  if (!most) return std::nullopt;
+  if (why.exists()) return measured(*found, *most, machine.text(why.get()));
+  return measured(*found, *most, std::to_string(*found) + " of at most " + std::to_string(*most));
+}
+
+}  // namespace
+
+Interpreter::OrFault Interpreter::read(std::string_view source) {
+  if (source.size() > code_bytes_max) return Fault{1, 1, "a script is at most 1 MiB long"};
+  if (const std::size_t zero = source.find('\0'); zero != std::string_view::npos)
+    return SourceText(std::string(source.substr(0, zero))).fault_at(zero, "this is no text");
+  auto machine = std::make_unique<Machine>(source);
+  if (auto fault = machine->load()) return *std::move(fault);
+  return std::unique_ptr<Interpreter>(new QuickjsInterpreter(std::move(machine)));
+}
+
+std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& node,
+                                                const Happening& happening) {
+  Machine& machine = *machine_;
+  const Role& role = machine.roles.at(node.kind);
+  const Owned* handler = handler_of(role, happening);
+  if (handler == nullptr) return std::nullopt;
+  machine.names().tidy();
+  const Call call(machine, around, &Machine::handler);
+  machine.asked = 0;
+  std::string state;
+  state.reserve(node.content.bytes.size() + 8);
+  const bool done = [&] {
+    const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get());
+    if (self.failed()) return false;
+    JS_PreventExtensions(machine.context(), self.get());
+    JSValueConst given[3] = {machine.context_object.get(), JS_UNDEFINED, JS_UNDEFINED};
+    int count = 1;
+    Owned from;
+    Owned content;
+    if (happening.kind == Happening::Kind::message) {
+      from = machine.own(machine.node(happening.from));
+      given[count++] = from.get();
+    }
+    if (happening.content != nullptr) {
+      const auto& bytes = static_cast<const Event*>(happening.content)->content.bytes;
+      content = machine.own(machine.values().read_group(bytes));
+      if (content.failed()) return false;
+      given[count++] = content.get();
+    }
+    if (machine.call(handler->get(), self.get(), count, given).failed()) return false;
+    return machine.values().write_group(self.get(), Place{nullptr, role.name, -1}, state);
+  }();
+  machine.handler = nullptr;
+  if (!done) return machine.fault(handler->get());
+  node.content.bytes = std::move(state);
+  return std::nullopt;
+}
+
+Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
+  Machine& machine = *machine_;
+  const Call call(machine, around, &Machine::view);
+  const Owned& function = machine.properties.at(property);
+  JSValueConst world = machine.world_object.get();
+  const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
+  const PropertyKind kind = machine.declaration.properties[property].kind;
+  if (value.failed()) return faulty(with_line(machine.fault(function.get())));
+  if (kind == PropertyKind::budget) {
+    const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
+    return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));
+  }
+  const bool said = JS_ToBool(machine.context(), value.get()) == 1;
+  if (!said) return kind == PropertyKind::sometimes ? not_seen() : holds();
+  Answer answer = answer_of(machine, value.get());
+  if (kind == PropertyKind::sometimes) return seen(std::move(answer.why), std::move(answer.nodes));
+  if (answer.why.empty())
+    return faulty("it returns true: return why it does not hold, in a sentence, or nothing");
+  return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
+}
+
+Measure QuickjsInterpreter::read_meter(Surroundings&& around, std::size_t meter) {
+  Machine& machine = *machine_;
+  const Call call(machine, around, &Machine::view);
+  JSValueConst world = machine.world_object.get();
+  const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 1, &world);
+  const auto number =
+      value.failed() ? std::nullopt : number_of(machine, value.get(), "what is measured");
+  if (!number) return {0, with_line(machine.fault(machine.meters[meter].get()))};
+  return {*number, {}};
+}
+
+Measure QuickjsInterpreter::stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) {
+  Machine& machine = *machine_;
+  const Call call(machine, around, &Machine::view);
+  const Owned seen = machine.own(seen_node(machine, around, node));
+  JSValueConst given[] = {machine.world_object.get(), seen.get()};
+  const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 2, given);
+  if (value.failed()) return {0, with_line(machine.fault(machine.meters[meter].get()))};
+  return {JS_ToBool(machine.context(), value.get()), {}};
+}
+
+std::string QuickjsInterpreter::caption(Surroundings&& around, const Node& node) {
+  Machine& machine = *machine_;
+  const Role& role = machine.roles.at(node.kind);
+  if (!role.caption.exists()) return {};
+  const Call call(machine, around, &Machine::around);
+  const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get());
+  const Owned value = self.failed() ? machine.own(JS_EXCEPTION)
+                                    : machine.call(role.caption.get(), self.get(), 0, nullptr);
+  if (value.failed()) return with_line(machine.fault(role.caption.get()));
+  return value.exists() ? machine.text(value.get()) : std::string();
+}
+
+std::optional<std::string> QuickjsInterpreter::describe(Surroundings&& around,
+                                                        const OperationRecord& record,
+                                                        bool its_answer) {
+  Machine& machine = *machine_;
+  const Owned& function = its_answer ? machine.describe_answer : machine.describe;
+  if (!function.exists()) return std::nullopt;
+  const Call call(machine, around, &Machine::around);
+  const Owned operation = machine.own(seen_operation(machine, record));
+  if (operation.failed()) return with_line(machine.fault());
+  JSValueConst given = operation.get();
+  const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &given);
+  if (value.failed()) return with_line(machine.fault(function.get()));
+  return value.exists() ? machine.text(value.get()) : std::string();
+}
+
+}  // namespace netsplit::script

@@ -1,0 +1,306 @@
+#include "core/script/interpreter/interpreter_machine.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/script/embedded_texts.h"
+
+namespace netsplit::script {
+namespace {
+
+constexpr std::size_t memory_max = std::size_t{64} << 20;
+// Calls end sooner, at a count (quickjs_inside.h); this ends what else is nested. In wasm the stack
+// that can be measured is the smaller part of what the browser needs.
+constexpr std::size_t stack_max = std::size_t{1} << (sizeof(void*) == 4 ? 18 : 20);
+constexpr std::int32_t interrupts_max = 500;
+constexpr std::string_view file_name = "protocol.js";
+
+constexpr std::size_t sentence_max = 500;
+
+// What a script says may be anything; a fault is one line of readable length.
+std::string one_line(std::string text) {
+  for (char& c : text)
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = ' ';
+  if (text.empty()) return "an exception without a text";
+  if (text.size() <= sentence_max) return text;
+  std::size_t end = sentence_max;
+  while ((static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;  // a letter stays whole
+  return text.substr(0, end) + "…";
+}
+
+// The first place in the script itself that a trace of calls names: "at grant (protocol.js:9:5)".
+void find_place(std::string_view trace, Fault& fault) {
+  const std::size_t found = trace.find(std::string(file_name) + ":");
+  if (found == std::string_view::npos) return;
+  const char* const end = trace.data() + trace.size();
+  const char* at = trace.data() + found + file_name.size() + 1;
+  at = std::from_chars(at, end, fault.line).ptr;
+  if (at != end && *at == ':') std::from_chars(at + 1, end, fault.column);
+}
+
+}  // namespace
+
+Engine::Engine() : runtime(blocks.new_runtime()), context(nullptr) {
+  PackedValues::add_class(runtime);
+  context = JS_NewContext(runtime);
+}
+Engine::~Engine() {
+  JS_FreeContext(context);
+  JS_FreeRuntime(runtime);
+}
+
+Machine::Machine(std::string_view source) : source_(std::string(source)) {
+  JS_SetContextOpaque(context_, this);
+  JS_SetMemoryLimit(engine_.runtime, memory_max);
+  JS_SetMaxStackSize(engine_.runtime, stack_max);
+  JS_SetInterruptHandler(engine_.runtime, interrupt, this);
+  names_.add_all(source_);
+}
+Machine::~Machine() { quickjs_free_variables(context_, variables_); }
+
+int Machine::interrupt(JSRuntime*, void* machine) {
+  return ++static_cast<Machine*>(machine)->interrupts_ > interrupts_max ? 1 : 0;
+}
+
+std::optional<Fault> Machine::load() {
+  JS_UpdateStackTop(engine_.runtime);
+  if (auto fault = run_prelude_text()) return fault;
+  return run_script();
+}
+
+std::optional<Fault> Machine::run_prelude_text() {
+  const std::string text(prelude_text());
+  add_numbers(*this);
+  add_comparisons(*this);
+  const Owned make =
+      own(JS_Eval(context_, text.c_str(), text.size(), "prelude.js", JS_EVAL_TYPE_GLOBAL));
+  const Owned native = own(JS_NewObject(context_));
+  add_function(native.get(), "nearest", 2,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 Machine& machine = Machine::of(context);
+                 std::vector<std::string> names;
+                 const std::uint32_t count = JS_IsObject(given[1]) ? quickjs_length(given[1]) : 0;
+                 for (std::uint32_t i = 0; i < count; ++i)
+                   names.push_back(machine.text(quickjs_element(given[1], i)));
+                 return machine.text_value(nearest_name(machine.text(given[0]), names));
+               });
+  add_function(native.get(), "snake", 1,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 Machine& machine = Machine::of(context);
+                 return machine.text_value(snake_case(machine.text(given[0])));
+               });
+  add_function(native.get(), "isProxy", 1,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 return JS_NewBool(context, quickjs_kind(given[0]) == QUICKJS_PROXY);
+               });
+  add_function(native.get(), "condition", 1, condition_of);
+  JSValueConst given = native.get();
+  const Owned made =
+      own(make.failed() ? JS_EXCEPTION : JS_Call(context_, make.get(), JS_UNDEFINED, 1, &given));
+  if (made.failed()) return fault();
+  guard = field(made.get(), "guard");
+  guard_role = field(made.get(), "guard_role");
+  view_of = field(made.get(), "view_of");
+  scenario = field(made.get(), "scenario");
+  values_.set_prototype(PackedValues::lock, field(made.get(), "lock").release());
+  values_.set_prototype(PackedValues::log, field(made.get(), "log").release());
+  const Owned plain = own(JS_NewObject(context_));
+  values_.set_prototype(PackedValues::plain, JS_GetPrototype(context_, plain.get()));
+  const auto guard_of = [&](const char* what) {
+    const Owned name = own(text_value(what));
+    JSValueConst named = name.get();
+    return own(JS_Call(context_, guard.get(), JS_UNDEFINED, 1, &named));
+  };
+  values_.set_prototype(PackedValues::disk, guard_of("disk").release());
+  add_handler_context(*this, guard_of("ctx").get());
+  add_world(*this, guard_of("world").get());
+  return std::nullopt;
+}
+
+// Classes are roles whether they are exported or not: they are exported once more.
+std::optional<Fault> Machine::run_script() {
+  const auto compile = [&](const std::string& text) {
+    return JS_Eval(context_, text.c_str(), text.size(), std::string(file_name).c_str(),
+                   JS_EVAL_TYPE_MODULE | JS_EVAL_FLAG_COMPILE_ONLY);
+  };
+  std::string text = source_.text() + "\nexport {";
+  for (const std::string_view name : source_.classes())
+    text.append(name).append(" as role$").append(name).append(",");
+  JSValue module = compile(text + "};");
+  if (JS_IsException(module)) {
+    const Owned alone = own(compile(source_.text()));
+    Fault found = fault();
+    return found.line != 0 ? found : source_.refusal().value_or(found);  // an import has no line
+  }
+  if (auto refusal = source_.refusal()) return refusal;
+  auto* definition = static_cast<JSModuleDef*>(JS_VALUE_GET_PTR(module));
+  interrupts_ = 0;
+  const Owned done = own(JS_EvalFunction(context_, module));
+  if (!done.failed() && JS_PromiseState(context_, done.get()) == JS_PROMISE_REJECTED)
+    JS_Throw(context_, JS_PromiseResult(context_, done.get()));
+  if (JS_HasException(context_)) return fault();
+  const Owned exports = own(JS_GetModuleNamespace(context_, definition));
+  if (auto refused = declare(*this, exports.get())) return refused;
+  if (quickjs_fix_heap(context_) < 0) return fault();
+  variables_ = quickjs_remember_variables(context_);
+  names_.keep();
+  return std::nullopt;
+}
+
+Owned Machine::call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments) {
+  JS_UpdateStackTop(engine_.runtime);
+  quickjs_count_steps_anew(context_);
+  interrupts_ = 0;
+  Owned result = own(JS_Call(context_, function, self, count, arguments));
+  if (variables_ != nullptr && quickjs_restore_variables(context_, variables_) != 0 &&
+      !result.failed()) {
+    return own(throw_text(context_,
+                          "this changes a variable outside of the roles, which would be forgotten: "
+                          "a handler's memory belongs into the role"));
+  }
+  return result;
+}
+
+std::string Machine::text(JSValueConst value) const {
+  std::size_t size = 0;
+  const char* text = JS_ToCStringLen(context_, &size, value);
+  if (text == nullptr) {
+    JS_FreeValue(context_, JS_GetException(context_));
+    return {};
+  }
+  std::string copy(text, size);
+  JS_FreeCString(context_, text);
+  return copy;
+}
+
+Fault Machine::fault(JSValueConst blamed) {
+  const Owned thrown = own(JS_GetException(context_));
+  Fault fault;
+  std::string word;
+  if (JS_IsError(context_, thrown.get()) != 0) {
+    fault.text = text(field(thrown.get(), "message").get());
+    // Where memory runs out depends on the build.
+    if (fault.text != "out of memory") find_place(text(field(thrown.get(), "stack").get()), fault);
+    const Owned said = field(thrown.get(), "word");
+    if (said.exists()) word = text(said.get());
+  } else {
+    // QuickJS throws null where it has no memory for an error.
+    fault.text = JS_IsNull(thrown.get()) ? "out of memory" : text(thrown.get());
+  }
+  if (interrupts_ > interrupts_max)
+    fault.text = "this takes more than 5 million steps: does a loop never end?";
+  quickjs_count_steps_anew(context_);
+  interrupts_ = 0;
+  fault.text = one_line(std::move(fault.text));
+  if (fault.line != 0) {
+    const std::size_t offset = source_.offset_of(fault.line, fault.column);
+    fault.text = improved(std::move(fault.text), offset);
+    fault = source_.fault_at(source_.word_at(offset, word), std::move(fault.text));
+  } else {
+    fault.text = improved(std::move(fault.text), source_.text().size());
+    if (JS_IsFunction(context_, blamed) != 0) {
+      JS_ToInt32(context_, &fault.line, field(blamed, "lineNumber").get());
+      JS_ToInt32(context_, &fault.column, field(blamed, "columnNumber").get());
+    }
+  }
+  return fault;
+}
+
+// QuickJS's own words leave out what was written.
+std::string Machine::improved(std::string message, std::size_t offset) const {
+  const std::string_view text = message;
+  if (text == "out of memory") return "this needs more than 64 MiB of memory";
+  if (text == "stack overflow")
+    return "calls are nested too deeply, more than " + std::to_string(QUICKJS_CALLS_MAX) +
+           ": does a function call itself?";
+  if (text.ends_with("''")) return "the source ends too early: a } or a ) is missing";
+  const std::size_t quote = text.rfind('\'');
+  const std::string name(text.substr(0, 1) == "'" && quote != 0 ? text.substr(1, quote - 1) : "");
+  if (text.ends_with("' is not defined")) {
+    std::vector<std::string> names = {"token", "epoch", "logIndex", "lock",  "log",
+                                      "Math",  "Map",   "Set",      "equal", "hash"};
+    for (const std::string_view one : source_.declared()) names.emplace_back(one);
+    const std::string meant = nearest_name(name, names);
+    return "there is no " + name + (meant.empty() ? "" : ": did you mean " + meant + "?");
+  }
+  if (text.ends_with("' is read-only"))
+    return name + " stands outside of the roles and never changes: memory is a role's field";
+  if (text == "object is not extensible")
+    return "what stands outside of the roles never changes: memory is a role's field";
+  if (text == "not a function") {
+    const std::string written(source_.expression_before(offset));
+    if (!written.empty() && written.size() <= 100) return written + " is not a function";
+  }
+  return message;
+}
+
+Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype) {
+  Owned object = own(values_.read_group(state, prototype));
+  if (object.failed()) return object;
+  for (const Role::Field& field : role.fields) {
+    if (!JS_IsUndefined(quickjs_own(object.get(), field.name))) continue;
+    const JSValue value = values_.read(field.bytes, field.is_disk);
+    if (JS_IsException(value)) return own(value);
+    JS_DefinePropertyValue(context_, object.get(), field.name, value, values_.field_flags());
+  }
+  return object;
+}
+
+void Machine::add_function(JSValueConst object, const char* name, int length, Function function,
+                           int magic) {
+  JS_DefinePropertyValueStr(
+      context_, object, name,
+      JS_NewCFunctionMagic(context_, function, name, length, JS_CFUNC_generic_magic, magic),
+      JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+}
+
+void Machine::add_getter(JSValueConst object, const char* name, Function function, int magic) {
+  const JSAtom atom = JS_NewAtom(context_, name);
+  JS_DefinePropertyGetSet(
+      context_, object, atom,
+      JS_NewCFunctionMagic(context_, function, name, 0, JS_CFUNC_generic_magic, magic),
+      JS_UNDEFINED, JS_PROP_CONFIGURABLE);
+  JS_FreeAtom(context_, atom);
+}
+
+std::string Machine::name_of_node(NodeId id) const {
+  return around != nullptr ? around->name(id) : name_of(id, {});
+}
+
+std::int32_t Machine::role_index(JSValueConst constructor) {
+  for (std::size_t i = 0; i < roles.size(); ++i) {
+    if (JS_IsObject(constructor) &&
+        JS_VALUE_GET_PTR(constructor) == JS_VALUE_GET_PTR(roles[i].constructor.get()))
+      return static_cast<std::int32_t>(i);
+  }
+  throw_text(context_, "expected a role, by its class: first(Server)");
+  return -1;
+}
+
+JSValue Machine::parameters(const Parameters& parameters) {
+  if (!parameter_object_.exists() || parameters.values != parameter_values_) {
+    parameter_values_ = parameters.values;
+    const Owned name = own(text_value("ctx.parameters"));
+    JSValueConst given = name.get();
+    const Owned behind = own(JS_Call(context_, guard.get(), JS_UNDEFINED, 1, &given));
+    Owned object = own(JS_NewObjectProto(context_, behind.get()));
+    for (std::size_t i = 0; i < declaration.parameters.size(); ++i) {
+      const Declaration::Parameter& parameter = declaration.parameters[i];
+      const std::int64_t value =
+          i < parameter_values_.size() ? parameter_values_[i] : parameter.usual;
+      JSValue made = JS_NewInt64(context_, value);
+      if (parameter.unit == Unit::flag) made = JS_NewBool(context_, value != 0);
+      if (parameter.unit == Unit::choice)
+        made = text_value(parameter.choices.at(static_cast<std::size_t>(value)));
+      JS_DefinePropertyValueStr(context_, object.get(), parameter_names[i].c_str(), made,
+                                JS_PROP_ENUMERABLE);
+    }
+    JS_PreventExtensions(context_, object.get());
+    parameter_object_ = std::move(object);
+  }
+  return JS_DupValue(context_, parameter_object_.get());
+}
+
+}  // namespace netsplit::script

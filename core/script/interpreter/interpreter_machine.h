@@ -1,0 +1,209 @@
+// What the parts of the interpreter share: QuickJS with one script in it, its roles and their
+// handlers, and what is looked at while a part of the script runs.
+#pragma once
+
+#include <quickjs.h>
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "core/script/declaration.h"
+#include "core/script/interpreter/interpreter_names.h"
+#include "core/script/interpreter/packed_values.h"
+#include "core/script/interpreter/quickjs_inside.h"
+#include "core/script/interpreter/small_blocks.h"
+#include "core/script/interpreter/source_text.h"
+#include "core/script/script_types.h"
+#include "core/script/surroundings.h"
+
+namespace netsplit::script {
+
+// A value of the script that is freed with its owner.
+class Owned {
+ public:
+  Owned() = default;
+  Owned(JSContext* context, JSValue value) : context_(context), value_(value) {}
+  Owned(Owned&& other) noexcept : context_(other.context_), value_(other.release()) {}
+  Owned& operator=(Owned&& other) noexcept {
+    std::swap(context_, other.context_);
+    std::swap(value_, other.value_);
+    return *this;
+  }
+  ~Owned() {
+    if (context_ != nullptr) JS_FreeValue(context_, value_);
+  }
+  JSValueConst get() const { return value_; }
+  JSValue release() { return std::exchange(value_, JS_UNDEFINED); }
+  bool failed() const { return JS_IsException(value_); }
+  bool exists() const { return !JS_IsUndefined(value_) && !JS_IsNull(value_); }
+
+ private:
+  JSContext* context_ = nullptr;
+  JSValue value_ = JS_UNDEFINED;
+};
+
+struct Role {
+  std::string name;
+  Owned constructor;
+  Owned prototype;
+  Owned view;         // the prototype of what properties see
+  std::string state;  // what it begins with, packed
+  struct Field {
+    JSAtom name;
+    std::string bytes;
+    bool is_disk;
+  };
+  std::vector<Field> fields;  // the same, apart
+  Owned start;
+  Owned restart;
+  Owned caption;
+  std::vector<Owned> messages;  // the handler of each; undefined where there is none
+  std::vector<Owned> timers;
+  std::vector<Owned> requests;
+};
+
+// QuickJS itself. What it holds is freed before it.
+struct Engine {
+  Engine();
+  ~Engine();
+  Engine(const Engine&) = delete;
+  SmallBlocks blocks;
+  JSRuntime* runtime;
+  JSContext* context;
+};
+
+class Machine {
+  Engine engine_;
+  JSContext* context_ = engine_.context;
+  SourceText source_;
+  FieldNames names_{context_};
+  PackedValues values_{context_, names_};
+
+ public:
+  explicit Machine(std::string_view source);
+  ~Machine();
+  Machine(const Machine&) = delete;
+
+  JSContext* context() const { return context_; }
+  static Machine& of(JSContext* context) {
+    return *static_cast<Machine*>(JS_GetContextOpaque(context));
+  }
+
+  // Runs the prelude and the script, and reads what it declares.
+  std::optional<Fault> load();
+
+  // Calls a function of the script, with steps and memory of its own.
+  Owned call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments);
+  // What was thrown; `blamed` is the function whose line is told when nothing better is known.
+  Fault fault(JSValueConst blamed = JS_UNDEFINED);
+
+  // An object of the role with this state.
+  Owned object_of(const Role& role, std::string_view state, JSValueConst prototype);
+
+  // --- Reading and making values, for the parts --------------------------------------------------
+  Owned own(JSValue value) const { return {context_, value}; }
+  Owned field(JSValueConst object, const char* name) const {
+    return own(JS_GetPropertyStr(context_, object, name));
+  }
+  std::string text(JSValueConst value) const;
+  JSValue text_value(std::string_view text) const {
+    return JS_NewStringLen(context_, text.data(), text.size());
+  }
+  using Function = JSValue (*)(JSContext*, JSValueConst, int, JSValueConst*, int);
+  void add_function(JSValueConst object, const char* name, int length, Function function,
+                    int magic = 0);
+  void add_getter(JSValueConst object, const char* name, Function function, int magic = 0);
+  JSValue node(NodeId id) {
+    return id.value < 0 ? JS_NULL : values_.number(PackedKind::node, id.value);
+  }
+  std::string name_of_node(NodeId id) const;
+  // By the class; -1 with an exception when it is none.
+  std::int32_t role_index(JSValueConst constructor);
+  // An object of the parameters' values, made anew when they differ.
+  JSValue parameters(const Parameters& parameters);
+
+  const SourceText& source() const { return source_; }
+  FieldNames& names() { return names_; }
+  PackedValues& values() { return values_; }
+
+  // The prelude's.
+  Owned guard;
+  Owned guard_role;
+  Owned view_of;
+  Owned scenario;
+
+  Owned context_object;  // `ctx`
+  Owned world_object;    // `world`
+
+  Declaration declaration;
+  std::vector<Role> roles;                   // as they are declared, and the rest likewise
+  std::vector<std::string> parameter_names;  // as the script has them
+  std::vector<Owned> properties;             // functions
+  std::vector<Owned> limits;                 // of budgets: a number or a function
+  std::vector<Owned> meters;
+  Owned describe;
+  Owned describe_answer;
+
+  // Where names stand in the declaration.
+  using Index = std::unordered_map<JSAtom, std::uint16_t>;
+  Index message_index;
+  Index timer_index;
+
+  // Of the call that is under way; the same again where it is a handler's, or a look's.
+  Surroundings* around = nullptr;
+  Surroundings* handler = nullptr;
+  Surroundings* view = nullptr;
+  std::int32_t asked = 0;            // sends and timers of this call
+  std::string_view known_operation;  // the last name found to be one of the shared object's
+
+  // What properties have seen of a node, while its bytes are the same.
+  struct Seen {
+    std::string state;
+    std::uint16_t kind = 0;
+    Owned object;
+  };
+  std::vector<Seen> seen;
+  // And what they saw earlier, by state, role and node: a check comes back to it again and again.
+  std::unordered_map<std::string, Owned> seen_earlier;
+  std::size_t bytes_seen_earlier = 0;
+
+ private:
+  std::optional<Fault> run_prelude_text();
+  std::optional<Fault> run_script();
+  std::string improved(std::string message, std::size_t offset) const;
+  static int interrupt(JSRuntime* runtime, void* machine);
+
+  QuickjsVariables* variables_ = nullptr;
+  std::int32_t interrupts_ = 0;
+  std::vector<std::int64_t> parameter_values_;
+  Owned parameter_object_;
+};
+
+// The parts. What they make stands before `behind`, which speaks when something is misspelt.
+void add_numbers(Machine& machine);      // token(), epoch(), logIndex(), and nodes
+void add_comparisons(Machine& machine);  // equal(), hash()
+void add_handler_context(Machine& machine, JSValueConst behind);  // `ctx`
+void add_world(Machine& machine, JSValueConst behind);            // `world`
+// A node as a property sees it: its role's fields, which cannot change, and `node`.
+JSValue seen_node(Machine& machine, Surroundings& view, NodeId id);
+JSValue seen_operation(Machine& machine, const OperationRecord& record);
+JSValue condition_of(JSContext* context, JSValueConst self, int count, JSValueConst* given,
+                     int magic);
+// Reads roles, messages and all else from what the module exports.
+std::optional<Fault> declare(Machine& machine, JSValueConst exports);
+
+// "5s", or a count of microseconds. Nothing with an exception when it is neither.
+std::optional<Time> duration_of(Machine& machine, JSValueConst value);
+// Of "10%" or "0.5%" the parts in a million.
+std::optional<std::int64_t> ppm_of(std::string_view text);
+// A whole number, or the one in a token, an epoch, a log index or a node.
+std::optional<std::int64_t> number_of(Machine& machine, JSValueConst value, const char* what);
+
+}  // namespace netsplit::script

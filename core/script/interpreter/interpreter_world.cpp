@@ -1,0 +1,263 @@
+// What properties and meters look at: `world`, over the view of core/sim/run_view.h.
+#include <algorithm>
+#include <tuple>
+
+#include "core/base/names.h"
+#include "core/script/interpreter/interpreter_machine.h"
+
+namespace netsplit::script {
+namespace {
+
+constexpr std::int32_t seen_max = 2'000;  // of so many nodes the last looks are kept
+constexpr std::int32_t few_nodes = 16;    // and of so many earlier ones too
+constexpr std::size_t bytes_seen_max = 256 << 10;
+
+Surroundings* view_of(Machine& machine) {
+  if (machine.view == nullptr)
+    throw_text(machine.context(), "world is a property's: a handler knows only what it is told");
+  return machine.view;
+}
+
+JSValue all_in_world(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  const std::int32_t role = machine.role_index(given[0]);
+  Surroundings* view = role >= 0 ? view_of(machine) : nullptr;
+  if (view == nullptr) return JS_EXCEPTION;
+  const JSValue list = JS_NewArray(context);
+  for (const NodeId id : view->nodes_of(role)) {
+    const JSValue node = seen_node(machine, *view, id);
+    if (JS_IsException(node) == 0 && quickjs_append(context, list, node) >= 0) continue;
+    JS_FreeValue(context, list);
+    return JS_EXCEPTION;
+  }
+  return list;
+}
+
+JSValue first_in_world(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  const std::int32_t role = machine.role_index(given[0]);
+  Surroundings* view = role >= 0 ? view_of(machine) : nullptr;
+  if (view == nullptr) return JS_EXCEPTION;
+  const NodeId id = view->first_of(role);
+  return id == nobody ? JS_NULL : seen_node(machine, *view, id);
+}
+
+// world.node(n): of a node that a field names, or of a number.
+JSValue node(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  if (view == nullptr) return JS_EXCEPTION;
+  if (JS_IsNull(given[0])) return JS_NULL;
+  const auto number = number_of(machine, given[0], "the node");
+  if (!number) return JS_EXCEPTION;
+  if (*number < 0 || *number >= view->node_count()) return JS_NULL;
+  return seen_node(machine, *view, NodeId{static_cast<std::int32_t>(*number)});
+}
+
+void set(Machine& machine, JSValueConst object, const char* name, JSValue value) {
+  JS_DefinePropertyValueStr(machine.context(), object, name, value, JS_PROP_ENUMERABLE);
+}
+JSValue moment(JSContext* context, Time time) {
+  return time == never_us ? JS_NULL : JS_NewInt64(context, time);
+}
+JSValue answer(JSContext* context, std::int64_t value) {
+  return value == nothing ? JS_NULL : JS_NewInt64(context, value);
+}
+
+JSValue history(Machine& machine, Surroundings& view) {
+  JSContext* context = machine.context();
+  const JSValue list = JS_NewArray(context);
+  for (const OperationRecord& record : view.history()) {
+    const JSValue one = seen_operation(machine, record);
+    if (JS_IsException(one)) break;
+    quickjs_append(context, list, one);
+  }
+  return list;
+}
+
+JSValue seen_fact(Machine& machine, const EstablishedFact& fact) {
+  JSContext* context = machine.context();
+  return machine.values().record({
+      {"key", JS_NewInt64(context, fact.key)},
+      {"value", JS_NewInt64(context, fact.value)},
+      {"node", machine.node(fact.node)},
+      {"by", machine.node(fact.by)},
+  });
+}
+
+JSValue facts(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  if (view == nullptr) return JS_EXCEPTION;
+  const JSValue list = JS_NewArray(context);
+  for (const EstablishedFact& fact : view->facts(machine.text(given[0]))) {
+    const JSValue one = seen_fact(machine, fact);
+    if (JS_IsException(one)) break;
+    quickjs_append(context, list, one);
+  }
+  return list;
+}
+
+// world.neverTwo("led", (first, second) => "…"): a witness that names the facts, or nothing.
+JSValue never_two(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  if (view == nullptr) return JS_EXCEPTION;
+  if (JS_IsFunction(context, given[1]) == 0)
+    return throw_text(context, "say what is wrong: neverTwo(name, (first, second) => `…`)");
+  const std::vector<EstablishedFact> two = view->contradiction(machine.text(given[0]));
+  if (two.empty()) return JS_UNDEFINED;
+  const Owned one = machine.own(seen_fact(machine, two[0]));
+  const Owned other = machine.own(seen_fact(machine, two[1]));
+  Owned witness = machine.own(JS_NewObject(context));
+  if (one.failed() || other.failed() || witness.failed()) return JS_EXCEPTION;
+  JSValueConst both[] = {one.get(), other.get()};
+  const JSValue why = JS_Call(context, given[1], JS_UNDEFINED, 2, both);
+  if (JS_IsException(why)) return why;
+  set(machine, witness.get(), "why", why);
+  set(machine, witness.get(), "contradiction", JS_DupValue(context, given[0]));
+  return witness.release();
+}
+
+// Those on their way: their fields, and `from` and `to`.
+JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  if (view == nullptr) return JS_EXCEPTION;
+  const auto& names = machine.declaration.messages;
+  const bool any = count == 0 || JS_IsUndefined(given[0]);
+  const auto kind = std::find(names.begin(), names.end(), any ? "" : machine.text(given[0]));
+  if (!any && kind == names.end())
+    return throw_text(context, "there is no message " + machine.text(given[0]));
+  // A checker and a run keep them in orders of their own.
+  std::vector<MessageInFlight> sent = view->messages();
+  if (!any)
+    std::erase_if(sent, [&](const auto& one) { return one.content.kind != kind - names.begin(); });
+  std::sort(sent.begin(), sent.end(), [](const MessageInFlight& a, const MessageInFlight& b) {
+    return std::tie(a.from.value, a.to.value, a.content.kind, a.content.content.bytes) <
+           std::tie(b.from.value, b.to.value, b.content.kind, b.content.content.bytes);
+  });
+  const JSValue list = JS_NewArray(context);
+  for (const MessageInFlight& one : sent) {
+    const JSValue object = machine.values().read_group(one.content.content.bytes);
+    if (JS_IsException(object)) break;
+    set(machine, object, "from", machine.node(one.from));
+    set(machine, object, "to", machine.node(one.to));
+    set(machine, object, "message", machine.text_value(names[one.content.kind]));
+    quickjs_append(context, list, object);
+  }
+  return list;
+}
+
+enum class WorldMember : std::uint8_t { history, now, parameters, node_count };
+
+JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  if (view == nullptr) return JS_EXCEPTION;
+  switch (static_cast<WorldMember>(of)) {
+    case WorldMember::history:
+      return history(machine, *view);
+    case WorldMember::now:
+      return JS_NewInt64(context, view->now_us());
+    case WorldMember::parameters:
+      return machine.parameters(view->params());
+    case WorldMember::node_count:
+      return JS_NewInt32(context, view->node_count());
+  }
+  return JS_UNDEFINED;
+}
+
+Owned seen_anew(Machine& machine, const Node& node, NodeId id) {
+  JSContext* context = machine.context();
+  const Role& role = machine.roles.at(node.kind);
+  machine.values().fixed = true;
+  Owned object = machine.object_of(role, node.content.bytes, role.view.get());
+  machine.values().fixed = false;
+  if (object.failed()) return object;
+  JS_DefinePropertyValueStr(context, object.get(), "node", machine.node(id), 0);
+  JS_PreventExtensions(context, object.get());
+  return object;
+}
+
+Owned seen_again(Machine& machine, const Node& node, NodeId id) {
+  if (machine.bytes_seen_earlier > bytes_seen_max) {
+    machine.seen_earlier.clear();
+    machine.bytes_seen_earlier = 0;
+  }
+  ByteWriter key;
+  key.integer(node.kind);
+  key.integer(static_cast<std::uint64_t>(id.value));
+  key.bytes += node.content.bytes;
+  const auto [at, is_new] = machine.seen_earlier.try_emplace(std::move(key.bytes));
+  if (is_new) machine.bytes_seen_earlier += at->first.size();
+  if (is_new || at->second.failed()) at->second = seen_anew(machine, node, id);
+  return machine.own(JS_DupValue(machine.context(), at->second.get()));
+}
+
+}  // namespace
+
+JSValue seen_node(Machine& machine, Surroundings& view, NodeId id) {
+  JSContext* context = machine.context();
+  const Node& node = view.state(id);
+  const auto index = static_cast<std::size_t>(id.value);
+  const bool keeps = id.value < seen_max;
+  if (keeps && machine.seen.size() <= index) machine.seen.resize(index + 1);
+  Machine::Seen* seen = keeps ? &machine.seen[index] : nullptr;
+  if (seen != nullptr && seen->object.exists() && seen->kind == node.kind &&
+      seen->state == node.content.bytes)
+    return JS_DupValue(context, seen->object.get());
+  Owned object =
+      id.value < few_nodes ? seen_again(machine, node, id) : seen_anew(machine, node, id);
+  if (seen == nullptr || object.failed()) return object.release();
+  seen->state = node.content.bytes;
+  seen->kind = node.kind;
+  seen->object = std::move(object);
+  return JS_DupValue(context, seen->object.get());
+}
+
+JSValue seen_operation(Machine& machine, const OperationRecord& record) {
+  JSContext* context = machine.context();
+  const std::int64_t value = record.operation.argument;
+  return machine.values().record({
+      {"number", JS_NewInt64(context, record.number)},
+      {"client", machine.node(record.client)},
+      {"name", machine.text_value(record.operation.name)},
+      {"key", JS_NewInt64(context, record.operation.key)},
+      {"value", machine.declaration.value_is_node
+                    ? machine.node(NodeId{static_cast<std::int32_t>(value)})
+                    : answer(context, value)},
+      {"expected", answer(context, record.operation.expected)},
+      {"outcome", machine.text_value(enumerator_name_of(record.outcome))},
+      {"result", answer(context, record.result)},
+      {"begun", moment(context, record.invoked_us)},
+      {"ended", moment(context, record.completed_us)},
+      {"effects", JS_NewInt64(context, record.effects)},
+  });
+}
+
+JSValue condition_of(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  Surroundings* view = view_of(machine);
+  const PackedValues::Number* number = PackedValues::number_of(given[0]);
+  if (view == nullptr || number == nullptr) return JS_EXCEPTION;
+  const NodeId id{static_cast<std::int32_t>(number->number)};
+  return machine.text_value(enumerator_name_of(view->condition(id)));
+}
+
+void add_world(Machine& machine, JSValueConst behind) {
+  machine.world_object = machine.own(JS_NewObjectProto(machine.context(), behind));
+  const JSValueConst world = machine.world_object.get();
+  machine.add_function(world, "all", 1, all_in_world);
+  machine.add_function(world, "first", 1, first_in_world);
+  machine.add_function(world, "node", 1, node);
+  machine.add_function(world, "facts", 1, facts);
+  machine.add_function(world, "neverTwo", 2, never_two);
+  machine.add_function(world, "messages", 1, messages);
+  machine.add_getter(world, "history", of_world, static_cast<int>(WorldMember::history));
+  machine.add_getter(world, "now", of_world, static_cast<int>(WorldMember::now));
+  machine.add_getter(world, "parameters", of_world, static_cast<int>(WorldMember::parameters));
+  machine.add_getter(world, "nodeCount", of_world, static_cast<int>(WorldMember::node_count));
+}
+
+}  // namespace netsplit::script

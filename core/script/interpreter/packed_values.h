@@ -1,0 +1,125 @@
+// Values of a script, built from packed ones and packed again (core/base/packed.h).
+#pragma once
+
+#include <quickjs.h>
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+#include "core/base/packed.h"
+#include "core/script/interpreter/interpreter_names.h"
+#include "core/script/interpreter/object_layouts.h"
+
+namespace netsplit::script {
+
+// Throws in the script: what a fault says, and the word that is to blame, when one is. The answer
+// is JS_EXCEPTION.
+JSValue throw_text(JSContext* context, const std::string& text, std::string_view word = {});
+
+// Where a value stands, for whoever reads a refusal: "Lock.queue[2].token".
+struct Place {
+  const Place* around = nullptr;
+  std::string_view name;
+  std::int64_t index = -1;  // in a list; of a map's or set's entry -1
+};
+
+class PackedValues {
+ public:
+  static constexpr std::size_t bytes_max = std::size_t{1} << 20;
+
+  // What lock() and log() make: their classes are written in the prelude.
+  enum Prototype : std::uint8_t { plain, lock, log, disk, prototypes };
+
+  explicit PackedValues(JSContext* context, FieldNames& names);
+  ~PackedValues();
+  PackedValues(const PackedValues&) = delete;
+
+  // Takes the object.
+  void set_prototype(Prototype which, JSValue object);
+  const void* prototype(Prototype which) const { return JS_VALUE_GET_PTR(made_by_[which]); }
+  // Once for a runtime: the class of tokens, epochs, log indexes and nodes.
+  static void add_class(JSRuntime* runtime);
+  // Takes the object.
+  void set_number_prototype(PackedKind kind, JSValue object);
+
+  // A value of its own. Frees nothing that is given; on a fault the answer is JS_EXCEPTION.
+  JSValue read(std::string_view bytes, bool is_disk = false);
+  // What is read while this is set can never change.
+  bool fixed = false;
+  int field_flags() const { return fixed ? JS_PROP_ENUMERABLE : JS_PROP_C_W_E; }
+  // An object with a group's fields, to which more may be added; plain without a prototype.
+  JSValue read_group(std::string_view bytes, JSValueConst prototype = JS_UNDEFINED);
+
+  // An object with these fields, by their packed names. Takes the values.
+  JSValue record(std::initializer_list<std::pair<std::string_view, JSValue>> fields,
+                 Prototype prototype = plain, int flags = JS_PROP_ENUMERABLE);
+
+  // False with an exception when the value cannot be packed.
+  bool write(JSValueConst value, const Place& place, std::string& bytes);
+  bool write_group(JSValueConst object, const Place& place, std::string& bytes);
+
+  // A token, an epoch, a log index or a node: the same object for the same number, while it lives.
+  JSValue number(PackedKind kind, std::int64_t number);
+  struct Number {
+    PackedKind kind{};
+    std::int64_t number = 0;
+    friend bool operator==(const Number&, const Number&) = default;
+  };
+  // Null when it is no such value.
+  static const Number* number_of(JSValueConst value);
+
+ private:
+  struct Hash {
+    std::size_t operator()(const Number& of) const {
+      return static_cast<std::size_t>(static_cast<std::uint64_t>(of.number) * 16 +
+                                      static_cast<std::uint64_t>(of.kind)) *
+             std::size_t{2654435761};
+    }
+  };
+  struct Field {
+    const FieldName* name;
+    JSValueConst value;
+  };
+
+  JSValue find_or_make(const Number& key);
+
+  JSValue read_value(ByteReader& from, int depth, bool is_disk);
+  JSValue read_unfixed(ByteReader& from, int depth, bool is_disk);
+  JSValue read_list(ByteReader& from, int depth);
+  JSValue read_entries(ByteReader& from, int depth, bool is_set);
+  JSValue read_object(ByteReader& from, int depth, JSValueConst prototype);
+  bool read_fields(ByteReader& from, int depth, JSValueConst object, std::uint64_t count);
+
+  bool write_value(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_object(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_fields(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_elements(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_entries(JSValueConst value, const Place& place, std::string& bytes, int depth,
+                     bool is_set);
+  bool write_lock(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_log(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_number(double value, const Place& place, std::string& bytes);
+  bool write_text(JSValueConst value, const Place& place, std::string& bytes);
+  bool refuse(const Place& place, const std::string& what);
+  bool refuse_size(const Place& place);
+
+  static void forget(JSRuntime* runtime, JSValue value);
+
+  JSContext* context_;
+  FieldNames& names_;
+  ObjectLayouts layouts_{context_, names_};
+  std::array<JSValue, prototypes> made_by_;
+  std::array<JSValue, 16> number_prototypes_;
+  std::unordered_map<Number, void*, Hash> numbers_;  // those that live
+  std::array<JSValue, 256> recent_numbers_;  // kept alive, since the next state has them too
+  std::vector<Field> fields_;                // of the objects that are being written
+  JSAtom owner_;
+  JSAtom entries_;
+  JSAtom dropped_;
+};
+
+}  // namespace netsplit::script

@@ -1,0 +1,353 @@
+#include "core/script/interpreter/quickjs_inside.h"
+
+#include <math.h>
+#ifdef __EMSCRIPTEN__
+#include <malloc.h>
+#endif
+
+/* The C library's pow differs in the last bit from one to the next. Powers of whole numbers are
+   products, in the same order everywhere; of others there are square roots alone. */
+static double power(double base, double exponent) {
+  double product = 1, square = base;
+  double rest = fabs(exponent);
+  if (exponent == 0.5) return sqrt(base);
+  if (rest != floor(rest) || rest > 4096) return NAN;
+  for (unsigned left = (unsigned)rest; left != 0; left >>= 1) {
+    if (left & 1) product *= square;
+    square *= square;
+  }
+  return exponent < 0 ? 1 / product : product;
+}
+
+static int calls_are_too_deep(JSRuntime* rt);
+static void count_elements(JSContext* ctx, uint32_t count);
+static JSClassCall counted_call;
+
+#define CONFIG_STACK_CHECK /* also in wasm */
+#define pow power
+#include "quickjs_patched.c" /* quickjs.c with quickjs.patch applied */
+#undef pow
+
+/* Counted, since the bytes that a call takes differ from one build to the next. */
+static int calls_are_too_deep(JSRuntime* rt) {
+  int depth = 0;
+  for (JSStackFrame* frame = rt->current_stack_frame; frame; frame = frame->prev_frame) depth++;
+  return depth >= QUICKJS_CALLS_MAX;
+}
+
+/* Eight are a step. */
+static void count_elements(JSContext* ctx, uint32_t count) {
+  if (ctx->interrupt_counter > INT32_MIN / 2) ctx->interrupt_counter -= (int)(count / 8);
+}
+
+/* An entry of a set or map takes as long as several of a list. */
+static uint32_t elements_of(JSValueConst value) {
+  if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING) return JS_VALUE_GET_STRING(value)->len;
+  if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING_ROPE) return JS_VALUE_GET_STRING_ROPE(value)->len;
+  if (!JS_IsObject(value)) return 0;
+  const QuickjsKind kind = quickjs_kind(value);
+  if (kind == QUICKJS_MAP || kind == QUICKJS_SET) return 8 * quickjs_entries(value);
+  return kind == QUICKJS_ARRAY ? quickjs_length(value) : 0;
+}
+
+/* Whether it searches or moves all of `this`. With magic, pop is shift, push is unshift, and slice
+   is splice. */
+static int goes_through(const JSObject* function) {
+  const JSCFunctionType is = function->u.cfunc.c_function;
+  if (is.generic_magic == js_array_pop || is.generic_magic == js_array_push ||
+      is.generic_magic == js_array_slice)
+    return function->u.cfunc.magic;
+  return is.generic == js_array_includes || is.generic == js_array_indexOf ||
+         is.generic == js_array_reverse || is.generic == js_array_fill ||
+         is.generic == js_array_copyWithin || is.generic == js_string_split ||
+         is.generic_magic == js_string_indexOf || is.generic_magic == js_string_includes ||
+         is.generic_magic == js_string_replace;
+}
+
+/* A built-in function, counted by what it goes through and what it makes. */
+static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst self, int count,
+                            JSValueConst* given, int flags) {
+  const uint32_t elements = elements_of(self);
+  if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
+    count_elements(ctx, elements);
+    if (js_poll_interrupts(ctx)) return JS_EXCEPTION;
+  }
+  const JSValue made = js_call_c_function(ctx, function, self, count, given, flags);
+  if (JS_VALUE_HAS_REF_COUNT(made) && ((JSRefCountHeader*)JS_VALUE_GET_PTR(made))->ref_count == 1)
+    count_elements(ctx, elements_of(made));
+  return made;
+}
+
+QuickjsKind quickjs_kind(JSValueConst object) {
+  switch (JS_VALUE_GET_OBJ(object)->class_id) {
+    case JS_CLASS_OBJECT:
+      return QUICKJS_OBJECT;
+    case JS_CLASS_ARRAY:
+      return QUICKJS_ARRAY;
+    case JS_CLASS_MAP:
+      return QUICKJS_MAP;
+    case JS_CLASS_SET:
+      return QUICKJS_SET;
+    case JS_CLASS_C_FUNCTION:
+    case JS_CLASS_BYTECODE_FUNCTION:
+    case JS_CLASS_BOUND_FUNCTION:
+    case JS_CLASS_C_FUNCTION_DATA:
+    case JS_CLASS_GENERATOR_FUNCTION:
+      return QUICKJS_FUNCTION;
+    case JS_CLASS_PROXY:
+      return QUICKJS_PROXY;
+    default:
+      return QUICKJS_OTHER;
+  }
+}
+
+const void* quickjs_prototype(JSValueConst object) {
+  return JS_VALUE_GET_OBJ(object)->shape->proto;
+}
+
+int quickjs_each_field(JSContext* ctx, JSValueConst object, QuickjsVisitField* visit, void* to) {
+  JSObject* p = JS_VALUE_GET_OBJ(object);
+  JSShape* shape = p->shape;
+  for (int i = 0; i < shape->prop_count; i++) {
+    const JSShapeProperty* property = &get_shape_prop(shape)[i];
+    int stop;
+    if (property->atom == JS_ATOM_NULL || !(property->flags & JS_PROP_ENUMERABLE)) continue;
+    if ((property->flags & JS_PROP_TMASK) != JS_PROP_NORMAL ||
+        JS_AtomGetKind(ctx, property->atom) != JS_ATOM_KIND_STRING)
+      stop = visit(to, JS_ATOM_NULL, JS_UNDEFINED);
+    else
+      stop = visit(to, property->atom, p->prop[i].u.value);
+    if (stop != 0) return stop;
+  }
+  return 0;
+}
+
+JSValueConst quickjs_own(JSValueConst object, JSAtom name) {
+  JSProperty* property;
+  const JSShapeProperty* shape = find_own_property(&property, JS_VALUE_GET_OBJ(object), name);
+  if (!shape || (shape->flags & JS_PROP_TMASK) != JS_PROP_NORMAL) return JS_UNDEFINED;
+  return property->u.value;
+}
+
+uint32_t quickjs_length(JSValueConst array) {
+  const JSValueConst length = JS_VALUE_GET_OBJ(array)->prop[0].u.value;
+  return JS_VALUE_GET_TAG(length) == JS_TAG_INT ? (uint32_t)JS_VALUE_GET_INT(length) : UINT32_MAX;
+}
+
+uint32_t quickjs_entries(JSValueConst map) {
+  return JS_VALUE_GET_OBJ(map)->u.map_state->record_count;
+}
+
+JSValueConst quickjs_element(JSValueConst array, uint32_t index) {
+  JSObject* p = JS_VALUE_GET_OBJ(array);
+  if (!p->fast_array)
+    return index <= JS_ATOM_MAX_INT ? quickjs_own(array, __JS_AtomFromUInt32(index)) : JS_UNDEFINED;
+  return index < p->u.array.count ? p->u.array.u.values[index] : JS_UNDEFINED;
+}
+
+int quickjs_each_entry(JSValueConst map, QuickjsVisitEntry* visit, void* to) {
+  JSMapState* state = JS_VALUE_GET_OBJ(map)->u.map_state;
+  struct list_head* el;
+  list_for_each(el, &state->records) {
+    JSMapRecord* record = list_entry(el, JSMapRecord, link);
+    const int stop = record->empty ? 0 : visit(to, record->key, record->value);
+    if (stop != 0) return stop;
+  }
+  return 0;
+}
+
+JSValue quickjs_new_like(JSContext* ctx, JSValueConst model, const JSValue* values) {
+  JSShape* shape = JS_VALUE_GET_OBJ(model)->shape;
+  const JSValue made = JS_NewObjectFromShape(ctx, js_dup_shape(shape), JS_CLASS_OBJECT);
+  for (int i = 0; i < shape->prop_count; i++) {
+    if (JS_IsException(made))
+      JS_FreeValue(ctx, values[i]);
+    else
+      JS_VALUE_GET_OBJ(made)->prop[i].u.value = values[i];
+  }
+  return made;
+}
+
+int quickjs_append(JSContext* ctx, JSValueConst array, JSValue value) {
+  return add_fast_array_element(ctx, JS_VALUE_GET_OBJ(array), value, 0) < 0 ? -1 : 0;
+}
+
+JSValue quickjs_new_map(JSContext* ctx, int is_set) {
+  JSValueConst nothing = JS_UNDEFINED;
+  return js_map_constructor(ctx, JS_UNDEFINED, 0, &nothing, is_set ? MAGIC_SET : 0);
+}
+
+int quickjs_put(JSContext* ctx, JSValueConst map, JSValue key, JSValue value) {
+  JSValueConst arguments[2] = {key, value};
+  const int is_set = JS_VALUE_GET_OBJ(map)->class_id == JS_CLASS_SET;
+  const JSValue same = js_map_set(ctx, map, 2, arguments, is_set ? MAGIC_SET : 0);
+  JS_FreeValue(ctx, key);
+  JS_FreeValue(ctx, value);
+  if (JS_IsException(same)) return -1;
+  JS_FreeValue(ctx, same);
+  return 0;
+}
+
+/* Maps and sets have their state beside their fields, where freezing does not reach. */
+enum { CHANGE_PUT, CHANGE_DELETE, CHANGE_CLEAR };
+
+static JSValue change_map(JSContext* ctx, JSValueConst this_val, int argc, JSValueConst* argv,
+                          int magic) {
+  const int change = magic >> 1, of = magic & 1 ? MAGIC_SET : 0;
+  if (JS_IsObject(this_val) && !JS_VALUE_GET_OBJ(this_val)->extensible)
+    return JS_ThrowTypeError(ctx, "a %s outside of the roles cannot change: memory is a role's",
+                             of ? "Set" : "Map");
+  if (change == CHANGE_PUT) return js_map_set(ctx, this_val, argc, argv, of);
+  if (change == CHANGE_DELETE) return js_map_delete(ctx, this_val, argc, argv, of);
+  return js_map_clear(ctx, this_val, argc, argv, of);
+}
+
+static int guard_maps(JSContext* ctx) {
+  static const char* const names[2][3] = {{"set", "delete", "clear"}, {"add", "delete", "clear"}};
+  for (int of = 0; of < 2; of++) {
+    for (int change = 0; change < 3; change++) {
+      const char* name = names[of][change];
+      const int length = change == CHANGE_PUT ? 2 - of : change == CHANGE_DELETE;
+      const JSValue function = JS_NewCFunctionMagic(ctx, change_map, name, length,
+                                                    JS_CFUNC_generic_magic, change << 1 | of);
+      if (JS_DefinePropertyValueStr(ctx, ctx->class_proto[of ? JS_CLASS_SET : JS_CLASS_MAP], name,
+                                    function, JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE) < 0)
+        return -1;
+    }
+  }
+  return 0;
+}
+
+int quickjs_fix(JSContext* ctx, JSValueConst object) {
+  const JSValue same = js_object_seal(ctx, JS_UNDEFINED, 1, &object, 1);
+  if (JS_IsException(same)) return -1;
+  JS_FreeValue(ctx, same);
+  return 0;
+}
+
+int quickjs_fix_heap(JSContext* ctx) {
+  JSRuntime* rt = ctx->rt;
+  const size_t threshold = rt->malloc_gc_threshold;
+  int result = guard_maps(ctx);
+  JS_RunGC(rt);
+  rt->malloc_gc_threshold = -1; /* the list stays as it is, but for new ones at its end */
+  for (struct list_head* el = rt->gc_obj_list.next; result == 0 && el != &rt->gc_obj_list;
+       el = el->next) {
+    JSGCObjectHeader* header = list_entry(el, JSGCObjectHeader, link);
+    JSObject* p = (JSObject*)header;
+    if (header->gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT) continue;
+    switch (p->class_id) {
+      case JS_CLASS_MODULE_NS:
+      case JS_CLASS_PROXY:
+        continue;
+      case JS_CLASS_GENERATOR:
+      case JS_CLASS_ARRAY_ITERATOR:
+      case JS_CLASS_MAP_ITERATOR:
+      case JS_CLASS_SET_ITERATOR:
+      case JS_CLASS_STRING_ITERATOR:
+      case JS_CLASS_REGEXP_STRING_ITERATOR:
+        JS_ThrowTypeError(ctx,
+                          "an iterator outside of the roles remembers how far it has come: "
+                          "begin it in the handler");
+        result = -1;
+        continue;
+      default:
+        result = quickjs_fix(ctx, JS_MKPTR(JS_TAG_OBJECT, p));
+    }
+  }
+  rt->malloc_gc_threshold = threshold;
+  ctx->eval_internal = NULL;
+  return result;
+}
+
+struct QuickjsVariables {
+  int count;
+  struct {
+    JSVarRef* variable;
+    JSValue value;
+  } all[];
+};
+
+/* Marks the variables that some function has, and not as a constant. */
+static void mark_changeable(struct list_head* list) {
+  struct list_head* el;
+  list_for_each(el, list) {
+    JSObject* p = (JSObject*)list_entry(el, JSGCObjectHeader, link);
+    if (p->header.gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT || !js_class_has_bytecode(p->class_id) ||
+        !p->u.func.var_refs)
+      continue;
+    const JSFunctionBytecode* code = p->u.func.function_bytecode;
+    for (int i = 0; i < code->closure_var_count; i++) {
+      JSVarRef* variable = p->u.func.var_refs[i];
+      if (variable && !code->closure_var[i].is_const) variable->header.mark = 1;
+    }
+  }
+}
+
+QuickjsVariables* quickjs_remember_variables(JSContext* ctx) {
+  struct list_head *list = &ctx->rt->gc_obj_list, *el;
+  QuickjsVariables* variables;
+  int count = 0;
+  list_for_each(el, list) {
+    count += list_entry(el, JSGCObjectHeader, link)->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF;
+  }
+  JS_RunGC(ctx->rt);
+  variables = js_malloc(ctx, sizeof(*variables) + count * sizeof(variables->all[0]));
+  if (!variables) return NULL;
+  variables->count = 0;
+  mark_changeable(list);
+  list_for_each(el, list) {
+    JSVarRef* variable = (JSVarRef*)list_entry(el, JSGCObjectHeader, link);
+    if (variable->header.gc_obj_type != JS_GC_OBJ_TYPE_VAR_REF || !variable->header.mark) continue;
+    variable->header.mark = 0; /* as the collector expects it */
+    variable->header.ref_count++;
+    variables->all[variables->count].variable = variable;
+    variables->all[variables->count++].value = JS_DupValue(ctx, *variable->pvalue);
+  }
+  return variables;
+}
+
+static int is_same(JSValueConst a, JSValueConst b) {
+  const int tag = JS_VALUE_GET_NORM_TAG(a);
+  if (tag != JS_VALUE_GET_NORM_TAG(b)) return 0;
+  if (tag == JS_TAG_INT || tag == JS_TAG_BOOL) return JS_VALUE_GET_INT(a) == JS_VALUE_GET_INT(b);
+  if (tag == JS_TAG_FLOAT64) {
+    const JSFloat64Union first = {.d = JS_VALUE_GET_FLOAT64(a)};
+    const JSFloat64Union second = {.d = JS_VALUE_GET_FLOAT64(b)};
+    return first.u64 == second.u64;
+  }
+  if (tag == JS_TAG_SHORT_BIG_INT)
+    return JS_VALUE_GET_SHORT_BIG_INT(a) == JS_VALUE_GET_SHORT_BIG_INT(b);
+  return !JS_VALUE_HAS_REF_COUNT(a) || JS_VALUE_GET_PTR(a) == JS_VALUE_GET_PTR(b);
+}
+
+int quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables) {
+  int changed = 0;
+  for (int i = 0; i < variables->count; i++) {
+    JSValue* now = variables->all[i].variable->pvalue;
+    if (is_same(*now, variables->all[i].value)) continue;
+    set_value(ctx, now, JS_DupValue(ctx, variables->all[i].value));
+    changed = 1;
+  }
+  return changed;
+}
+
+void quickjs_free_variables(JSContext* ctx, QuickjsVariables* variables) {
+  if (!variables) return;
+  for (int i = 0; i < variables->count; i++) {
+    JS_FreeValue(ctx, variables->all[i].value);
+    free_var_ref(ctx->rt, variables->all[i].variable);
+  }
+  js_free(ctx, variables);
+}
+
+void quickjs_count_steps_anew(JSContext* ctx) {
+  _Static_assert(QUICKJS_STEPS_OF_INTERRUPT == JS_INTERRUPT_COUNTER_INIT, "as QuickJS counts");
+  ctx->interrupt_counter = JS_INTERRUPT_COUNTER_INIT;
+}
+
+int quickjs_count_steps(JSContext* ctx, size_t steps) {
+  for (; steps > 0; steps--)
+    if (js_poll_interrupts(ctx)) return -1;
+  return 0;
+}

@@ -1,0 +1,77 @@
+# How ./dev installs prerequisites on each kind of system. The systems are simulated: PATH holds only stand-ins that
+# record how they were called.   prerequisites_test.sh DEV
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/../cli/prelude.sh"
+bin=$work/bin
+
+stand_in() {
+  printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
+  chmod +x "$bin/$1"
+}
+records() { stand_in "$1" "echo \"$1 \$*\" >>'$work/calls'; ${2-}"; }
+called() { grep -qE -e "$1" "$work/calls" || fail "expected a call like: $1"; }
+
+# machine SYSTEM USER_ID: it has the build tools, but neither Emscripten nor CLI11 nor Xvfb.
+machine() {
+  local name
+  rm -rf "$bin"
+  mkdir "$bin"
+  : >"$work/calls"
+  for name in cat awk tee env; do ln -s "$(command -v "$name")" "$bin"; done
+  for name in ninja git patch ccache pyftsubset npm curl; do stand_in "$name" :; done
+  stand_in uname "echo $1"
+  stand_in id "echo $2"
+  stand_in cmake 'echo cmake version 3.25.1'
+  stand_in node 'echo v20.1.0'
+}
+with_apt() {
+  records apt-get
+  stand_in dpkg-query 'printf installed'
+}
+
+# needs STATUS GROUP…
+# shellcheck disable=SC2317  # the sourced file calls these functions
+needs() {
+  (
+    set -euo pipefail
+    PATH=$bin
+    # shellcheck source=/dev/null
+    . cmake/prerequisites.sh
+    say() { echo "$*"; }
+    die() { echo "$*" && exit 1; }
+    log() { echo "$work/log"; }
+    has_header() { [ "$1" != CLI/CLI.hpp ]; }
+    has_font() { :; }
+    need "${@:2}"
+  ) >"$work/out" 2>&1
+  [ $? = "$1" ] || fail "need ${*:2} ends with status $1"
+}
+: >"$work/err"
+
+machine Linux 1000 && with_apt && records sudo '"$@"'
+needs 0 build web
+called '^sudo .*apt-get .*install --no-install-recommends libcli11-dev emscripten$'
+
+machine Linux 0 && with_apt
+needs 0 build web
+called '^apt-get .*install --no-install-recommends libcli11-dev emscripten$'
+
+machine Linux 1000 && with_apt
+needs 1 build web
+prints 'As root, run: apt-get install libcli11-dev emscripten'
+
+machine Linux 0 && with_apt && stand_in cmake 'echo cmake version 3.22.1'
+needs 1 build
+prints 'CMake 3.25 or newer is needed, and this system has 3.22'
+
+machine Darwin 501 && records brew
+needs 0 build web tests
+called '^brew install cli11 emscripten parallel$'
+
+machine Linux 1000
+needs 1 build web
+prints 'CLI11 (Debian: libcli11-dev)'
+prints 'Emscripten 3.1.6 or newer'
+[ "$(wc -l <"$work/out")" = 3 ] || fail "only what is missing is named"
+
+exit "$((failures > 0))"

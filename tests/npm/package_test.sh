@@ -1,0 +1,61 @@
+# The npm package, installed outside the checkout.   package_test.sh TARBALL
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/../cli/prelude.sh"
+# shellcheck source=tests/packaging/release.sh
+. "$(dirname "$0")/../packaging/release.sh"
+tarball=$(readlink -f "$1")
+root=$PWD
+
+publish "$tarball" "$(basename "$tarball")"
+run_action macOS ARM64 "$release_tag" || fail "the GitHub Action installs the package where the binary does not run"
+prints "${release_tag#v} (commit "
+
+mkdir "$work/a project"
+cd "$work/a project" || exit
+npm install --offline --no-audit --prefix . "$tarball" >"$work/out" 2>"$work/err" || fail "npm installs the tarball"
+npx --offline netsplit run lock-gc-pause >"$work/out" 2>"$work/err" || fail "npx runs it"
+prints "no_stale_write (always): violated, as expected"
+netsplit=$PWD/node_modules/.bin/netsplit
+
+# Every experiment has the trace hash of the native program. The output is far larger than a pipe's buffer.
+"$netsplit" run --all --json 2>"$work/err" | cat >"$work/out"
+hashes=$(sed -n 's/^ *{".*", "\([0-9a-f]*\)"},$/\1/p' "$root"/tests/golden/*_hashes.h)
+[ "$(wc -l <<<"$hashes")" -gt 100 ] || fail "the golden hashes are read"
+for hash in $hashes; do prints "\"$hash\""; done
+
+expect 2 run --no-such-option
+expect 0 --help
+prints "serve [--port N]"
+! grep -q $'\e' "$work/out" || fail "a file gets no terminal colours"
+"$netsplit" show lock-gc-pause --json | "$netsplit" run - >"$work/out" 2>"$work/err" || fail "it reads standard input"
+
+# A shard takes its number from the environment, and the threads that cannot be started are not missed.
+sweep=(sweep lock-fenced --set fencing=off --seeds 1..300 --threads 2)
+for shard in 0 1; do JOB_COMPLETION_INDEX=$shard JOB_COMPLETIONS=2 expect 1 "${sweep[@]}" --out "shard-$shard.jsonl"; done
+cmp -s shard-0.jsonl "$root/tests/released/sweep.shard-1.jsonl" || fail "a shard's file is the native program's"
+head -c 3000 "$root/tests/released/sweep.jsonl" >half.jsonl
+expect 1 "${sweep[@]}" --out half.jsonl --resume
+cmp -s half.jsonl "$root/tests/released/sweep.jsonl" || fail "it resumes a sweep of the native program"
+
+expect 2 serve --port 99999
+"$netsplit" serve --port 0 >served &
+server=$!
+for _ in {1..300}; do
+  if [ -s served ]; then break; fi
+  sleep 0.1
+done
+url=$(grep -o 'http://[^ ]*' served)
+curl --silent --fail --noproxy '*' "$url" | grep -q '<canvas' || fail "serve serves the page"
+curl --silent --fail --noproxy '*' "${url}netsplit.wasm" | cmp -s - node_modules/netsplit/site/netsplit.wasm ||
+  fail "serve serves the page's program"
+expect 2 serve --port "$(grep -oE '[0-9]+/$' <<<"$url" | tr -d /)"
+grep -q "the port is in use" "$work/err" || fail "a second server says that the port is in use"
+kill "$server"
+
+# The native command line's own tests of folders, JUnit, pictures and JavaScript protocols.
+cd "$root" || exit
+for name in run_many draw script terminal; do
+  bash "tests/cli/${name}_test.sh" "$netsplit" || failures=$((failures + 1))
+done
+
+exit "$((failures > 0))"
