@@ -112,6 +112,7 @@ netsplit_embed_script_texts(embedded_texts)
 target_sources(netsplit_script_base PRIVATE ${embedded_texts})
 set_target_properties(netsplit_script_base PROPERTIES UNITY_BUILD OFF)  # each program links only the parts it uses
 set_target_properties(netsplit_script_wire PROPERTIES UNITY_BUILD OFF)
+target_link_libraries(netsplit_script_engine PRIVATE netsplit_json)
 target_link_libraries(netsplit_script_interpreter PRIVATE quickjs netsplit_json)
 add_library(netsplit_script INTERFACE)  # the engine with the interpreter in the same program
 target_link_libraries(netsplit_script INTERFACE netsplit_script_engine netsplit_script_interpreter)
@@ -133,7 +134,7 @@ endif()
 
 # --- The window: the same sources on the desktop and in the browser. --------------------------------------------
 netsplit_sources(ui_sources ui ui/analysis ui/editor ui/history ui/network ui/panels ui/space_time ui/text ui/toolkit
-  ui/workspace)
+  ui/views ui/workspace)
 netsplit_embed_translations(embedded_translations)
 add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations})
 target_link_libraries(netsplit_ui PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)

@@ -195,6 +195,18 @@ void write_lesson(JsonBuilder& out, const Workspace& workspace) {
   out.close(']').close('}');
 }
 
+void write_views(JsonBuilder& out, const Scene& scene) {
+  const Time elapsed_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+  out.key("views").open('[');
+  for (const viz::DataView& view : scene.views.shown().all) {
+    out.open('{').key("kind").text(enumerator_name_of(view.kind)).key("title").text(view.title);
+    out.key("lines").open('[');
+    for (const std::string& line : view_lines(view, elapsed_us)) out.text(line);
+    out.close(']').close('}');
+  }
+  out.close(']');
+}
+
 // The clients' last operations.
 void write_operations(JsonBuilder& out, const Workspace& workspace) {
   constexpr std::size_t listed = 12;
@@ -424,6 +436,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
     write_compared(out, workspace);
     write_properties(out, workspace);
     write_network(out, workspace);
+    write_views(out, workspace);
     write_operations(out, workspace);
     write_checker(out, workspace);
     if (code_of(workspace) != nullptr) write_code_marks(out, workspace);

@@ -75,7 +75,8 @@ void run_panels(Workspace& workspace, Panels& panels, Column& column) {
   const NodeId before = std::exchange(panels.inspected, workspace.selected_node);
   if (picked && before != workspace.selected_node) ImGui::SetScrollY(0);
   if (picked) inspector_panel(workspace, column);
-  clock_plot_panel(workspace, workspace.controls, panels.clock_plot, column);
+  if (workspace.places.views.w <= 0 && workspace.places.form != Form::narrow)
+    views_panel(workspace, workspace.controls, panels, column, px(360));
   properties_panel(workspace, column);
   checks_link(workspace, column);
   if (!picked) inspector_panel(workspace, column);
@@ -116,7 +117,8 @@ void network(Workspace& workspace, Panels& panels, const Rect& rect) {
 
 void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
   panels.canvas.overlay(workspace, rect);
-  panels.compare.overlay(workspace, rect);
+  const float views = workspace.places.views.w;
+  panels.compare.overlay(workspace, {rect.x, rect.y, rect.w - views, rect.h});
 }
 
 void narrow_frame(Workspace& workspace, Panels& panels) {
@@ -128,17 +130,24 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
 
   const Rect& tabs = at.tabs;
   begin_region("tabs", tabs, palette().panel);
-  constexpr std::array<std::string_view, 4> names{"tab.time", "tab.lesson", "tab.inspect",
-                                                  "tab.check"};
-  const std::array<std::string_view, 4> labels{
+  constexpr std::array<std::string_view, 5> names{"tab.time", "tab.lesson", "tab.inspect",
+                                                  "tab.check", "tab.data"};
+  const std::array<std::string_view, 5> labels{
       t().time_tab, shows_code(workspace) ? t().code.heading : t().network_tab, t().run_tab,
-      t().check_tab};
-  const float w = (tabs.w - px(24)) / 4;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const bool on = !workspace.legend.open && workspace.sheet == static_cast<Sheet>(i);
-    const Rect r{tabs.x + px(12) + w * static_cast<float>(i), tabs.y, w, px(44)};
+      t().check_tab, t().views.tab};
+  std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect, Sheet::check};
+  if (!workspace.views.empty())
+    sheets.insert(sheets.begin() + 2, Sheet::data);
+  else if (workspace.sheet == Sheet::data)
+    workspace.sheet = Sheet::lesson;
+  const float w = (tabs.w - px(24)) / static_cast<float>(sheets.size());
+  Rect r{tabs.x + px(12) - w, tabs.y, w, px(44)};
+  for (const Sheet one : sheets) {
+    const auto i = static_cast<std::size_t>(one);
+    const bool on = !workspace.legend.open && workspace.sheet == one;
+    r.x += w;
     if (button(workspace.controls, names[i], r, {.label = labels[i], .plain = true, .on = on})) {
-      workspace.sheet = static_cast<Sheet>(i);
+      workspace.sheet = one;
       workspace.legend.open = false;
     }
     if (on)
@@ -157,6 +166,12 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
       if (leave_to_code(workspace, sheet)) return;
       told_panels(workspace, column);
       library_panel(workspace, panels.library, column);
+    });
+    end_region();
+  } else if (workspace.sheet == Sheet::data) {
+    side_column("sheet data", sheet, 10, [&](Column& column) {
+      column.skip(-8);
+      views_panel(workspace, workspace.controls, panels, column, sheet.h - px(26));
     });
     end_region();
   } else if (workspace.sheet == Sheet::check) {
@@ -197,7 +212,9 @@ void wide_frame(Workspace& workspace, Panels& panels) {
     rest.x += at.legend.w;
     rest.w -= at.legend.w;
   }
+  rest.w -= at.views.w;
   network(workspace, panels, rest);
+  if (at.views.w > 0) views_region(workspace, workspace.controls, panels);
   if (workspace.legend.open && !beside)
     legend_below(workspace, at.legend);
   else if (at.time.h > px(40))
@@ -389,11 +406,13 @@ void App::frame(double dt_seconds) {
   workspace.controls.draw_focus();
 }
 
-bool App::seeking() const { return workspace_->pending_seek.has_value(); }
+bool App::seeking() const {
+  return workspace_->pending_seek.has_value() || workspace_->views.catching_up();
+}
 
 bool App::animating() const {
   const Workspace& workspace = *workspace_;
-  if (workspace.playing || workspace.pending_seek || !workspace.effects.empty()) return true;
+  if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
   if (panels_->compare.moving()) return true;

@@ -4,16 +4,18 @@
 #include <string>
 #include <utility>
 
+#include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/views/stage.h"
 
 namespace netsplit::ui {
 namespace {
 
 constexpr float picture_title_css = 44;
-constexpr float network_share = 0.58f;
+constexpr float network_share = 0.62f;
 
 std::string run_title(const Scene& scene) {
   return std::string(scene.scenario.title.empty()
@@ -34,6 +36,45 @@ void draw_title(const Scene& scene, const Rect& rect, Surface surface) {
                 run_title(scene));
 }
 
+// The network, with the data views beside it, or below it in a narrow picture.
+void draw_stage(Scene& scene, const Rect& stage, Surface surface) {
+  while (scene.views.catching_up())
+    scene.views.refresh(*scene.timeline, scene.generation, scene.scenario.views);
+  Rect network = stage;
+  Rect views{stage.right(), stage.y, view_column_width(scene, stage.w), stage.h};
+  if (views.w > 0) {
+    network.w -= views.w;
+    views.x -= views.w;
+    scene.places.views = views;
+  } else if (!scene.views.empty() && stage.h >= px(560)) {
+    network.h = std::round(stage.h * 0.55f);
+    views = {stage.x + px(12), network.bottom(), stage.w - px(12), stage.h - network.h};
+  }
+  NetworkDrawing drawing;
+  drawing.alone = true;
+  drawing.arrange(scene, network, scene.network, true);
+  drawing.draw(scene, surface, scene.network);
+  if (views.w <= 0) return;
+  surface.clip(views);
+  ViewStack().draw(scene, surface,
+                   {views.x + px(1), views.y + px(1), views.w - px(14), views.h - px(12)});
+  surface.unclip();
+}
+
+// Returns the height that it took at the top of `rect`: none while nothing is violated.
+float draw_violation(const Scene& scene, const Rect& rect, Surface surface) {
+  const PropertyState* violated =
+      shown_violation(scene.scenario, *scene.timeline, scene.withheld, ViolationAge::any);
+  if (violated == nullptr) return 0;
+  const std::string when =
+      judged_at_end(*violated) ? std::string(t().views.the_end) : clock_text(violated->first_us);
+  const std::string sentence =
+      say(t().views.violated, {when, translated_reason(violated->witness.why)});
+  draw_icon(surface, Icon::cross, {rect.x + px(22), rect.y + px(7)}, px(12), palette().vermilion);
+  return px(6) + draw::paragraph(surface, rect.x + px(34), rect.y - px(2), rect.w - px(50),
+                                 Type::strong, palette().vermilion, sentence);
+}
+
 }  // namespace
 
 picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height) {
@@ -45,6 +86,8 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   const Surface surface(picture);
   const Rect whole{0, 0, px(width), px(height)};
   Rect rest{0, px(picture_title_css), whole.w, whole.h - px(picture_title_css)};
+  const float violation = draw_violation(scene, rest, surface);
+  rest = {0, rest.y + violation, rest.w, rest.h - violation};
   Places places;
   places.canvas = whole;
   places = std::exchange(scene.places, places);
@@ -52,10 +95,7 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   if (part != PicturePart::space_time) {
     Rect room = rest;
     if (part == PicturePart::both) room.h = std::round(whole.h * network_share) - room.y;
-    NetworkDrawing drawing;
-    drawing.alone = true;
-    drawing.arrange(scene, room, scene.network, true);
-    drawing.draw(scene, surface, scene.network);
+    draw_stage(scene, room, surface);
     rest = {0, room.bottom(), whole.w, whole.h - room.bottom()};
     surface.line({0, rest.y}, {whole.w, rest.y}, palette().line, px(1));
     picture.description = std::string(t().network) + ", ";

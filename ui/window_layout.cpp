@@ -23,7 +23,7 @@ Places upright_phone(const Scene& scene, float width, float height) {
   const float top = px(56);
   const float row = px(row_css);
   const float tabs = px(tabs_css);
-  const bool long_sheet = scene.sheet == Sheet::check;
+  const bool long_sheet = scene.sheet == Sheet::check || scene.sheet == Sheet::data;
   const bool code = shows_code(scene) && scene.sheet == Sheet::lesson;
   const float sheet = std::round(code ? (height - top - row - tabs) * 0.6f
                                       : std::clamp(height * (long_sheet ? 0.37f : 0.285f), px(160),
@@ -116,7 +116,11 @@ Places arrange(const Scene& scene, float width, float height) {
   at.canvas = {left, top, width - left - right, height - top - time};
   at.time = {left, height - time, width - left - right, time};
   at.right = {width - right, top, right, height - top};
-  if (!scene.legend.open) return at;
+  if (!scene.legend.open) {
+    const float views = scene.compared.empty() ? view_column_width(scene, at.canvas.w) : 0;
+    at.views = {at.canvas.right() - views, at.canvas.y, views, at.canvas.h};
+    return at;
+  }
   const float legend = legend_width(scene.legend);
   const bool room = at.canvas.w - legend >= px(420) || at.time.h < px(120);
   at.legend = room ? Rect{at.canvas.x, at.canvas.y, legend, at.canvas.h} : at.time;

@@ -205,6 +205,13 @@
     });
   }
 
+  function show_views(views) {
+    set_list(by_id('mirror-views'), views, () => element('li', element('span'), element('ul')), (item, { title, lines }) => {
+      set_text(item.children[0], title);
+      set_list(item.children[1], lines, () => element('li'), set_text);
+    });
+  }
+
   function show_operations(operations) {
     set_list(by_id('mirror-operations'), operations, () => element('li'), (item, { client, text, outcome, answer }) =>
       set_text(item, client + ': ' + text + ', ' + words('outcome_' + outcome) + (answer ? ': ' + answer : '')));
@@ -325,6 +332,7 @@
     show_lesson(state.lesson);
     show_properties(state.properties);
     show_checks(state.checker);
+    show_views(state.views);
     show_nodes(state.nodes);
     show_links(state.links);
     show_operations(state.operations);

@@ -22,6 +22,7 @@
 
 #include "core/protocols/clocks/process.h"
 #include "core/protocols/clocks/properties.h"
+#include "core/protocols/clocks/views.h"
 
 namespace netsplit::clocks {
 
@@ -97,6 +98,7 @@ struct Protocol {
          hybrid_ahead_us<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };
 
 }  // namespace netsplit::clocks

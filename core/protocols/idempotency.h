@@ -26,6 +26,7 @@
 #include "core/protocols/idempotency/client.h"
 #include "core/protocols/idempotency/properties.h"
 #include "core/protocols/idempotency/server.h"
+#include "core/protocols/idempotency/views.h"
 
 namespace netsplit::idempotency {
 
@@ -92,6 +93,7 @@ struct Protocol {
          charged_too_much<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "OrderService" ? b == "Client" || b == "PaymentProvider" : b == "OrderService";
   }

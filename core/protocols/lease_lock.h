@@ -26,6 +26,7 @@
 #include "core/protocols/lease_lock/lock_service.h"
 #include "core/protocols/lease_lock/properties.h"
 #include "core/protocols/lease_lock/storage.h"
+#include "core/protocols/lease_lock/views.h"
 
 namespace netsplit::lease_lock {
 
@@ -91,6 +92,7 @@ struct Protocol {
         {"writes", MeterUnit::count, "Writes that storage took.", writes<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Client" && (b == "LockService" || b == "Storage");
   }

@@ -205,6 +205,7 @@ SweepHeader sweep_header(const Scenario& scenario, const check::Sweep& sweep,
   Scenario run;
   run.setup = scenario.setup;
   run.setup.seed = 0;
+  run.setup.code = without_views(run.setup.code);
   Hasher hasher;
   hasher.text(compact_json(format_1_of(scenario_json(run))));
   header.run_hash = hasher.digest();

@@ -4,12 +4,14 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/base/inspect.h"
 #include "core/run/counters.h"
+#include "core/run/data_view.h"
 #include "core/run/input.h"
 #include "core/run/operation.h"
 #include "core/run/property.h"
@@ -135,6 +137,9 @@ class Session {
   virtual std::vector<std::int64_t> meter_by_node(std::int64_t index) const = 0;
   virtual std::vector<OperationRecord> history() const = 0;
   virtual const std::vector<PropertyState>& properties() const = 0;
+  // What the protocol shows of this state. `trace` is the run's, or null; it may reach beyond this
+  // moment. `chosen` is the scenario's "views".
+  virtual viz::Views views(const Trace* trace, std::span<const std::string> chosen) const = 0;
   virtual Row describe_payload(
       const Event& event) const = 0;  // content of a message, timer, request
   virtual std::string describe_operation(const OperationRecord& record) const = 0;

@@ -21,6 +21,7 @@ Error no_such_protocol(const std::string& name) {
 std::uint64_t identity_of(const Setup& setup, const check::CheckOptions& options) {
   Scenario scenario;
   scenario.setup = setup;
+  scenario.setup.code = without_views(setup.code);
   Hasher hasher;
   hasher.text(write_scenario(scenario));
   hasher.integer(options.faults.drops);

@@ -18,10 +18,10 @@ constexpr std::int64_t speed_max_ppm = 1'000'000'000'000;
 
 const std::vector<std::string>& scenario_keys() {
   static const std::vector<std::string> keys = {
-      "netsplit", "id",        "title",      "chapter", "order",   "summary",
-      "protocol", "code",      "parameters", "nodes",   "network", "links",
-      "seed",     "until",     "manual",     "script",  "expect",  "lesson",
-      "stagings", "positions", "compare",    "next",    "speed",   "original"};
+      "netsplit", "id",         "title",    "chapter", "order",    "summary",   "protocol",
+      "code",     "parameters", "nodes",    "network", "links",    "seed",      "until",
+      "manual",   "script",     "expect",   "lesson",  "stagings", "positions", "compare",
+      "next",     "speed",      "original", "views"};
   return keys;
 }
 
@@ -100,6 +100,9 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
   if (const auto at = root.find("lesson")) scenario.lesson = read_lesson(*at, names);
   if (const auto at = root.find("stagings")) scenario.stagings = read_stagings(*at, names);
   if (const auto at = root.find("positions")) scenario.positions = read_positions(*at, names);
+  if (const auto at = root.find("views")) {
+    for (const JsonCursor& name : at->items(16)) scenario.views.push_back(name.text(id_bytes_max));
+  }
   if (const auto at = root.find("compare")) scenario.compare = read_id(*at);
   if (const auto at = root.find("next")) scenario.next = read_id(*at);
   if (const auto at = root.find("speed")) scenario.speed_ppm = read_speed(*at);
@@ -226,6 +229,7 @@ Json scenario_json(const Scenario& scenario) {
   for (const Position& one : scenario.positions) {
     json["positions"][one.node] = Json::array({one.x, one.y});
   }
+  if (!scenario.views.empty()) json["views"] = scenario.views;
   if (!scenario.compare.empty()) json["compare"] = scenario.compare;
   if (!scenario.next.empty()) json["next"] = scenario.next;
   if (scenario.speed_ppm != 1'000'000) json["speed"] = speed_text(scenario.speed_ppm);

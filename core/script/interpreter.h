@@ -23,6 +23,13 @@ struct Measure {
   FIELDS(value, fault)
 };
 
+// What a script's `views` function returned, as JSON; or what it threw, with the line.
+struct ViewsJson {
+  std::string json = "[]";
+  std::string error;
+  FIELDS(json, error)
+};
+
 class Interpreter {
  public:
   using OrFault = std::variant<std::unique_ptr<Interpreter>, Fault>;
@@ -41,6 +48,7 @@ class Interpreter {
   virtual Verdict judge(Surroundings&& around, std::size_t property) = 0;
   virtual Measure read_meter(Surroundings&& around, std::size_t meter) = 0;
   virtual Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) = 0;
+  virtual ViewsJson views(Surroundings&& around) = 0;
   // A few words for a newcomer; empty where the role has none.
   virtual std::string caption(Surroundings&& around, const Node& node) = 0;
   // A client's operation in words, or what it was told; nothing where the script does not say.

@@ -171,3 +171,52 @@ interface Operations {
   /** Their `value` is a node: a check that takes nodes for interchangeable renames it. */
   valueIsNode?: boolean;
 }
+
+/** Drawn as a colour with a sign: good is a tick, warning an exclamation mark, bad a cross. */
+type Status = "plain" | "muted" | "good" | "warning" | "bad";
+/** Numbers are whole; times are microseconds. A node is written as its name. */
+type Cell = string | number | NetworkNode | ({ status?: Status } & (
+  | { text: string | number }
+  | { token: number }
+  | { bar: number; of: number; text?: string }
+  | { countdown: number; of: number }
+  /** An entry of a log or a queue, coloured by its term. It is dashed unless it is committed. */
+  | { term: number; text?: string | number; committed?: boolean }
+  | { vector: readonly number[] }
+  | { time: number }
+  | { offset: number }));
+interface ViewRow {
+  /** Defaults to the name of `node`. */
+  label?: string | number;
+  node?: NetworkNode;
+  cells?: readonly Cell[];
+  status?: Status;
+  /** A few words beside a log, or below a queue, a tree or a ring member. */
+  note?: string;
+  /** In a table: set apart from the rows above. */
+  total?: boolean;
+  /** In a log: the index of the first cell. Defaults to 1. */
+  firstIndex?: number;
+  /** In a plot: the value now; whether its growth per second is drawn; a dashed reference line. */
+  value?: number;
+  perSecond?: boolean;
+  limit?: boolean;
+}
+interface ProtocolView {
+  kind: "table" | "queue" | "log" | "tree" | "ring" | "clocks" | "plot";
+  title: string;
+  /** With a name, a scenario's "views" decides whether it is shown. */
+  name?: string;
+  owner?: NetworkNode;
+  /** In a table: headings for the label and then for each cell. */
+  columns?: readonly string[];
+  rows: readonly ViewRow[];
+  note?: string;
+  noteStatus?: Status;
+  unit?: "count" | "time" | "bytes" | "ppm";
+  /** In a ring: the key's label, and the row before which it lies. */
+  key?: string;
+  keyBefore?: number;
+}
+/** What to show of the present state, the most important first. A leader is drawn filled. */
+type Views = (world: World) => readonly (ProtocolView | { leader: NetworkNode })[];

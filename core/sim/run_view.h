@@ -50,6 +50,7 @@ class RunView {
   std::int32_t node_count() const { return topology().node_count(); }
   std::string name(NodeId id) const { return topology().name(id); }
   Time wall(NodeId id) const { return has_more() ? world_->wall(id) : 0; }
+  Time monotonic(NodeId id) const { return has_more() ? world_->monotonic(id) : 0; }
   Condition condition(NodeId id) const {
     look();
     return world_ != nullptr ? world_->node(id).condition
@@ -92,6 +93,12 @@ class RunView {
       look();
       visit(record.from, record.to, content);
     });
+  }
+
+  // visit(const TimerRecord&, const void*) for each pending timer of the node; none in a check.
+  template <class Visit>
+  void each_timer(NodeId id, Visit visit) const {
+    if (has_more()) world_->each_timer(id, visit);
   }
 
   // visit(const OperationRecord&) likewise for the clients' operations.

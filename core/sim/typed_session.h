@@ -185,6 +185,9 @@ std::string caption(NodeId id) const override {
     return {};
   });
 }
+void add_views([[maybe_unused]] viz::Views& views) const override {
+  if constexpr (requires { P::views(view(), views); }) P::views(view(), views);
+}
 bool roles_talk(std::int32_t a, std::int32_t b) const override {
   if constexpr (requires { P::linked(std::string_view(), std::string_view()); }) {
     const auto& types = World<P>::role_types();

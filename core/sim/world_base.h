@@ -150,6 +150,11 @@ class WorldBase {
   Time wall(NodeId id) const {
     return clocks_.empty() ? now_us_ : clocks_[index(id)].wall(now_us_);
   }
+  // How much faster than true time the wall clock runs now, including NTP's slew.
+  std::int64_t wall_drift_ppm(NodeId id) const {
+    if (clocks_.empty()) return 0;
+    return clocks_[index(id)].spec().drift_ppm + clocks_[index(id)].slew_ppm_;
+  }
   ClockSpec clock_spec(NodeId id) const {
     return clocks_.empty() ? ClockSpec{} : clocks_[index(id)].spec();
   }

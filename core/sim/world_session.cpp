@@ -5,8 +5,10 @@
 
 #include "core/base/encode.h"
 #include "core/base/inspect.h"
+#include "core/base/names.h"
 #include "core/run/steps_limit.h"
 #include "core/run/validate_setup.h"
+#include "core/sim/clock_views.h"
 #include "core/sim/payload.h"
 
 namespace netsplit {
@@ -388,6 +390,31 @@ std::vector<OperationRecord> WorldSession::history() const {
   std::vector<OperationRecord> records;
   for (std::int64_t i = 0; i < history.size(); ++i) records.push_back(history[i]);
   return records;
+}
+
+viz::Views WorldSession::views(const Trace* trace, std::span<const std::string> chosen) const {
+  viz::Views views;
+  if (node_count() > viz::nodes_max) return views;
+  views.trace = trace;
+  views.events = events();
+  views.chosen = chosen;
+  add_views(views);
+  add_clock_views(setup(), world(), views);
+  for (const std::string& name : chosen) {
+    if (std::find(views.offered.begin(), views.offered.end(), name) != views.offered.end())
+      continue;
+    views.table("Error in the views")
+        .say("views: there is no view \"" + name + "\"; " + expected_names(name, views.offered),
+             viz::Status::bad);
+  }
+  for (viz::DataView& view : views.all) {
+    for (viz::Row& row : view.rows) {
+      if (row.node != nobody && row.label.empty()) row.label = node_name(row.node);
+    }
+  }
+  views.trace = nullptr;
+  views.chosen = {};
+  return views;
 }
 
 Row WorldSession::describe_payload(const Event& event) const {

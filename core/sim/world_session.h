@@ -74,6 +74,7 @@ class WorldSession : public Session {
   std::vector<std::int64_t> meter_by_node(std::int64_t index) const override;
   std::vector<OperationRecord> history() const override;
   const std::vector<PropertyState>& properties() const override { return properties_; }
+  viz::Views views(const Trace* trace, std::span<const std::string> chosen) const override;
   Row describe_payload(const Event& event) const override;
 
  protected:
@@ -96,6 +97,7 @@ class WorldSession : public Session {
   virtual std::int64_t read_meter(std::size_t index) const = 0;
   virtual bool stopwatch_runs(std::size_t stopwatch, Looks& looks) const = 0;  // at looks.own
   virtual std::string caption(NodeId id) const = 0;
+  virtual void add_views(viz::Views& views) const = 0;
   virtual bool roles_talk(std::int32_t a, std::int32_t b) const = 0;
 
  private:

@@ -163,3 +163,36 @@ export const sentences = {
   wastedQueries: "Queries that were carried out, and whose answer served nobody.",
   shedQueries: "Queries that the database dropped for their deadline.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const database = world.first(Database);
+  if (!database) return [];
+  const applications = world.all(Application);
+  /** @type {(query: { from: NetworkNode, call: number, attempt: number }) => boolean} */
+  const isAwaited = ({ from, call, attempt }) => world.node(from)._calls.get(call) === attempt;
+  const abandoned = database.queue.filter((query) => !isAwaited(query)).length;
+  const answered = applications.reduce((sum, application) => sum + application.answered, 0);
+  const { _done, _shed } = database.disk;
+  return [
+    {
+      kind: "queue", title: "Query queue", owner: database.node,
+      rows: [{
+        cells: database.queue.slice(0, 200).map((query) =>
+          ({ term: query.attempt === 1 ? 0 : 4, status: isAwaited(query) ? "plain" : "muted" })),
+        note: `${database.queue.length} queued; the client has given up on ${abandoned}`,
+        status: abandoned > 0 ? "warning" : "plain",
+      }],
+      ...(_shed > 0 && { note: `${_shed} dropped at their deadline` }),
+      ...(applications.some(({ breakerOpen }) => breakerOpen) && { note: "The circuit breaker is open." }),
+    },
+    {
+      kind: "plot", title: "Load and goodput",
+      rows: [
+        { label: "queries", value: _done + _shed + database.queue.length, perSecond: true, status: "warning" },
+        { label: "goodput", value: answered, perSecond: true, status: "good" },
+        { label: "capacity", value: Math.round(1e6 / world.parameters.queryTakes), limit: true },
+      ],
+    },
+  ];
+};

@@ -105,7 +105,7 @@ const std::vector<std::vector<std::string>>& floors() {
       {"ui/toolkit"},
       {"ui/analysis"},
       {"ui/workspace"},
-      {"ui/network", "ui/space_time", "ui/history", "ui/editor"},
+      {"ui/network", "ui/space_time", "ui/history", "ui/editor", "ui/views"},
       {"ui/panels"},
       {"ui"},
       {"ui/desktop", "web", "cli"},
@@ -219,7 +219,8 @@ TEST_CASE(
     "the standard library, nothing else") {
   const std::set<std::string> open = {"core/sim/protocol.h",   "core/sim/view.h",
                                       "core/sim/oracles.h",    "core/sim/stale_reads.h",
-                                      "core/base/mergeable.h", "core/base/text_difference.h"};
+                                      "core/base/mergeable.h", "core/base/text_difference.h",
+                                      "core/sim/data_views.h"};
   const std::string top = "core/protocols/";
   for_each_include(top, [&](const Source& source, std::size_t line, const std::string& name,
                             bool quoted) {

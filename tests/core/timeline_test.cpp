@@ -84,6 +84,9 @@ class Impure final : public Session {
   }
   std::vector<OperationRecord> history() const override { return inner_->history(); }
   const std::vector<PropertyState>& properties() const override { return inner_->properties(); }
+  viz::Views views(const Trace* trace, std::span<const std::string> chosen) const override {
+    return inner_->views(trace, chosen);
+  }
   Row describe_payload(const Event& event) const override {
     return inner_->describe_payload(event);
   }

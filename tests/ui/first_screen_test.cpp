@@ -57,6 +57,14 @@ TEST_CASE("first screen: a topic is found by what one types, and a protocol can 
   window.frames(2);
   CHECK(window.seen()["scenario"]["id"] == "idem-ambiguous");
 
+  // Enter opens the best match.
+  REQUIRE(window.app->open_scenario("lock-fenced").ok());
+  window.app->command("start:topics");
+  window.frames(3);
+  REQUIRE(window.enter("start.query", "two generals"));
+  CHECK(window.seen()["scenario"]["id"] == "idem-ambiguous");
+  CHECK(window.seen()["overlay"] == "none");
+
   window.app->command("free_play:raft");
   window.frames(3);
   CHECK(window.seen()["nodes"].size() >= 3);

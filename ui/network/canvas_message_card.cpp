@@ -33,7 +33,7 @@ std::string when(const MessageView& message) {
 std::string stamp(const Scene& scene, const MessageView& message) {
   const Trace& trace = scene.timeline->trace();
   if (message.send_event < trace.first() || message.send_event >= trace.size() ||
-      !trace[message.send_event].stamped())
+      !trace[message.send_event].stamped() || scene.views.shown().own_logical_clocks)
     return {};
   return say(t().event_lamport, {std::to_string(trace[message.send_event].lamport)});
 }

@@ -25,6 +25,7 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   draw_nodes(scene);
   draw_inboxes(scene);
   draw_island_captions(scene);
+  draw_violation_reason(scene);
   draw_message_labels(scene);
   draw_effects(scene);
 }
@@ -56,7 +57,7 @@ void NetworkDrawing::place_scissors(const Scene& scene) {
   const std::size_t first = taken_.size();
   for (std::size_t i = 0; i < links.size(); ++i) {
     const LinkShown& link = links[i];
-    if (!link.cut_ab && !link.cut_ba) continue;
+    if ((!link.cut_ab && !link.cut_ba) || crosses_wall(scene, link)) continue;
     const Path path = path_between(scene, link.a, link.b, false);
     float least = 1e9f;
     Rect best;
@@ -103,6 +104,10 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
     const LinkShown& link = scene.moment.links[i];
     const bool hot = gesture_.over.link == static_cast<std::int64_t>(i);
     const Path path = path_between(scene, link.a, link.b, false);
+    if (crosses_wall(scene, link) && !hot) {
+      draw::dashed(surface_, path.from, path.to, with_alpha(p.link, 0.7f), px(1), px(2), px(6));
+      continue;
+    }
     if (link.cut_ab || link.cut_ba) {
       symbols::cut(surface_, path.from, path.to, link.cut_ab, link.cut_ba, hot, scissors_[i]);
       continue;
@@ -133,7 +138,13 @@ void NetworkDrawing::draw_nodes(const Scene& scene) {
     return;
   }
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) draw_node(scene, i);
+  draw_violation_marks(scene);
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) draw_captions(scene, i);
+}
+
+bool NetworkDrawing::is_filled(const Scene& scene, std::size_t index) {
+  return scene.moment.nodes[index].condition == Condition::up &&
+         scene.views.is_leader({static_cast<std::int32_t>(index)});
 }
 
 void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
@@ -155,6 +166,7 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
     surface_.polygon(glow, with_alpha(p.sky, 0.2f));
   }
   symbols::node(surface_, node.shape, node.condition, c, r, px(r > px(20) ? 2 : 1.4f));
+  if (is_filled(scene, index)) surface_.polygon(symbols::outline(node.shape, c, r - px(1)), p.fill);
   if (marked) {
     const std::vector<ImVec2> ring = symbols::outline(node.shape, c, r + px(6));
     draw::dashed_loop(surface_, ring, p.vermilion, px(2), px(4), px(3));

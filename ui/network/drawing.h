@@ -110,6 +110,7 @@ class NetworkDrawing {
   float scissors_part(const Scene& scene, NodeId from, NodeId to) const;
   void draw_links(const Scene& scene) const;
   void draw_nodes(const Scene& scene);
+  static bool is_filled(const Scene& scene, std::size_t index);  // as a leader is
   void draw_node(const Scene& scene, std::size_t index);
 
   // drawing_captions.cpp: names, what nodes believe, timers
@@ -154,7 +155,13 @@ class NetworkDrawing {
   void draw_message_labels(const Scene& scene);
   void draw_effects(const Scene& scene) const;
 
+  // drawing_violation.cpp
+  void draw_violation_marks(const Scene& scene) const;
+  void draw_violation_reason(const Scene& scene);
+  static bool crosses_link(const Scene& scene, const Rect& rect);
+
   // drawing_partitions.cpp
+  static bool crosses_wall(const Scene& scene, const LinkShown& link);
   void draw_islands(const Scene& scene);
   void draw_island_captions(const Scene& scene);
 

@@ -39,8 +39,12 @@ bool NetworkDrawing::has_ring(const Scene& scene, const TimerView& timer) const 
   // By hand no time passes: what could run out is in the inbox. In a crowd only leases show.
   if (scene.manual() || timer.due_us == never_us || timer.due_us <= scene.timeline->cursor_us())
     return false;
-  return scene.network.nodes.size() <= ring_nodes_max ||
-         scene.session().protocol().timers[timer.kind].lease;
+  if (scene.session().protocol().timers[timer.kind].lease) return true;
+  // Timers are sorted by node. More arcs than this round one node would hide its neighbours.
+  constexpr std::ptrdiff_t arcs_max = 3;
+  const bool too_many =
+      &timer - scene.moment.timers.data() >= arcs_max && (&timer - arcs_max)->node == timer.node;
+  return scene.network.nodes.size() <= ring_nodes_max && !too_many;
 }
 
 // How far below its middle a node and its rings reach, the lesson's among them.
@@ -257,13 +261,15 @@ void NetworkDrawing::draw_name(const Scene& scene, std::size_t index) const {
     return;
   }
   const NamePlace name = name_place(scene, index);
-  draw::text(surface_, name.x, name.baseline, name.type, gone ? p.muted : p.text, node.name,
-             name.align);
+  const bool filled = is_filled(scene, index);
+  const ImU32 name_ink = filled && name_fits(scene, index) ? p.on_fill : gone ? p.muted : p.text;
+  const ImU32 inside_ink = filled ? p.on_fill : p.muted;
+  draw::text(surface_, name.x, name.baseline, name.type, name_ink, node.name, name.align);
   if (!name_fits(scene, index)) {
     symbols::condition(surface_, node.condition, c, std::min(r, px(16)));
     if (inside_fits(scene, index))
-      draw::text(surface_, c.x, c.y + face(Type::small).cap / 2, Type::small, p.muted, node.inside,
-                 Align::center);
+      draw::text(surface_, c.x, c.y + face(Type::small).cap / 2, Type::small, inside_ink,
+                 node.inside, Align::center);
     return;
   }
   const bool small = r < px(worded_radius_css);
@@ -281,7 +287,7 @@ void NetworkDrawing::draw_name(const Scene& scene, std::size_t index) const {
     draw::text_in(
         surface_,
         {c.x - second_room / 2, c.y + std::min(px(6), r * 0.12f), second_room + 1, px(14)},
-        wide ? Type::small : Type::mono_small, p.muted, node.inside, Align::center);
+        wide ? Type::small : Type::mono_small, inside_ink, node.inside, Align::center);
   }
 }
 

@@ -316,6 +316,14 @@ void Compare::tabulate(Workspace& workspace) {
   }
 }
 
+std::vector<views::Overlaid> Compare::overlaid(const Scene& scene) const {
+  std::vector<views::Overlaid> all;
+  const std::vector<std::string>& names = scene.compared_shown.names;
+  for (std::size_t i = 0; i < variants_.size() && i + 1 < names.size(); ++i)
+    all.push_back({names[i + 1], &variants_[i]->workspace.views});
+  return all;
+}
+
 Rect Compare::pane(const Scene& scene, const Rect& rect, std::size_t index) const {
   if (variants_.empty()) return rect;
   if (scene.places.form == Form::narrow)
@@ -506,7 +514,8 @@ void Compare::overlay(Workspace& workspace, const Rect& rect) {
 
 bool Compare::moving() const {
   return std::any_of(variants_.begin(), variants_.end(), [](const auto& variant) {
-    return variant->canvas.moving() || variant->workspace.pending_seek.has_value();
+    return variant->canvas.moving() || variant->workspace.pending_seek.has_value() ||
+           variant->workspace.views.catching_up();
   });
 }
 

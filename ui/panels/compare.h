@@ -7,6 +7,7 @@
 
 #include "core/report/compare.h"
 #include "ui/network/canvas.h"
+#include "ui/views/view_drawing.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -26,6 +27,8 @@ class Compare {
   // Where the button was in the last frame.
   const Rect& button_place() const { return button_; }
   bool moving() const;
+  // The variants, for plots to draw over the run's own.
+  std::vector<views::Overlaid> overlaid(const Scene& scene) const;
 
  private:
   struct Variant {

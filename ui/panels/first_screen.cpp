@@ -155,8 +155,9 @@ void course_page(Workspace& workspace, Column& column) {
 
 void topics_page(Workspace& workspace, StartState& state, Column& column) {
   if (std::exchange(state.takes_keys, false)) ImGui::SetKeyboardFocusHere();
-  search_field(workspace.controls, "start.query", column.take(px(workspace.touch ? 44 : 38)),
-               t().find_topic_hint, state.query);
+  const bool entered =
+      search_field(workspace.controls, "start.query", column.take(px(workspace.touch ? 44 : 38)),
+                   t().find_topic_hint, state.query);
   column.skip(10);
   const std::string query = state.query;
   if (query.empty()) {
@@ -180,6 +181,7 @@ void topics_page(Workspace& workspace, StartState& state, Column& column) {
     return;
   }
   const std::vector<SearchHit>& hits = state.search.find(query);
+  if (entered && !hits.empty()) return open(workspace, hits.front().scenario->id);
   if (hits.empty()) column.paragraph(Type::body, palette().muted, t().nothing_found);
   constexpr std::size_t shown_max = 30;
   for (std::size_t i = 0; i < std::min(hits.size(), shown_max); ++i) {

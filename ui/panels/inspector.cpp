@@ -130,7 +130,8 @@ void clock_rows(const Scene& scene, Column& column, float share, const NodeView&
       column.row("", error, p.orange, Type::mono_small, share);
   }
   row(t().monotonic, clock_text(view.monotonic_us + since_us));
-  // Other than what a protocol may count itself, these are the recorder's.
+  // The recorder counts more events than a protocol does, so its stamps would contradict those.
+  if (scene.views.shown().own_logical_clocks) return;
   column.skip(6);
   caption(column, t().stamps);
   row(t().lamport, std::to_string(view.lamport));

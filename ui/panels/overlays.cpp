@@ -27,7 +27,12 @@ std::vector<KeyRow> key_rows() {
       rows.push_back({{}, t().*command.key_does, command.key_does});
     std::string& keys = rows.back().keys;
     for (const Key& key : command.keys) {
-      if (key) keys += (keys.empty() ? "" : "  ") + key_text(key);
+      if (!key) continue;
+      std::string text = key_text(key);
+      const std::string modifier = keys.substr(0, keys.find(' ') + 1);  // written once in a row
+      if (text.starts_with(modifier) && text.rfind(' ') + 1 == modifier.size())
+        text.erase(0, modifier.size());
+      keys += (keys.empty() ? "" : "  ") + text;
     }
     if (command.act == nullptr && !command.keys[0]) keys = t().key_menu;
   }
@@ -43,7 +48,7 @@ void key_row(Column& column, const KeyRow& row, float key_width) {
   const float width = column.width() - key_width;
   const Rect r = column.take(height_of(row, width));
   const float w = draw::text_width(Type::mono_small, row.keys) + px(14);
-  const Rect key{r.x, r.y + px(3), w, px(21)};
+  const Rect key{r.x + key_width - px(10) - w, r.y + px(3), w, px(21)};  // next to its description
   draw::card(list, key, palette().strong_line, palette().ground, px(5));
   draw::text_in(list, key, Type::mono_small, palette().text, row.keys, draw::Align::center);
   draw::paragraph(list, r.x + key_width, r.y + px(4), width, Type::body, palette().text, row.does);
@@ -115,6 +120,11 @@ void keys_overlay(Workspace& workspace, float width, float height) {
                   column_w);
     for (std::size_t i = part * half; i < std::min(rows.size(), (part + 1) * half); ++i)
       key_row(column, rows[i], key_width);
+  }
+  if (two) {
+    const float x = card.center().x;
+    draw::line(list, {x, top + px(52)}, {x, top + px(52) + std::max(heights[0], heights[1])},
+               palette().strong_line, px(1));
   }
   const float bottom = top + px(52) + std::max(heights[0], heights[1]);
   ImGui::SetCursorScreenPos({card.x + px(20), bottom + px(6)});

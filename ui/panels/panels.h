@@ -10,11 +10,11 @@
 #include "ui/editor/editor.h"
 #include "ui/history/panel.h"
 #include "ui/network/canvas.h"
-#include "ui/panels/clock_plot.h"
 #include "ui/panels/compare.h"
 #include "ui/panels/first_screen.h"
 #include "ui/panels/share.h"
 #include "ui/space_time/space_time.h"
+#include "ui/views/stage.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -73,7 +73,7 @@ struct Panels {
   Compare compare;
   ClientsState clients;
   CostsState price;
-  ClockPlot clock_plot;
+  ViewStack views;
   LibraryState library;
   TopBarState transport;
   NodeId inspected;          // that the column was last scrolled up for
@@ -85,6 +85,12 @@ struct Panels {
   StartState start;
   ShareState share;
 };
+
+// The data views beside the network, in Places::views; and in a column, where there is no room
+// there.
+void views_region(const Scene& scene, Controls& controls, Panels& panels);
+void views_panel(const Scene& scene, Controls& controls, Panels& panels, Column& column,
+                 float height);
 
 // What the keys of this frame do: the focus first, then the commands.
 void keyboard(Workspace& workspace);

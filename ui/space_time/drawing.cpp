@@ -21,16 +21,28 @@ constexpr std::size_t paths_most = 600;
 constexpr float dot_css = 3;
 constexpr std::ptrdiff_t dot_events_most = 6;
 
-// How much of a run is in view at first: all of it, unless it is one's own and most of it is left
-// open.
+// When the run goes quiet; never_us if it is still busy after the few steps that a frame can
+// afford.
+Time quiet_from(const Timeline& timeline) {
+  const std::unique_ptr<Session> ahead = timeline.at(0);
+  const std::uint64_t steps_most = ahead->setup().code.text != nullptr ? 300 : 2'000;
+  if (ahead->node_count() > detailed_nodes_max || ahead->setup().manual) return never_us;
+  while (ahead->steps() < steps_most && ahead->step(nullptr)) {
+  }
+  return ahead->ending() == Ending::quiet ? ahead->now_us() : never_us;
+}
+
+// How much of a run is in view at first: of an experiment, the part in which something happens; of
+// one's own run all, unless most of it is left open.
 double first_look(const Scene& scene) {
-  constexpr Time least_us = seconds(15);
   const Setup& setup = scene.session().setup();
-  Time known_us = std::max(least_us, scene.timeline->head().now_us());
+  const bool own = scene.scenario.id.empty();
+  Time known_us = own ? seconds(15) : std::min(quiet_from(*scene.timeline), setup.until_us);
+  known_us = std::max({known_us, scene.timeline->head().now_us(), scene.timeline->cursor_us()});
   for (const LessonStep& step : scene.scenario.lesson) known_us = std::max(known_us, step.at_us);
   for (const Input& input : setup.script) known_us = std::max(known_us, input.at_us);
-  const bool open = scene.scenario.id.empty() && setup.until_us > 4 * known_us;
-  return static_cast<double>(open ? known_us + known_us / 4 : setup.until_us);
+  const bool mostly_idle = known_us > 0 && setup.until_us > (own ? 4 * known_us : known_us / 2 * 3);
+  return static_cast<double>(mostly_idle ? known_us + known_us / (own ? 4 : 8) : setup.until_us);
 }
 
 bool is_message(EventKind kind) { return kind == EventKind::send || kind == EventKind::deliver; }
@@ -149,6 +161,7 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   draw_cut();
   draw_flights(scene);
   draw_dots(scene);
+  draw_stamps(scene);
   draw_stretch_names();
   draw_message_names(scene);
   surface_.unclip();

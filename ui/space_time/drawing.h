@@ -86,6 +86,9 @@ class SpaceTimeDrawing {
   bool claim(const Rect& area);
   bool crosses_a_line(const Rect& area) const;
 
+  // drawing_stamps.cpp
+  void draw_stamps(const Scene& scene);
+
   // drawing_flags.cpp: what stands out, the track, the scrubber
   void find_moments(const Scene& scene);
   void gather_flags(const Scene& scene);

@@ -249,6 +249,19 @@ EventIndex SpaceTime::event_near(ImVec2 mouse) const {
   return best;
 }
 
+// The event's logical time; with vector clocks, also how it compares with the selected event's.
+static std::string stamp_words(const Scene& scene, const Event& event) {
+  const viz::Cell* stamp = scene.views.stamp_of(event.index);
+  if (stamp == nullptr) {
+    if (!event.stamped() || scene.views.shown().own_logical_clocks) return {};
+    return " \xC2\xB7 " + say(t().event_lamport, {std::to_string(event.lamport)});
+  }
+  const std::string words = " \xC2\xB7 " + cell_text(*stamp, 0);
+  const viz::Cell* selected = scene.views.stamp_of(scene.selected_event);
+  const std::string order = selected != nullptr ? vector_order_text(*selected, *stamp) : "";
+  return order.empty() ? words : words + "\n" + order;
+}
+
 void SpaceTime::explain(const Scene& scene) {
   if (hot_ == no_event || dragging_ != Drag::none) return;
   const Trace& trace = scene.timeline->trace();
@@ -260,8 +273,7 @@ void SpaceTime::explain(const Scene& scene) {
   const std::string sentence = translated_event(sentence_of(scene.session(), event));
   const std::string when =
       say(t().event_line, {std::to_string(event.index), clock_text(event.at_us)}) +
-      (event.stamped() ? " \xC2\xB7 " + say(t().event_lamport, {std::to_string(event.lamport)})
-                       : "");
+      stamp_words(scene, event);
   const float width = std::min(px(320), draw::text_width(Type::caption, sentence) + 1);
   float y = at.y;
   y += draw::paragraph(list, at.x, y, px(320), Type::caption, palette().text, sentence);

@@ -102,11 +102,6 @@ constexpr Strings in_english{
     .behind = "{} behind",
     .clock_ahead = "clock {} ahead",
     .clock_behind = "clock {} behind",
-    .clock_plot = "Wall clocks against true time",
-    .clock_plot_about =
-        "Each line is a node's wall clock minus true time, from the start until now. On the dashes "
-        "a "
-        "clock is right; at the edge it is {} wrong.",
     .stamps = "The trace's stamps, of every event",
     .pick_node = "Click a node to look inside: its disk, its memory and its clocks.",
     .inbox = "inbox",
@@ -701,6 +696,7 @@ constexpr Strings in_english{
     .first_protocol = "Write your first protocol",
     .open_as_code = "Open as code",
     .code = code_in_english,
+    .views = views_in_english,
     .own_lesson = own_lesson_in_english,
     .history = history_in_english,
     .page = page_in_english,

@@ -111,10 +111,6 @@ constexpr Strings in_german{
     .behind = "{} zurück",
     .clock_ahead = "Uhr {} voraus",
     .clock_behind = "Uhr {} zurück",
-    .clock_plot = "Wanduhren gegen wahre Zeit",
-    .clock_plot_about =
-        "Jede Linie ist die Wanduhr eines Knotens minus wahre Zeit, vom Anfang bis jetzt. Auf den "
-        "Strichen geht sie richtig; am Rand ist sie um {} falsch.",
     .stamps = "Stempel der Spur, für jedes Ereignis",
     .pick_node = "Einen Knoten anklicken und hineinsehen: Platte, Speicher und Uhren.",
     .inbox = "Eingang",
@@ -724,6 +720,7 @@ constexpr Strings in_german{
     .first_protocol = "Ihr erstes Protokoll schreiben",
     .open_as_code = "Als Quelltext öffnen",
     .code = code_in_german,
+    .views = views_in_german,
     .own_lesson = own_lesson_in_german,
     .history = history_in_german,
     .page = page_in_german,

@@ -89,6 +89,7 @@ inline constexpr PageStrings page_in_english{
     .lesson = "Lesson",
     .show_me = "Show me",
     .operations = "What clients asked for",
+    .data = "Data",
 
     .playing_at = "Playing, {}, event {} of {}, seed {}",
     .stands_at = "At {}, event {} of {}, seed {}",

@@ -91,6 +91,7 @@ inline constexpr PageStrings page_in_german{
     .lesson = "Lektion",
     .show_me = "Vormachen",
     .operations = "Was die Clients wollten",
+    .data = "Daten",
 
     .playing_at = "Läuft, {}, Ereignis {} von {}, Seed {}",
     .stands_at = "Bei {}, Ereignis {} von {}, Seed {}",

@@ -18,6 +18,7 @@
 #include "ui/text/own_lesson_strings.h"
 #include "ui/text/page_strings.h"
 #include "ui/text/translation.h"
+#include "ui/text/view_strings.h"
 
 namespace netsplit::ui {
 
@@ -44,8 +45,7 @@ struct Strings {
       budget, first_bad_event, judged_at_end, judged_at_rest, show_moment, at_time;
   // inspector
   std::string_view disk, memory, clocks, wall, monotonic, lamport, vector, hybrid, condition, ahead,
-      behind, clock_ahead, clock_behind, clock_plot, clock_plot_about, stamps, pick_node, inbox,
-      role;
+      behind, clock_ahead, clock_behind, stamps, pick_node, inbox, role;
   // clients
   std::string_view no_operations, pending, ok, failed, unknown;
   // the engine's meters, in the order of core/scenario/meters.cpp
@@ -152,6 +152,7 @@ struct Strings {
   // a protocol of one's own
   std::string_view new_protocol, first_protocol, open_as_code;
   CodeStrings code;
+  ViewStrings views;
   OwnLessonStrings own_lesson;
   HistoryStrings history;  // a recorded one that is open
   PageStrings page;        // the page round the canvas

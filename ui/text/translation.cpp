@@ -35,18 +35,20 @@ struct Translations {
   Patterns events;
   Patterns judgements;
   Patterns refusals;
+  Patterns views;
 };
 
 struct PatternFile {
   std::string_view name;
   Patterns Translations::*patterns;
 };
-constexpr std::array<PatternFile, 6> pattern_files{{{"captions", &Translations::captions},
+constexpr std::array<PatternFile, 7> pattern_files{{{"captions", &Translations::captions},
                                                     {"checks", &Translations::checks},
                                                     {"reasons", &Translations::reasons},
                                                     {"events", &Translations::events},
                                                     {"judgements", &Translations::judgements},
-                                                    {"refusals", &Translations::refusals}}};
+                                                    {"refusals", &Translations::refusals},
+                                                    {"views", &Translations::views}}};
 
 // Null for a file of whole texts.
 Patterns* patterns_of(Translations& all, std::string_view file) {
@@ -241,6 +243,12 @@ std::string translated_caption(std::string_view caption) {
   if (language() == Language::english || caption.empty()) return std::string(caption);
   const Translations& all = german_ones();
   return by_patterns({&all.captions}, {&all.captions}, caption);
+}
+
+std::string translated_view_text(std::string_view text) {
+  if (language() == Language::english || text.empty()) return std::string(text);
+  const Translations& all = german_ones();
+  return by_patterns({&all.views}, {&all.views}, text);
 }
 
 std::string translated_finding(std::string_view text) {

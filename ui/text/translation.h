@@ -24,6 +24,9 @@ std::string translated_reason(std::string_view reason);
 // What a node believes, as it stands below it; captions.json.
 std::string translated_caption(std::string_view caption);
 
+// A title, a label or a cell of a data view; views.json.
+std::string translated_view_text(std::string_view text);
+
 // What a check says of its outcome, which may have a reason in it; checks.json.
 std::string translated_finding(std::string_view text);
 

@@ -253,6 +253,10 @@ void sign(const Grid& g, Icon icon) {
       g.line(0, 1.6f, 0, 3);
       g.disc(0, 5.8f, 1.1f);
       break;
+    case Icon::warning:
+      g.bar(-1.3f, -7, 1.3f, 2.4f);
+      g.disc(0, 5.8f, 1.6f);
+      break;
     case Icon::moon:
       g.arc(-0.6f, 0, 6, 0.75f, 5.55f);
       g.arc(3.6f, -0.02f, 4.15f, 1.45f, 4.85f);

@@ -24,6 +24,7 @@ enum class Icon : std::uint8_t {
   cross,
   check,
   question,
+  warning,
   moon,
   sun,
   panel,

@@ -79,7 +79,7 @@ void refusal(Inputs& fields, const std::string& name, Column& column) {
   column.advance(px(4));
 }
 
-void search_field(Controls& controls, std::string_view name, const Rect& rect,
+bool search_field(Controls& controls, std::string_view name, const Rect& rect,
                   std::string_view hint, std::span<char> text) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::card(list, rect, palette().strong_line, palette().ground, px(8));
@@ -92,9 +92,12 @@ void search_field(Controls& controls, std::string_view name, const Rect& rect,
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {0, std::round((rect.h - f.size) / 2) - px(2)});
   ImGui::PushID(name.data(), name.data() + name.size());
   ImGui::InputTextWithHint("##search", std::string(hint).c_str(), text.data(), text.size());
+  const bool entered = ImGui::IsItemDeactivated() && (ImGui::IsKeyPressed(ImGuiKey_Enter) ||
+                                                      ImGui::IsKeyPressed(ImGuiKey_KeypadEnter));
   ImGui::PopID();
   ImGui::PopStyleVar();
   ImGui::PopFont();
+  return entered;
 }
 
 std::size_t segments(Controls& controls, const std::string& name, const Rect& rect,

@@ -38,8 +38,8 @@ bool text_field(Controls& controls, Inputs& fields, const std::string& name, con
 // The sentence of a refused field, if any, below it.
 void refusal(Inputs& fields, const std::string& name, Column& column);
 
-// A field whose every letter counts at once; `text` is what stands in it.
-void search_field(Controls& controls, std::string_view name, const Rect& rect,
+// A field whose every letter counts at once; `text` is what stands in it. True on Enter.
+bool search_field(Controls& controls, std::string_view name, const Rect& rect,
                   std::string_view hint, std::span<char> text);
 
 // One of a few choices, all shown side by side; the chosen one's number, or the pressed one's.

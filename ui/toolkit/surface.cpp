@@ -14,7 +14,7 @@ namespace {
 int size_of(std::span<const ImVec2> points) { return static_cast<int>(points.size()); }
 
 // A picture's lengths are CSS pixels, and its colours are written as in HTML.
-float css(float pixels) { return pixels / scale(); }
+float css(float pixels) { return pixels / unzoomed_scale(); }
 picture::Point css(ImVec2 at) { return {css(at.x), css(at.y)}; }
 picture::Box css(const Rect& rect) { return {css(rect.x), css(rect.y), css(rect.w), css(rect.h)}; }
 std::vector<picture::Point> css(std::span<const ImVec2> points) {

@@ -208,9 +208,9 @@ float token_radius(std::string_view number, bool small) {
 
 void token(Surface surface, ImVec2 at, std::string_view number, bool small) {
   const Palette& p = palette();
-  const Type type = Type::mono_small;
-  draw::hexagon(surface, at, token_radius(number, small), p.ground, p.yellow, px(1.5f));
-  draw::text(surface, at.x, at.y + face(type).cap / 2, type, p.yellow, number, draw::Align::center);
+  const Type type = Type::caption_strong;
+  draw::hexagon(surface, at, token_radius(number, small), p.yellow, p.yellow, px(1.5f));
+  draw::text(surface, at.x, at.y + face(type).cap / 2, type, p.ground, number, draw::Align::center);
 }
 
 ImU32 epoch_color(std::int64_t number) {

@@ -101,6 +101,7 @@ struct LoadedFont {
 
 Theme current_theme = Theme::dark;
 float current_scale = 1.f;
+float current_zoom = 1.f;
 float current_density = 1.f;
 std::array<LoadedFont, 3> fonts;
 
@@ -193,7 +194,11 @@ void load_fonts(float density, float zoom) {
   set_style();
 }
 
-float scale() { return current_scale; }
+Zoom::Zoom(float factor) : outer_(current_zoom) { current_zoom *= factor; }
+Zoom::~Zoom() { current_zoom = outer_; }
+
+float scale() { return current_scale * current_zoom; }
+float unzoomed_scale() { return current_scale; }
 float density() { return current_density; }
 
 ImU32 with_alpha(ImU32 color, float alpha) {
@@ -224,7 +229,7 @@ Face face(Type type) {
 
 WrittenType written_as(Type type) {
   const TypeSpec& spec = types[static_cast<std::size_t>(type)];
-  return {static_cast<picture::Font>(spec.font), spec.size_css};
+  return {static_cast<picture::Font>(spec.font), spec.size_css * current_zoom};
 }
 
 }  // namespace netsplit::ui

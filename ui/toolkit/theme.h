@@ -34,6 +34,19 @@ float scale();    // the two together
 float density();  // pixels for each CSS pixel
 inline float px(float css) { return css * scale(); }
 
+// While it lives, px() and all type are larger by this factor. Zooms multiply.
+class Zoom {
+ public:
+  explicit Zoom(float factor);
+  ~Zoom();
+  Zoom(const Zoom&) = delete;
+  Zoom& operator=(const Zoom&) = delete;
+
+ private:
+  float outer_;
+};
+float unzoomed_scale();  // scale() outside of every Zoom
+
 ImU32 with_alpha(ImU32 color, float alpha);
 ImU32 mix(ImU32 a, ImU32 b, float t);
 

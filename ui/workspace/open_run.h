@@ -10,6 +10,7 @@
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
 #include "ui/analysis/branch_comparison.h"
+#include "ui/analysis/run_views.h"
 #include "ui/analysis/snapshot.h"
 #include "ui/analysis/verdict_cause.h"
 #include "ui/analysis/what_if.h"
@@ -55,6 +56,7 @@ struct OpenRun {
   std::optional<PendingSeek> pending_seek;
 
   WorldSnapshot moment;  // the world at the cursor
+  RunViews views;        // what the protocol shows of it
   LessonPlayer lesson;
   Withheld withheld;
   BranchComparison comparison;

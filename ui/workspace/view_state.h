@@ -46,7 +46,7 @@ inline constexpr double lost_life_s = 1.4;
 // Wide: four regions. Medium: the right column is a drawer. Narrow: a sheet with tabs, below the
 // network or beside it. Embedded: the network and its time alone.
 enum class Form : std::uint8_t { wide, medium, narrow, embedded };
-enum class Sheet : std::uint8_t { time, lesson, inspect, check };
+enum class Sheet : std::uint8_t { time, lesson, inspect, check, data };
 
 struct Places {
   Form form = Form::wide;
@@ -54,6 +54,7 @@ struct Places {
   Rect play, tabs;   // narrow: the play buttons, and the sheet's tabs
   Rect tools, view;  // a phone on its side: beside the canvas, where else they float over it
   float higher = 0;  // … and how much of the canvas's top is free that else tools and story take
+  Rect views;  // the part of the canvas that the data views take; no width: they are elsewhere
   Rect code;         // left free for the host's editor, while nothing lies over it
   Rect legend;       // while it is open: at the canvas's left, or in place of what is below
 };

@@ -124,6 +124,7 @@ void Workspace::refresh() {
   judge_final_properties();
   if (selected_node.value >= session().node_count()) selected_node = nobody;
   moment.refresh(*timeline, generation, selected_node, playing, now_s);
+  views.refresh(*timeline, generation, scenario.views);
   cone.follow(timeline->trace(), generation, timeline->branch(), selected_event);
   follow_lesson(*this);
   if (timeline->divergence()) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/script/engine/script_verdicts.h"
+#include "core/script/engine/script_views.h"
 
 namespace netsplit::script {
 
@@ -67,6 +68,10 @@ bool ScriptSession::stopwatch_runs(std::size_t stopwatch, Looks& looks) const {
 std::string ScriptSession::caption(NodeId id) const {
   return script().interpreter().caption(EngineSurroundings(world_.topology().names()),
                                         world_.node(id).state);
+}
+
+void ScriptSession::add_views(viz::Views& views) const {
+  add_script_views(script().interpreter().views(EngineSurroundings(view())), *this, views);
 }
 
 bool ScriptSession::roles_talk(std::int32_t a, std::int32_t b) const {

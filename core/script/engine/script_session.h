@@ -42,6 +42,7 @@ class ScriptSession final : public WorldSession {
   std::int64_t read_meter(std::size_t index) const override;
   bool stopwatch_runs(std::size_t stopwatch, Looks& looks) const override;
   std::string caption(NodeId id) const override;
+  void add_views(viz::Views& views) const override;
   bool roles_talk(std::int32_t a, std::int32_t b) const override;
 
   mutable ScriptWorld world_;

@@ -88,6 +88,7 @@ class QuickjsInterpreter final : public Interpreter {
   Verdict judge(Surroundings&& around, std::size_t property) override;
   Measure read_meter(Surroundings&& around, std::size_t meter) override;
   Measure stopwatch_runs(Surroundings&& around, std::size_t meter, NodeId node) override;
+  ViewsJson views(Surroundings&& around) override;
   std::string caption(Surroundings&& around, const Node& node) override;
   std::optional<std::string> describe(Surroundings&& around, const OperationRecord& record,
                                       bool its_answer) override;
@@ -209,6 +210,20 @@ Measure QuickjsInterpreter::stopwatch_runs(Surroundings&& around, std::size_t me
   const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 2, given);
   if (value.failed()) return {0, with_line(machine.fault(machine.meters[meter].get()))};
   return {JS_ToBool(machine.context(), value.get()), {}};
+}
+
+ViewsJson QuickjsInterpreter::views(Surroundings&& around) {
+  Machine& machine = *machine_;
+  if (!machine.views.exists()) return {};
+  const Call call(machine, around, &Machine::view);
+  JSValueConst world = machine.world_object.get();
+  Owned value = machine.call(machine.views.get(), JS_UNDEFINED, 1, &world);
+  if (!value.failed()) {
+    value =
+        machine.own(JS_JSONStringify(machine.context(), value.get(), JS_UNDEFINED, JS_UNDEFINED));
+  }
+  if (value.failed()) return {{}, with_line(machine.fault(machine.views.get()))};
+  return {value.exists() ? machine.text(value.get()) : "null", {}};
 }
 
 std::string QuickjsInterpreter::caption(Surroundings&& around, const Node& node) {

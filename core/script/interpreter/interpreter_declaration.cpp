@@ -48,6 +48,9 @@ class Reader {
     if (auto fault = read_history()) return fault;
     if (auto fault = read_links()) return fault;
     if (auto fault = read_operations()) return fault;
+    // Only a function: scripts written before there were views may export other things so named.
+    Owned views = machine_.field(exports_, "views");
+    if (JS_IsFunction(machine_.context(), views.get()) != 0) machine_.views = std::move(views);
     return read_scenario();
   }
 

@@ -148,6 +148,7 @@ class Machine {
   std::vector<Owned> properties;             // functions
   std::vector<Owned> limits;                 // of budgets: a number or a function
   std::vector<Owned> meters;
+  Owned views;
   Owned describe;
   Owned describe_answer;
 

@@ -116,6 +116,8 @@ std::string InterpreterService::answer(std::string_view call) {
       return bytes(true,
                    script.stopwatch_runs(RemoteSurroundings(engine_), meter, take<NodeId>(in)));
     }
+    case Call::views:
+      return bytes(true, script.views(RemoteSurroundings(engine_)));
     case Call::caption:
       return bytes(true, script.caption(RemoteSurroundings(engine_), take<Node>(in)));
     case Call::describe: {

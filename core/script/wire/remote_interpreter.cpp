@@ -57,6 +57,11 @@ class RemoteInterpreter final : public Interpreter {
     return wire::take<Measure>(in);
   }
 
+  ViewsJson views(Surroundings&& around) override {
+    ByteReader in = call(around, wire::Call::views, {});
+    return in.ok() ? wire::take<ViewsJson>(in) : ViewsJson{{}, broke_down};
+  }
+
   std::string caption(Surroundings&& around, const Node& node) override {
     ByteReader in = call(around, wire::Call::caption, wire::bytes(node));
     return wire::take<std::string>(in);

@@ -23,6 +23,7 @@ enum class Call : std::uint8_t {
   judge,
   read_meter,
   stopwatch_runs,
+  views,
   caption,
   describe
 };

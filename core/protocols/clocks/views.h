@@ -1,0 +1,146 @@
+// What the window shows: the processes' logical clocks, in a table and at their events. A scenario
+// chooses among "vector", "lamport", "hybrid" and "wall_stamps"; the diagram shows the first of
+// these.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <vector>
+
+#include "core/protocols/clocks/pairs.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::clocks {
+
+enum class StampKind : std::uint8_t { vector, lamport, hybrid, wall };
+
+inline std::string vector_text(const Vector& counts) {
+  std::string text;
+  for (const std::int64_t count : counts) text += (text.empty() ? "" : " ") + std::to_string(count);
+  return "[" + text + "]";
+}
+
+// Seconds and milliseconds: "7.398".
+inline std::string short_time(Time wall_us) {
+  const std::string time = format_wall_clock(wall_us);
+  const std::size_t seconds_at = time.rfind(':') + 1;
+  return time.substr(seconds_at + (time[seconds_at] == '0' ? 1 : 0));
+}
+
+inline std::string hybrid_text(const Hybrid& time) {
+  return short_time(time.wall_us) + "+" + std::to_string(time.count);
+}
+
+inline viz::Cell cell_of(const Stamp& stamp, StampKind kind) {
+  if (kind == StampKind::vector) return viz::vector(stamp.vector);
+  if (kind == StampKind::lamport) return viz::number(stamp.lamport);
+  return kind == StampKind::hybrid ? hybrid_text(stamp.hybrid) : short_time(stamp.wall_us);
+}
+
+// Whether the stamp of a receive fails to come after the stamp of its send.
+inline bool is_out_of_order(const Stamp& sent, const Stamp& received, StampKind kind) {
+  if (kind == StampKind::lamport) return received.lamport <= sent.lamport;
+  if (kind == StampKind::hybrid) return !earlier(sent.hybrid, received.hybrid);
+  if (kind == StampKind::wall) return received.wall_us < sent.wall_us;
+  return !std::equal(sent.vector.begin(), sent.vector.end(), received.vector.begin(),
+                     [](std::int64_t a, std::int64_t b) { return a <= b; });
+}
+
+struct Receive {
+  NodeId from, to;
+  const Stamp* sent = nullptr;
+  const Stamp* before = nullptr;  // the receiver's previous stamp; null if it had none
+  const Stamp* after = nullptr;
+};
+
+// How the receiver computed its stamp.
+template <class P>
+std::string receive_rule(const View<P>& world, const Receive& r, StampKind kind) {
+  const std::string who = world.name(r.to);
+  if (kind == StampKind::wall || kind == StampKind::hybrid) {
+    return world.name(r.from) + " sent at " + cell_of(*r.sent, kind).text + ", " + who +
+           " received at " + cell_of(*r.after, kind).text;
+  }
+  const auto text = [&](const Stamp& stamp) {
+    return kind == StampKind::vector ? vector_text(stamp.vector) : std::to_string(stamp.lamport);
+  };
+  if (!world.params().merge_on_receipt)
+    return who + " received " + text(*r.sent) + " and did not merge it: " + text(*r.after);
+  const Stamp zero{0, Vector(r.after->vector.size(), 0), {}, 0};
+  const std::string merged =
+      "max(" + text(r.before != nullptr ? *r.before : zero) + ", " + text(*r.sent) + ")";
+  if (kind == StampKind::lamport) return who + " received: " + merged + " + 1 = " + text(*r.after);
+  return who + " received: " + merged + ", then own entry + 1 = " + text(*r.after);
+}
+
+// Stamps the recent events. Returns the latest receive that is out of order, or else the latest.
+template <class P>
+Receive add_stamps(const View<P>& world, StampKind kind, viz::Views& views) {
+  constexpr std::size_t stamps_max = 200;
+  const Trace& trace = world.trace();
+  std::vector<std::size_t> later(static_cast<std::size_t>(world.node_count()));
+  std::vector<Stamped> events;  // the latest first; see stamped_events for the pairing
+  for (EventIndex at = trace.size() - 1; at >= trace.first() && events.size() < stamps_max; --at) {
+    if (!is_stamped(trace[at])) continue;
+    const auto& given = world.template as<Process>(trace[at].node)->disk.given.value;
+    const std::size_t place = ++later[static_cast<std::size_t>(trace[at].node.value)];
+    if (place <= given.size()) events.push_back({at, trace[at].node, &given[given.size() - place]});
+  }
+  const auto stamp_before = [&](EventIndex at) -> const Stamp* {
+    const EventIndex stamped = stamped_at(trace, at);
+    const auto found = std::find_if(events.begin(), events.end(),
+                                    [&](const Stamped& one) { return one.event == stamped; });
+    return found == events.end() ? nullptr : found->stamp;
+  };
+  Receive shown;
+  for (auto one = events.rbegin(); one != events.rend(); ++one) {
+    const Event& event = trace[one->event];
+    const Stamp* sent = event.kind == EventKind::deliver ? stamp_before(event.cause) : nullptr;
+    const bool wrong = sent != nullptr && is_out_of_order(*sent, *one->stamp, kind);
+    const viz::Cell cell = cell_of(*one->stamp, kind);
+    views.stamps.push_back({one->event, wrong ? viz::bad(cell) : cell});
+    const bool shown_wrong =
+        shown.sent != nullptr && is_out_of_order(*shown.sent, *shown.after, kind);
+    if (sent != nullptr && (wrong || !shown_wrong))
+      shown = {event.peer, event.node, sent, stamp_before(event.previous), one->stamp};
+  }
+  return shown;
+}
+
+template <class P>
+void add_clock_table(const View<P>& world, StampKind kind, bool at_events, viz::Views& views) {
+  constexpr std::array titles{"Vector clocks", "Lamport clocks", "Hybrid logical clocks",
+                              "Wall-clock timestamps"};
+  viz::DataView& table = views.table(titles[static_cast<std::size_t>(kind)]);
+  if (kind != StampKind::wall) {
+    if (kind == StampKind::hybrid) table.columns = {"", "wall clock", "hybrid time"};
+    world.template for_each<Process>([&](NodeId id, const Process& process) {
+      const auto& given = process.disk.given.value;
+      const Stamp now{process.disk.lamport, process.disk.vector, process.disk.hybrid, 0};
+      viz::Row& row = table.row(id);
+      if (kind == StampKind::hybrid) row.add(given.empty() ? "" : short_time(given.back().wall_us));
+      row.add(cell_of(now, kind));
+    });
+  }
+  if (!at_events) return;
+  const Receive receive = add_stamps(world, kind, views);
+  if (receive.sent == nullptr) return;
+  const bool wrong = is_out_of_order(*receive.sent, *receive.after, kind);
+  table.say(receive_rule(world, receive, kind), wrong ? viz::Status::bad : viz::Status::plain);
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  views.own_logical_clocks = true;
+  constexpr std::array names{"vector", "lamport", "hybrid", "wall_stamps"};
+  bool first = true;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    // Without a choice, one kind of clock is enough.
+    if (!views.wants(names[i]) || (views.chosen.empty() && !first)) continue;
+    add_clock_table(world, static_cast<StampKind>(i), first && views.trace != nullptr, views);
+    first = false;
+  }
+}
+
+}  // namespace netsplit::clocks

@@ -1,0 +1,92 @@
+// What the window shows: the writes that reached storage, and the lease as each side sees it.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "core/protocols/lease_lock/client.h"
+#include "core/protocols/lease_lock/lock_service.h"
+#include "core/protocols/lease_lock/storage.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::lease_lock {
+
+inline std::string less_than(Token low, Token high) {
+  return std::to_string(low.value) + " < " + std::to_string(high.value);
+}
+
+// Storage remembers no rejections, so the rows come from its responses.
+template <class P>
+void add_writes(const View<P>& world, NodeId id, const Storage& storage, viz::Views& views) {
+  viz::DataView& table = views.table("Writes", {"client", "token", "result"});
+  table.owner = id;
+  const bool by_version = world.params().fencing == Fencing::conditional_write;
+  std::map<EventIndex, viz::Row> rows;
+  std::set<Token> accepted;
+  viz::for_each_event<Written>(world, views, EventKind::send, [&](const Event& event, Written m) {
+    if (event.node != id) return;
+    const Token highest = accepted.empty() ? Token{} : *accepted.rbegin();
+    const bool again = !accepted.insert(m.token).second;
+    viz::Row& row = rows[event.index];
+    row.node = event.peer;
+    row.add(viz::token(m.token));
+    if (again && world.params().fencing != Fencing::off && world.params().knows_copies) {
+      row.add(viz::muted("duplicate, ignored"));
+    } else if (m.token < highest) {
+      row.add("accepted, though " + less_than(m.token, highest)).status = viz::Status::bad;
+    } else {
+      row.add("accepted");
+    }
+  });
+  viz::for_each_event<Rejected>(world, views, EventKind::send, [&](const Event& event, Rejected m) {
+    if (event.node != id) return;
+    viz::Row& row = rows[event.index];
+    row.node = event.peer;
+    row.add(viz::token(m.token));
+    row.add(by_version ? "rejected: old version" : "rejected: " + less_than(m.token, m.highest));
+    row.status = viz::Status::good;
+  });
+  for (const auto& [event, row] : rows) table.rows.push_back(row);
+  if (storage.disk.unread.value != nobody) {
+    table.say("Lost update: " + world.name(storage.disk.value) + " overwrote " +
+                  world.name(storage.disk.unread.value) + " without reading.",
+              viz::Status::bad);
+  }
+  if (world.params().fencing == Fencing::epoch)
+    table.row("announced", {viz::token(storage.disk.epoch)}).total = true;
+}
+
+template <class P>
+void add_lease(const View<P>& world, viz::Views& views) {
+  viz::DataView& table = views.table("Lease, as each node sees it");
+  const Time lease_us = world.params().lease_us;
+  world.template for_each<LockService>([&](NodeId id, const LockService& service) {
+    if (service.holder == nobody) {
+      table.row(id, {"", viz::muted(service.disk.leased ? "waits for an old lease" : "free")});
+      return;
+    }
+    const bool by_wall = world.params().lease_clock == LeaseClock::wall;
+    const Time left_us = service.lease_until_us - (by_wall ? world.wall(id) : world.monotonic(id));
+    table.row(id, {viz::token(service.token), world.name(service.holder),
+                   viz::countdown(left_us, lease_us)});
+  });
+  world.template for_each<Client>([&](NodeId id, const Client& client) {
+    if (client.state == Client::State::idle || client.state == Client::State::waiting) {
+      table.row(id, {"", viz::muted(client.state == Client::State::idle ? "idle" : "waiting")});
+      return;
+    }
+    table.row(id, {viz::token(client.token),
+                   client.state == Client::State::holding ? "holds it" : "writes",
+                   viz::countdown(client.lease_until_us - world.monotonic(id), lease_us)});
+  });
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  add_lease(world, views);
+  world.template for_each<Storage>(
+      [&](NodeId id, const Storage& storage) { add_writes(world, id, storage, views); });
+}
+
+}  // namespace netsplit::lease_lock

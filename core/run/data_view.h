@@ -1,0 +1,150 @@
+// What a protocol shows of its state: tables, queues, logs, trees, rings, clocks and plots, as
+// plain data. The window draws them without knowing the protocol. docs/views.md describes each
+// kind.
+//
+// Views are computed on request from the state of a run. Handlers, sweeps and checks never see
+// them.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <initializer_list>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "core/base/time.h"
+#include "core/run/meter.h"
+
+namespace netsplit {
+class Trace;
+}
+
+namespace netsplit::viz {
+
+// Drawn as a colour together with a sign, so that colour is never the only signal.
+enum class Status : std::uint8_t { plain, muted, good, warning, bad };
+
+// A rate of change, in millionths of a unit per microsecond of true time.
+inline constexpr std::int64_t real_time_ppm = 1'000'000;
+
+struct Cell {
+  enum class Kind : std::uint8_t {
+    text,
+    number,     // `value`
+    token,      // `value`, in a hexagon
+    bar,        // `value` of `total`, beside `text`
+    countdown,  // `value` microseconds are left of `total`
+    entry,      // of a log or a queue: `text`, coloured by the term `value`; filled if `total` is 1
+    vector,     // `counts`, one for each node
+    clock,      // the wall-clock time `value`
+    offset,     // the signed duration `value`
+  };
+  Kind kind = Kind::text;
+  Status status = Status::plain;
+  std::string text;
+  std::int64_t value = 0;
+  std::int64_t total = 0;
+  std::int64_t rate_ppm = 0;  // how `value` changes until the next step of the run
+  std::vector<std::int64_t> counts;
+
+  // These are not inline, because every protocol would compile them again.
+  Cell();
+  Cell(std::string words);
+  Cell(const char* words);
+  Cell(const Cell&);
+  Cell(Cell&&) noexcept;
+  Cell& operator=(const Cell&);
+  Cell& operator=(Cell&&) noexcept;
+  ~Cell();
+
+  // The value `elapsed_us` after the step at which the view was made. A countdown stops at 0.
+  std::int64_t value_after(Time elapsed_us) const;
+};
+
+Cell number(std::int64_t value);
+// Token 0 was never issued, and is drawn as a dash.
+Cell token(Token issued);
+Cell bar(std::int64_t value, std::int64_t total, std::string text = {});
+Cell countdown(Time left_us, Time total_us);
+// Entries with the same term have the same colour; a negative term has the default colour.
+Cell entry(std::int64_t term, std::string text, bool committed = true);
+Cell vector(std::vector<std::int64_t> counts);
+Cell clock(Time wall_us, std::int64_t rate_ppm = 0);
+Cell offset(Time offset_us, std::int64_t rate_ppm = 0);
+
+Cell with_status(Status status, Cell cell);
+Cell muted(Cell cell);
+Cell good(Cell cell);
+Cell warning(Cell cell);
+Cell bad(Cell cell);
+
+struct Row {
+  std::string label;
+  NodeId node;  // the node that the label names, if any
+  std::vector<Cell> cells;
+  Status status = Status::plain;
+  std::string note;  // a few words beside a log or below a queue, a tree or a ring member
+  std::int64_t first_index = 1;  // in a log: the index of cells[0]
+  bool total = false;            // in a table: set apart from the rows above
+  bool per_second = false;       // in a plot: draw how fast the value grows
+  bool limit = false;            // in a plot: a dashed reference line
+
+  Row& add(Cell cell);
+};
+
+enum class Kind : std::uint8_t { table, queue, log, tree, ring, clocks, plot };
+
+struct DataView {
+  Kind kind = Kind::table;
+  std::string title;
+  NodeId owner;                      // the node that holds this data, if one does
+  std::vector<std::string> columns;  // in a table: headings for the label and then for each cell
+  std::deque<Row> rows;              // a deque, so that adding a row keeps references valid
+  std::string note;                  // one sentence below the view
+  Status note_status = Status::plain;
+  MeterUnit unit = MeterUnit::count;  // of a plot
+  std::int64_t key_before = -1;       // in a ring: the key lies just before this row
+  std::string key;                    // ... and has this label
+
+  Row& row(std::string label, std::initializer_list<Cell> cells = {});
+  // A row that is labelled with the node's name and shows when the node is paused or down.
+  Row& row(NodeId node, std::initializer_list<Cell> cells = {});
+  // A line of a plot, with its value now. The window collects the values over time.
+  Row& series(std::string label, std::int64_t value);
+  Row& series(NodeId node, std::int64_t value);
+  void say(std::string sentence, Status status = Status::plain);
+};
+
+// A logical timestamp, drawn at its event in the space-time diagram.
+struct Stamp {
+  EventIndex event = no_event;
+  Cell cell;
+};
+
+struct Views {
+  std::deque<DataView> all;  // the most important first
+  std::vector<Stamp> stamps;
+  std::vector<NodeId> leaders;  // drawn filled
+  // The protocol keeps logical clocks of its own, so the window hides those of the engine.
+  bool own_logical_clocks = false;
+
+  // Inputs. The trace is null while plots are sampled; only its first `events` have happened.
+  const Trace* trace = nullptr;
+  EventIndex events = 0;
+  std::span<const std::string> chosen;  // the scenario's "views"
+  std::vector<std::string> offered;     // the names that `wants` was asked about
+
+  DataView& add(Kind kind, std::string title);
+  DataView& table(std::string title, std::initializer_list<const char*> columns = {});
+  DataView& plot(std::string title, MeterUnit unit = MeterUnit::count);
+  // Whether a view with this name is shown. All are, unless the scenario chooses some.
+  bool wants(std::string_view name);
+};
+
+// Larger runs have no views, because computing them would cost more than a frame.
+inline constexpr std::int32_t nodes_max = 5'000;
+
+}  // namespace netsplit::viz

@@ -1,0 +1,142 @@
+#include "core/script/engine/script_views.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/scenario/json_reader.h"
+
+namespace netsplit::script {
+namespace {
+
+constexpr std::size_t views_max = 16;
+constexpr std::size_t view_items_max = 4'096;  // rows of a view, and cells of a row
+constexpr std::size_t view_text_max = 300;
+constexpr std::int64_t view_number_max = std::int64_t{1} << 53;
+
+std::int64_t view_number(const JsonCursor& at) {
+  return at.integer(-view_number_max, view_number_max);
+}
+
+std::string text_at(const JsonCursor& at, const char* key) {
+  const auto found = at.find(key);
+  if (!found) return {};
+  return found->json().is_number() ? std::to_string(view_number(*found))
+                                   : found->text(view_text_max);
+}
+
+bool flag_at(const JsonCursor& at, const char* key, bool otherwise = false) {
+  const auto found = at.find(key);
+  return found ? found->flag() : otherwise;
+}
+
+viz::Status status_at(const JsonCursor& at, const char* key) {
+  const auto found = at.find(key);
+  return found ? found->choice<viz::Status>() : viz::Status::plain;
+}
+
+std::vector<JsonCursor> items_at(const JsonCursor& at, const char* key) {
+  const auto found = at.find(key);
+  return found ? found->items(view_items_max) : std::vector<JsonCursor>();
+}
+
+NodeId node_at(const JsonCursor& at, const char* key, const Session& session) {
+  const auto found = at.find(key);
+  if (!found) return nobody;
+  const std::string name = found->text(view_text_max);
+  const NodeId id = session.find_node(name);
+  if (id == nobody) found->fail("there is no node " + in_quotes(name));
+  return id;
+}
+
+viz::Cell read_cell(const JsonCursor& at) {
+  if (at.json().is_string()) return at.text(view_text_max);
+  if (at.json().is_number()) return viz::number(view_number(at));
+  static const std::vector<std::string> keys{"text", "status", "token", "bar",    "countdown", "of",
+                                             "term", "vector", "time",  "offset", "committed"};
+  at.only_keys(keys);
+  const auto total = [&] {
+    const auto of = at.require("of");
+    return of ? view_number(*of) : 0;
+  };
+  viz::Cell cell = text_at(at, "text");
+  if (const auto token = at.find("token")) {
+    cell = viz::token(Token{view_number(*token)});
+  } else if (const auto bar = at.find("bar")) {
+    cell = viz::bar(view_number(*bar), total(), cell.text);
+  } else if (const auto left = at.find("countdown")) {
+    cell = viz::countdown(view_number(*left), total());
+  } else if (const auto term = at.find("term")) {
+    cell = viz::entry(view_number(*term), cell.text, flag_at(at, "committed", true));
+  } else if (const auto time = at.find("time")) {
+    cell = viz::clock(view_number(*time));
+  } else if (const auto offset = at.find("offset")) {
+    cell = viz::offset(view_number(*offset));
+  } else if (at.find("vector")) {
+    cell = viz::vector({});
+    for (const JsonCursor& count : items_at(at, "vector"))
+      cell.counts.push_back(view_number(count));
+  }
+  if (at.find("status")) cell.status = status_at(at, "status");
+  return cell;
+}
+
+void read_row(const JsonCursor& at, const Session& session, viz::Row& row) {
+  static const std::vector<std::string> keys{"label", "node",  "cells",     "value", "status",
+                                             "note",  "total", "perSecond", "limit", "firstIndex"};
+  at.only_keys(keys);
+  row.label = text_at(at, "label");
+  row.node = node_at(at, "node", session);
+  if (const auto value = at.find("value")) row.add(viz::number(view_number(*value)));
+  for (const JsonCursor& cell : items_at(at, "cells")) row.add(read_cell(cell));
+  row.status = status_at(at, "status");
+  row.note = text_at(at, "note");
+  if (const auto first = at.find("firstIndex")) row.first_index = view_number(*first);
+  row.total = flag_at(at, "total");
+  row.per_second = flag_at(at, "perSecond");
+  row.limit = flag_at(at, "limit");
+}
+
+void read_view(const JsonCursor& at, const Session& session, viz::Views& views) {
+  static const std::vector<std::string> keys{"kind",    "title",     "name",   "owner",
+                                             "columns", "rows",      "note",   "unit",
+                                             "key",     "keyBefore", "leader", "noteStatus"};
+  at.only_keys(keys);
+  if (at.find("leader")) return views.leaders.push_back(node_at(at, "leader", session));
+  const auto kind = at.require("kind");
+  if (!kind || (at.find("name") && !views.wants(text_at(at, "name")))) return;
+  viz::DataView& view = views.add(kind->choice<viz::Kind>(), text_at(at, "title"));
+  view.owner = node_at(at, "owner", session);
+  for (const JsonCursor& column : items_at(at, "columns"))
+    view.columns.push_back(column.text(view_text_max));
+  for (const JsonCursor& row : items_at(at, "rows"))
+    read_row(row, session, view.rows.emplace_back());
+  view.say(text_at(at, "note"), status_at(at, "noteStatus"));
+  enum class Unit : std::uint8_t { count, time, bytes, ppm };  // as a script's meters name them
+  if (const auto unit = at.find("unit")) view.unit = static_cast<MeterUnit>(unit->choice<Unit>());
+  if (const auto before = at.find("keyBefore")) view.key_before = view_number(*before);
+  view.key = text_at(at, "key");
+}
+
+// Empty on success.
+std::string read_views(const ViewsJson& returned, const Session& session, viz::Views& views) {
+  if (!returned.error.empty()) return "views: " + returned.error;
+  const Result<Json> json = parse_json(returned.json, "views");
+  if (!json) return json.error();
+  netsplit::Fault fault{"views", {}};
+  for (const JsonCursor& view : JsonCursor(json.value(), "", fault).items(views_max))
+    read_view(view, session, views);
+  return fault.message;
+}
+
+}  // namespace
+
+void add_script_views(const ViewsJson& returned, const Session& session, viz::Views& views) {
+  std::string error = read_views(returned, session, views);
+  if (error.empty()) return;
+  views.all.clear();
+  views.leaders.clear();
+  views.table("Error in the views").say(std::move(error), viz::Status::bad);
+}
+
+}  // namespace netsplit::script

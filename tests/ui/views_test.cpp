@@ -1,0 +1,218 @@
+// Data views as the window shows them: their text form, their plots, and where they stand.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/library/library.h"
+#include "core/scenario/registry.h"
+#include "tests/script/experiments.h"
+#include "tests/ui/harness.h"
+#include "ui/analysis/fault_spans.h"
+#include "ui/analysis/run_views.h"
+#include "ui/analysis/shown_violation.h"
+
+namespace netsplit::ui::views_test {
+namespace {
+
+struct Viewed {
+  Scenario scenario;
+  Timeline timeline;
+  RunViews views;
+
+  explicit Viewed(const Scenario& given)
+      : scenario(given), timeline(Timeline::open(given.setup, make_session).value()) {}
+  explicit Viewed(const char* id) : Viewed(netsplit::test::experiment(id)) {}
+
+  Viewed& at(Time time_us) {
+    timeline.seek_time(time_us);
+    do views.refresh(timeline, 1, scenario.views);
+    while (views.catching_up());
+    return *this;
+  }
+  Viewed& at_end() { return at(scenario.setup.until_us); }
+
+  std::string text() const {
+    std::string all;
+    for (const viz::DataView& view : views.shown().all) {
+      all += "# " + view.title + "\n";
+      const Time elapsed_us = timeline.cursor_us() - timeline.session().now_us();
+      for (const std::string& line : view_lines(view, elapsed_us)) all += line + "\n";
+    }
+    return all;
+  }
+
+  // The samples of a series in the last view, which must be a plot.
+  std::span<const PlotHistory::Sample> series(std::string_view label) const {
+    const viz::DataView& plot = views.shown().all.back();
+    REQUIRE(plot.kind == viz::Kind::plot);
+    const auto row = std::find_if(plot.rows.begin(), plot.rows.end(),
+                                  [&](const viz::Row& one) { return one.label == label; });
+    REQUIRE(row != plot.rows.end());
+    return views.samples(views.shown().all.size() - 1,
+                         static_cast<std::size_t>(row - plot.rows.begin()));
+  }
+};
+
+void check_shows(const Viewed& viewed, std::string_view part) {
+  const std::string text = viewed.text();
+  CHECK_MESSAGE(text.find(part) != std::string::npos, "expected \"", part, "\" in:\n", text);
+}
+
+Scenario with_views(const std::string& body) {
+  Scenario scenario = netsplit::test::experiment("retry-storm");
+  const std::string code = *without_views(scenario.setup.code).text;
+  scenario.setup.code.text =
+      std::make_shared<const std::string>(code + "export const views = (world) => " + body + ";");
+  return scenario;
+}
+
+}  // namespace
+
+TEST_CASE("views: storage shows the comparison of tokens, with and without fencing") {
+  check_shows(Viewed("lock-fenced").at_end(), "alice (ok): token 1, result rejected: 1 < 2");
+  check_shows(Viewed("lock-gc-pause").at_end(), "alice (wrong): token 1, result accepted, though");
+}
+
+TEST_CASE("views: a later event is not shown after the cursor moves back") {
+  Viewed viewed("lock-fenced");
+  viewed.at_end().at(seconds(7));
+  CHECK(viewed.text().find("rejected") == std::string::npos);
+  check_shows(viewed, "bob: token 2, result accepted");
+}
+
+TEST_CASE("views: a lease counts down between two steps, and stops at zero") {
+  Viewed viewed("lock-gc-pause");
+  check_shows(viewed.at(seconds(3)), "lock: 1, alice, 2.6");
+  const std::uint64_t step = viewed.timeline.cursor_step();
+  check_shows(viewed.at(seconds(5)), "lock: 1, alice, 624");
+  CHECK(viewed.timeline.cursor_step() == step);
+  check_shows(viewed.at(seconds(7)), "alice: 1, holds it, expired");
+}
+
+TEST_CASE("views: the ledger shows what was charged against what was ordered") {
+  Viewed viewed("idem-naive-retry");
+  check_shows(viewed.at_end(), "charged: amount $150 (wrong)\nordered: amount $100\n");
+}
+
+TEST_CASE("views: each event has the protocol's own vector, and two vectors are compared") {
+  Viewed viewed("vector");
+  const viz::Views& shown = viewed.at_end().views.shown();
+  CHECK(shown.own_logical_clocks);
+  REQUIRE(shown.stamps.size() > 20);
+  const Trace& trace = viewed.timeline.trace();
+  for (const viz::Stamp& a : shown.stamps) {
+    for (const viz::Stamp& b : shown.stamps) {
+      if (a.event >= b.event) continue;
+      const bool concurrent =
+          vector_order_text(a.cell, b.cell).find("concurrent") != std::string::npos;
+      CHECK(concurrent == !trace.happened_before(a.event, b.event));
+    }
+  }
+}
+
+TEST_CASE("views: a plot of clocks follows drift, and NTP keeps them closer") {
+  const auto largest_offset = [](const char* id) {
+    Viewed viewed(id);
+    Time largest_us = 0;
+    for (const PlotHistory::Sample& sample : viewed.at_end().series("paris")) {
+      const std::unique_ptr<Session> then = viewed.timeline.at(sample.at_us);
+      CHECK(sample.value == then->node(then->find_node("paris")).wall_error_us);
+      largest_us = std::max(largest_us, std::abs(sample.value));
+    }
+    return largest_us;
+  };
+  const Time drifting_us = largest_offset("clock-drift");
+  CHECK(drifting_us > milliseconds(10));
+  CHECK(largest_offset("clock-ntp") * 3 < drifting_us);
+}
+
+TEST_CASE("views: a clock jump is a step in the plot, at its time") {
+  Viewed viewed("lock-clock-jump");
+  viewed.scenario.views = {"clock_offsets"};
+  const auto samples = viewed.at(seconds(2)).series("lock");
+  const auto jump = std::find_if(samples.begin(), samples.end(),
+                                 [](const PlotHistory::Sample& one) { return one.value != 0; });
+  REQUIRE(jump != samples.end());
+  CHECK(jump->at_us == milliseconds(1'200));
+  CHECK(jump->value == seconds(10));
+}
+
+TEST_CASE("views: wall clocks are shown only in runs whose clocks are imperfect") {
+  check_shows(Viewed("lock-clock-jump").at(seconds(2)), "lock: 10:00:12.000, +10");
+  CHECK(Viewed("lock-gc-pause").at_end().text().find("Wall clocks") == std::string::npos);
+}
+
+TEST_CASE("views: a plot of a long run keeps a bounded number of samples, over the whole run") {
+  Scenario scenario = netsplit::test::experiment("clock-drift");
+  scenario.setup.parameters = {{"events", 200}};
+  scenario.setup.until_us = minutes(10);
+  Viewed viewed(scenario);
+  const auto samples = viewed.at_end().series("paris");
+  REQUIRE(viewed.timeline.cursor_step() > 1'200);
+  CHECK(samples.size() <= 601);
+  CHECK(samples.front().at_us == 0);
+  CHECK(samples.back().at_us > viewed.timeline.session().now_us() / 10 * 9);
+}
+
+TEST_CASE("views: a scenario that chooses an unknown view is told so") {
+  Viewed viewed("vector");
+  viewed.scenario.views = {"vectr"};
+  check_shows(viewed.at(0), R"(there is no view "vectr"; did you mean "vector"?)");
+}
+
+TEST_CASE("views: a script's mistake is shown in place of its views, and the run is unharmed") {
+  const Scenario sound = with_views(
+      "[{kind: 'table', title: 'T', rows: [{node: world.first(Database).node, cells: [{token: 3}, "
+      "'x']}]}]");
+  check_shows(Viewed(sound).at(0), "# T\ndatabase: 3, x\n");
+  check_shows(Viewed(with_views("[{kind: 'tabel', title: 'T'}]")).at(0), "did you mean \"table\"");
+  check_shows(Viewed(with_views("[{kind: 'log', rows: [{cells: [0.5]}]}]")).at(0),
+              "rows[0].cells[0]");
+  check_shows(Viewed(with_views("world.nothing.length")).at(0), "(line ");
+  Viewed endless(with_views("{ for (;;); }"));
+  check_shows(endless.at(seconds(2)), "# Error in the views");
+  CHECK(endless.timeline.session().trace_hash() ==
+        Viewed("retry-storm").at(seconds(2)).timeline.session().trace_hash());
+}
+
+TEST_CASE("views: a fault's band ends when the last of its nodes is back") {
+  const std::vector<Input> schedule{
+      on_nodes(Action::crash, 10, {{0}, {1}}), on_link(Action::cut, 15, {0}, {2}),
+      on_nodes(Action::restart, 20, {{0}}),    on_link(Action::heal, 25, {2}, {0}),
+      on_nodes(Action::restart, 30, {{1}}),    on_nodes(Action::pause, 40, {{2}})};
+  using Kind = FaultSpan::Kind;
+  CHECK(fault_spans(schedule) ==
+        std::vector<FaultSpan>{{Kind::crash, 10, 30}, {Kind::cut, 15, 25}, {Kind::pause, 40}});
+}
+
+TEST_CASE("views: the network marks a violation while it is recent") {
+  Viewed viewed("lock-fenced");
+  const auto shown = [&](Time at_us, ViolationAge age) {
+    const PropertyState* state =
+        shown_violation(viewed.scenario, viewed.at(at_us).timeline, {}, age);
+    return state != nullptr ? std::string(state->name) : "";
+  };
+  CHECK(shown(seconds(5), ViolationAge::any).empty());
+  CHECK(shown(seconds(6), ViolationAge::recent) == "one_believer");
+  CHECK(shown(seconds(9), ViolationAge::recent).empty());
+  CHECK(shown(seconds(9), ViolationAge::any) == "one_believer");
+}
+
+TEST_CASE("views: they stand beside the network on a laptop, and behind a tab on a phone") {
+  {
+    Harness laptop(1366, 768);
+    const nlohmann::json views = Harness::named(laptop.seen()["controls"], "views");
+    REQUIRE_FALSE(views.is_null());
+    const nlohmann::json nodes = laptop.seen()["nodes"];
+    for (const auto& node : nodes) CHECK(node["x"].get<double>() + 40 < views["x"].get<double>());
+    CHECK(laptop.seen()["views"][1]["title"] == "Writes");
+  }
+  Harness phone(390, 844, false, false, {}, true);
+  CHECK(Harness::named(phone.seen()["controls"], "views").is_null());
+  REQUIRE(phone.press("tab.data"));
+  CHECK_FALSE(Harness::named(phone.seen()["controls"], "views").is_null());
+}
+
+}  // namespace netsplit::ui::views_test

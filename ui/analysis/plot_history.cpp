@@ -1,0 +1,69 @@
+#include "ui/analysis/plot_history.h"
+
+#include <algorithm>
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::size_t plot_samples_max = 600;
+// Work is counted in steps of a compiled protocol.
+constexpr std::int64_t plot_work_per_frame = 3'000;
+constexpr std::int64_t script_slowdown = 15;
+constexpr std::int64_t work_of_sample = 20;
+
+}  // namespace
+
+bool PlotHistory::advance(const Timeline& timeline, std::span<const std::string> chosen_views) {
+  if (replay_ == nullptr) replay_ = timeline.at(0);
+  const std::int64_t factor = replay_->setup().code.text != nullptr ? script_slowdown : 1;
+  for (std::int64_t work = 0; work < plot_work_per_frame; work += factor) {
+    // Sample the last state of an instant, if it lasts until a sample is due.
+    const Time next_us = replay_->next_due_us();
+    if (!sampled_ && next_us > replay_->now_us() && next_us >= next_sample_us_) {
+      take_sample(chosen_views);
+      work += factor * (work_of_sample + replay_->node_count() / 8);
+    }
+    if (replay_->steps() >= timeline.cursor_step() || !replay_->step(nullptr)) return true;
+    sampled_ = false;
+  }
+  return false;
+}
+
+void PlotHistory::take_sample(std::span<const std::string> chosen_views) {
+  const Time now_us = replay_->now_us();
+  for (const viz::DataView& view : replay_->views(nullptr, chosen_views).all) {
+    if (view.kind != viz::Kind::plot) continue;
+    for (const viz::Row& row : view.rows) {
+      if (row.cells.empty()) continue;
+      series_[{view.title, row.label}].push_back(
+          {now_us, row.cells[0].value, row.cells[0].rate_ppm});
+    }
+  }
+  sampled_ = true;
+  if (++sample_count_ > plot_samples_max) thin_out();
+  next_sample_us_ = now_us + spacing_us_;
+}
+
+void PlotHistory::thin_out() {
+  spacing_us_ = std::max(spacing_us_ * 2, 2 * replay_->now_us() / Time{plot_samples_max} + 1);
+  sample_count_ = 0;
+  for (auto& [name, samples] : series_) {
+    // Of the samples in one interval keep the last, whose value then holds for the longest.
+    std::size_t kept = 0;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+      const bool last = i + 1 == samples.size() ||
+                        samples[i + 1].at_us / spacing_us_ != samples[i].at_us / spacing_us_;
+      if (i == 0 || last) samples[kept++] = samples[i];
+    }
+    samples.resize(kept);
+    sample_count_ = std::max(sample_count_, kept);
+  }
+}
+
+std::span<const PlotHistory::Sample> PlotHistory::samples(const viz::DataView& plot,
+                                                          const viz::Row& series) const {
+  const auto found = series_.find({plot.title, series.label});
+  return found == series_.end() ? std::span<const Sample>() : found->second;
+}
+
+}  // namespace netsplit::ui

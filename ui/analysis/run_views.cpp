@@ -1,0 +1,181 @@
+#include "ui/analysis/run_views.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <functional>
+#include <utility>
+
+#include "core/scenario/meters.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+
+namespace netsplit::ui {
+namespace {
+
+// "1.5 s" instead of "1.500 s".
+std::string without_zeros(std::string text) {
+  const std::size_t point = text.find_first_of(".,");
+  if (point == std::string::npos) return text;
+  const std::size_t end = std::min(text.find_first_not_of("0123456789", point + 1), text.size());
+  const std::size_t last = text.find_last_not_of('0', end - 1);
+  const std::size_t kept = last == point ? point : last + 1;
+  return text.erase(kept, end - kept);
+}
+
+std::string signed_duration(Time duration_us) {
+  if (duration_us == 0) return "0 ms";
+  return (duration_us > 0 ? "+" : "−") + without_zeros(duration_text(std::abs(duration_us)));
+}
+
+std::string with_status_word(std::string text, viz::Status status) {
+  const std::array<std::string_view, 5> words{"", "", t().views.good, t().views.warning,
+                                              t().views.bad};
+  const std::string_view word = words[static_cast<std::size_t>(status)];
+  return word.empty() ? text : text + " (" + std::string(word) + ")";
+}
+
+// What stands before a cell in the text form: its column's heading, or its index in a log.
+std::string heading_of(const viz::DataView& view, const viz::Row& row, std::size_t cell) {
+  if (view.kind == viz::Kind::log)
+    return std::to_string(row.first_index + static_cast<std::int64_t>(cell)) + " = ";
+  const bool headed = cell + 1 < view.columns.size() && !view.columns[cell + 1].empty();
+  return headed ? view.columns[cell + 1] + " " : "";
+}
+
+}  // namespace
+
+std::vector<std::string*> texts_of(viz::Views& views) {
+  std::vector<std::string*> texts;
+  for (viz::DataView& view : views.all) {
+    texts.insert(texts.end(), {&view.title, &view.note, &view.key});
+    for (std::string& column : view.columns) texts.push_back(&column);
+    for (viz::Row& row : view.rows) {
+      if (row.node == nobody) texts.push_back(&row.label);
+      texts.push_back(&row.note);
+      for (viz::Cell& cell : row.cells) texts.push_back(&cell.text);
+    }
+  }
+  return texts;
+}
+
+void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
+                       const std::vector<std::string>& chosen) {
+  const std::tuple run{generation, timeline.branch(), timeline.head().setup().script.size()};
+  const std::tuple moment{timeline.cursor_step(), static_cast<int>(language()), has_translations()};
+  if (run != run_) history_.clear();
+  if (run != run_ || moment != moment_) {
+    original_ = timeline.session().views(&timeline.trace(), chosen);
+    shown_ = original_;
+    if (language() != Language::english) {
+      for (std::string* text : texts_of(shown_)) *text = translated_view_text(*text);
+    }
+  }
+  run_ = run;
+  moment_ = moment;
+  const bool has_plot = std::any_of(shown_.all.begin(), shown_.all.end(),
+                                    [](const auto& view) { return view.kind == viz::Kind::plot; });
+  catching_up_ = has_plot && !history_.advance(timeline, chosen);
+}
+
+bool RunViews::is_leader(NodeId node) const {
+  return std::find(shown_.leaders.begin(), shown_.leaders.end(), node) != shown_.leaders.end();
+}
+
+const viz::Cell* RunViews::stamp_of(EventIndex event) const {
+  const auto found = std::find_if(shown_.stamps.begin(), shown_.stamps.end(),
+                                  [&](const viz::Stamp& stamp) { return stamp.event == event; });
+  return found == shown_.stamps.end() ? nullptr : &found->cell;
+}
+
+std::span<const PlotHistory::Sample> RunViews::samples(std::size_t view, std::size_t row) const {
+  return history_.samples(original_.all[view], original_.all[view].rows[row]);
+}
+
+std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
+  using Kind = viz::Cell::Kind;
+  const std::int64_t value = cell.value_after(elapsed_us);
+  switch (cell.kind) {
+    case Kind::number:
+    case Kind::token:
+      return std::to_string(value);
+    case Kind::countdown:
+      if (value == 0) return std::string(t().views.expired);
+      // More digits would flicker while the run plays.
+      return without_zeros(duration_text(value >= seconds(1)        ? value / 100'000 * 100'000
+                                         : value >= milliseconds(1) ? value / 1'000 * 1'000
+                                                                    : value));
+    case Kind::vector: {
+      std::string text = "[";
+      for (const std::int64_t count : cell.counts)
+        text += (text.size() > 1 ? " " : "") + std::to_string(count);
+      return text + "]";
+    }
+    case Kind::clock:
+      return with_decimal_sign(format_wall_clock(value));
+    case Kind::offset:
+      return signed_duration(std::abs(value) >= milliseconds(10) ? value / 1'000 * 1'000
+                                                                 : value / 100 * 100);
+    case Kind::text:
+    case Kind::bar:
+    case Kind::entry:
+      break;
+  }
+  return cell.text;
+}
+
+std::string vector_order_text(const viz::Cell& a, const viz::Cell& b) {
+  if (a.counts == b.counts || a.counts.size() != b.counts.size()) return {};
+  const auto at_most = [](const viz::Cell& low, const viz::Cell& high) {
+    return std::equal(low.counts.begin(), low.counts.end(), high.counts.begin(), std::less_equal());
+  };
+  if (at_most(b, a)) return say(t().views.happens_before, {cell_text(b, 0), cell_text(a, 0)});
+  return say(at_most(a, b) ? t().views.happens_before : t().views.concurrent,
+             {cell_text(a, 0), cell_text(b, 0)});
+}
+
+std::string plot_value_text(MeterUnit unit, double value, bool per_second) {
+  const std::int64_t whole = std::llround(std::abs(value));
+  std::string text = without_zeros(format_reading(unit, whole));
+  const std::int64_t tenths = std::llround(std::abs(value) * 10);
+  if (unit == MeterUnit::count && tenths < 100 && tenths % 10 != 0)
+    text = std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
+  if (tenths == 0) text = "0";
+  return (value < 0 && tenths != 0 ? "−" : "") + with_decimal_sign(text) + (per_second ? "/s" : "");
+}
+
+std::vector<std::string> view_lines(const viz::DataView& view, Time elapsed_us) {
+  constexpr std::size_t rows_read_max = 30;
+  constexpr std::size_t cells_read_max = 32;
+  std::vector<std::string> lines;
+  for (std::size_t r = view.rows.size() - std::min(view.rows.size(), rows_read_max);
+       r < view.rows.size(); ++r) {
+    const viz::Row& row = view.rows[r];
+    std::string line = with_status_word(row.label, row.status);
+    const char* separator = line.empty() ? "" : ": ";
+    const auto append = [&](const std::string& part) {
+      line += std::exchange(separator, ", ") + part;
+    };
+    for (std::size_t i = row.cells.size() - std::min(row.cells.size(), cells_read_max);
+         i < row.cells.size(); ++i) {
+      const viz::Cell& cell = row.cells[i];
+      std::string text = cell_text(cell, elapsed_us);
+      if (view.kind == viz::Kind::plot) {
+        text = plot_value_text(view.unit, static_cast<double>(cell.value_after(elapsed_us)), false);
+        if (row.per_second) text = say(t().views.in_total, {text});
+      } else if (cell.kind == viz::Cell::Kind::bar && text.empty()) {
+        text = std::to_string(cell.value) + "/" + std::to_string(cell.total);
+      } else if (view.kind == viz::Kind::log && cell.kind == viz::Cell::Kind::entry &&
+                 cell.total == 0) {
+        text += " (" + std::string(t().views.uncommitted) + ")";
+      }
+      if (!text.empty()) append(heading_of(view, row, i) + with_status_word(text, cell.status));
+    }
+    if (!row.note.empty()) append(row.note);
+    lines.push_back(std::move(line));
+  }
+  if (!view.note.empty()) lines.push_back(view.note);
+  return lines;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,28 @@
+#include "ui/analysis/shown_violation.h"
+
+#include <algorithm>
+
+namespace netsplit::ui {
+
+const PropertyState* shown_violation(const Scenario& scenario, const Timeline& timeline,
+                                     const Withheld& withheld, ViolationAge age) {
+  const auto rank = [&](const PropertyState& state) {
+    return std::find_if(scenario.expect.begin(), scenario.expect.end(),
+                        [&](const Expectation& one) { return one.property == state.name; });
+  };
+  const Time oldest_us = timeline.cursor_us() - timeline.session().setup().until_us / 8;
+  const PropertyState* shown = nullptr;
+  const std::vector<PropertyState>& properties = timeline.session().properties();
+  for (std::size_t i = 0; i < properties.size(); ++i) {
+    const PropertyState& state = properties[i];
+    if (state.standing != PropertyStatus::violated || state.kind == PropertyKind::sometimes ||
+        withheld.covers(i, state))
+      continue;
+    if (age == ViolationAge::recent && !judged_at_end(state) && state.first_us < oldest_us)
+      continue;
+    if (shown == nullptr || rank(state) < rank(*shown)) shown = &state;
+  }
+  return shown;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,85 @@
+// A recent violation, on the network: a cross on each node involved, and the reason beside them.
+#include <algorithm>
+#include <string>
+
+#include "ui/analysis/shown_violation.h"
+#include "ui/network/drawing.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/symbols.h"
+
+namespace netsplit::ui {
+namespace {
+
+const PropertyState* recent_violation(const Scene& scene) {
+  if (!scene.moment.detailed()) return nullptr;
+  return shown_violation(scene.scenario, *scene.timeline, scene.withheld, ViolationAge::recent);
+}
+
+}  // namespace
+
+void NetworkDrawing::draw_violation_marks(const Scene& scene) const {
+  const PropertyState* violated = recent_violation(scene);
+  if (violated == nullptr) return;
+  const Palette& p = palette();
+  const float radius = scene.network.node_radius;
+  for (const NodeId node : violated->witness.nodes) {
+    const auto index = static_cast<std::size_t>(node.value);
+    if (index >= scene.network.nodes.size()) continue;
+    const ImVec2 center = scene.network.nodes[index];
+    const NodeShown& shown = scene.moment.nodes[index];
+    if (shown.condition == Condition::up)  // a dashed outline must stay visible
+      surface_.outline(symbols::outline(shown.shape, center, radius), p.vermilion, px(3));
+    const ImVec2 badge = center + ImVec2(-radius, radius * 0.3f);
+    const float size = std::clamp(radius * 0.3f, px(6), px(10));
+    surface_.disc(badge, size, p.vermilion);
+    draw_icon(surface_, Icon::cross, badge, size * 1.2f, p.ground);
+  }
+}
+
+// In the free place nearest to the first node involved. Without one, the list of properties is
+// left to give the reason. A picture has the sentence below its title instead.
+void NetworkDrawing::draw_violation_reason(const Scene& scene) {
+  const PropertyState* violated = alone ? nullptr : recent_violation(scene);
+  if (violated == nullptr || violated->witness.nodes.empty()) return;
+  const auto index = static_cast<std::size_t>(violated->witness.nodes.front().value);
+  if (index >= scene.network.nodes.size()) return;
+  const ImVec2 node = scene.network.nodes[index];
+  const std::string reason = translated_reason(violated->witness.why);
+  const float padding = px(6);
+  constexpr int places = 12;  // tried in each direction
+  Rect best;
+  for (const float width : {px(150), px(220), whole_.w - px(28)}) {
+    const float text = std::min(width, draw::text_width(Type::caption, reason) + 1);
+    Rect rect{0, 0, text + 2 * padding, 2 * padding};
+    rect.h += draw::paragraph(nullptr, 0, 0, text, Type::caption, 0, reason);
+    for (int across = 0; across <= places; ++across) {
+      for (int down = 0; down <= places; ++down) {
+        rect.x =
+            whole_.x + px(6) + (whole_.w - px(12) - rect.w) * static_cast<float>(across) / places;
+        rect.y = open_.y + 1 + (open_.h - 2 - rect.h) * static_cast<float>(down) / places;
+        const bool nearer =
+            best.w == 0 || length(rect.center() - node) < length(best.center() - node);
+        if (nearer && room_for(rect) && !crosses_link(scene, rect)) best = rect;
+      }
+    }
+  }
+  if (best.w == 0) return;
+  const Palette& p = palette();
+  draw::card(surface_, best, p.vermilion, mix(p.ground, p.vermilion, 0.1f), px(6));
+  draw::paragraph(surface_, best.x + padding, best.y + padding, best.w - 2 * padding, Type::caption,
+                  p.text, reason);
+  taken_.push_back(best);
+}
+
+bool NetworkDrawing::crosses_link(const Scene& scene, const Rect& rect) {
+  const Rect clear = rect.grown(px(8));
+  return std::any_of(
+      scene.moment.links.begin(), scene.moment.links.end(), [&](const LinkShown& link) {
+        const ImVec2 a = scene.network.nodes[static_cast<std::size_t>(link.a.value)];
+        const ImVec2 b = scene.network.nodes[static_cast<std::size_t>(link.b.value)];
+        return segments_cross(a, b, clear.min(), clear.max()) ||
+               segments_cross(a, b, {clear.x, clear.bottom()}, {clear.right(), clear.y});
+      });
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,44 @@
+// A protocol's own logical timestamps, drawn at their events.
+#include <algorithm>
+#include <string>
+
+#include "ui/space_time/drawing.h"
+#include "ui/toolkit/cells.h"
+
+namespace netsplit::ui {
+
+// Where stamps would overlap, the selected event's is drawn, then the later one.
+void SpaceTimeDrawing::draw_stamps(const Scene& scene) {
+  const auto& stamps = scene.views.shown().stamps;
+  if (stamps.empty() || pitch_ < px(22)) return;
+  const Zoom zoom(std::clamp(pitch_ / px(54), 0.85f, 1.15f));
+  const Trace& trace = scene.timeline->trace();
+  const auto place = [&](EventIndex index, const viz::Cell* cell) {
+    if (cell == nullptr || index < trace.first() || index >= trace.size()) return;
+    const NodeId node = trace[index].node;
+    const float x = x_of(index_.place(trace, index).on(view_->axis));
+    if (node == nobody || !shown(node) || x < plot_.x || x > plot_.right()) return;
+    const std::string text = cell_text(*cell, 0);
+    const bool boxed = cell->kind == viz::Cell::Kind::vector;
+    const float width = cells::width(*cell, text) + (boxed ? 0 : px(8));
+    const Rect rect{
+        std::clamp(x - width / 2, plot_.x - px(5), std::max(plot_.x, words_end_x_ - width - px(2))),
+        y_of(node) - px(24), width, px(17)};
+    if (!claim({rect.x - px(1), rect.y, rect.w + px(2), rect.h})) return;
+    const ImU32 color = cells::node_color(static_cast<std::size_t>(node.value));
+    draw::line(surface_, {x, rect.bottom()}, {x, y_of(node) - px(3)}, color, px(1.2f));
+    if (boxed) return cells::draw(surface_, rect, *cell, text, 0);
+    draw::card(surface_, rect, cells::ink(cell->status, color), palette().panel, px(4));
+    draw::text_in(surface_, rect, Type::mono, cells::ink(cell->status, palette().text), text,
+                  Align::center);
+  };
+  for (const EventIndex chosen : {scene.selected_event, hot_})
+    place(chosen, scene.views.stamp_of(chosen));
+  for (const bool wrong : {true, false}) {
+    for (auto stamp = stamps.rbegin(); stamp != stamps.rend(); ++stamp) {
+      if ((stamp->cell.status == viz::Status::bad) == wrong) place(stamp->event, &stamp->cell);
+    }
+  }
+}
+
+}  // namespace netsplit::ui

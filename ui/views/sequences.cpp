@@ -1,0 +1,153 @@
+// Logs aligned by index, and queues.
+#include <algorithm>
+#include <cmath>
+#include <string>
+
+#include "ui/text/strings.h"
+#include "ui/toolkit/cells.h"
+#include "ui/views/view_drawing.h"
+
+namespace netsplit::ui::views {
+namespace {
+
+constexpr float box_gap_css = 3;
+constexpr float index_line_css = 16;
+constexpr std::int64_t log_columns_min = 4;
+
+// The distance between boxes that fits the longest text among the last few cells of each row.
+float box_pitch(const Subject& subject, float least_css) {
+  constexpr std::size_t looked_at = 16;
+  float widest = px(least_css);
+  for (const viz::Row* row : subject.rows()) {
+    const std::size_t count = row->cells.size();
+    for (std::size_t i = count - std::min(count, looked_at); i < count; ++i)
+      widest = std::max(widest, draw::text_width(Type::mono, subject.text(row->cells[i])) + px(8));
+  }
+  return std::min(widest, px(84)) + px(box_gap_css);
+}
+
+struct LogLayout {
+  float labels, notes, pitch;
+  std::int64_t first = INT64_MAX;  // index
+  std::int64_t last = INT64_MIN;
+
+  explicit LogLayout(const Subject& subject)
+      : labels(subject.label_width() + px(6)), notes(0), pitch(box_pitch(subject, 22)) {
+    for (const viz::Row* row : subject.rows()) {
+      if (!row->note.empty())
+        notes = std::max(notes, draw::text_width(Type::caption, row->note) + px(6));
+      first = std::min(first, row->first_index);
+      last = std::max(last, row->first_index + std::ssize(row->cells) - 1);
+    }
+    if (first == INT64_MAX) first = last = 1;
+  }
+};
+
+Size measure_log(const Subject& subject, float) {
+  const LogLayout layout(subject);
+  const auto columns = std::clamp<std::int64_t>(layout.last - layout.first + 1, 1, log_columns_min);
+  const auto rows = static_cast<float>(subject.rows().size());
+  return {layout.labels + layout.notes + layout.pitch * static_cast<float>(columns),
+          px(index_line_css) + rows * px(row_height_css)};
+}
+
+// The first index to draw: the end of the logs is shown, unless that would hide a wrong entry.
+std::int64_t first_drawn(const Subject& subject, const LogLayout& layout, std::int64_t columns) {
+  std::int64_t first = layout.last - columns + 1;
+  for (const viz::Row* row : subject.rows()) {
+    const auto wrong =
+        std::find_if(row->cells.begin(), row->cells.end(),
+                     [](const viz::Cell& cell) { return cell.status == viz::Status::bad; });
+    if (wrong != row->cells.end())
+      first = std::min<std::int64_t>(first, row->first_index + (wrong - row->cells.begin()) - 1);
+  }
+  return std::max(first, layout.first);
+}
+
+void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
+  const Palette& p = palette();
+  const LogLayout layout(subject);
+  const float room = rect.w - layout.labels - layout.notes;
+  const auto columns = std::max<std::int64_t>(1, static_cast<std::int64_t>(room / layout.pitch));
+  const std::int64_t first = first_drawn(subject, layout, columns);
+  const auto box_at = [&](std::int64_t index, float y, float height) {
+    const float x = rect.x + layout.labels + static_cast<float>(index - first) * layout.pitch;
+    return Rect{std::round(x), y, layout.pitch - px(box_gap_css), height};
+  };
+  for (std::int64_t index = first; index < first + columns; ++index) {
+    draw::text_in(surface, box_at(index, rect.y, px(index_line_css - 2)).grown(px(1)), Type::small,
+                  index <= layout.last ? p.muted : p.faint, std::to_string(index), Align::center);
+  }
+  Rect line{rect.x, rect.y + px(index_line_css), rect.w, px(row_height_css)};
+  for (const viz::Row* row : subject.rows()) {
+    subject.draw_label(surface, {line.x, line.y, layout.labels, line.h}, *row);
+    for (std::int64_t index = first; index < first + columns; ++index) {
+      const Rect box = box_at(index, line.y + px(2), line.h - px(4));
+      const std::int64_t at = index - row->first_index;
+      draw::fill(surface, box, with_alpha(p.line, 0.3f), px(3));
+      if (at < 0 || at >= std::ssize(row->cells)) continue;
+      const viz::Cell& cell = row->cells[static_cast<std::size_t>(at)];
+      cells::draw_box(surface, box, cell, subject.text(cell));
+    }
+    const bool leads = row->node != nobody && subject.scene.views.is_leader(row->node);
+    draw::text_in(surface, {line.right() - layout.notes + px(4), line.y, layout.notes, line.h},
+                  Type::caption, cells::ink(row->status, leads ? p.text : p.muted), row->note);
+    line.y += line.h;
+  }
+}
+
+float queue_height(const viz::Row& row) {
+  return px(row_height_css + 4 + (row.note.empty() ? 0 : 18));
+}
+
+Size measure_queue(const Subject& subject, float) {
+  Size size{subject.label_width() + px(120), 0};
+  for (const viz::Row* row : subject.rows()) {
+    size.height += queue_height(*row);
+    size.width = std::max(size.width, draw::text_width(Type::caption, row->note));
+  }
+  return size;
+}
+
+// The head of each queue is at the left.
+void draw_queue(const Subject& subject, Surface surface, const Rect& rect) {
+  const Palette& p = palette();
+  const float labels = subject.label_width() > 0 ? subject.label_width() + px(8) : 0;
+  const float room = rect.w - labels;
+  const float wanted = box_pitch(subject, 12);
+  float y = rect.y;
+  for (const viz::Row* row : subject.rows()) {
+    const Rect line{rect.x + labels, y + px(2), room, px(row_height_css)};
+    subject.draw_label(surface, {rect.x, line.y, labels, line.h}, *row);
+    draw::fill(surface, line, with_alpha(p.line, 0.3f), px(4));
+    if (row->cells.empty())
+      draw::text_in(surface, line, Type::caption, p.muted, t().views.empty, Align::center);
+    // Boxes shrink and lose their text before any is left out.
+    const auto count = static_cast<float>(row->cells.size());
+    const float pitch = std::clamp(room / std::max(count, 1.f), px(9), wanted);
+    const bool overflows = pitch * count > room + 1;
+    const std::size_t drawn = overflows
+                                  ? static_cast<std::size_t>(std::max(0.f, room - px(40)) / pitch)
+                                  : row->cells.size();
+    for (std::size_t i = 0; i < drawn; ++i) {
+      const Rect box{line.x + static_cast<float>(i) * pitch + px(1), line.y + px(2),
+                     pitch - px(box_gap_css), line.h - px(4)};
+      cells::draw_box(surface, box, row->cells[i],
+                      pitch >= wanted * 0.8f ? subject.text(row->cells[i]) : "");
+    }
+    if (overflows) {
+      draw::text_in(surface, {line.x, line.y, line.w - px(4), line.h}, Type::caption_strong, p.text,
+                    "+" + std::to_string(row->cells.size() - drawn), Align::right);
+    }
+    draw::text_in(surface, {rect.x, line.bottom() + px(2), rect.w, px(18)}, Type::caption,
+                  cells::ink(row->status, p.muted), row->note, Align::right);
+    y += queue_height(*row);
+  }
+}
+
+}  // namespace
+
+const Painter log_painter{measure_log, draw_log};
+const Painter queue_painter{measure_queue, draw_queue};
+
+}  // namespace netsplit::ui::views

@@ -1,0 +1,144 @@
+#include "ui/views/stage.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+#include <vector>
+
+#include "ui/text/strings.h"
+#include "ui/toolkit/cells.h"
+
+namespace netsplit::ui {
+namespace {
+
+using views::Subject;
+
+constexpr float card_padding_css = 10;
+constexpr float card_title_css = 24;
+constexpr float card_gap_css = 8;
+constexpr float more_rows_css = 16;
+constexpr float plot_growth_max_css = 110;
+
+struct StackLayout {
+  float zoom;
+  std::size_t rows_max;
+};
+constexpr std::array<StackLayout, 8> stack_layouts{
+    {{1.4f, 12}, {1.25f, 12}, {1.12f, 12}, {1, 12}, {1, 8}, {0.92f, 7}, {0.92f, 5}, {0.92f, 4}}};
+
+const views::Painter& painter_of(const viz::DataView& view) {
+  static const std::array painters{
+      &views::table_painter, &views::queue_painter,  &views::log_painter, &views::tree_painter,
+      &views::ring_painter,  &views::clocks_painter, &views::plot_painter};
+  return *painters[static_cast<std::size_t>(view.kind)];
+}
+
+std::size_t rows_left_out(const Subject& subject) {
+  const bool draws_all = subject.view().kind >= viz::Kind::ring;
+  return draws_all ? 0 : subject.view().rows.size() - subject.rows().size();
+}
+
+float note_indent(const viz::DataView& view) {
+  return cells::sign(view.note_status) == Icon::none ? 0 : px(17);
+}
+
+float note_height(const viz::DataView& view, float width) {
+  if (view.note.empty()) return 0;
+  return px(4) +
+         draw::paragraph(nullptr, 0, 0, width - note_indent(view), Type::body, 0, view.note);
+}
+
+// What lies above and below the view itself.
+float card_margins(const Subject& subject, float inner_width) {
+  return px(card_title_css + card_padding_css + 4) + note_height(subject.view(), inner_width) +
+         (rows_left_out(subject) > 0 ? px(more_rows_css) : 0);
+}
+
+void draw_card(const Subject& subject, Surface surface, const Rect& card) {
+  const Palette& p = palette();
+  const viz::DataView& view = subject.view();
+  draw::card(surface, card, p.line, p.panel, px(9));
+  Rect title{card.x + px(card_padding_css), card.y + px(4), card.w - 2 * px(card_padding_css),
+             px(card_title_css)};
+  const Rect body{title.x, title.bottom(), title.w, card.h - card_margins(subject, title.w)};
+  if (view.owner != nobody) {
+    const std::string owner = subject.scene.session().node_name(view.owner);
+    const float width = std::min(draw::text_width(Type::caption, owner) + 1, title.w * 0.4f);
+    title.w -= width;
+    draw::text_in(surface, {title.right(), title.y, width, title.h}, Type::caption, p.muted, owner);
+  }
+  draw::text_in(surface, title, Type::strong, p.text, view.title);
+  painter_of(view).draw(subject, surface, body);
+  float y = body.bottom();
+  if (const std::size_t more = rows_left_out(subject); more > 0) {
+    draw::text_in(surface, {body.x, y, body.w, px(more_rows_css)}, Type::small, p.muted,
+                  say(t().views.more_rows, {std::to_string(more)}));
+    y += px(more_rows_css);
+  }
+  const ImU32 color = cells::ink(view.note_status, p.text);
+  if (view.note.empty()) return;
+  draw_icon(surface, cells::sign(view.note_status), {body.x + px(6), y + px(13.5f)}, px(12), color);
+  draw::paragraph(surface, body.x + note_indent(view), y + px(4), body.w - note_indent(view),
+                  Type::body, color, view.note);
+}
+
+struct MeasuredStack {
+  std::vector<float> heights;  // of the cards
+  float height = 0;
+  bool too_wide = false;
+};
+
+}  // namespace
+
+float ViewStack::draw(const Scene& scene, Surface surface, const Rect& room,
+                      std::span<const views::Overlaid> overlaid) {
+  const auto& all = scene.views.shown().all;
+  const std::tuple size{scene.generation, room.w, room.h};
+  if (std::exchange(fitted_for_, size) != size) fit_ = 0;
+  const auto subject = [&](std::size_t i) {
+    return Subject{scene, i, stack_layouts[fit_].rows_max, overlaid};
+  };
+  const auto measure = [&] {
+    const Zoom zoom(stack_layouts[fit_].zoom);
+    const float inner = room.w - 2 * px(card_padding_css);
+    MeasuredStack stack{{}, -px(card_gap_css), inner < px(250)};
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const views::Size body = painter_of(all[i]).measure(subject(i), inner);
+      stack.heights.push_back(body.height + card_margins(subject(i), inner));
+      stack.height += stack.heights.back() + px(card_gap_css);
+      stack.too_wide = stack.too_wide || body.width > inner;
+    }
+    return stack;
+  };
+  MeasuredStack stack = measure();
+  // Leaving out rows helps only with the height.
+  const auto can_narrow = [&] { return stack_layouts[fit_].zoom > stack_layouts.back().zoom; };
+  while (fit_ + 1 < stack_layouts.size() &&
+         (stack.height > room.h || (stack.too_wide && can_narrow()))) {
+    ++fit_;
+    stack = measure();
+  }
+
+  const Zoom zoom(stack_layouts[fit_].zoom);
+  const auto plots = std::count_if(all.begin(), all.end(), [](const viz::DataView& view) {
+    return view.kind == viz::Kind::plot;
+  });
+  const float growth =
+      std::clamp((room.h - stack.height) / std::max(1.f, static_cast<float>(plots)), 0.f,
+                 px(plot_growth_max_css));
+  float y = room.y;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const float height = stack.heights[i] + (all[i].kind == viz::Kind::plot ? growth : 0);
+    draw_card(subject(i), surface, {room.x, std::round(y), room.w, height});
+    y += height + px(card_gap_css);
+  }
+  return y - px(card_gap_css) - room.y;
+}
+
+float view_column_width(const Scene& scene, float stage_width) {
+  if (scene.views.empty() || stage_width < px(700)) return 0;
+  return std::round(std::min(stage_width * 0.46f, px(560)));
+}
+
+}  // namespace netsplit::ui

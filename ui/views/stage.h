@@ -1,0 +1,31 @@
+// Stacks a run's data views as cards, as large as the room allows. The window and the pictures of
+// `netsplit draw` share this code.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <tuple>
+
+#include "ui/views/view_drawing.h"
+
+namespace netsplit::ui {
+
+class ViewStack {
+ public:
+  // Draws from the top of `room` and returns the height used, which exceeds room.h when even the
+  // smallest layout does not fit. Within one run and one size the cards only ever shrink, so that
+  // they do not jump back and forth while it plays.
+  float draw(const Scene& scene, Surface surface, const Rect& room,
+             std::span<const views::Overlaid> overlaid = {});
+
+ private:
+  std::size_t fit_ = 0;  // index into the layouts, from the largest to the smallest
+  std::tuple<std::uint64_t, float, float> fitted_for_;  // generation, width, height
+};
+
+// How much of a stage of this width the views take, beside the network. 0: the run has no views, or
+// the stage is too narrow for both.
+float view_column_width(const Scene& scene, float stage_width);
+
+}  // namespace netsplit::ui

@@ -1,0 +1,65 @@
+#include "ui/views/view_drawing.h"
+
+#include <algorithm>
+
+#include "ui/toolkit/cells.h"
+
+namespace netsplit::ui::views {
+namespace {
+
+constexpr float condition_sign_css = 14;
+
+Icon condition_sign(const Scene& scene, NodeId node) {
+  if (node == nobody) return Icon::none;
+  const Condition condition = scene.session().node_condition(node);
+  if (condition == Condition::up) return Icon::none;
+  return condition == Condition::paused ? Icon::pause_bars : Icon::cross;
+}
+
+}  // namespace
+
+Time Subject::elapsed_us() const {
+  return std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+}
+
+std::vector<const viz::Row*> Subject::rows() const {
+  std::vector<const viz::Row*> kept;
+  for (const viz::Row& row : view().rows) kept.push_back(&row);
+  if (kept.size() <= rows_max + 1) return kept;  // the line that counts the rest takes a row
+  const auto rank = [](const viz::Row* row) {
+    if (row->total) return 3;
+    return row->status == viz::Status::bad ? 2 : row->status == viz::Status::warning ? 1 : 0;
+  };
+  std::size_t surplus = kept.size() - rows_max;
+  for (int dropped = 0; surplus > 0; ++dropped) {
+    for (const viz::Row*& row : kept) {
+      if (surplus == 0 || row == nullptr || rank(row) != dropped) continue;
+      row = nullptr;
+      --surplus;
+    }
+  }
+  std::erase(kept, nullptr);
+  return kept;
+}
+
+float Subject::label_width() const {
+  float widest = 0;
+  for (const viz::Row* row : rows()) {
+    const float sign = row->node != nobody ? px(condition_sign_css) : 0;
+    widest = std::max(widest, draw::text_width(Type::strong, row->label) + sign);
+  }
+  return widest;
+}
+
+void Subject::draw_label(Surface surface, const Rect& rect, const viz::Row& row) const {
+  const Palette& p = palette();
+  const Icon sign = condition_sign(scene, row.node);
+  const Type type = row.node != nobody || row.total ? Type::strong : Type::body;
+  draw::text_in(surface, rect, type, cells::ink(row.status, sign == Icon::none ? p.text : p.muted),
+                row.label);
+  if (sign == Icon::none) return;
+  const float x = std::min(rect.x + draw::text_width(type, row.label), rect.right()) + px(8);
+  draw_icon(surface, sign, {x, rect.center().y}, px(10), p.muted);
+}
+
+}  // namespace netsplit::ui::views
