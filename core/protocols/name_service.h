@@ -26,6 +26,7 @@
 #include "core/protocols/name_service/instance.h"
 #include "core/protocols/name_service/name_service.h"
 #include "core/protocols/name_service/properties.h"
+#include "core/protocols/name_service/views.h"
 
 namespace netsplit::name_service {
 
@@ -77,6 +78,7 @@ struct Protocol {
         {"errors", MeterUnit::count, "Calls that failed.", errors<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return "call " + std::to_string(record.operation.key);

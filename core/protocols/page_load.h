@@ -17,6 +17,7 @@
 #include <string>
 #include <vector>
 
+#include "core/sim/data_views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
@@ -155,6 +156,7 @@ struct Protocol;
 inline Verdict page_is_whole(const View<Protocol>& view);
 inline Verdict page_in_time(const View<Protocol>& view);
 inline Time page_time(const View<Protocol>& view);
+inline void add_views(const View<Protocol>& world, viz::Views& views);
 
 inline constexpr Time page_limit_us = milliseconds(500);
 
@@ -199,6 +201,7 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {{"page_time", MeterUnit::time_us, "How long the slowest page took.", page_time}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return "page of " + std::to_string(record.operation.argument) + " records";
@@ -236,6 +239,45 @@ inline Verdict page_is_whole(const View<Protocol>& view) {
     }
   });
   return verdict;
+}
+
+// Where the time of the client's latest page has gone.
+inline void add_page_table(const View<Protocol>& world, NodeId id, const Client& client,
+                           viz::Views& views) {
+  viz::DataView& table = views.table("Page load time");
+  table.owner = id;
+  const Params& p = world.params();
+  for (std::int64_t i = world.history().first(); i < world.history().size(); ++i) {
+    const OperationRecord& page = world.history()[i];
+    if (page.client != id || page.number != client.operation.value) continue;
+    const std::int64_t calls = (client.asked + p.batch - 1) / p.batch;
+    const Time took_us = std::min(page.completed_us, world.now_us()) - page.invoked_us;
+    const Time work_us = std::min(took_us, p.work_us * std::ssize(client.have));
+    const auto share = [&](Time part_us) {
+      return viz::bar(part_us, std::max(took_us, page_limit_us), format_time_for_people(part_us));
+    };
+    table.row("calls", {viz::number(calls)});
+    table.row("sequential round trips", {viz::number((calls + p.window - 1) / p.window)});
+    table.row("waiting for the network", {share(took_us - work_us)});
+    table.row("server work", {share(work_us)});
+    viz::Row& total = table.row("total", {format_time_for_people(took_us) + ", budget " +
+                                          format_time_for_people(page_limit_us)});
+    total.total = true;
+    if (page.outcome == Outcome::ok) total.status = viz::Status::good;
+    if (took_us > page_limit_us) total.status = viz::Status::bad;
+  }
+}
+
+// What the window shows: the first client's page, and the records of all clients over time.
+inline void add_views(const View<Protocol>& world, viz::Views& views) {
+  bool first = true;
+  std::int64_t loaded = 0;
+  world.for_each<Client>([&](NodeId id, const Client& client) {
+    if (first) add_page_table(world, id, client, views);
+    first = false;
+    loaded += std::ssize(client.have);
+  });
+  views.plot("Records loaded").series("records", loaded);
 }
 
 }  // namespace netsplit::page_load

@@ -26,6 +26,7 @@
 #include "core/protocols/policy_rollout/properties.h"
 #include "core/protocols/policy_rollout/site.h"
 #include "core/protocols/policy_rollout/team.h"
+#include "core/protocols/policy_rollout/views.h"
 
 namespace netsplit::policy_rollout {
 
@@ -72,6 +73,7 @@ struct Protocol {
     return {
         {"failed_calls", MeterUnit::count, "Calls that had no answer.", failed_calls<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Site") != (b == "Site");
   }

@@ -24,6 +24,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/sim/data_views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
@@ -189,6 +190,7 @@ struct Protocol;
 
 inline Verdict at_most_once(const View<Protocol>& view);
 inline std::int64_t sent_again(const View<Protocol>& view);
+inline void add_views(const View<Protocol>& world, viz::Views& views);
 
 struct Protocol {
   using Message = remote_call::Message;
@@ -234,6 +236,7 @@ struct Protocol {
         {"sent_again", MeterUnit::count, "Calls beyond the first of each request.", sent_again},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Router") != (b == "Router");
   }
@@ -288,6 +291,62 @@ inline std::int64_t sent_again(const View<Protocol>& view) {
   std::int64_t sum = 0;
   view.for_each<Client>([&](NodeId, const Client& client) { sum += client.disk.sent_again; });
   return sum;
+}
+
+// What the client knows of a call. `stuck`: nothing is in flight, and no retry will follow.
+inline viz::Cell outcome_cell(Outcome outcome, std::int64_t attempts, bool stuck) {
+  if (outcome == Outcome::ok) return viz::good("ok, attempt " + std::to_string(attempts));
+  if (outcome != Outcome::pending) return viz::warning("gave up");
+  return stuck ? viz::bad("waits forever") : viz::Cell("attempt " + std::to_string(attempts));
+}
+
+// What the window shows: the calls that lost a message or were sent or executed more than once.
+inline void add_views(const View<Protocol>& world, viz::Views& views) {
+  struct Fate {
+    const char* lost = nullptr;  // the latest loss
+    std::int64_t attempts = 0;
+    std::int64_t executed = 0;
+    bool in_flight = false;
+  };
+  std::map<std::pair<NodeId, std::int64_t>, Fate> fates;
+  viz::for_each_event<Call>(world, views, EventKind::send, [&](const Event& event, const Call& m) {
+    if (event.node == m.client) ++fates[{m.client, m.number}].attempts;
+  });
+  viz::for_each_event<Call>(world, views, EventKind::lost, [&](const Event&, const Call& m) {
+    fates[{m.client, m.number}].lost = "request";
+  });
+  viz::for_each_event<Answer>(world, views, EventKind::lost, [&](const Event&, const Answer& m) {
+    fates[{m.client, m.number}].lost = "response";
+  });
+  const auto in_flight = [&](NodeId, NodeId, const auto& m) {
+    fates[{m.client, m.number}].in_flight = true;
+  };
+  world.for_each_message<Call>(in_flight);
+  world.for_each_message<Answer>(in_flight);
+  world.for_each<Server>([&](NodeId, const Server& server) {
+    for (const Server::Order& order : server.disk.orders)
+      ++fates[{order.client, order.number}].executed;
+  });
+  viz::DataView& table =
+      views.table("Calls that met a fault", {"order", "lost", "executed", "client"});
+  std::int64_t answered = 0;
+  for (std::int64_t i = world.history().first(); i < world.history().size(); ++i) {
+    const OperationRecord& call = world.history()[i];
+    const Fate& fate = fates[{call.client, call.operation.key}];
+    answered += call.outcome == Outcome::ok ? 1 : 0;
+    if (call.invoked_event < views.events - viz::recent_events_max) continue;  // attempts unknown
+    if (fate.lost == nullptr && fate.attempts < 2 && fate.executed < 2) continue;
+    const bool stuck =
+        call.outcome == Outcome::pending && !fate.in_flight && world.params().retry == Retry::none;
+    viz::Row& row =
+        table.row(world.name(call.client) + " #" + std::to_string(call.operation.key),
+                  {fate.lost == nullptr ? "–" : fate.lost, std::to_string(fate.executed) + "×",
+                   outcome_cell(call.outcome, std::max<std::int64_t>(fate.attempts, 1), stuck)});
+    if (fate.executed > 1) row.status = viz::Status::bad;
+  }
+  table.say(std::to_string(answered) + " of " +
+            std::to_string(world.history().size() - world.history().first()) +
+            " calls are answered.");
 }
 
 }  // namespace netsplit::remote_call

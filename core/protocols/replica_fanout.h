@@ -27,6 +27,7 @@
 #include "core/protocols/replica_fanout/outbox.h"
 #include "core/protocols/replica_fanout/properties.h"
 #include "core/protocols/replica_fanout/replica.h"
+#include "core/protocols/replica_fanout/views.h"
 
 namespace netsplit::replica_fanout {
 
@@ -77,6 +78,7 @@ struct Protocol {
          cpu_time<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view, std::string_view) { return true; }
 };
 

@@ -25,6 +25,7 @@
 #include <vector>
 
 #include "core/protocols/rolling_upgrade/service.h"
+#include "core/protocols/rolling_upgrade/views.h"
 
 namespace netsplit::rolling_upgrade {
 
@@ -68,6 +69,7 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {{"misread", MeterUnit::count, "Orders that a service has read wrongly.", misread}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };
 
 inline Verdict read_as_written(const View<Protocol>& view) {

@@ -28,6 +28,7 @@
 #include "core/protocols/secure_channel/bank.h"
 #include "core/protocols/secure_channel/client.h"
 #include "core/protocols/secure_channel/properties.h"
+#include "core/protocols/secure_channel/views.h"
 
 namespace netsplit::secure_channel {
 
@@ -78,6 +79,7 @@ struct Protocol {
          carried_out<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Attacker") != (b == "Attacker");
   }

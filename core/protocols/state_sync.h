@@ -23,6 +23,7 @@
 #include "core/protocols/state_sync/copy.h"
 #include "core/protocols/state_sync/properties.h"
 #include "core/protocols/state_sync/source.h"
+#include "core/protocols/state_sync/views.h"
 
 namespace netsplit::state_sync {
 
@@ -71,6 +72,7 @@ struct Protocol {
          queued<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }
 };
 

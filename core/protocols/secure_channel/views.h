@@ -1,0 +1,76 @@
+// What the window shows: the transfers that reached the bank, and which defences are on.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "core/protocols/secure_channel/properties.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::secure_channel {
+
+// The attack that made this transfer, or null if it is genuine.
+inline const char* attack_behind(const Transfer& m, bool seen_before) {
+  if (m.origin.value.author != m.text.payer) return "forged";
+  if (!as_written({m.text, m.origin})) return "altered";
+  return seen_before ? "replayed" : nullptr;
+}
+
+// The first of the bank's checks that a rejected transfer failed.
+inline const char* rejection_of(const Transfer& m, const Params& params) {
+  if (params.authentication && !tag_fits(m)) return "rejected: bad tag";
+  if (params.authorisation && m.text.sender != m.text.payer) return "not authorised";
+  return "rejected: old nonce";
+}
+
+// The bank remembers no rejected transfers, so the rows come from its messages.
+template <class P>
+void add_transfers(const View<P>& world, NodeId bank, viz::Views& views) {
+  viz::DataView& table = views.table("Transfers", {"accounts", "amount", "result"});
+  table.owner = bank;
+  std::map<std::uint64_t, bool> accepted;  // by step
+  viz::for_each_event<Answer>(world, views, EventKind::send, [&](const Event& e, const Answer& m) {
+    if (e.node == bank) accepted[e.step] = m.accepted;
+  });
+  const auto name = [&](NodeId id) {
+    return id.value >= 0 && id.value < world.node_count() ? world.name(id) : "?";
+  };
+  std::set<std::pair<NodeId, std::int64_t>> executed;  // by author and operation
+  const auto add_row = [&](const Event& event, const Transfer& m) {
+    if (event.node != bank || !accepted.contains(event.step)) return;
+    viz::Row& row = table.row(name(m.text.payer) + " → " + name(m.text.payee),
+                              {"$" + std::to_string(m.text.amount)});
+    if (!accepted[event.step]) {
+      row.add(rejection_of(m, world.params())).status = viz::Status::good;
+      return;
+    }
+    const bool again = !executed.emplace(m.origin.value.author, m.origin.value.number).second;
+    const char* attack = attack_behind(m, again);
+    row.add(attack == nullptr ? "paid" : std::string(attack) + ", paid");
+    if (attack != nullptr) row.status = viz::Status::bad;
+  };
+  viz::for_each_event<Transfer>(world, views, EventKind::deliver, add_row);
+}
+
+inline viz::Cell defence(const std::string& name, bool on) {
+  return on ? viz::good(name) : viz::muted("no " + name);
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  NodeId bank;  // only the first receives transfers
+  world.template for_each<Bank>([&](NodeId id, const Bank&) {
+    if (bank == nobody) bank = id;
+  });
+  if (bank != nobody) add_transfers(world, bank, views);
+  const Params& p = world.params();
+  viz::DataView& table = views.table("Defences");
+  table.row("", {defence("encryption", p.encryption), defence("authentication", p.authentication)});
+  table.row("", {defence("authorisation", p.authorisation), defence("replay nonce", p.nonce)});
+  if (const std::int64_t secrets = secrets_learned(world); secrets > 0)
+    table.say("Secrets read by the attacker: " + std::to_string(secrets), viz::Status::bad);
+}
+
+}  // namespace netsplit::secure_channel

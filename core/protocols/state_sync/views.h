@@ -1,0 +1,52 @@
+// What the window shows: the updates that queue on the link, and how stale the copy is.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/state_sync/properties.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::state_sync {
+
+template <class P>
+void add_link_queue(const View<P>& world, viz::Views& views) {
+  std::vector<std::pair<std::int64_t, std::size_t>> updates;  // last change, and record count
+  world.template for_each_message<Update>([&](NodeId, NodeId, const Update& update) {
+    updates.emplace_back(update.through, update.records.size());
+  });
+  std::sort(updates.begin(), updates.end());
+  const bool whole = world.params().what == What::everything;
+  viz::DataView& queue =
+      views.add(viz::Kind::queue, whole ? "Full copies on the link" : "Deltas on the link");
+  viz::Row& row = queue.row("");
+  for (const auto& update : updates) row.add(viz::entry(-1, std::to_string(update.second)));
+  if (updates.empty()) return;
+  row.note = "records per update; " + std::to_string(queued(world)) + " bytes in flight";
+  if (updates.size() > 1) row.status = viz::Status::warning;
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  add_link_queue(world, views);
+  const Source* source = nullptr;
+  world.template for_each<Source>([&](NodeId, const Source& one) {
+    if (source == nullptr) source = &one;
+  });
+  const Copy* copy = nullptr;
+  world.template for_each<Copy>([&](NodeId, const Copy& one) {
+    if (copy == nullptr) copy = &one;
+  });
+  if (source == nullptr || copy == nullptr) return;
+  const std::int64_t behind = source->behind(copy->disk.through);
+  views.all.back().say("The copy has " + std::to_string(copy->disk.through) + " of " +
+                           std::to_string(source->disk.changes) + " changes.",
+                       behind > rounds_behind_limit ? viz::Status::bad : viz::Status::plain);
+  viz::DataView& plot = views.plot("Staleness of the copy", MeterUnit::time_us);
+  plot.series("staleness", behind * world.params().period_us);
+  plot.series("limit", rounds_behind_limit * world.params().period_us).limit = true;
+}
+
+}  // namespace netsplit::state_sync
