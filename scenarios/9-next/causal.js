@@ -101,3 +101,35 @@ export const sentences = {
   allShown: "In the end every site shows every post.",
   heldBack: "How long sites had a post and did not show it.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const sites = world.all(Site).slice(0, 50);
+  /** @type {(post: Post) => number} */
+  const colour = ({ kind }) => (kind === "question" ? 1 : 2);
+  /** @type {(shown: Post[], at: number) => boolean} */
+  const isEarly = (shown, at) => {
+    const question = shown[at]._answers;
+    return question !== null && !has(shown.slice(0, at), question);
+  };
+  /** @type {ViewRow[]} */
+  const rows = sites.map(({ node, disk }) => ({
+    node,
+    cells: [
+      ...disk.shown.map((post, at) => /** @type {Cell} */ (
+        { term: colour(post), text: post.kind, status: isEarly(disk.shown, at) ? "bad" : "plain" })),
+      ...disk.heldBack.map((post) => ({ term: colour(post), text: post.kind, committed: false })),
+    ],
+  }));
+  /** @type {ViewRow[]} */
+  const held = sites.flatMap(({ node, disk }) => disk.heldBack.map(({ kind, after }) =>
+    ({ node, status: "good", cells: [kind, after.filter((id) => !has(disk.shown, id)).join(", ")] })));
+  /** @type {ViewRow[]} */
+  const inFlight = world.messages("Post").slice(0, 50).map(({ to, kind, _id }) => ({ node: to, cells: [kind, _id] }));
+  /** @type {ProtocolView[]} */
+  const all = [{ kind: "log", title: "Posts in the order shown", rows }];
+  if (world.parameters.dependencies)
+    all.push({ kind: "table", title: "Held back", columns: ["site", "post", "missing dependency"], rows: held });
+  all.push({ kind: "table", title: "Posts in flight", columns: ["to", "post", "id"], rows: inFlight });
+  return all;
+};

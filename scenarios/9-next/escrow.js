@@ -128,3 +128,32 @@ export const sentences = {
   neverOverdrawn: "All branches together never pay out more than the account held.",
   refusedThoughCovered: "Payments that were refused although the account had the money.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const { openingBalance, escrow } = world.parameters;
+  const paid = world.history.filter(({ outcome }) => outcome === "ok");
+  const left = openingBalance - sum(paid.map(({ value }) => value));
+  /** @type {ViewRow[]} */
+  const branches = world.all(Branch).slice(0, 50).map(({ node, condition, balance, rights, disk }) => {
+    if (condition === "down" || disk.spent.length === 0) return { node };
+    /** @type {Cell[]} */
+    const cells = [{ text: `$${balance}`, status: balance === left ? "plain" : "warning" }];
+    if (rights !== null) cells.push({ bar: rights, of: openingBalance, text: `$${rights}` });
+    return { node, cells };
+  });
+  branches.push({ label: "true balance", total: true, cells: [left < 0 ? `−$${-left}` : `$${left}`], status: left < 0 ? "bad" : "plain" });
+  /** @type {(payment: SeenOperation) => Cell} */
+  const result = ({ outcome, value, ended }) => {
+    if (outcome === "pending") return { text: "waits for rights", status: "warning" };
+    if (outcome === "unknown") return { text: "outcome unknown", status: "warning" };
+    const rest = openingBalance - sum(paid.filter((one) => Number(one.ended) <= Number(ended)).map((one) => one.value));
+    if (outcome === "ok") return rest < 0 ? { text: "paid: overdraft", status: "bad" } : "paid";
+    if (value > rest) return { text: "refused", status: "good" };
+    return { text: escrow && value > 0 ? "refused: no rights" : "refused", status: "warning" };
+  };
+  return [
+    { kind: "table", title: "Account", columns: ["", "sees balance", ...(escrow ? ["escrow rights"] : [])], rows: branches },
+    { kind: "table", title: "Payments", rows: world.history.slice(-5).map((one) => ({ node: one.client, cells: [`$${one.value}`, result(one)] })) },
+  ];
+};

@@ -113,3 +113,38 @@ export const sentences = {
   loyalDecide: "The loyal lieutenants come to a decision.",
   signaturesChecked: "Messages whose signature a lieutenant had to check.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const commander = world.first(Commander);
+  if (!commander) return [];
+  const lieutenants = world.all(Lieutenant);
+  const judges = lieutenants.filter(({ disk }) => disk.loyal).slice(0, 3);
+  /** @type {(general: Seen<Commander> | Seen<Lieutenant>, judge: Seen<Lieutenant>) => Cell} */
+  const report = (general, judge) => {
+    const word = judge.disk.heard.get(general.node);
+    if (!word) return { text: general.node === judge.node ? "–" : "…", status: "muted" };
+    if (word === "forged") return { text: "bad signature", status: "good" };
+    return { text: word, status: general.disk.loyal || word === commander.disk.order ? "plain" : "warning" };
+  };
+  const split = new Set(decided(world).map(({ disk }) => disk.decision)).size > 1;
+  /** @type {(judge: Seen<Lieutenant>) => Cell} */
+  const verdict = ({ disk: { decision } }) => {
+    if (!decision) return { text: "…", status: "muted" };
+    return { text: decision, status: (commander.disk.loyal ? decision !== commander.disk.order : split) ? "bad" : "good" };
+  };
+  /** @type {ViewRow[]} */
+  const rows = [commander, ...lieutenants.slice(0, 50)].map((general) => ({
+    ...(general.disk.loyal ? { node: general.node } : { label: `${general.name} (traitor)` }),
+    cells: judges.map((judge) => report(general, judge)),
+  }));
+  rows.push({ label: "decision", total: true, cells: judges.map(verdict) });
+  return [
+    {
+      kind: "table", title: "The order, as reported", rows,
+      columns: ["by", ...judges.map(({ name }) => `to ${name}`)],
+      note: world.parameters.signatures ? "Only signed orders count." : "The majority decides; a tie means retreat.",
+    },
+    { leader: commander.node },
+  ];
+};

@@ -110,3 +110,45 @@ export const sentences = {
   somebodyOnCall: "At least one doctor is on call.",
   aborts: "Transactions that had to begin again.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const roster = world.first(Roster);
+  if (!roster) return [];
+  const doctors = world.all(Doctor);
+  const written = roster.disk._offCall;
+  const nobodyLeft = doctors.length > 0 && written.size === doctors.length;
+  const commits = world.messages("Commit");
+  /** @type {(began: number) => string} the doctors on call in the snapshot after so many commits */
+  const snapshot = (began) => {
+    const seen = doctors.filter(({ node }) => (written.get(node)?.committed ?? Infinity) > began);
+    return seen.length > 3 ? String(seen.length) : seen.map(({ name }) => name).join(", ");
+  };
+  /** @type {(doctor: Seen<Doctor>) => ViewRow[]} */
+  const transactions = ({ node, name, disk, _state, _call }) => {
+    /** @type {ViewRow[]} */
+    const aborted = disk.aborts > 0 ? [{ node, status: "good", cells: ["stale", name, "aborted"] }] : [];
+    const own = written.get(node);
+    const began = commits.find(({ from }) => from === node)?._began;
+    if (own) {
+      const skewed = nobodyLeft && own.committed > own.began + 1;
+      return [...aborted, { node, status: skewed ? "bad" : "plain", cells: [snapshot(own.began), name, "committed"] }];
+    }
+    if (began !== undefined) return [...aborted, { node, cells: [snapshot(began), name, "committing"] }];
+    if (_state === "must stay") return [...aborted, { node, cells: [name, "–", "must stay"] }];
+    return _call >= 0 ? [...aborted, { node, cells: ["…", "", "running"] }] : aborted;
+  };
+  const shown = doctors.slice(0, 50);
+  return [
+    {
+      kind: "table", title: "Transactions", columns: ["", "read as on call", "writes row", "result"],
+      rows: shown.flatMap(transactions),
+      ...(nobodyLeft && { note: "Write skew: the same rows were read, and different rows written.", noteStatus: "bad" }),
+    },
+    {
+      kind: "table", title: "Roster",
+      rows: shown.map(({ node }) =>
+        ({ node, cells: [written.has(node) ? { text: "off call", status: nobodyLeft ? "bad" : "muted" } : "on call"] })),
+    },
+  ];
+};

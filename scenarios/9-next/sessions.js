@@ -163,3 +163,39 @@ export const sentences = {
   monotonicReads: "No client reads something older than what it has read.",
   detours: "Reads that a server turned down because it was behind.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const servers = world.all(Server).slice(0, 50);
+  const clients = world.all(Client);
+  /** @type {(draft: number | null) => string} */
+  const page = (draft) => (draft ? `draft ${draft}` : "empty");
+  /** @type {(...vectors: Vector[]) => Cell} */
+  const merged = (...vectors) => ({ vector: servers.map(({ node }) => Math.max(...vectors.map((one) => one.get(node) ?? 0))) });
+  const newest = Math.max(0, ...servers.map(({ disk }) => disk.draft));
+  /** @type {ViewRow[]} */
+  const rows = servers.map(({ node, disk }) =>
+    ({ node, cells: [merged(disk.vector), { text: page(disk.draft), status: disk.draft < newest ? "warning" : "plain" }] }));
+  for (const { node, disk } of clients.slice(0, 50)) {
+    if (disk.writeVector.size + disk.readVector.size > 0)
+      rows.push({ node, total: true, cells: [merged(disk.writeVector, disk.readVector), "required by the session"] });
+  }
+  const answered = world.history.filter(({ outcome }) => outcome === "ok");
+  /** @type {(operation: SeenOperation) => ViewRow} */
+  const row = ({ client, number, name, value, result }) => {
+    if (name === "write") return { node: client, cells: ["write", page(value)] };
+    const earlier = answered.filter((one) => one.client === client && one.number < number);
+    const missesWrite = earlier.some((one) => one.name === "write" && one.value > (result ?? 0));
+    const goesBack = earlier.some((one) => one.name === "read" && (one.result ?? 0) > (result ?? 0));
+    if (!missesWrite && !goesBack) return { node: client, cells: ["read", page(result)] };
+    return { node: client, status: "bad", cells: ["read", page(result), missesWrite ? "misses own write" : "goes back in time"] };
+  };
+  const detours = clients.reduce((sum, { disk }) => sum + disk._detours, 0);
+  return [
+    { kind: "table", title: "Version vectors", rows },
+    {
+      kind: "table", title: "Latest operations", rows: answered.slice(-4).map(row),
+      ...(detours > 0 && { note: `Reads refused by a stale server: ${detours}`, noteStatus: "good" }),
+    },
+  ];
+};

@@ -128,3 +128,34 @@ export const sentences = {
   auditEnds: "The audit comes to a total.",
   channelsRecorded: "How long banks noted what arrived while they waited for markers.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const banks = world.all(Bank);
+  const { markers } = world.parameters;
+  /** @type {(amounts: number[]) => number} */
+  const sum = (amounts) => amounts.reduce((total, amount) => total + amount, 0);
+  const balances = sum(banks.map(({ disk }) => disk.balance));
+  const money = openingBalance * banks.length;
+  const complete = banks.every(({ disk }) => disk.recorded !== null && disk.recording.size === 0);
+  const inChannels = sum(banks.map(({ disk }) => disk.inTransit));
+  const recorded = sum(banks.map(({ disk }) => disk.recorded ?? 0)) + inChannels;
+  /** @type {Cell} */
+  const unknown = { text: "…", status: "muted" };
+  /** @type {ViewRow[]} */
+  const rows = banks.slice(0, 50).map(({ node, disk }) =>
+    ({ node, cells: [`$${disk.balance}`, disk.recorded === null ? unknown : `$${disk.recorded}`] }));
+  rows.push(
+    { label: "in channels", cells: [`$${money - balances}`, markers ? `$${inChannels}` : { text: "not recorded", status: "warning" }] },
+    { label: "total", total: true, cells: [`$${money}`, complete ? { text: `$${recorded}`, status: recorded === money ? "good" : "bad" } : unknown] },
+  );
+  /** @type {ProtocolView} */
+  const table = { kind: "table", title: "Global snapshot", columns: ["", "now", "recorded"], rows };
+  if (!markers) return [table];
+  /** @type {ViewRow[]} */
+  const channels = banks.slice(0, 50).filter(({ disk }) => disk.recorded !== null).map(({ node, disk }) => {
+    const awaited = [...disk.recording].slice(0, 3).map(({ name }) => name).join(", ");
+    return { node, cells: [`$${disk.inTransit}`, awaited || { text: "all arrived", status: "good" }] };
+  });
+  return [table, { kind: "table", title: "Incoming channels", columns: ["", "recorded", "markers awaited"], rows: channels }];
+};

@@ -153,3 +153,33 @@ export const sentences = {
   expelledAlive: "Times a member heard of its own death and had to join again.",
   crashUnnoticed: "How long a crash went unnoticed, added up over all members.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const members = world.all(Member);
+  const judges = members.slice(0, 8);
+  // Four columns fit. Members about whom there is news come first.
+  const inNews = members.filter(({ node }) => judges.some(({ news }) => news.has(node)));
+  const shown = [...new Set([...inNews, ...members])].slice(0, 4).sort((a, b) => a.id - b.id);
+  /** @type {(judge: Seen<Member>, member: Seen<Member>) => Cell} */
+  const opinion = (judge, member) => {
+    if (judge.node === member.node || isGone(judge)) return { text: "–", status: "muted" };
+    const { status, life } = judge.news.get(member.node) ?? atFirst;
+    if (status === "alive") return status;
+    if (status === "suspect") return { text: status, status: "warning" };
+    if (isGone(member)) return { text: status, status: "good" };
+    return { text: status, status: life === member.disk.life ? "bad" : "muted" };
+  };
+  /** @type {ViewRow[]} */
+  const rows = judges.map((judge) => ({ node: judge.node, cells: shown.map((member) => opinion(judge, member)) }));
+  rows.push({ label: "truth", total: true, cells: shown.map(({ condition }) => (condition === "down" ? "crashed" : condition)) });
+  /** @type {(member: Seen<Member>) => number} */
+  const incarnation = ({ node, news }) => news.get(node)?.incarnation ?? 0;
+  const refuter = members.find((member) => incarnation(member) > 0);
+  const expelled = members.reduce((sum, { disk }) => sum + disk._expelled, 0);
+  return [{
+    kind: "table", title: "Membership list of each node", columns: ["", ...shown.map(({ name }) => name)], rows,
+    ...(refuter && { note: `${refuter.name} refuted a suspicion with incarnation ${incarnation(refuter)}.`, noteStatus: "good" }),
+    ...(expelled > 0 && { note: `Live members that had to rejoin: ${expelled}`, noteStatus: "bad" }),
+  }];
+};

@@ -97,3 +97,20 @@ export const sentences = {
   goneEverywhere: "In the end no replica holds what was deleted.",
   tombstonesKept: "Tombstones that the replicas hold.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const photos = [1, 2, 3];
+  const deletions = world.facts("deleted");
+  /** @type {(replica: Seen<Replica>, photo: number) => Cell} */
+  const cell = ({ node, disk }, photo) => {
+    if (disk.tombstones.has(photo)) return { text: "tombstone", status: "good" };
+    if (!disk.photos.has(photo)) return { text: "deleted", status: "muted" };
+    if (deletions.some((fact) => fact.key === photo && fact.node === node)) return { text: "resurrected", status: "bad" };
+    return deletions.some(({ key }) => key === photo) ? { text: "missed delete", status: "warning" } : "stored";
+  };
+  return [{
+    kind: "table", title: "Contents of each replica", columns: ["", ...photos.map((photo) => `photo ${photo}`)],
+    rows: world.all(Replica).slice(0, 50).map((replica) => ({ node: replica.node, cells: photos.map((photo) => cell(replica, photo)) })),
+  }];
+};

@@ -170,3 +170,32 @@ export const sentences = {
   resultsAborted: "Results that were written and thrown away.",
   resultsHidden: "How long results were written and not yet readable.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const broker = world.first(Broker);
+  if (!broker) return [];
+  const { output, uncommitted, offset, _aborted } = broker.disk;
+  const results = output.entries;
+  /** @type {Cell[]} */
+  const written = results.map(({ record, epoch: { value } }, at) =>
+    ({ term: value, text: record, status: results.findIndex((first) => first.record === record) < at ? "bad" : "plain" }));
+  for (const step of uncommitted) written.push({ term: step.epoch.value, text: step.record, committed: false });
+  const input = Array.from({ length: world.parameters.records }, (_, at) => ({ term: -1, text: at + 1, committed: at < offset }));
+  /** @type {(worker: Seen<Worker>) => ViewRow} */
+  const row = ({ node, state, epoch: { value } }) => {
+    if (value === 0) return { node, cells: ["", { text: state, status: "muted" }] };
+    const own = { term: value, text: `epoch ${value}` };
+    if (state === "fenced") return { node, status: "good", cells: [own, "zombie, fenced"] };
+    const isZombie = state !== "done" && value < broker.disk.epoch.value;
+    return isZombie ? { node, status: "warning", cells: [own, `zombie, ${state}`] } : { node, cells: [own, state] };
+  };
+  return [
+    {
+      kind: "log", title: "Records", owner: broker.node,
+      rows: [{ label: "input", cells: input }, { label: "output", cells: written }],
+      note: _aborted > 0 ? `Committed offset: ${offset}. Aborted results: ${_aborted}.` : `Committed offset: ${offset}.`,
+    },
+    { kind: "table", title: "Workers", rows: world.all(Worker).slice(0, 50).map(row) },
+  ];
+};

@@ -106,3 +106,29 @@ export const sentences = {
   externalConsistency: "A transaction that begins after another has committed gets a higher stamp.",
   waitedOut: "How long shards waited for their stamps to pass.",
 };
+
+/** @type {Views} */
+export const views = (world) => {
+  const shards = world.all(Shard);
+  const committed = world.history.filter(({ outcome }) => outcome === "ok");
+  /** @type {(operation: SeenOperation) => ViewRow} */
+  const row = ({ name, client, number, outcome, begun, ended, result }) => {
+    const label = name === "blocking" ? "block" : "post";
+    const span = `${Math.floor(begun / 1000)}–${ended === null ? "…" : inWords(ended)}`;
+    if (outcome !== "ok") {
+      const shard = shards.find(({ waiting, disk }) => waiting === 1 && disk._lastCalls.get(client) === number);
+      if (!shard) return { label, cells: [span] };
+      return { label, status: "warning", cells: [span, `${inWords(shard.disk.stampUs)}, waits`] };
+    }
+    const before = committed.filter((one) => (one.client === client ? one.number < number : Number(one.ended) <= begun));
+    if (before.length === 0) return { label, cells: [span, inWords(result)] };
+    return { label, status: before.some((one) => one.result >= result) ? "bad" : "good", cells: [span, inWords(result)] };
+  };
+  const rows = world.history.slice(-4).map(row);
+  const { commitWait, uncertainty } = world.parameters;
+  return [{
+    kind: "table", title: "Commits in real-time order", columns: ["", "true time", "timestamp"], rows,
+    ...(commitWait && { note: `Commit wait: 2 × ${inWords(uncertainty)} of uncertainty.` }),
+    ...(rows.some(({ status }) => status === "bad") && { note: "The later commit has the earlier timestamp.", noteStatus: "bad" }),
+  }];
+};
