@@ -21,6 +21,7 @@
 #include "core/protocols/group_transfer/client.h"
 #include "core/protocols/group_transfer/properties.h"
 #include "core/protocols/group_transfer/replica.h"
+#include "core/protocols/group_transfer/views.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::group_transfer {
@@ -69,6 +70,7 @@ struct Protocol {
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return {{"locked", "How long accounts were locked, by group.", locked<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return "transfer " + std::to_string(record.operation.argument);
   }

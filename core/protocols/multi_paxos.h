@@ -21,6 +21,7 @@
 #include "core/protocols/multi_paxos/client.h"
 #include "core/protocols/multi_paxos/properties.h"
 #include "core/protocols/multi_paxos/server.h"
+#include "core/protocols/multi_paxos/views.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::multi_paxos {
@@ -90,6 +91,7 @@ struct Protocol {
     return {{"first_phases", MeterUnit::count, "How often a server asked for promises.",
              first_phases<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Server" || b == "Server";
   }

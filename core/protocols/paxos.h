@@ -24,6 +24,7 @@
 #include "core/protocols/paxos/acceptor.h"
 #include "core/protocols/paxos/properties.h"
 #include "core/protocols/paxos/proposer.h"
+#include "core/protocols/paxos/views.h"
 
 namespace netsplit::paxos {
 
@@ -83,6 +84,7 @@ struct Protocol {
          PropertyKind::finally, all_answered<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Proposer" || b == "Proposer";
   }

@@ -24,6 +24,7 @@
 #include "core/protocols/paxos_commit/coordinator.h"
 #include "core/protocols/paxos_commit/messages.h"
 #include "core/protocols/paxos_commit/shard.h"
+#include "core/protocols/paxos_commit/views.h"
 
 namespace netsplit::paxos_commit {
 
@@ -65,6 +66,7 @@ struct Protocol {
     return atomic_commit::commit_stopwatches<Protocol, Shard>(
         "How long shards held their locks after they had asked in vain for a decision.");
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     if (a == "Acceptor" && b == "Acceptor") return true;
     return a != b && (a != "Client" || b == "Coordinator") && (b != "Client" || a == "Coordinator");

@@ -35,6 +35,7 @@
 #include "core/protocols/raft/properties.h"
 #include "core/protocols/raft/reads.h"
 #include "core/protocols/raft/server.h"
+#include "core/protocols/raft/views.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::raft {
@@ -158,6 +159,7 @@ struct Protocol {
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return {{"leaderless", "How long servers knew of no leader, added up.", leaderless<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Server" || b == "Server";
   }

@@ -25,6 +25,7 @@
 #include "core/protocols/saga/orchestrator.h"
 #include "core/protocols/saga/properties.h"
 #include "core/protocols/saga/service.h"
+#include "core/protocols/saga/views.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::saga {
@@ -76,6 +77,7 @@ struct Protocol {
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return {{"half_done", "How long a saga could be seen half done.", half_done<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b || a == "Service"; }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return record.operation.name == "look" ? "look"

@@ -27,6 +27,7 @@
 #include "core/protocols/three_phase_commit/coordinator.h"
 #include "core/protocols/three_phase_commit/messages.h"
 #include "core/protocols/three_phase_commit/shard.h"
+#include "core/protocols/three_phase_commit/views.h"
 
 namespace netsplit::three_phase_commit {
 
@@ -102,6 +103,7 @@ struct Protocol {
         "How long shards held their locks after they had called the coordinator silent, or "
         "crashed.");
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Coordinator") != (b == "Coordinator") || (a == "Shard" && b == "Shard");
   }

@@ -25,6 +25,7 @@
 #include "core/protocols/two_phase_commit/coordinator.h"
 #include "core/protocols/two_phase_commit/messages.h"
 #include "core/protocols/two_phase_commit/shard.h"
+#include "core/protocols/two_phase_commit/views.h"
 
 namespace netsplit::two_phase_commit {
 
@@ -67,6 +68,7 @@ struct Protocol {
     return atomic_commit::commit_stopwatches<Protocol, Shard>(
         "How long shards held their locks after they had asked in vain for a decision.");
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Coordinator") != (b == "Coordinator") || (a == "Shard" && b == "Shard");
   }

@@ -1,0 +1,138 @@
+// The views that the atomic commit protocols share: the votes, log records and locks of one
+// transaction, and the outcomes of the latest transactions.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/protocols/parts/atomic_commit.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::atomic_commit {
+
+// At how many shards a transaction has got how far.
+struct Progress {
+  Transaction transaction = 0;
+  Outcome told = Outcome::pending;
+  std::int64_t committed = 0;
+  std::int64_t aborted = 0;
+  std::int64_t locked = 0;  // prepared, without an outcome
+
+  bool is_split() const { return committed > 0 && aborted > 0; }
+};
+
+// The transactions in the order in which clients began them.
+template <class Client, class Shard, class P>
+std::vector<Progress> progress_of_all(const View<P>& world) {
+  std::map<Transaction, Progress> logged;
+  world.template for_each<Shard>([&](NodeId, const Shard& shard) {
+    std::map<Transaction, bool> locked;
+    shard.disk.for_each([&](auto record, Transaction transaction) {
+      using Record = decltype(record);
+      Progress& progress = logged[transaction];
+      if (record == Record::prepared) {
+        ++progress.locked;
+        locked[transaction] = true;
+      }
+      if (record != Record::committed && record != Record::aborted) return;
+      ++(record == Record::committed ? progress.committed : progress.aborted);
+      if (locked.erase(transaction) > 0) --progress.locked;
+    });
+  });
+  std::map<NodeId, Transaction> base;
+  world.template for_each<Client>(
+      [&](NodeId id, const Client&) { base.emplace(id, std::ssize(base) * own_numbers); });
+  std::vector<Progress> all;
+  const auto& history = world.history();
+  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+    const Transaction transaction = base[history[i].client] + history[i].number;
+    all.push_back(logged[transaction]);
+    all.back().transaction = transaction;
+    all.back().told = history[i].outcome;
+  }
+  return all;
+}
+
+// The transaction to show in detail: one with two outcomes, one that holds locks, or the latest.
+inline Progress most_notable(const std::vector<Progress>& all) {
+  for (const Progress& one : all)
+    if (one.is_split()) return one;
+  for (const Progress& one : all)
+    if (one.locked > 0) return one;
+  return all.empty() ? Progress{} : all.back();
+}
+
+// The last record of the transaction in a write-ahead log, or its outcome if the log has one.
+template <class Record>
+viz::Cell record_cell(const WriteAheadLog<Record>& log, Transaction transaction) {
+  if (log.has(Record::committed, transaction)) return viz::good(viz::entry(-1, "commit"));
+  const Record last = log.of(transaction);
+  if (last == Record::none) return viz::muted("–");
+  if (last == Record::aborted) return viz::warning(viz::entry(-1, "abort"));
+  if (last == Record::prepared) return viz::entry(-1, "prepare", false);
+  if constexpr (requires { Record::pre_committed; }) {
+    if (last == Record::pre_committed) return viz::entry(-1, "pre-commit");
+  }
+  return viz::entry(-1, "begin", false);
+}
+
+inline viz::DataView& add_transaction_table(const Progress& shown, viz::Views& views) {
+  return views.table(
+      shown.transaction == 0 ? "Transaction" : "Transaction " + std::to_string(shown.transaction),
+      {"", "vote", "log", "lock"});
+}
+
+// Adds a row for each shard. A log does not tell a no vote from an abort that came before the
+// request, so no votes are taken from the messages of type `Refusal`.
+template <class Shard, class Refusal, class P>
+void add_shards(const View<P>& world, const Progress& shown, const viz::Views& views,
+                viz::DataView& table) {
+  std::map<NodeId, bool> refused;
+  viz::for_each_event<Refusal>(world, views, EventKind::send, [&](const Event& event, Refusal m) {
+    if (m.transaction == shown.transaction) refused[event.node] = true;
+  });
+  world.template for_each<Shard>([&](NodeId id, const Shard& shard) {
+    using Record = decltype(shard.disk.of(0));
+    const Record last = shard.disk.of(shown.transaction);
+    viz::Row& row = table.row(id);
+    if (shard.disk.has(Record::prepared, shown.transaction)) {
+      row.add("yes");
+    } else {
+      row.add(refused.contains(id) ? viz::warning("no") : viz::muted("–"));
+    }
+    row.add(record_cell(shard.disk, shown.transaction));
+    if (shown.is_split() && last == Record::aborted) row.status = viz::Status::bad;
+    if (shard.lock.held_by(shown.transaction)) {
+      row.add(shard.blocked() ? viz::bad("blocked") : viz::Cell("held"));
+    } else if (last != Record::none && last != Record::committed && last != Record::aborted) {
+      row.add(viz::warning("in the log"));  // it is down, and will take the lock again
+    } else {
+      row.add(viz::muted(shard.lock.held() ? "–" : "free"));
+    }
+  });
+}
+
+inline void add_outcomes(const std::vector<Progress>& all, std::size_t rows, viz::Views& views) {
+  viz::DataView& table = views.table("Outcomes", {"", "at the shards", "client sees"});
+  for (std::size_t i = all.size() - std::min(all.size(), rows); i < all.size(); ++i) {
+    const Progress& one = all[i];
+    viz::Row& row = table.row("#" + std::to_string(one.transaction));
+    if (one.is_split()) {
+      row.add("commit and abort").status = viz::Status::bad;
+    } else if (one.locked > 0) {
+      row.add(std::to_string(one.locked) + " undecided");
+    } else if (one.committed + one.aborted == 0) {
+      row.add(viz::muted("–"));
+    } else {
+      row.add(one.committed > 0 ? "committed" : "aborted");
+    }
+    if (one.told == Outcome::pending) row.add(viz::muted("waiting"));
+    if (one.told == Outcome::unknown) row.add(viz::warning("unknown"));
+    if (one.told == Outcome::ok) row.add("committed");
+    if (one.told == Outcome::failed) row.add("aborted");
+  }
+}
+
+}  // namespace netsplit::atomic_commit

@@ -1,0 +1,128 @@
+// What the window shows: what became of each ballot, and what the acceptors remember.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+#include "core/protocols/paxos/acceptor.h"
+#include "core/protocols/paxos/proposer.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::paxos {
+
+inline constexpr std::size_t listed_ballots_max = 4;
+
+inline viz::Cell ballot_cell(Epoch ballot) {
+  if (ballot == Epoch{}) return viz::muted("–");
+  return viz::entry(ballot.value, std::to_string(ballot.value));
+}
+
+// What the messages and facts tell of a ballot.
+struct BallotSummary {
+  NodeId proposer;
+  std::int64_t value = 0;  // 0 in phase 1
+  std::int64_t chosen = 0;
+  std::int64_t votes = 0;
+  Epoch preempted_by;
+};
+
+template <class P>
+std::map<Epoch, BallotSummary> summarize_ballots(const View<P>& world, const viz::Views& views,
+                                                 std::int64_t acceptors) {
+  std::map<Epoch, BallotSummary> ballots;
+  viz::for_each_event<Prepare>(world, views, EventKind::send, [&](const Event& event, Prepare m) {
+    ballots[m.ballot].proposer = event.node;
+  });
+  viz::for_each_event<Accept>(world, views, EventKind::send, [&](const Event& event, Accept m) {
+    ballots[m.ballot].proposer = event.node;
+    ballots[m.ballot].value = m.value;
+  });
+  viz::for_each_event<Refused>(world, views, EventKind::send, [&](const Event&, Refused m) {
+    Epoch& by = ballots[m.ballot].preempted_by;
+    if (by == Epoch{}) by = m.promised;
+  });
+  const Facts::List& accepted = world.facts().of("accepted");
+  for (std::int64_t i = 0; i < accepted.size(); ++i) {
+    BallotSummary& ballot = ballots[Epoch{accepted[i].key}];
+    ballot.votes = world.facts().count_like(accepted[i]);
+    if (ballot.chosen == 0) ballot.value = accepted[i].value;
+    if (2 * ballot.votes > acceptors) ballot.chosen = accepted[i].value;
+  }
+  return ballots;
+}
+
+inline void add_ballots(const std::map<Epoch, BallotSummary>& ballots, std::int64_t acceptors,
+                        viz::DataView& table) {
+  std::size_t left = ballots.size();
+  std::int64_t chosen = 0;
+  for (const auto& [number, ballot] : ballots) {
+    if (chosen == 0) chosen = ballot.chosen;
+    if (left-- > listed_ballots_max && ballot.chosen == 0) continue;
+    viz::Row& row = table.row(ballot.proposer, {ballot_cell(number)});
+    row.add(ballot.value == 0 ? viz::muted("–") : viz::number(ballot.value));
+    if (ballot.chosen != 0) {
+      row.add("chosen").status = ballot.chosen == chosen ? viz::Status::good : viz::Status::bad;
+    } else if (ballot.preempted_by != Epoch{}) {
+      row.add(viz::warning("preempted by " + std::to_string(ballot.preempted_by.value)));
+    } else if (ballot.value == 0) {
+      row.add(viz::muted("phase 1"));
+    } else {
+      row.add("accepted by " + std::to_string(ballot.votes) + "/" + std::to_string(acceptors));
+    }
+  }
+}
+
+template <class P>
+void add_acceptors(const View<P>& world, viz::Views& views) {
+  viz::DataView& table = views.table(
+      world.params().save ? "Acceptors (saved on disk)" : "Acceptors (not saved on disk)",
+      {"", "promised", "accepted", "value"});
+  const Facts::List& accepted = world.facts().of("accepted");
+  std::map<NodeId, const EstablishedFact*> forgotten;
+  if (!world.params().save) {
+    viz::for_each_event<Promise>(world, views, EventKind::send, [&](const Event& event, Promise m) {
+      for (auto i = world.facts().before("accepted", m.voted.value + 1); i < accepted.size(); ++i) {
+        if (accepted[i].node == event.node && accepted[i].event < event.index)
+          forgotten[event.node] = &accepted[i];
+      }
+    });
+    for (std::int64_t i = 0; i < accepted.size(); ++i) {
+      const Acceptor* acceptor = world.template as<Acceptor>(accepted[i].node);
+      if (acceptor != nullptr && acceptor->disk.voted.value < accepted[i].key)
+        forgotten[accepted[i].node] = &accepted[i];
+    }
+  }
+  world.template for_each<Acceptor>([&](NodeId id, const Acceptor& acceptor) {
+    const Acceptor::Disk& disk = acceptor.disk;
+    viz::Row& row = table.row(id, {ballot_cell(disk.promised), ballot_cell(disk.voted),
+                                   disk.value == 0 ? viz::muted("–") : viz::number(disk.value)});
+    if (!forgotten.contains(id)) return;
+    row.status = viz::Status::bad;
+    table.say(world.name(id) + " forgot that it accepted " + std::to_string(forgotten[id]->value) +
+                  " in ballot " + std::to_string(forgotten[id]->key) + ".",
+              row.status);
+  });
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  std::int64_t acceptors = 0;
+  world.template for_each<Acceptor>([&](NodeId, const Acceptor&) { ++acceptors; });
+  viz::DataView& table = views.table("Ballots", {"proposer", "ballot", "value", "result"});
+  add_ballots(summarize_ballots(world, views, acceptors), acceptors, table);
+  world.template for_each<Proposer>([&](NodeId id, const Proposer& proposer) {
+    const bool adopted = proposer.proposed != 0 && proposer.proposed == proposer.voted_value;
+    if (adopted && proposer.proposed != proposer.wanted) {
+      table.say(world.name(id) + " wanted " + std::to_string(proposer.wanted) + ", but adopted " +
+                    std::to_string(proposer.proposed) + " from a promise.",
+                viz::Status::good);
+    }
+    viz::for_each_timer<TryAgain>(world, id, [&](TryAgain, const viz::Cell& left) {
+      table.row(id, {"backoff", "", left}).total = true;
+    });
+  });
+  add_acceptors(world, views);
+}
+
+}  // namespace netsplit::paxos

@@ -1,0 +1,331 @@
+// What the window shows beside the logs: votes, configurations, leases and the clients' requests.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/raft/log_view.h"
+#include "core/protocols/raft/server.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::raft {
+
+inline std::string in_ms(Time duration_us) {
+  return std::to_string(duration_us / milliseconds(1)) + " ms";
+}
+
+inline void append_name(std::string& names, const std::string& name) {
+  names += names.empty() ? name : " " + name;
+}
+
+// Whether all servers that are up have voted in the newest term, and no candidate has won.
+inline bool is_split_vote(const RunView& world, const std::vector<Listed>& servers, Epoch term) {
+  std::int32_t candidates = 0;
+  for (const Listed& one : servers) {
+    const Server& server = *one.server;
+    if (world.condition(one.id) != Condition::up || server.voteless.value) continue;
+    if (server.disk.term != term || server.disk.voted_for == nobody || one.leads()) return false;
+    if (server.state != Server::State::candidate) continue;
+    ++candidates;
+    Tally tally(server.configuration);
+    for (const auto& [id, voter] : servers)
+      tally.count(id, voter->disk.term == term && voter->disk.voted_for == one.id);
+    if (tally.is_majority()) return false;
+  }
+  return candidates > 1 && servers.size() < listed_servers_max;
+}
+
+// A server that forgets its vote keeps no sign of that, so earlier votes come from its messages.
+template <class P>
+void add_votes(const View<P>& world, const std::vector<Listed>& servers, viz::Views& views) {
+  const bool saves = world.params().save_vote;
+  viz::DataView& table = views.table(saves ? "Votes (saved on disk)" : "Votes (not saved on disk)",
+                                     {"", "term", "voted for", "election timer"});
+  std::map<NodeId, std::set<NodeId>> granted;  // in the voter's current term
+  viz::for_each_event<Vote>(world, views, EventKind::send, [&](const Event& event, Vote m) {
+    const Server* voter = world.template as<Server>(event.node);
+    if (voter == nullptr || m.pre || m.term != voter->disk.term) return;
+    const NodeId choice = voter->disk.voted_for;
+    if (m.granted) granted[event.node].insert(event.peer);
+    if (m.granted || choice == nobody || choice == event.peer) return;
+    table.say(world.name(event.node) + " refused " + world.name(event.peer) +
+                  ": it has voted for " + world.name(choice) + " in this term.",
+              viz::Status::good);
+  });
+  Epoch newest;
+  for (const Listed& one : servers) {
+    const Server::Disk& disk = one.server->disk;
+    newest = std::max(newest, disk.term);
+    const bool lost = !saves && world.condition(one.id) == Condition::down;
+    std::set<NodeId>& choices = granted[one.id];
+    if (disk.voted_for != nobody) choices.insert(disk.voted_for);
+    std::string names;
+    for (const NodeId choice : choices) append_name(names, world.name(choice));
+    viz::Row& row =
+        table.row(one.id, {viz::entry(disk.term.value, std::to_string(disk.term.value))});
+    if (choices.empty()) {
+      row.add(viz::muted("–"));
+    } else if (lost || disk.voted_for == nobody) {
+      row.add(viz::warning("forgot " + names));
+    } else {
+      row.add(names);
+    }
+    if (choices.size() > 1) {
+      row.status = viz::Status::bad;
+      table.say(world.name(one.id) + " forgot its vote in a crash and voted again.", row.status);
+    }
+    if (one.leads()) {
+      row.add(viz::muted("leader"));
+      continue;
+    }
+    viz::for_each_timer<ElectionTimeout>(
+        world, one.id, [&](ElectionTimeout, viz::Cell left) { row.add(std::move(left)); });
+  }
+  if (is_split_vote(world, servers, newest))
+    table.say("Split vote: no candidate has a majority.", viz::Status::bad);
+}
+
+// When each server last received AppendEntries or a response to it.
+template <class P>
+void add_contact(const View<P>& world, const std::vector<Listed>& servers, viz::Views& views) {
+  viz::DataView& table = views.table("Heartbeats", {"", "last received", ""});
+  std::map<NodeId, Time> heard_us;
+  const auto hear = [&](const Event& event, const auto&) {
+    heard_us[event.node] = std::max(heard_us[event.node], event.at_us);
+  };
+  viz::for_each_event<AppendEntries>(world, views, EventKind::deliver, hear);
+  viz::for_each_event<Appended>(world, views, EventKind::deliver, hear);
+  for (const Listed& one : servers) {
+    viz::Row& row = table.row(one.id, {viz::muted("–")});
+    if (heard_us.contains(one.id)) row.cells[0] = in_ms(world.now_us() - heard_us[one.id]) + " ago";
+    if (has_stepped_down(world.facts(), one)) row.add("stepped down").status = viz::Status::good;
+    if (one.server->state == Server::State::follower && one.server->leader != nobody)
+      row.add("follows " + world.name(one.server->leader));
+    if (!one.leads()) continue;
+    row.add(one.server->unanswered ? "no quorum" : "leader");
+    if (!one.server->unanswered) continue;
+    row.status = viz::Status::bad;
+    table.say(world.name(one.id) + " hears no majority, but keeps sending heartbeats.", row.status);
+  }
+}
+
+inline std::string majority_of(std::int64_t voters) {
+  return std::to_string(voters / 2 + 1) + "/" + std::to_string(voters);
+}
+
+// Whether a majority of one configuration and a majority of the other can have no server in common.
+inline bool can_be_disjoint(const Configuration& one, const Configuration& other,
+                            std::int64_t servers) {
+  if (one.joint != nobody || other.joint != nobody) return false;
+  std::int64_t in_either = servers;
+  for (const NodeId id : one.outside) in_either -= other.has(id) ? 0 : 1;
+  const std::int64_t needed =
+      (servers - std::ssize(one.outside)) / 2 + (servers - std::ssize(other.outside)) / 2 + 2;
+  return needed <= in_either;
+}
+
+// The configuration by which each leader and candidate counts. Requires: all servers are listed.
+inline void add_configurations(const RunView& world, const std::vector<Listed>& servers,
+                               viz::Views& views) {
+  viz::DataView& table = views.table("Configuration", {"used by", "voters", "majority"});
+  std::vector<const Configuration*> shown;
+  for (const auto& [id, server] : servers) {
+    if (server->state == Server::State::follower) continue;
+    const Configuration& own = server->configuration;
+    std::string voters;
+    for (const Listed& one : servers) {
+      if (own.has(one.id))
+        append_name(voters, (one.id == own.joint ? "±" : "") + world.name(one.id));
+    }
+    const std::int64_t count = std::ssize(servers) - std::ssize(own.outside);
+    std::string majority = majority_of(count);
+    if (own.joint != nobody) {
+      majority += " & " + majority_of(count + (own.outside.contains(own.joint) ? 1 : -1));
+      if (table.note.empty()) table.say("Joint consensus needs the old and the new majority.");
+    }
+    viz::Row& row = table.row(id, {voters, majority});
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+      if (!can_be_disjoint(own, *shown[i], std::ssize(servers))) continue;
+      row.status = table.rows[i].status = viz::Status::bad;
+      table.say("These majorities need not overlap.", row.status);
+    }
+    shown.push_back(&own);
+  }
+}
+
+template <class P>
+void add_leases(const View<P>& world, const std::vector<Listed>& servers, viz::Views& views) {
+  viz::DataView& table = views.table("Leader leases");
+  Epoch newest;  // of a leader
+  for (const Listed& one : servers)
+    if (one.leads()) newest = std::max(newest, one.server->disk.term);
+  for (const Listed& one : servers) {
+    const Server& server = *one.server;
+    viz::Row& row = table.row(
+        one.id, {viz::entry(server.disk.term.value, std::to_string(server.disk.term.value))});
+    const auto add_left = [&](auto, viz::Cell left) { row.add(std::move(left)); };
+    if (!one.leads()) {
+      row.add(server.promised.value ? viz::Cell("will not vote") : viz::muted("may vote"));
+      if (server.promised.value) viz::for_each_timer<LeaderSilent>(world, one.id, add_left);
+      continue;
+    }
+    const bool leased = server.office.value.lease_end_us > world.monotonic(one.id);
+    row.add(leased ? "lease" : "no lease");
+    if (leased) viz::for_each_timer<LeaseOver>(world, one.id, add_left);
+    if (server.disk.term < newest) row.status = leased ? viz::Status::bad : viz::Status::good;
+  }
+}
+
+// The writes that the server with the highest commit index has applied.
+template <class P>
+void add_applied(const View<P>& world, const std::vector<Listed>& servers, viz::Views& views) {
+  const Listed* ahead = &servers.front();
+  for (const Listed& one : servers)
+    if (one.server->commit > ahead->server->commit) ahead = &one;
+  viz::DataView& table = views.table("Applied writes", {"request", "index", "command"});
+  table.owner = ahead->id;
+  const Log<Entry>& log = ahead->server->disk.log;
+  const LogIndex last = std::min(ahead->server->commit, log.last());
+  std::map<std::pair<NodeId, std::uint32_t>, std::int32_t> copies;
+  for (auto i = std::max(log.first(), LogIndex{last.value - listed_entries_max}); i <= last;
+       i = i.next()) {
+    const Entry& entry = log[i];
+    if (entry.kind != Kind::write) continue;
+    const bool again = ++copies[{entry.client, entry.serial}] > 1;
+    if (again && world.params().sessions) continue;
+    viz::Row& row =
+        table.row(world.name(entry.client) + " #" + std::to_string(entry.serial),
+                  {viz::number(i.value), "write " + std::to_string(entry.value.value_or(0))});
+    if (again) row.add("applied again").status = viz::Status::bad;
+  }
+  if (!world.params().sessions) return;
+  std::set<std::pair<NodeId, std::uint32_t>> answered;
+  viz::for_each_event<Answer>(world, views, EventKind::send, [&](const Event& event, Answer m) {
+    const std::pair request{event.peer, m.serial};
+    if (answered.insert(request).second || !copies.contains(request)) return;
+    table.say("The retry of " + world.name(event.peer) + " #" + std::to_string(m.serial) +
+                  " was answered from the session, not applied again.",
+              viz::Status::good);
+  });
+}
+
+// The acknowledged write that a read must have seen but did not, if there is one.
+inline const OperationRecord* missed_write(const RunView& world, const OperationRecord& read) {
+  const auto& history = world.history();
+  const OperationRecord* latest = nullptr;
+  Time possible_until_us = -1;  // the end of the last write of the value that was read
+  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+    const OperationRecord& write = history[i];
+    if (write.operation.name != "write" || write.invoked_us > read.completed_us) continue;
+    const bool done = write.outcome == Outcome::ok;
+    if (write.operation.argument == read.result) {
+      possible_until_us = std::max(possible_until_us, done ? write.completed_us : never_us);
+    } else if (done && write.completed_us < read.invoked_us) {
+      latest = &write;
+    }
+  }
+  return latest != nullptr && possible_until_us < latest->invoked_us ? latest : nullptr;
+}
+
+inline void add_requests(const RunView& world, const std::vector<Listed>& servers, Time limit_us,
+                         std::int64_t rows, viz::Views& views) {
+  viz::DataView& table = views.table("Latest requests");
+  for (const Listed& one : servers) {
+    if (one.server->office.value.readers.empty()) continue;
+    table.say(world.name(one.id) + " delays the read until a majority confirms its leadership.",
+              viz::Status::good);
+  }
+  const auto& history = world.history();
+  for (auto i = std::max(history.first(), history.size() - rows); i < history.size(); ++i) {
+    const OperationRecord& request = history[i];
+    const bool reads = request.operation.name == "read";
+    viz::Row& row = table.row(
+        request.client, {reads ? "read" : "write " + std::to_string(request.operation.argument)});
+    const bool pending = request.outcome == Outcome::pending;
+    if (request.outcome != Outcome::ok) {
+      row.add(pending ? viz::muted("waiting") : viz::warning("unknown"));
+    } else if (!reads) {
+      row.add("OK");
+    } else {
+      row.add(request.result == nothing ? "nothing" : "→ " + std::to_string(request.result));
+      if (const OperationRecord* missed = missed_write(world, request)) {
+        row.status = viz::Status::bad;
+        table.say("Stale read: write " + std::to_string(missed->operation.argument) +
+                      " was already acknowledged.",
+                  row.status);
+      }
+    }
+    const Time took_us = (pending ? world.now_us() : request.completed_us) - request.invoked_us;
+    row.add(limit_us > 0 ? viz::bar(took_us, limit_us, in_ms(took_us)) : in_ms(took_us));
+    if (limit_us > 0 && took_us > limit_us) row.status = viz::Status::bad;
+  }
+}
+
+// Names a leadership transfer while the term that it begins is the successor's latest.
+template <class P>
+void explain_hand_over(const View<P>& world, const viz::Views& views, viz::DataView& grid) {
+  viz::for_each_event<TimeoutNow>(
+      world, views, EventKind::send, [&](const Event& event, TimeoutNow m) {
+        const Server* successor = world.template as<Server>(event.peer);
+        if (successor == nullptr || successor->disk.term > m.term.next()) return;
+        grid.say("Leadership transfer: " + world.name(event.node) + " sent TimeoutNow to " +
+                     world.name(event.peer) + ".",
+                 viz::Status::good);
+      });
+}
+
+inline void add_term_plot(const std::vector<Listed>& servers, viz::Views& views) {
+  viz::DataView& plot = views.plot("Current term");
+  for (const auto& [id, server] : servers) plot.series(id, server->disk.term.value);
+}
+
+inline void add_size_plot(const std::vector<Listed>& servers, const Params& params,
+                          viz::Views& views) {
+  viz::DataView& plot = views.plot("Entries in the log");
+  for (const auto& [id, server] : servers) plot.series(id, std::ssize(server->disk.log.entries));
+  if (params.log_limit != Params{}.log_limit) plot.series("limit", params.log_limit).limit = true;
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  std::vector<Listed> servers;
+  bool all_listed = true;
+  bool reconfigured = false;
+  world.template for_each<Server>([&](NodeId id, const Server& server) {
+    if (server.state == Server::State::leader) views.leaders.push_back(id);
+    reconfigured |= !server.configuration.outside.empty() || server.configuration.joint != nobody;
+    all_listed = servers.size() < listed_servers_max;
+    if (all_listed) servers.push_back({id, &server});
+    if (!all_listed && server.state == Server::State::leader) servers.back() = {id, &server};
+  });
+  // Unless the scenario chooses, the parameters tell which views matter.
+  const auto shows = [&](const char* name, bool by_default) {
+    return views.wants(name) && (by_default || !views.chosen.empty()) && !servers.empty();
+  };
+  const Params& params = world.params();
+  const bool leases = params.reads == Reads::lease;
+  if (shows("votes", !params.save_vote)) add_votes(world, servers, views);
+  if (shows("leases", leases)) add_leases(world, servers, views);
+  if (shows("logs", !leases)) {
+    add_logs(world, servers, views);
+    viz::DataView& grid = views.all.back();
+    if (grid.note.empty()) explain_hand_over(world, views, grid);
+    if (grid.note.empty() && !all_listed) grid.say("Not all servers are shown.");
+  }
+  if (shows("heartbeats", false)) add_contact(world, servers, views);
+  if (shows("configuration", reconfigured || params.membership.spares > 0) && all_listed)
+    add_configurations(world, servers, views);
+  if (shows("applied", !params.sessions)) add_applied(world, servers, views);
+  if (shows("terms", params.terms_limit != Params{}.terms_limit)) add_term_plot(servers, views);
+  if (shows("log_size", params.snapshot_after > 0 || params.log_limit != Params{}.log_limit))
+    add_size_plot(servers, params, views);
+  const bool alone = views.all.size() < 2;
+  if (shows("requests", alone || params.answer_limit_us > 0))
+    add_requests(world, servers, params.answer_limit_us, alone ? 3 : 2, views);
+}
+
+}  // namespace netsplit::raft
