@@ -28,6 +28,7 @@
 
 #include "core/protocols/anti_entropy/properties.h"
 #include "core/protocols/anti_entropy/replica.h"
+#include "core/protocols/anti_entropy/views.h"
 
 namespace netsplit::anti_entropy {
 
@@ -98,6 +99,7 @@ struct Protocol {
     return {
         {"behind", "How long replicas lacked a newer version that another had.", behind<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

@@ -30,6 +30,7 @@
 
 #include "core/protocols/gossip/peer.h"
 #include "core/protocols/gossip/properties.h"
+#include "core/protocols/gossip/views.h"
 
 namespace netsplit::gossip {
 
@@ -75,6 +76,7 @@ struct Protocol {
          useless_contacts<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };
 
 }  // namespace netsplit::gossip

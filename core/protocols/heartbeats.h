@@ -23,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/sim/data_views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
@@ -222,6 +223,65 @@ bool is_wrong(const View<P>& view, NodeId id) {
   return wrong_about(view, id, true) != nobody;
 }
 
+// The node that relayed the newest heartbeat of `other` to `id`, or nobody if it came directly.
+template <class P>
+NodeId relay_of(const View<P>& world, const viz::Views& views, NodeId id, NodeId other) {
+  const std::int64_t beats = world.template as<Peer>(id)->others.at(other).beats;
+  NodeId first = nobody;
+  viz::for_each_event<Heartbeat>(
+      world, views, EventKind::deliver, [&](const Event& event, const Heartbeat& m) {
+        if (first != nobody || event.node != id || !m.counts.contains(other)) return;
+        if (beats > 0 && m.counts.at(other) == beats) first = event.peer;
+      });
+  return first == other ? nobody : first;
+}
+
+template <class P>
+viz::Cell opinion_of(const View<P>& world, const viz::Views& views, NodeId id, NodeId other) {
+  const Peer& peer = *world.template as<Peer>(id);
+  if (!runs(world, id) || !peer.others.contains(other)) return viz::muted("–");
+  if (peer.suspects(other) && !peer.others.at(other).silent) return viz::warning("one-way");
+  if (peer.suspects(other))
+    return runs(world, other) ? viz::bad("suspects") : viz::good("suspects");
+  if (!runs(world, other)) return viz::warning("trusts");
+  const NodeId relay = world.params().pass_on ? relay_of(world, views, id, other) : nobody;
+  return relay == nobody ? viz::Cell("trusts") : viz::good("via " + world.name(relay));
+}
+
+// What the window shows: each node's opinion of each other node, and the first node's timeouts.
+// Larger clusters get a plot.
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  constexpr std::size_t matrix_max = 4;
+  std::vector<NodeId> peers;
+  std::int64_t wrong = 0;
+  world.template for_each<Peer>([&](NodeId id, const Peer&) {
+    peers.push_back(id);
+    wrong += wrong_about(world, id, false) == nobody ? 0 : 1;
+  });
+  if (peers.empty() || peers.size() > matrix_max) {
+    views.plot("Nodes that suspect a live node").series("nodes", wrong);
+    return;
+  }
+  viz::DataView& matrix = views.table("Failure detector", {""});
+  for (const NodeId id : peers) {
+    matrix.columns.push_back("about " + world.name(id));
+    viz::Row& row = matrix.row(id);
+    for (const NodeId other : peers) row.add(opinion_of(world, views, id, other));
+  }
+  if (wrong > 0) matrix.say("False suspicion: a suspected node is up.", viz::Status::bad);
+  viz::DataView& timeouts = views.table("Heartbeat timeouts");
+  timeouts.owner = peers[0];
+  if (!runs(world, peers[0])) return;
+  for (const auto& [id, other] : world.template as<Peer>(peers[0])->others) {
+    viz::Row& row = timeouts.row(id, {viz::countdown(0, world.params().timeout_us)});
+    viz::for_each_timer<Silence>(world, peers[0], [&](Silence timer, const viz::Cell& left) {
+      if (timer.of == row.node) row.cells[0] = left;
+    });
+    if (other.deaf_to_me) row.add("does not hear " + world.name(peers[0]));
+  }
+}
+
 struct Protocol {
   using Message = heartbeats::Message;
   using Timer = heartbeats::Timer;
@@ -264,6 +324,7 @@ struct Protocol {
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return {{"wrong", "How long nodes were wrong about who is up.", is_wrong<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };
 
 }  // namespace netsplit::heartbeats

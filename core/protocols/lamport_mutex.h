@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/sim/data_views.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
 
@@ -171,6 +172,7 @@ struct Protocol;
 inline Verdict one_inside(const View<Protocol>& view);
 inline Verdict in_order(const View<Protocol>& view);
 inline Verdict all_served(const View<Protocol>& view);
+inline void add_views(const View<Protocol>& world, viz::Views& views);
 
 struct Protocol {
   using Message = lamport_mutex::Message;
@@ -203,6 +205,7 @@ struct Protocol {
         {"all_served", "Every request is granted in the end.", PropertyKind::finally, all_served},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord&, NodeNames) { return "enter"; }
 };
 
@@ -270,6 +273,57 @@ inline Verdict all_served(const View<Protocol>& view) {
       verdict = violated(view.name(id) + " asked and has not been inside.", {id});
   });
   return verdict;
+}
+
+// Puts the sender's clock at each message of type M in the space-time diagram.
+template <class M>
+void add_stamps(const View<Protocol>& world, viz::Views& views) {
+  viz::for_each_event<M>(world, views, EventKind::send, [&](const Event& event, const M& m) {
+    views.stamps.push_back({event.index, viz::number(m.clock)});
+  });
+}
+
+// What the window shows: the requests that each process knows of, in the order that it assumes.
+inline void add_views(const View<Protocol>& world, viz::Views& views) {
+  views.own_logical_clocks = true;
+  add_stamps<Request>(world, views);
+  add_stamps<Answer>(world, views);
+  add_stamps<Release>(world, views);
+  const bool breaks_ties = world.params().mistake != Mistake::ignores_ties;
+  std::int64_t inside = 0;
+  world.for_each<Process>([&](NodeId, const Process& process) {
+    inside += process.disk.state == Process::State::inside ? 1 : 0;
+  });
+  viz::DataView& queues = views.add(viz::Kind::queue, "Request queues, by Lamport timestamp");
+  world.for_each<Process>([&](NodeId id, const Process& process) {
+    const Process::Disk& disk = process.disk;
+    // Without a tie-break, a process takes its own request for the earlier one.
+    std::set<std::pair<std::int64_t, NodeId>> requests;
+    if (disk.stamp != 0) requests.emplace(disk.stamp, breaks_ties ? id : nobody);
+    for (const auto& [other, stamp] : disk.open)
+      if (stamp != 0) requests.emplace(stamp, other);
+    const bool entered = disk.state == Process::State::inside;
+    viz::Row& row = queues.row(id);
+    std::int64_t previous = 0;
+    for (const auto& [stamp, rank] : requests) {
+      const NodeId owner = rank == nobody ? id : rank;
+      row.add(viz::entry(owner.value, std::to_string(stamp) + " · " + world.name(owner),
+                         entered && owner == id));
+      if (std::exchange(previous, stamp) != stamp) continue;
+      queues.say(breaks_ties ? "Equal timestamps: the process order breaks the tie."
+                             : "Equal timestamps, and no tie-break.",
+                 breaks_ties ? viz::Status::good : viz::Status::bad);
+    }
+    if (entered) {
+      row.note = "in the critical section";
+      row.status = inside > 1 ? viz::Status::bad : viz::Status::good;
+    } else if (disk.state == Process::State::asking) {
+      row.note = "waiting, replies: " + std::to_string(disk.answered.size()) + "/" +
+                 std::to_string(world.node_count() - 1);
+    } else {
+      row.note = "idle";
+    }
+  });
 }
 
 }  // namespace netsplit::lamport_mutex

@@ -27,6 +27,7 @@
 #include "core/protocols/partitioned_log/consumer.h"
 #include "core/protocols/partitioned_log/partition.h"
 #include "core/protocols/partitioned_log/properties.h"
+#include "core/protocols/partitioned_log/views.h"
 
 namespace netsplit::partitioned_log {
 
@@ -84,6 +85,7 @@ struct Protocol {
          fullest_partition},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     if (a == "Producer" || b == "Producer") return a == "Partition" || b == "Partition";
     return (a == "Consumer") != (b == "Consumer");

@@ -25,6 +25,7 @@
 
 #include "core/protocols/payments/branch.h"
 #include "core/protocols/payments/properties.h"
+#include "core/protocols/payments/views.h"
 
 namespace netsplit::payments {
 
@@ -76,6 +77,7 @@ struct Protocol {
              "Money that is too much, or too little, or spent without being there.",
              money_wrong<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord& record, NodeNames) {
     const Operation& pay = record.operation;
     return "pay " + std::to_string(pay.argument) + " from " + std::to_string(pay.key) + " to " +

@@ -33,6 +33,7 @@
 #include "core/protocols/quorum_register/client.h"
 #include "core/protocols/quorum_register/properties.h"
 #include "core/protocols/quorum_register/replica.h"
+#include "core/protocols/quorum_register/views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/stale_reads.h"
 
@@ -103,6 +104,7 @@ struct Protocol {
          stale_reads<Protocol>},
     };
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

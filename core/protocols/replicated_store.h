@@ -24,6 +24,7 @@
 #include "core/protocols/replicated_store/client.h"
 #include "core/protocols/replicated_store/properties.h"
 #include "core/protocols/replicated_store/replica.h"
+#include "core/protocols/replicated_store/views.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::replicated_store {
@@ -82,6 +83,7 @@ struct Protocol {
     return {
         {"behind", "How long replicas lacked a post that was stored elsewhere.", behind<Protocol>}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/sim/data_views.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
 
@@ -161,6 +162,7 @@ inline Verdict no_false_conflict(const View<Protocol>& view);
 // Sometimes: a region holds two versions.
 inline Verdict conflict_seen(const View<Protocol>& view);
 inline std::int64_t conflicts(const View<Protocol>& view);
+inline void add_views(const View<Protocol>& world, viz::Views& views);
 
 struct Protocol {
   using Message = vector_conflict::Message;
@@ -191,6 +193,7 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {{"conflicts", MeterUnit::count, "How often a region found a conflict.", conflicts}};
   }
+  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return "write " + std::to_string(record.operation.argument);
   }
@@ -248,6 +251,63 @@ inline Verdict conflict_seen(const View<Protocol>& view) {
                    {id});
   });
   return verdict;
+}
+
+// What regions compare versions by.
+inline viz::Cell stamp_of(Compare compare, const Version& version) {
+  if (compare == Compare::wall_clock) return format_time_for_people(version.wall_us);
+  if (compare == Compare::lamport) return viz::number(version.lamport);
+  return viz::vector({version.vector.begin(), version.vector.end()});
+}
+
+// A write is lost if a region dropped it for a version whose writer had not seen it.
+inline void add_fate(const View<Protocol>& world, const WriteId& write, viz::Row& row) {
+  bool held = false, sibling = false, lost = false;
+  world.for_each<Region>([&](NodeId, const Region& region) {
+    bool covered = !region.disk.known.value.contains(write);
+    for (const Version& version : region.disk.versions) {
+      const bool same = version.id.value == write;
+      held |= same;
+      sibling |= same && region.disk.versions.size() > 1;
+      covered |= same || version.known.value.contains(write);
+    }
+    lost |= !covered;
+  });
+  if (lost || sibling) {
+    row.add(lost ? "lost" : "concurrent").status = lost ? viz::Status::bad : viz::Status::good;
+  } else {
+    row.add(held ? viz::Cell("current") : viz::muted("superseded"));
+  }
+}
+
+// What the window shows: the versions that each region holds, and what became of recent writes.
+inline void add_views(const View<Protocol>& world, viz::Views& views) {
+  constexpr std::size_t writes_shown = 4;
+  const Compare compare = world.params().compare;
+  const char* stamp = compare == Compare::vector ? "vector" : "timestamp";
+  views.own_logical_clocks = true;
+  if (!views.wants("versions")) return;
+  viz::DataView& held = views.table("Stored versions", {"region", "value", stamp});
+  world.for_each<Region>([&](NodeId id, const Region& region) {
+    if (region.disk.versions.empty()) held.row(id, {viz::muted("empty")});
+    for (const Version& version : region.disk.versions) {
+      viz::Row& row = &version == region.disk.versions.data() ? held.row(id) : held.row("sibling");
+      row.add(viz::number(version.value)).add(stamp_of(compare, version));
+    }
+  });
+  std::vector<Version> writes;
+  viz::for_each_event<Copy>(world, views, EventKind::send, [&](const Event& event, const Copy& m) {
+    if (!writes.empty() && writes.back().id == m.version.id) return;
+    views.stamps.push_back({event.index, stamp_of(compare, m.version)});
+    writes.push_back(m.version);
+  });
+  viz::DataView& table = views.table("Writes", {"region", "value", stamp, "result"});
+  for (std::size_t i = writes.size() - std::min(writes.size(), writes_shown); i < writes.size();
+       ++i) {
+    const Version& write = writes[i];
+    add_fate(world, write.id.value,
+             table.row(write.writer, {viz::number(write.value), stamp_of(compare, write)}));
+  }
 }
 
 }  // namespace netsplit::vector_conflict

@@ -1,0 +1,180 @@
+// What the window shows: where replicas differ, key by key or in their Merkle trees, and how much
+// anti-entropy has sent.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/protocols/anti_entropy/properties.h"
+#include "core/protocols/anti_entropy/replica.h"
+#include "core/protocols/parts/register_views.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::anti_entropy {
+
+inline constexpr std::size_t replica_columns_max = 4;
+inline constexpr std::int64_t tree_depth_shown = 5;
+
+struct Started {  // a replica that has its cells
+  NodeId id;
+  const Replica* replica = nullptr;
+};
+
+inline Cell newest_at(const std::vector<Started>& replicas, std::size_t key) {
+  Cell newest;
+  for (const Started& one : replicas)
+    if (one.replica->disk.cells[key].is_newer_than(newest)) newest = one.replica->disk.cells[key];
+  return newest;
+}
+
+inline viz::Cell value_of(const Cell& cell, const Cell& newest) {
+  const viz::Cell value = cell.value ? viz::number(*cell.value) : viz::Cell("–");
+  if (versions_conflict(cell, newest)) return viz::bad(value);
+  return newest.is_newer_than(cell) ? viz::warning(value) : value;
+}
+
+// A store with a single key: a row for each replica.
+inline void add_register(const std::vector<Started>& replicas, viz::Views& views) {
+  viz::DataView& table = views.table("Replicas", {"replica", "value", "version"});
+  const Cell newest = newest_at(replicas, 0);
+  for (const Started& one : replicas) {
+    const Cell& cell = one.replica->disk.cells[0];
+    table.row(one.id, {value_of(cell, newest), viz::token(cell.version)});
+    if (!versions_conflict(cell, newest)) continue;
+    table.say("Conflict: two values have version " + std::to_string(cell.version.value) + ".",
+              viz::Status::bad);
+  }
+}
+
+// A row for each key that was written, and a column for each of the first few replicas.
+inline void add_keys(const RunView& world, const Params& params,
+                     const std::vector<Started>& replicas, viz::Views& views) {
+  viz::DataView& table = views.table("Values at each replica", {""});
+  const std::size_t columns = std::min(replicas.size(), replica_columns_max);
+  for (std::size_t i = 0; i < columns; ++i) table.columns.push_back(world.name(replicas[i].id));
+  std::int64_t divergent = 0;
+  for (std::size_t key = 0; key < static_cast<std::size_t>(params.keys); ++key) {
+    const Cell newest = newest_at(replicas, key);
+    if (!newest.value) continue;
+    viz::Row& row = table.row("key " + std::to_string(key));
+    bool differs = false;
+    for (const Started& one : replicas) {
+      const Cell& cell = one.replica->disk.cells[key];
+      differs |= cell != newest;
+      if (row.cells.size() < columns) row.add(value_of(cell, newest));
+    }
+    divergent += differs ? 1 : 0;
+  }
+  if (divergent == 0) return;
+  std::size_t hints = 0;
+  for (const Started& one : replicas) hints += one.replica->disk.kept.size();
+  table.say(
+      "Divergent keys: " + std::to_string(divergent) + ". Hints left: " + std::to_string(hints) +
+          ".",
+      hints == 0 && params.exchange == Exchange::nothing ? viz::Status::bad : viz::Status::warning);
+}
+
+// Compares the first replica with the one that differs most from it. Below equal hashes, an
+// exchange compares nothing. Requires: at least two replicas.
+inline void add_tree(const RunView& world, const Params& params,
+                     const std::vector<Started>& replicas, viz::Views& views) {
+  const Started& first = replicas[0];
+  Started other = replicas[1];
+  std::int64_t most = 0;
+  for (const Started& one : replicas) {
+    const std::int64_t count = difference(*first.replica, *one.replica).first;
+    if (count > most) other = one;
+    most = std::max(most, count);
+  }
+  const HashTree tree{params.keys, params.depth, params.hash_bits};
+  const std::int64_t leaves = std::int64_t{1} << std::min(params.depth, tree_depth_shown);
+  viz::Row& row = views.add(viz::Kind::tree, "Merkle trees compared")
+                      .row(world.name(first.id) + " – " + world.name(other.id));
+  std::int64_t ranges = 0;
+  for (std::int64_t place = HashTree::root; place < 2 * leaves; ++place) {
+    const bool compared =
+        place == HashTree::root ||
+        row.cells[static_cast<std::size_t>(place / 2 - 1)].status == viz::Status::warning;
+    if (!compared) {
+      row.add(viz::muted(""));
+    } else if (tree.hash_at(place, first.replica->disk.cells) ==
+               tree.hash_at(place, other.replica->disk.cells)) {
+      row.add(viz::good("="));
+    } else {
+      row.add(viz::warning("≠"));
+      ranges += place >= leaves ? 1 : 0;
+    }
+  }
+  row.note = std::to_string(ranges) + " of " + std::to_string(leaves) + " key ranges differ";
+  if (most == 0 || row.cells[0].status != viz::Status::good) return;
+  row.note = "hash collision";
+  row.status = viz::Status::bad;
+}
+
+// The latest write, if it was acknowledged, followed all others, and is on no replica.
+inline const OperationRecord* lost_write(const RunView& world,
+                                         const std::vector<Started>& replicas) {
+  const auto& history = world.history();
+  const OperationRecord* last = nullptr;
+  Time others_end_us = -1;
+  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+    if (history[i].operation.name != "write") continue;
+    if (last != nullptr) {
+      others_end_us =
+          std::max(others_end_us, last->outcome == Outcome::ok ? last->completed_us : never_us);
+    }
+    last = &history[i];
+  }
+  if (last == nullptr || last->outcome != Outcome::ok || others_end_us >= last->invoked_us)
+    return nullptr;
+  const auto key = static_cast<std::size_t>(last->operation.key);
+  for (const Started& one : replicas) {
+    const std::vector<Cell>& cells = one.replica->disk.cells;
+    if (key >= cells.size() || cells[key].value == last->operation.argument) return nullptr;
+  }
+  return last;
+}
+
+template <class P>
+void add_operations(const View<P>& world, const std::vector<Started>& replicas, viz::Views& views) {
+  const bool one_key = world.params().keys == 1;
+  viz::DataView& table = views.table("Operations", {"client", "operation", "result"});
+  if (!one_key) table.columns.insert(table.columns.begin() + 1, "key");
+  const KnownWrites writes(world);
+  const OperationRecord* lost = lost_write(world, replicas);
+  const auto& history = world.history();
+  for (std::int64_t i = std::max(history.first(), history.size() - (one_key ? 5 : 2));
+       i < history.size(); ++i) {
+    viz::Row& row = add_register_operation(world, writes, history[i], table);
+    if (&history[i] == lost) {
+      row.cells.back() = "ok, then lost";
+      row.status = viz::Status::bad;
+    }
+    if (!one_key) row.cells.insert(row.cells.begin(), viz::number(history[i].operation.key));
+  }
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  const Params& params = world.params();
+  std::vector<Started> replicas;
+  world.template for_each<Replica>([&](NodeId id, const Replica& replica) {
+    if (std::ssize(replica.disk.cells) == params.keys) replicas.push_back({id, &replica});
+  });
+  if (params.keys == 1) {
+    add_register(replicas, views);
+  } else if (params.exchange == Exchange::hash_tree && replicas.size() > 1) {
+    add_tree(world, params, replicas, views);
+  } else {
+    add_keys(world, params, replicas, views);
+  }
+  if (params.keys == 1 || params.exchange == Exchange::nothing)
+    return add_operations(world, replicas, views);
+  viz::DataView& plot = views.plot("Sent by anti-entropy");
+  plot.series("values", total<P, &Replica::Disk::cells_shipped>(world));
+  if (params.exchange == Exchange::hash_tree)
+    plot.series("hashes", total<P, &Replica::Disk::hashes_sent>(world));
+}
+
+}  // namespace netsplit::anti_entropy

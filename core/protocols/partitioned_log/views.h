@@ -1,0 +1,116 @@
+// What the window shows: the partitions with their committed offsets and consumers, and the order
+// in which events took effect.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/partitioned_log/consumer.h"
+#include "core/protocols/partitioned_log/partition.h"
+#include "core/protocols/partitioned_log/properties.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit::partitioned_log {
+
+inline constexpr std::size_t effects_shown = 5;
+
+// A number for each event, by producer and sequence number.
+using PerEvent = std::map<std::pair<NodeId, std::uint32_t>, std::int64_t>;
+
+inline PerEvent::key_type key_of(const Event& event) {
+  return {event.id.producer, event.id.number};
+}
+
+inline viz::Cell entry_of(const Event& event, bool committed) {
+  return viz::entry(event.parcel, text_of(event.status), committed);
+}
+
+// An event is lost if it is committed, has not taken effect, and no consumer or message has it.
+template <class P>
+void add_partitions(const View<P>& world, viz::Views& views) {
+  PerEvent alive;
+  for (const Event& event : effects(world)) ++alive[key_of(event)];
+  world.template for_each_message<Apply>(
+      [&](NodeId, NodeId, const Apply& m) { ++alive[key_of(m.event)]; });
+  world.template for_each_message<Batch>([&](NodeId, NodeId, const Batch& m) {
+    for (const Event& event : m.events) ++alive[key_of(event)];
+  });
+  std::map<NodeId, std::string> readers;  // by partition
+  world.template for_each<Consumer>([&](NodeId id, const Consumer& consumer) {
+    if (world.condition(id) == Condition::down || world.condition(id) == Condition::absent) return;
+    for (const auto& [partition, work] : consumer.owned) {
+      for (const Event& event : work.left) ++alive[key_of(event)];
+      std::string& names = readers[partition];
+      names += (names.empty() ? "← " : ", ") + world.name(id);
+    }
+  });
+  viz::DataView& log = views.add(viz::Kind::log, "Partitions, by offset");
+  log.say("Filled: committed. Colour: parcel.", viz::Status::muted);
+  world.template for_each<Partition>([&](NodeId id, const Partition& partition) {
+    viz::Row& row = log.row(id);
+    row.note = readers[id];
+    for (const Event& event : partition.disk.log.entries) {
+      const bool committed = std::ssize(row.cells) < partition.disk.committed.value;
+      row.add(entry_of(event, committed));
+      if (!committed || alive.contains(key_of(event))) continue;
+      row.cells.back().status = viz::Status::bad;
+      log.say("Offset " + std::to_string(row.cells.size()) + " of " + world.name(id) +
+                  " is committed, but was never applied.",
+              viz::Status::bad);
+    }
+  });
+}
+
+// Replays what tracking did, and compares it with the order in which events were published.
+template <class P>
+void add_effects(const View<P>& world, viz::Views& views) {
+  const bool by_timestamp = world.params().latest_by == LatestBy::timestamp;
+  viz::DataView& table = views.table("Events in the order applied", {"parcel", "event", "result"});
+  table.owner = tracking_of(world).first;
+  if (by_timestamp) table.columns.insert(table.columns.begin() + 2, "timestamp");
+  PerEvent published_us, deliveries, applied, seen;
+  const auto& history = world.history();
+  for (std::int64_t i = history.first(); i < history.size(); ++i)
+    published_us[{history[i].client, history[i].number}] = history[i].invoked_us;
+  viz::for_each_event<Apply>(
+      world, views, EventKind::deliver,
+      [&](const netsplit::Event&, const Apply& m) { ++deliveries[key_of(m.event)]; });
+  const auto precedes = [&](const Event& a, const Event& b) {
+    if (a.id.producer == b.id.producer) return a.id.number < b.id.number;
+    return published_us[key_of(a)] < published_us[key_of(b)];
+  };
+  const std::vector<Event>& events = effects(world);
+  for (const Event& event : events) ++applied[key_of(event)];
+  std::map<std::int64_t, Event> current;  // by parcel
+  for (const Event& event : events) {
+    viz::Row& row = table.row(std::to_string(event.parcel), {entry_of(event, true)});
+    if (by_timestamp) row.add(format_time_for_people(event.stamp_us));
+    Event& before = current.try_emplace(event.parcel, event).first->second;
+    const bool discarded = by_timestamp && event.stamp_us < before.stamp_us;
+    if (++seen[key_of(event)] > 1) {
+      row.add("applied again").status = viz::Status::bad;
+    } else if (discarded) {
+      row.add("discarded").status = precedes(before, event) ? viz::Status::bad : viz::Status::good;
+    } else if (precedes(event, before)) {
+      row.add("out of order").status = viz::Status::bad;
+    } else if (deliveries[key_of(event)] > applied[key_of(event)]) {
+      row.add("duplicate ignored").status = viz::Status::good;
+    } else {
+      row.add("applied");
+    }
+    if (!discarded) before = event;
+    if (table.rows.size() > effects_shown) table.rows.pop_front();
+  }
+}
+
+template <class P>
+void add_views(const View<P>& world, viz::Views& views) {
+  if (!views.wants("log")) return;
+  add_partitions(world, views);
+  add_effects(world, views);
+}
+
+}  // namespace netsplit::partitioned_log
