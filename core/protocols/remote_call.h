@@ -328,7 +328,7 @@ inline void add_views(const View<Protocol>& world, viz::Views& views) {
       ++fates[{order.client, order.number}].executed;
   });
   viz::DataView& table =
-      views.table("Calls that met a fault", {"order", "lost", "executed", "client"});
+      views.table("Requests with a lost message", {"order", "lost", "executed", "client"});
   std::int64_t answered = 0;
   for (std::int64_t i = world.history().first(); i < world.history().size(); ++i) {
     const OperationRecord& call = world.history()[i];

@@ -150,7 +150,7 @@ export const views = (world) => {
     const rest = openingBalance - sum(paid.filter((one) => Number(one.ended) <= Number(ended)).map((one) => one.value));
     if (outcome === "ok") return rest < 0 ? { text: "paid: overdraft", status: "bad" } : "paid";
     if (value > rest) return { text: "refused", status: "good" };
-    return { text: escrow && value > 0 ? "refused: no rights" : "refused", status: "warning" };
+    return { text: escrow && value > 0 ? "exceeds escrow share" : "refused", status: "warning" };
   };
   return [
     { kind: "table", title: "Account", columns: ["", "sees balance", ...(escrow ? ["escrow rights"] : [])], rows: branches },

@@ -141,8 +141,8 @@ export const views = (world) => {
   rows.push({ label: "decision", total: true, cells: judges.map(verdict) });
   return [
     {
-      kind: "table", title: "The order, as reported", rows,
-      columns: ["by", ...judges.map(({ name }) => `to ${name}`)],
+      kind: "table", title: "Orders received", rows,
+      columns: ["sender", ...judges.map(({ name }) => `to ${name}`)],
       note: world.parameters.signatures ? "Only signed orders count." : "The majority decides; a tie means retreat.",
     },
     { leader: commander.node },

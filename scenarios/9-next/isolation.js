@@ -127,7 +127,7 @@ export const views = (world) => {
   /** @type {(doctor: Seen<Doctor>) => ViewRow[]} */
   const transactions = ({ node, name, disk, _state, _call }) => {
     /** @type {ViewRow[]} */
-    const aborted = disk.aborts > 0 ? [{ node, status: "good", cells: ["stale", name, "aborted"] }] : [];
+    const aborted = disk.aborts > 0 ? [{ node, status: "good", cells: ["stale", name, "serialization failure"] }] : [];
     const own = written.get(node);
     const began = commits.find(({ from }) => from === node)?._began;
     if (own) {
@@ -141,7 +141,7 @@ export const views = (world) => {
   const shown = doctors.slice(0, 50);
   return [
     {
-      kind: "table", title: "Transactions", columns: ["", "read as on call", "writes row", "result"],
+      kind: "table", title: "Transactions", columns: ["", "read set", "write set", "result"],
       rows: shown.flatMap(transactions),
       ...(nobodyLeft && { note: "Write skew: the same rows were read, and different rows written.", noteStatus: "bad" }),
     },

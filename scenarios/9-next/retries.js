@@ -174,18 +174,26 @@ export const views = (world) => {
   const abandoned = database.queue.filter((query) => !isAwaited(query)).length;
   const answered = applications.reduce((sum, application) => sum + application.answered, 0);
   const { _done, _shed } = database.disk;
+  /** @type {ProtocolView} */
+  const budget = {
+    kind: "table", title: "Retry budget",
+    rows: applications.slice(0, 50).map(({ node, credit, _withheld }) => ({
+      node, cells: [{ bar: credit, of: answersPerRetry, text: `${credit}/${answersPerRetry}` }, `retries denied: ${_withheld}`],
+    })),
+  };
   return [
     {
       kind: "queue", title: "Query queue", owner: database.node,
       rows: [{
         cells: database.queue.slice(0, 200).map((query) =>
-          ({ term: query.attempt === 1 ? 0 : 4, status: isAwaited(query) ? "plain" : "muted" })),
-        note: `${database.queue.length} queued; the client has given up on ${abandoned}`,
+          ({ term: query.attempt === 1 ? 1 : 4, status: isAwaited(query) ? "plain" : "muted" })),
+        note: `${database.queue.length} queued, ${abandoned} timed out`,
         status: abandoned > 0 ? "warning" : "plain",
       }],
       ...(_shed > 0 && { note: `${_shed} dropped at their deadline` }),
       ...(applications.some(({ breakerOpen }) => breakerOpen) && { note: "The circuit breaker is open." }),
     },
+    ...(world.parameters.retryBudget ? [budget] : []),
     {
       kind: "plot", title: "Load and goodput",
       rows: [

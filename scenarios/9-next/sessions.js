@@ -188,7 +188,7 @@ export const views = (world) => {
     const missesWrite = earlier.some((one) => one.name === "write" && one.value > (result ?? 0));
     const goesBack = earlier.some((one) => one.name === "read" && (one.result ?? 0) > (result ?? 0));
     if (!missesWrite && !goesBack) return { node: client, cells: ["read", page(result)] };
-    return { node: client, status: "bad", cells: ["read", page(result), missesWrite ? "misses own write" : "goes back in time"] };
+    return { node: client, status: "bad", cells: ["read", page(result), missesWrite ? "violates read-your-writes" : "violates monotonic reads"] };
   };
   const detours = clients.reduce((sum, { disk }) => sum + disk._detours, 0);
   return [

@@ -105,7 +105,7 @@ TEST_CASE("lasso: a second one makes a second partition; a click on a region hea
 }
 
 TEST_CASE("lasso: round several, each of them can be isolated; round none, it says so") {
-  Harness window;
+  Harness window(1920, 900);  // wide enough for a circle to pass between the two clients
   window.key(ImGuiKey_L);
   const auto lock = window.node("lock");
   const auto storage = window.node("storage");

@@ -111,7 +111,7 @@ TEST_CASE("picture: SVG keeps text as text and lets nothing through that is no X
   picture.text({1, 2}, "a < b & \"c\" \x01", Font::mono, 12, {0x123456, 0.5f}, Anchor::middle);
   picture.path({{0, 0}, {10, 0}, {5.125f, 8}}, {.fill = {0xff0000, 1}, .stroke = {0, 1}}, true);
   const std::string svg = to_svg(picture);
-  CHECK(svg.find("a &lt; b &amp; &quot;c&quot; <") != std::string::npos);
+  CHECK(svg.find("a &lt; b &amp; &quot;c&quot; \uFFFD<") != std::string::npos);
   CHECK(svg.find("fill=\"#123456\" fill-opacity=\"0.5\"") != std::string::npos);
   CHECK(svg.find("points=\"0,0 10,0 5.12,8\"") != std::string::npos);
   CHECK(svg.find("text-anchor=\"middle\"") != std::string::npos);

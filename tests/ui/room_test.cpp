@@ -112,7 +112,10 @@ TEST_CASE("room: on a tablet a click on a node opens what is inside it, beside t
   CHECK_MESSAGE(below["y"].get<double>() > 400, "the column shows its top: the inspector");
   window.key(ImGuiKey_Escape);
   window.frames(2);
-  CHECK(window.node("ben")["x"].get<double>() > 1024 - column);
+  const auto views = Harness::named(window.seen()["controls"], "views");  // back beside the network
+  REQUIRE_FALSE(views.is_null());
+  CHECK(views["x"].get<double>() < 1024 - column);
+  CHECK(views["x"].get<double>() + views["w"].get<double>() > 1024 - 20);
 }
 
 TEST_CASE("room: the chosen node says all, also where there is little room") {

@@ -28,7 +28,7 @@ std::string signed_duration(Time duration_us) {
   return (duration_us > 0 ? "+" : "−") + without_zeros(duration_text(std::abs(duration_us)));
 }
 
-std::string with_status_word(std::string text, viz::Status status) {
+std::string with_status_word(const std::string& text, viz::Status status) {
   const std::array<std::string_view, 5> words{"", "", t().views.good, t().views.warning,
                                               t().views.bad};
   const std::string_view word = words[static_cast<std::size_t>(status)];
@@ -101,6 +101,7 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
       return std::to_string(value);
     case Kind::countdown:
       if (value == 0) return std::string(t().views.expired);
+      if (value >= hours(2)) return std::to_string((value + minutes(30)) / hours(1)) + " h";
       // More digits would flicker while the run plays.
       return without_zeros(duration_text(value >= seconds(1)        ? value / 100'000 * 100'000
                                          : value >= milliseconds(1) ? value / 1'000 * 1'000
@@ -114,8 +115,7 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
     case Kind::clock:
       return with_decimal_sign(format_wall_clock(value));
     case Kind::offset:
-      return signed_duration(std::abs(value) >= milliseconds(10) ? value / 1'000 * 1'000
-                                                                 : value / 100 * 100);
+      return signed_duration(value);
     case Kind::text:
     case Kind::bar:
     case Kind::entry:

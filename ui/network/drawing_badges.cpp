@@ -145,11 +145,7 @@ bool NetworkDrawing::log_lies_clear(const Scene& scene, std::size_t index, const
 void NetworkDrawing::place_logs(const Scene& scene) {
   const std::vector<NodeShown>& nodes = scene.moment.nodes;
   logs_.assign(nodes.size(), {});
-  const auto& views = scene.views.shown().all;
-  const bool has_grid = std::any_of(views.begin(), views.end(), [](const viz::DataView& view) {
-    return view.kind == viz::Kind::log;
-  });
-  if (has_grid && scene.places.views.w > 0) return;  // it shows them beside the network
+  if (scene.places.views.w > 0) return;  // the views beside the network show the data
   // In a small pane among others the logs would lie on each other.
   if (!scene.moment.detailed() || scene.network.node_radius < px(20)) return;
   // Where no node has an entry yet, or none ever will, there is nothing to tell apart.

@@ -29,7 +29,7 @@ void NetworkDrawing::draw_violation_marks(const Scene& scene) const {
     const NodeShown& shown = scene.moment.nodes[index];
     if (shown.condition == Condition::up)  // a dashed outline must stay visible
       surface_.outline(symbols::outline(shown.shape, center, radius), p.vermilion, px(3));
-    const ImVec2 badge = center + ImVec2(-radius, radius * 0.3f);
+    const ImVec2 badge = center - ImVec2(0, radius);  // the corners have badges of their own
     const float size = std::clamp(radius * 0.3f, px(6), px(10));
     surface_.disc(badge, size, p.vermilion);
     draw_icon(surface_, Icon::cross, badge, size * 1.2f, p.ground);

@@ -11,7 +11,7 @@
 namespace netsplit::ui {
 
 struct JsonBuilder::Document {
-  Json root;
+  Json root = Json::object();
   std::vector<Json*> open;  // outermost first; only the last one grows, so the pointers stay valid
   std::string key;
 

@@ -214,7 +214,12 @@ void token(Surface surface, ImVec2 at, std::string_view number, bool small) {
 }
 
 ImU32 epoch_color(std::int64_t number) {
-  return palette().kinds[static_cast<std::size_t>(std::max<std::int64_t>(0, number) % 8)];
+  // Neighbours differ in hue. There are seven, since ballots often go up in steps of a power of
+  // two.
+  const Palette& p = palette();
+  const std::array colors{p.kinds[1], p.sky,      p.pink,    p.kinds[5],
+                          p.kinds[4], p.kinds[2], p.kinds[6]};
+  return colors[static_cast<std::size_t>(std::max<std::int64_t>(0, number)) % colors.size()];
 }
 
 Rect epoch_plate(ImVec2 at, std::int64_t number, bool small, bool tiny) {

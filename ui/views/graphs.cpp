@@ -66,7 +66,7 @@ void draw_trees(const Subject& subject, Surface surface, const Rect& rect) {
 }
 
 constexpr float ring_radius_css = 50;
-constexpr float ring_margin_css = 36;  // above and below, for labels
+constexpr float ring_margin_css = 42;  // above and below, for labels
 
 Size measure_ring(const Subject& subject, float) {
   float widest = subject.label_width();
@@ -100,7 +100,7 @@ void draw_ring(const Subject& subject, Surface surface, const Rect& rect) {
     draw_icon(surface, cells::sign(row.status), at, px(10), p.ground);
     const float label = draw::text_width(Type::strong, row.label) + px(14);
     const float note = draw::text_width(Type::caption, row.note) + 1;
-    const ImVec2 anchor = at + ImVec2(out.x * px(15), out.y * px(out.y > 0.9f ? 27.f : 16.f));
+    const ImVec2 anchor = at + ImVec2(out.x * px(22), out.y * px(out.y > 0.9f ? 27.f : 20.f));
     const float part = std::abs(out.x) < 0.2f ? 0.5f : out.x < 0 ? 1.f : 0.f;  // left of the anchor
     const float top = anchor.y - px(row.note.empty() ? 8 : 16);
     subject.draw_label(surface, {anchor.x - label * part, top, label, px(16)}, row);

@@ -113,7 +113,7 @@ std::vector<Line> lines_of(const Subject& subject) {
         cells::ink(row.status, row.limit ? palette().muted : cells::node_color(hue));
     Line line{{}, color, row.limit, points_of(subject.scene.views, subject.index, i, true)};
     line.label =
-        row.label + " " + plot_value_text(view.unit, line.points.back().value, shows_rates(view));
+        row.label + ": " + plot_value_text(view.unit, line.points.back().value, shows_rates(view));
     lines.push_back(std::move(line));
     for (const Overlaid& other : subject.overlaid) {
       const auto& all = other.views->shown().all;
@@ -219,7 +219,7 @@ float line_label_width(const Subject& subject) {
   float widest = 0;
   for (const viz::Row& row : subject.view().rows)
     widest = std::max(widest, draw::text_width(Type::caption, row.label));
-  return widest + px(subject.view().unit == MeterUnit::count ? 38 : 58);
+  return widest + px(subject.view().unit == MeterUnit::count ? 40 : 60);
 }
 
 Size measure_plot(const Subject& subject, float) {

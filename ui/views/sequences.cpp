@@ -27,12 +27,13 @@ float box_pitch(const Subject& subject, float least_css) {
 }
 
 struct LogLayout {
-  float labels, notes, pitch;
+  float labels, pitch;
+  float notes = 0;
   std::int64_t first = INT64_MAX;  // index
   std::int64_t last = INT64_MIN;
 
   explicit LogLayout(const Subject& subject)
-      : labels(subject.label_width() + px(6)), notes(0), pitch(box_pitch(subject, 22)) {
+      : labels(subject.label_width() + px(6)), pitch(box_pitch(subject, 22)) {
     for (const viz::Row* row : subject.rows()) {
       if (!row->note.empty())
         notes = std::max(notes, draw::text_width(Type::caption, row->note) + px(6));
@@ -78,6 +79,10 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
     draw::text_in(surface, box_at(index, rect.y, px(index_line_css - 2)).grown(px(1)), Type::small,
                   index <= layout.last ? p.muted : p.faint, std::to_string(index), Align::center);
   }
+  if (first > layout.first) {  // earlier entries are not drawn
+    draw::text_in(surface, {rect.x, rect.y, layout.labels - px(4), px(index_line_css - 2)},
+                  Type::small, p.muted, "…", Align::right);
+  }
   Rect line{rect.x, rect.y + px(index_line_css), rect.w, px(row_height_css)};
   for (const viz::Row* row : subject.rows()) {
     subject.draw_label(surface, {line.x, line.y, layout.labels, line.h}, *row);
@@ -97,7 +102,7 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
 }
 
 float queue_height(const viz::Row& row) {
-  return px(row_height_css + 4 + (row.note.empty() ? 0 : 18));
+  return px(row_height_css + 4 + (row.note.empty() ? 0.f : 18.f));
 }
 
 Size measure_queue(const Subject& subject, float) {
@@ -139,8 +144,8 @@ void draw_queue(const Subject& subject, Surface surface, const Rect& rect) {
       draw::text_in(surface, {line.x, line.y, line.w - px(4), line.h}, Type::caption_strong, p.text,
                     "+" + std::to_string(row->cells.size() - drawn), Align::right);
     }
-    draw::text_in(surface, {rect.x, line.bottom() + px(2), rect.w, px(18)}, Type::caption,
-                  cells::ink(row->status, p.muted), row->note, Align::right);
+    draw::text_in(surface, {rect.x, line.bottom(), rect.w, px(16)}, Type::caption,
+                  cells::ink(row->status, p.muted), row->note);
     y += queue_height(*row);
   }
 }

@@ -137,7 +137,7 @@ float ViewStack::draw(const Scene& scene, Surface surface, const Rect& room,
 }
 
 float view_column_width(const Scene& scene, float stage_width) {
-  if (scene.views.empty() || stage_width < px(700)) return 0;
+  if (scene.views.empty() || stage_width < px(660)) return 0;
   return std::round(std::min(stage_width * 0.46f, px(560)));
 }
 

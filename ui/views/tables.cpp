@@ -23,7 +23,7 @@ bool has_row_signs(const std::vector<const viz::Row*>& rows) {
 // The labels first. Each includes the gap after it.
 std::vector<float> column_widths(const Subject& subject) {
   const std::vector<const viz::Row*> rows = subject.rows();
-  std::vector<float> widths{subject.label_width() + (has_row_signs(rows) ? px(row_sign_css) : 0)};
+  std::vector<float> widths{subject.label_width()};
   const auto widen = [&](std::size_t column, float width) {
     if (widths.size() <= column) widths.resize(column + 1);
     widths[column] = std::max(widths[column], width);
@@ -34,6 +34,7 @@ std::vector<float> column_widths(const Subject& subject) {
     for (std::size_t i = 0; i < row->cells.size(); ++i)
       widen(i + 1, cells::width(row->cells[i], subject.text(row->cells[i])));
   }
+  if (has_row_signs(rows)) widths[0] += px(row_sign_css);
   // Rounding up keeps the columns still while a number in them changes.
   for (float& width : widths) {
     if (width > 0) width = std::ceil(width / px(4)) * px(4) + px(column_gap_css);
@@ -77,8 +78,9 @@ void draw_table(const Subject& subject, Surface surface, const Rect& rect) {
   Rect line{rect.x, rect.y, rect.w, px(column_heading_css)};
   const auto cell_rect = [&](std::size_t column) {
     const auto before = widths.begin() + static_cast<std::ptrdiff_t>(column);
-    const float x = std::accumulate(widths.begin(), before, rect.x);
-    return Rect{x, line.y, std::max(0.f, widths[column] - px(column_gap_css)) + 1, line.h};
+    const float indent = column == 0 && has_row_signs(rows) ? px(row_sign_css) : 0;
+    const float x = std::accumulate(widths.begin(), before, rect.x + indent);
+    return Rect{x, line.y, std::max(0.f, widths[column] - px(column_gap_css) - indent) + 1, line.h};
   };
   for (std::size_t i = 0; i < view.columns.size(); ++i)
     draw::text_in(surface, cell_rect(i), Type::caption, p.muted, view.columns[i]);
@@ -86,7 +88,6 @@ void draw_table(const Subject& subject, Surface surface, const Rect& rect) {
   line.h = px(row_height_css);
   if (rows.empty() && view.note.empty())
     draw::text_in(surface, line, Type::body, p.muted, t().views.empty);
-  const float indent = has_row_signs(rows) ? px(row_sign_css) : 0;
   for (std::size_t r = 0; r < rows.size(); ++r, line.y += line.h) {
     const viz::Row& row = *rows[r];
     if (starts_totals(rows, r)) {
@@ -101,8 +102,7 @@ void draw_table(const Subject& subject, Surface surface, const Rect& rect) {
       if (row.status == viz::Status::bad) draw::frame(surface, band, color, px(5), px(1));
       draw_icon(surface, cells::sign(row.status), {line.x + px(6), line.center().y}, px(12), color);
     }
-    const Rect label = cell_rect(0);
-    subject.draw_label(surface, {label.x + indent, label.y, label.w - indent, label.h}, row);
+    subject.draw_label(surface, cell_rect(0), row);
     for (std::size_t i = 0; i < row.cells.size(); ++i) {
       const bool dimmed = row.status == viz::Status::muted;
       const viz::Cell& cell = row.cells[i];
@@ -112,7 +112,7 @@ void draw_table(const Subject& subject, Surface surface, const Rect& rect) {
   }
 }
 
-constexpr float clock_card_css = 142;
+constexpr float clock_card_css = 130;
 constexpr float clock_height_css = 46;
 constexpr float clock_gap_css = 6;
 
@@ -156,7 +156,7 @@ void draw_clocks(const Subject& subject, Surface surface, const Rect& rect) {
       draw::text_in(surface, bottom, Type::mono, p.text, time);
       used = draw::text_width(Type::mono, time);
     }
-    if (used + draw::text_width(Type::small, row.note) < bottom.w)
+    if (used + px(4) + draw::text_width(Type::small, row.note) < bottom.w)
       draw::text_in(surface, bottom, Type::small, p.muted, row.note, Align::right);
   }
 }

@@ -27,8 +27,13 @@ std::vector<const viz::Row*> Subject::rows() const {
   for (const viz::Row& row : view().rows) kept.push_back(&row);
   if (kept.size() <= rows_max + 1) return kept;  // the line that counts the rest takes a row
   const auto rank = [](const viz::Row* row) {
+    const auto has = [&](viz::Status status) {
+      return row->status == status ||
+             std::any_of(row->cells.begin(), row->cells.end(),
+                         [&](const viz::Cell& cell) { return cell.status == status; });
+    };
     if (row->total) return 3;
-    return row->status == viz::Status::bad ? 2 : row->status == viz::Status::warning ? 1 : 0;
+    return has(viz::Status::bad) ? 2 : has(viz::Status::warning) ? 1 : 0;
   };
   std::size_t surplus = kept.size() - rows_max;
   for (int dropped = 0; surplus > 0; ++dropped) {

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/protocols/anti_entropy/properties.h"
@@ -136,6 +138,33 @@ inline const OperationRecord* lost_write(const RunView& world,
   return last;
 }
 
+// After a read, a replica sends its cell to the others, and takes a newer one from their responses.
+template <class P>
+void explain_read_repair(const View<P>& world, const viz::Views& views, viz::DataView& table) {
+  struct Served {
+    Time at_us = -1;
+    bool sent = false;
+    Cell cell;
+  };
+  std::map<std::pair<NodeId, std::int64_t>, Served> reads;  // the latest, by replica and key
+  viz::for_each_event<Get>(world, views, EventKind::deliver, [&](const Event& event, const Get& m) {
+    reads[{event.node, m.key}].at_us = event.at_us;
+  });
+  viz::for_each_event<Store>(world, views, EventKind::send,
+                             [&](const Event& event, const Store& m) {
+                               Served& read = reads[{event.node, m.key}];
+                               if (read.at_us == event.at_us) read = {event.at_us, true, m.cell};
+                             });
+  viz::for_each_event<Stored>(
+      world, views, EventKind::deliver, [&](const Event& event, const Stored& m) {
+        const Served& read = reads[{event.node, m.key}];
+        if (!read.sent || event.at_us < read.at_us || !m.cell.is_newer_than(read.cell)) return;
+        table.say("Read repair then updated key " + std::to_string(m.key) + " on " +
+                      world.name(event.node) + ".",
+                  viz::Status::good);
+      });
+}
+
 template <class P>
 void add_operations(const View<P>& world, const std::vector<Started>& replicas, viz::Views& views) {
   const bool one_key = world.params().keys == 1;
@@ -153,6 +182,7 @@ void add_operations(const View<P>& world, const std::vector<Started>& replicas, 
     }
     if (!one_key) row.cells.insert(row.cells.begin(), viz::number(history[i].operation.key));
   }
+  if (world.params().read_repair && !one_key) explain_read_repair(world, views, table);
 }
 
 template <class P>

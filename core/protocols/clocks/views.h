@@ -66,7 +66,10 @@ std::string receive_rule(const View<P>& world, const Receive& r, StampKind kind)
     return kind == StampKind::vector ? vector_text(stamp.vector) : std::to_string(stamp.lamport);
   };
   if (!world.params().merge_on_receipt)
-    return who + " received " + text(*r.sent) + " and did not merge it: " + text(*r.after);
+    return who + " received timestamp " + text(*r.sent) +
+           (is_out_of_order(*r.sent, *r.after, kind) ? ", but its clock is only "
+                                                     : " and ignored it; its clock is ") +
+           text(*r.after);
   const Stamp zero{0, Vector(r.after->vector.size(), 0), {}, 0};
   const std::string merged =
       "max(" + text(r.before != nullptr ? *r.before : zero) + ", " + text(*r.sent) + ")";

@@ -1,4 +1,4 @@
-// What the window shows: how the newest version spreads, and the contacts that brought no news.
+// What the window shows: how the newest version spreads, and the redundant exchanges.
 #pragma once
 
 #include <algorithm>
@@ -29,7 +29,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   if (way == Way::rumor) plot.series("spreading", spreading);
   plot.series("all nodes", nodes).limit = true;
   if (way != Way::direct_mail)
-    views.plot("Contacts that brought no news").series("contacts", useless_contacts(world));
+    views.plot("Redundant exchanges").series("exchanges", useless_contacts(world));
   if (reached == 0) return;
   if (reached == nodes) {
     return plot.say("The last node was reached in round " + std::to_string(last_round) + ".",

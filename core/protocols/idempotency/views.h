@@ -26,16 +26,40 @@ std::int64_t ordered_total(const View<P>& world) {
   return total;
 }
 
+// Names an order that was answered again with the receipt of its only charge.
+template <class P>
+void explain_deduplication(const View<P>& world, const PaymentProvider& provider,
+                           const viz::Views& views, viz::DataView& table) {
+  std::map<std::pair<NodeId, std::int64_t>, std::int64_t> charges;
+  for (const PaymentProvider::Entry& charge : provider.disk.charges)
+    ++charges[{charge.intent.value.client, charge.intent.value.order}];
+  std::set<std::pair<NodeId, std::int64_t>> answered;  // by sender and receipt
+  const auto visit = [&](const Event& event, const auto& m) {
+    const Intent& intent = m.intent.value;
+    if (answered.emplace(event.node, m.receipt).second ||
+        charges[{intent.client, intent.order}] != 1)
+      return;
+    const std::string order = world.name(intent.client) + " #" + std::to_string(intent.order);
+    table.say(world.params().method == Method::put
+                  ? "The repeated PUT of " + order + " changed nothing."
+                  : "The retry of " + order + " was deduplicated.",
+              viz::Status::good);
+  };
+  viz::for_each_event<Charged>(world, views, EventKind::send, visit);
+  viz::for_each_event<Placed>(world, views, EventKind::send, visit);
+}
+
 template <class P>
 void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider,
                 viz::Views& views) {
   const Params& params = world.params();
-  const bool keeps_keys =
-      params.method == Method::put || (params.store == Store::atomic && params.key != KeyPer::none);
+  const bool by_id = params.method == Method::put;
+  const bool keeps_keys = by_id || (params.store == Store::atomic && params.key != KeyPer::none);
+  const char* title = keeps_keys ? "Charges and idempotency keys" : "Charges";
   viz::DataView& table =
-      views.table(keeps_keys ? "Charges and idempotency keys" : "Charges", {"order", "amount"});
+      views.table(by_id ? "Charges: PUT /orders/id" : title, {"order", "amount"});
   table.owner = id;
-  if (keeps_keys) table.columns.emplace_back("key");
+  if (keeps_keys) table.columns.emplace_back(by_id ? "order id" : "key");
   std::map<Token, viz::Cell> time_to_live;
   viz::for_each_timer<KeyExpires>(world, id, [&](KeyExpires timer, viz::Cell left) {
     time_to_live[timer.key] = std::move(left);
@@ -55,6 +79,7 @@ void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider
   const std::string taken = dollars(provider.disk.taken);
   table.row("charged", {provider.disk.taken > ordered ? viz::bad(taken) : taken}).total = true;
   table.row("ordered", {dollars(ordered)}).total = true;
+  explain_deduplication(world, provider, views, table);
 }
 
 inline viz::Cell outcome_of(const Client& client) {
@@ -74,9 +99,24 @@ inline viz::Cell outcome_of(const Client& client) {
 }
 
 template <class P>
+void add_retry_windows(const View<P>& world, viz::Views& views) {
+  const Time window_us = world.params().retry_window_us;
+  viz::DataView& table = views.table("Retry window left");
+  world.template for_each<Client>([&](NodeId id, const Client& client) {
+    if (client.disk.orders == 0) return;
+    const Time left_us = client.disk.ordered_us.value + window_us - world.monotonic(id);
+    table.row(id, {viz::countdown(left_us, window_us)});
+  });
+}
+
+template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  world.template for_each<PaymentProvider>(
-      [&](NodeId id, const PaymentProvider& provider) { add_ledger(world, id, provider, views); });
+  std::set<std::pair<NodeId, std::int64_t>> charged;
+  world.template for_each<PaymentProvider>([&](NodeId id, const PaymentProvider& provider) {
+    add_ledger(world, id, provider, views);
+    for (const PaymentProvider::Entry& charge : provider.disk.charges)
+      charged.emplace(charge.intent.value.client, charge.intent.value.order);
+  });
   if (OrderService::looks_up(world.params(), Token{1})) {
     world.template for_each<OrderService>([&](NodeId id, const OrderService& service) {
       viz::DataView& keys = views.table("Idempotency keys");
@@ -92,8 +132,14 @@ void add_views(const View<P>& world, viz::Views& views) {
     if (client.disk.orders == 0) return;
     viz::Row& row = clients.row(id, {dollars(client.disk.amount)});
     if (client.key != Token{}) row.add(viz::token(client.key));
-    row.add(outcome_of(client));
+    if (client.told != Client::Told::ok || charged.contains({id, client.disk.orders})) {
+      row.add(outcome_of(client));
+      return;
+    }
+    row.add("never charged").status = viz::Status::bad;
+    clients.say(world.name(id) + " got the receipt of an earlier order.", row.status);
   });
+  if (world.params().retry_window_us > 0) add_retry_windows(world, views);
 }
 
 }  // namespace netsplit::idempotency

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "core/protocols/lease_lock/client.h"
 #include "core/protocols/lease_lock/lock_service.h"
@@ -16,12 +17,69 @@ inline std::string less_than(Token low, Token high) {
   return std::to_string(low.value) + " < " + std::to_string(high.value);
 }
 
+inline std::string version_text(std::int64_t version) { return "v" + std::to_string(version); }
+
+// Each conditional write, with the version that its client read and the version that it met.
+template <class P>
+void add_conditional_writes(const View<P>& world, NodeId id, const Storage& storage,
+                            viz::Views& views) {
+  viz::DataView& table = views.table("Writes", {"client", "version read", "result"});
+  table.owner = id;
+  struct Response {
+    NodeId client;
+    Token token;
+    bool accepted = false;
+  };
+  std::map<Token, std::int64_t> read;
+  std::map<EventIndex, Response> responses;
+  std::set<Token> accepted;
+  viz::for_each_event<Write>(world, views, EventKind::deliver,
+                             [&](const Event&, Write m) { read[m.token] = m.version; });
+  viz::for_each_event<Written>(world, views, EventKind::send, [&](const Event& event, Written m) {
+    if (event.node == id && accepted.insert(m.token).second)
+      responses[event.index] = {event.peer, m.token, true};
+  });
+  viz::for_each_event<Rejected>(world, views, EventKind::send, [&](const Event& event, Rejected m) {
+    if (event.node == id) responses[event.index] = {event.peer, m.token, false};
+  });
+  std::int64_t version = storage.disk.version - std::ssize(accepted);
+  for (const auto& [event, response] : responses) {
+    if (read.contains(response.token)) {
+      const std::string own = version_text(read[response.token]);
+      viz::Row& row = table.row(response.client, {own});
+      row.add(response.accepted ? "accepted: " + own + " = " + version_text(version)
+                                : "rejected: " + own + " ≠ " + version_text(version));
+      if (!response.accepted) row.status = viz::Status::good;
+    }
+    if (response.accepted) ++version;
+  }
+  std::map<NodeId, std::int64_t> unwritten;  // versions that were read under the current token
+  std::map<NodeId, std::pair<EventIndex, Token>> asked;  // each client's latest read
+  viz::for_each_event<Read>(world, views, EventKind::deliver, [&](const Event& event, Read m) {
+    asked[event.peer] = {event.index, m.token};
+  });
+  viz::for_each_event<ReadReply>(
+      world, views, EventKind::send, [&](const Event& event, const ReadReply& m) {
+        const Client* client = world.template as<Client>(event.peer);
+        if (client == nullptr || client->state == Client::State::idle ||
+            client->state == Client::State::waiting || read.contains(client->token))
+          return;
+        if (event.node == id && event.index > asked[event.peer].first &&
+            asked[event.peer].second == client->token)
+          unwritten[event.peer] = m.version;
+      });
+  for (const auto& [client, own] : unwritten)
+    table.row(client, {version_text(own), viz::muted("not written yet")});
+  table.row(id, {"", "now at " + version_text(storage.disk.version)}).total = true;
+}
+
 // Storage remembers no rejections, so the rows come from its responses.
 template <class P>
 void add_writes(const View<P>& world, NodeId id, const Storage& storage, viz::Views& views) {
+  if (world.params().fencing == Fencing::conditional_write)
+    return add_conditional_writes(world, id, storage, views);
   viz::DataView& table = views.table("Writes", {"client", "token", "result"});
   table.owner = id;
-  const bool by_version = world.params().fencing == Fencing::conditional_write;
   std::map<EventIndex, viz::Row> rows;
   std::set<Token> accepted;
   viz::for_each_event<Written>(world, views, EventKind::send, [&](const Event& event, Written m) {
@@ -44,7 +102,7 @@ void add_writes(const View<P>& world, NodeId id, const Storage& storage, viz::Vi
     viz::Row& row = rows[event.index];
     row.node = event.peer;
     row.add(viz::token(m.token));
-    row.add(by_version ? "rejected: old version" : "rejected: " + less_than(m.token, m.highest));
+    row.add("rejected: " + less_than(m.token, m.highest));
     row.status = viz::Status::good;
   });
   for (const auto& [event, row] : rows) table.rows.push_back(row);
@@ -54,7 +112,7 @@ void add_writes(const View<P>& world, NodeId id, const Storage& storage, viz::Vi
               viz::Status::bad);
   }
   if (world.params().fencing == Fencing::epoch)
-    table.row("announced", {viz::token(storage.disk.epoch)}).total = true;
+    table.row("highest epoch seen", {viz::token(storage.disk.epoch)}).total = true;
 }
 
 template <class P>

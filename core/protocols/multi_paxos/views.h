@@ -65,7 +65,8 @@ inline void add_commands(const RunView& world, Time limit_us, viz::Views& views)
     }
     const Time took_us = request.completed_us - request.invoked_us;
     const std::string took = std::to_string(took_us / milliseconds(1)) + " ms";
-    row.add(prepared ? "1 and 2" : "only 2").add(took_us > limit_us ? viz::bad(took) : took);
+    row.add(prepared ? "Prepare + Accept" : "Accept only")
+        .add(took_us > limit_us ? viz::bad(took) : took);
   }
 }
 

@@ -48,7 +48,8 @@ void add_partitions(const View<P>& world, viz::Views& views) {
     }
   });
   viz::DataView& log = views.add(viz::Kind::log, "Partitions, by offset");
-  log.say("Filled: committed. Colour: parcel.", viz::Status::muted);
+  log.say("Entries are filled up to the committed offset. Each parcel has its own colour.",
+          viz::Status::muted);
   world.template for_each<Partition>([&](NodeId id, const Partition& partition) {
     viz::Row& row = log.row(id);
     row.note = readers[id];

@@ -78,10 +78,12 @@ viz::Cell record_cell(const WriteAheadLog<Record>& log, Transaction transaction)
   return viz::entry(-1, "begin", false);
 }
 
-inline viz::DataView& add_transaction_table(const Progress& shown, viz::Views& views) {
-  return views.table(
-      shown.transaction == 0 ? "Transaction" : "Transaction " + std::to_string(shown.transaction),
-      {"", "vote", "log", "lock"});
+inline viz::DataView& add_transaction_table(const std::string& protocol, const Progress& shown,
+                                            viz::Views& views) {
+  return views.table(shown.transaction == 0
+                         ? protocol
+                         : protocol + ": transaction " + std::to_string(shown.transaction),
+                     {"", "vote", "log", "lock"});
 }
 
 // Adds a row for each shard. A log does not tell a no vote from an abort that came before the
@@ -107,7 +109,7 @@ void add_shards(const View<P>& world, const Progress& shown, const viz::Views& v
     if (shard.lock.held_by(shown.transaction)) {
       row.add(shard.blocked() ? viz::bad("blocked") : viz::Cell("held"));
     } else if (last != Record::none && last != Record::committed && last != Record::aborted) {
-      row.add(viz::warning("in the log"));  // it is down, and will take the lock again
+      row.add(viz::warning("held"));  // it is down, and will take the lock again
     } else {
       row.add(viz::muted(shard.lock.held() ? "–" : "free"));
     }

@@ -56,7 +56,7 @@ inline viz::Row& add_register_operation(const RunView& world, const KnownWrites&
   const bool stale = writes.miss(record);
   if (!stale && (is_write || !is_read_inversion(world, record))) return row.add("ok");
   row.status = viz::Status::bad;
-  return row.add(stale ? "stale" : "inversion");
+  return row.add(stale ? "stale" : "not linearizable");
 }
 
 }  // namespace netsplit

@@ -29,7 +29,7 @@ template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   const atomic_commit::Progress shown =
       atomic_commit::most_notable(atomic_commit::progress_of_all<Client, Shard>(world));
-  viz::DataView& shards = atomic_commit::add_transaction_table(shown, views);
+  viz::DataView& shards = atomic_commit::add_transaction_table("Paxos Commit", shown, views);
   atomic_commit::add_shards<Shard, Vote>(world, shown, views, shards);
   viz::DataView& table = views.table("Accepted votes", {"", "ballot", "yes", "no"});
   world.template for_each<Acceptor>([&](NodeId id, const Acceptor& acceptor) {

@@ -75,7 +75,7 @@ void add_views(const View<P>& world, viz::Views& views) {
     if (std::ssize(branch.disk.totals) < accounts) return;  // it has not started
     add_balances(branch.books(), expected, table.row(id));
   });
-  viz::Row& total = table.row("expected");
+  viz::Row& total = table.row("from payments");
   total.total = true;
   add_balances(expected, expected, total);
   add_payments(world, views);

@@ -42,7 +42,7 @@ inline std::string role_of(const RunView& world, const std::vector<Listed>& serv
     if (!other.leads()) continue;
     const Server::Office& office = other.server->office.value;
     if (office.has_learner() && office.wanted == one.id) return "learner";
-    if (server.voteless.value && other.server->configuration.has(one.id)) return "new voter";
+    if (server.voteless.value && other.server->configuration.has(one.id)) return "catching up";
   }
   return server.voteless.value ? "non-voter" : "follower";
 }
@@ -60,8 +60,19 @@ inline const EstablishedFact* contradiction(const Facts& facts, const Entry& ent
   return first->value == digest(entry, {}) && first->node == entry.client ? nullptr : first;
 }
 
+// The end of the run of committed entries, from `index` on, that this log does not have.
+inline LogIndex last_missing(const Facts& facts, const Log<Entry>& log, LogIndex index) {
+  const Facts::List& all = facts.of("applied");
+  for (;; index = index.next()) {
+    const LogIndex next = index.next();
+    const auto at = facts.before("applied", next.value);
+    if (at >= all.size() || all[at].key != next.value) return index;
+    if (next <= log.last() && contradiction(facts, log[next], next) == nullptr) return index;
+  }
+}
+
 inline std::string entry_text(const RunView& world, const Entry& entry) {
-  if (entry.kind == Kind::joint) return "±" + world.name(entry.client);
+  if (entry.kind == Kind::joint) return "joint";
   if (entry.kind == Kind::add) return "+" + world.name(entry.client);
   if (entry.kind == Kind::remove) return "−" + world.name(entry.client);
   return std::to_string(entry.term.value);
@@ -108,6 +119,9 @@ inline void add_logs(const RunView& world, const std::vector<Listed>& servers, v
     row.first_index = first.value;
     row.note = role_of(world, servers, one);
     if (one.leads()) row.note = "leader, term " + std::to_string(server.disk.term.value);
+    if (row.note == "catching up" && grid.note.empty())
+      grid.say("The leader already counts " + world.name(one.id) + " as a voter.",
+               viz::Status::warning);
     const std::int64_t lag = longest.value - log.last().value;
     if (row.note == "follower" && lag > 2) row.note = std::to_string(lag) + " behind";
     for (LogIndex i = first; i <= log.last(); i = i.next()) {
@@ -124,6 +138,12 @@ inline void add_logs(const RunView& world, const std::vector<Listed>& servers, v
       if (other == nullptr) continue;
       row.cells.back().status = viz::Status::bad;
       if (grid.note_status == viz::Status::bad) continue;
+      if (const LogIndex last = last_missing(world.facts(), log, i); last > i) {
+        grid.say(world.name(one.id) + " lacks the committed entries at indexes " +
+                     std::to_string(i.value) + " to " + std::to_string(last.value) + ".",
+                 viz::Status::bad);
+        continue;
+      }
       grid.say(world.name(other->by) + " had committed a different entry at index " +
                    std::to_string(i.value) + ".",
                viz::Status::bad);

@@ -113,10 +113,6 @@ void add_contact(const View<P>& world, const std::vector<Listed>& servers, viz::
   }
 }
 
-inline std::string majority_of(std::int64_t voters) {
-  return std::to_string(voters / 2 + 1) + "/" + std::to_string(voters);
-}
-
 // Whether a majority of one configuration and a majority of the other can have no server in common.
 inline bool can_be_disjoint(const Configuration& one, const Configuration& other,
                             std::int64_t servers) {
@@ -131,29 +127,34 @@ inline bool can_be_disjoint(const Configuration& one, const Configuration& other
 // The configuration by which each leader and candidate counts. Requires: all servers are listed.
 inline void add_configurations(const RunView& world, const std::vector<Listed>& servers,
                                viz::Views& views) {
-  viz::DataView& table = views.table("Configuration", {"used by", "voters", "majority"});
-  std::vector<const Configuration*> shown;
+  viz::DataView& table = views.table("Configuration", {"used by", "voters", "quorum size"});
+  std::vector<const Configuration*> shown;  // for each row
   for (const auto& [id, server] : servers) {
     if (server->state == Server::State::follower) continue;
     const Configuration& own = server->configuration;
-    std::string voters;
-    for (const Listed& one : servers) {
-      if (own.has(one.id))
-        append_name(voters, (one.id == own.joint ? "±" : "") + world.name(one.id));
-    }
-    const std::int64_t count = std::ssize(servers) - std::ssize(own.outside);
-    std::string majority = majority_of(count);
+    // The voters, with the membership of `changed` reversed.
+    const auto add_voters = [&](viz::Row& row, const char* prefix, NodeId changed) {
+      std::string voters;
+      std::int64_t count = 0;
+      for (const Listed& one : servers) {
+        if (own.outside.contains(one.id) != (one.id == changed)) continue;
+        append_name(voters, world.name(one.id));
+        ++count;
+      }
+      row.add(prefix + voters).add(viz::number(count / 2 + 1));
+      shown.push_back(&own);
+    };
+    viz::Row& row = table.row(id);
+    add_voters(row, own.joint == nobody ? "" : "old: ", nobody);
     if (own.joint != nobody) {
-      majority += " & " + majority_of(count + (own.outside.contains(own.joint) ? 1 : -1));
+      add_voters(table.row(""), "new: ", own.joint);
       if (table.note.empty()) table.say("Joint consensus needs the old and the new majority.");
     }
-    viz::Row& row = table.row(id, {voters, majority});
-    for (std::size_t i = 0; i < shown.size(); ++i) {
+    for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
       if (!can_be_disjoint(own, *shown[i], std::ssize(servers))) continue;
       row.status = table.rows[i].status = viz::Status::bad;
       table.say("These majorities need not overlap.", row.status);
     }
-    shown.push_back(&own);
   }
 }
 

@@ -104,7 +104,13 @@ void add_views(const View<P>& world, viz::Views& views) {
     viz::Row& row = table.row(id, {viz::entry(version, "v" + std::to_string(version))});
     if (service.order == Order{}) return;
     row.add(viz::number(service.order.number)).add(amount_text(service.order));
-    if (has_misread(service, id.value + 1 == world.node_count())) row.status = viz::Status::bad;
+    if (has_misread(service, id.value + 1 == world.node_count())) {
+      row.status = viz::Status::bad;
+    } else if (version == 1 && service.order.currency == 1 && service.meant.value.currency == 2) {
+      row.cells.back().status = viz::Status::warning;
+      table.say(world.name(id) + " cannot read the currency and assumes EUR.",
+                viz::Status::warning);
+    }
   });
   if (shown.value > 0) add_record(world, shown, views);
 }

@@ -1,4 +1,4 @@
-// What the window shows: the updates that queue on the link, and how stale the copy is.
+// What the window shows: the updates that queue on the link, and how stale the replica is.
 #pragma once
 
 #include <algorithm>
@@ -41,10 +41,13 @@ void add_views(const View<P>& world, viz::Views& views) {
   });
   if (source == nullptr || copy == nullptr) return;
   const std::int64_t behind = source->behind(copy->disk.through);
-  views.all.back().say("The copy has " + std::to_string(copy->disk.through) + " of " +
-                           std::to_string(source->disk.changes) + " changes.",
-                       behind > rounds_behind_limit ? viz::Status::bad : viz::Status::plain);
-  viz::DataView& plot = views.plot("Staleness of the copy", MeterUnit::time_us);
+  views.all.back().say(
+      behind == 0 ? "The replica is up to date."
+                  : "The replica is " + std::to_string(source->disk.changes - copy->disk.through) +
+                        " changes (" + format_time_for_people(behind * world.params().period_us) +
+                        ") behind the source.",
+      behind > rounds_behind_limit ? viz::Status::bad : viz::Status::plain);
+  viz::DataView& plot = views.plot("Staleness of the replica", MeterUnit::time_us);
   plot.series("staleness", behind * world.params().period_us);
   plot.series("limit", rounds_behind_limit * world.params().period_us).limit = true;
 }

@@ -35,7 +35,7 @@ template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   const auto all = atomic_commit::progress_of_all<Client, Shard>(world);
   const atomic_commit::Progress shown = atomic_commit::most_notable(all);
-  viz::DataView& table = atomic_commit::add_transaction_table(shown, views);
+  viz::DataView& table = atomic_commit::add_transaction_table("Three-phase commit", shown, views);
   world.template for_each<Coordinator>([&](NodeId id, const Coordinator& coordinator) {
     table.row(id, {"", atomic_commit::record_cell(coordinator.disk, shown.transaction)});
     explain_termination(world, id, shown.transaction, table);

@@ -31,7 +31,7 @@ template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   const auto all = atomic_commit::progress_of_all<Client, Shard>(world);
   const atomic_commit::Progress shown = atomic_commit::most_notable(all);
-  viz::DataView& table = atomic_commit::add_transaction_table(shown, views);
+  viz::DataView& table = atomic_commit::add_transaction_table("Two-phase commit", shown, views);
   const auto from_peer = [&](const Event& event, auto m) {
     if (m.transaction != shown.transaction || world.template as<Shard>(event.peer) == nullptr)
       return;
@@ -46,6 +46,13 @@ void add_views(const View<P>& world, viz::Views& views) {
   });
   world.template for_each<Coordinator>(
       [&](NodeId id, const Coordinator& one) { add_coordinator(id, one, shown, table); });
+  viz::for_each_event<No>(world, views, EventKind::deliver, [&](const Event& event, No m) {
+    // A no vote that arrived explains the abort better than presumed abort does.
+    if (m.transaction != shown.transaction || shown.committed > 0 ||
+        table.note_status != viz::Status::plain)
+      return;
+    table.say(world.name(event.peer) + " voted no, so the transaction aborts.");
+  });
   atomic_commit::add_shards<Shard, No>(world, shown, views, table);
   atomic_commit::add_outcomes(all, 4, views);
 }
