@@ -202,6 +202,7 @@ void wide_frame(Workspace& workspace, Panels& panels) {
       if (leave_to_code(workspace, {at.left.x, at.left.y, at.left.w - px(4), at.left.h})) return;
       library_panel(workspace, panels.library, column);
       told_panels(workspace, column);
+      if (workspace.editing) properties_panel(workspace, column);  // the editor covers its place
     });
     border(at.left, false);
     end_region();

@@ -223,4 +223,30 @@ TEST_CASE("layout: a very large screen draws everything larger, a presenter's si
   CHECK(window.app->zoom(1280, 800) > 1.3f);
 }
 
+TEST_CASE("free play: nodes are added and given requests on the canvas, without branches") {
+  Harness window(1366, 768);
+  window.app->command("free_play:lease_lock");
+  window.frames(3);
+  const std::size_t nodes = window.seen()["nodes"].size();
+  for (int i = 0; i < 2; ++i) {
+    REQUIRE(window.press("action.add.client"));
+    window.frames(2);
+  }
+  CHECK(window.seen()["nodes"].size() == nodes + 2);
+  CHECK(window.seen()["branches"].size() == 1);
+  window.app->command("undo");
+  window.frames(2);
+  CHECK(window.seen()["nodes"].size() == nodes + 1);
+
+  const nlohmann::json alice = window.node("alice");
+  window.click(alice["x"].get<double>(), alice["y"].get<double>());
+  REQUIRE(window.press("action.request.lock_and_write"));
+  window.frames(2);
+  CHECK(window.seen()["operations"][0]["client"] == "alice");
+  REQUIRE(window.press("action.crash"));
+  window.frames(2);
+  CHECK(window.node("alice")["condition"] == "down");
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "action.restart").is_null());
+}
+
 }  // namespace netsplit::ui::first_screen_test

@@ -151,11 +151,7 @@ void edit_nodes(Editing& edit) {
     if (!wide_button(edit, "node.add." + role.name, Icon::plus,
                      say(t().add_role, {translated_name(role.name)})))
       continue;
-    Scenario& changed = edit.change("");
-    NodeGroup group;
-    group.role = role.name;
-    group.name = next_in_series(changed.setup, role.name);
-    const Status done = add_group(changed, std::move(group));
+    const Status done = add_node(edit.change(""), role.name);
     if (!done) edit.workspace.say_toast(done.error(), Tone::bad);
   }
 }

@@ -2,6 +2,7 @@
 // canvas_gestures.cpp, menus in canvas_menu.cpp.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,6 +33,12 @@ class Canvas : private NetworkDrawing {
     const Command* command;
     ButtonLook look;
     float width;
+  };
+  struct NodeAction {
+    std::string name;
+    Icon icon;
+    std::string label;
+    std::function<void(Workspace&)> run;
   };
   Hit hit(const Scene& scene, ImVec2 mouse) const;
   Gesture gesture() const;
@@ -64,6 +71,11 @@ class Canvas : private NetworkDrawing {
   std::vector<ViewButton> view_buttons(const Scene& scene) const;
   Rect view_bar(const Scene& scene, const Rect& rect) const;
   void draw_view_buttons(Workspace& workspace, const Rect& rect);
+
+  // canvas_actions.cpp
+  static std::vector<NodeAction> actions_of(const Scene& scene, NodeId node);
+  std::vector<NodeAction> bar_actions(const Scene& scene) const;
+  void draw_action_bar(Workspace& workspace);
 
   // Menus and tips.
   void explain(Workspace& workspace);

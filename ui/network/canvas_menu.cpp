@@ -155,33 +155,13 @@ bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::
 void Canvas::node_menu(Workspace& workspace) {
   if (!begin_menu(workspace, Menu::node)) return;
   const Session& session = workspace.session();
-  const Condition condition = session.node_condition(menu_node_);
   menu_title(session.node_name(menu_node_));
   if (entry(workspace, "select", Icon::pointer, t().select_node)) {
     workspace.selected_node = menu_node_;
     workspace.drawer_open = true;
   }
-  const auto role = static_cast<std::size_t>(session.node_role(menu_node_));
-  const std::string& role_name = session.protocol().roles[role].name;
-  for (const RequestInfo& request : session.protocol().requests) {
-    const bool understood =
-        std::find(request.roles.begin(), request.roles.end(), role_name) != request.roles.end();
-    if (condition != Condition::up || !understood) continue;
-    if (entry(workspace, "request." + request.name, Icon::play,
-              say(t().ask_to, {translated_name(request.name)})))
-      workspace.ask(menu_node_, request.name);
-  }
-  if (condition == Condition::paused) {
-    if (entry(workspace, "resume", Icon::play, t().resume_node)) workspace.toggle_pause(menu_node_);
-  } else if (condition == Condition::up) {
-    if (entry(workspace, "pause", Icon::pause_bars, t().pause_node))
-      workspace.toggle_pause(menu_node_);
-  }
-  if (condition == Condition::down) {
-    if (entry(workspace, "restart", Icon::restart, t().restart_node))
-      workspace.toggle_crash(menu_node_);
-  } else if (condition != Condition::absent) {
-    if (entry(workspace, "crash", Icon::cross, t().crash_node)) workspace.toggle_crash(menu_node_);
+  for (const NodeAction& action : actions_of(workspace, menu_node_)) {
+    if (entry(workspace, action.name, action.icon, action.label)) action.run(workspace);
   }
   if (entry(workspace, "clock", Icon::clock, t().set_clock))
     ask_for(Menu::clock, anchor_, focus_ >= 0);

@@ -111,6 +111,7 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
     const Rect card = crowd_.legend(workspace, whole_);
     crowd_legend_ = {std::max(crowd_legend_.x, card.w), std::max(crowd_legend_.y, card.h)};
   }
+  draw_action_bar(workspace);
 }
 
 // The legend, by hand, closer, further, the whole network. A phone pinches, and needs the way back
@@ -180,6 +181,7 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
       scene.now_s - scene.toast.born_s <= toast_life_s && !scene.toast.text.empty();
   const bool no_room = scene.places.view.w > 0;
   if (scene.hints.over() || covered || no_room || !scene.compared.empty()) return;
+  if (!bar_actions(scene).empty()) return;  // the bar stands where the hints do
   const bool narrow = scene.places.form == Form::narrow;
   struct Hint {
     std::string_view text, brief;

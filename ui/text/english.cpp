@@ -165,7 +165,7 @@ constexpr Strings in_english{
         "Nothing has happened yet: the orange marks are what the script will do. Press Space to "
         "play.",
     .empty_by_hand = "Nothing has happened yet. Click what waits beside a node.",
-    .empty_asleep = "Choose a node and ask it for something.",
+    .empty_asleep = "Select a client, then send it a request.",
     .empty_touch = "Nothing has happened yet. Press Play.",
     .empty_scripted_touch = "Orange: what the script will do. Press Play.",
     .first_difference = "First event that differs from the other branch",

@@ -175,7 +175,7 @@ constexpr Strings in_german{
     .empty_scripted =
         "Noch ist nichts geschehen: Orange steht, was das Skript tun wird. Leertaste spielt ab.",
     .empty_by_hand = "Noch ist nichts geschehen. Klicken Sie an, was neben einem Knoten wartet.",
-    .empty_asleep = "Wählen Sie einen Knoten und bitten Sie ihn um etwas.",
+    .empty_asleep = "Wählen Sie einen Client und schicken Sie ihm eine Anfrage.",
     .empty_touch = "Noch ist nichts geschehen. Drücken Sie Abspielen.",
     .empty_scripted_touch = "Orange: das Skript. Drücken Sie Abspielen.",
     .first_difference = "Erstes Ereignis, das vom anderen Zweig abweicht",

@@ -67,10 +67,18 @@ Status Workspace::edit(Scenario changed) {
     this->changed();
     return Done{};
   }
+  const bool building = is_unplayed() && timeline->branches().size() == 1;
   const Status done = timeline->restart(changed.setup);
   if (!done) return done;
+  const BranchId before = was.branch;
   undo_stack.push(std::move(was));
   own_scenario(std::move(changed));
+  if (building) {  // there is no run worth keeping; Undo makes it again
+    const std::string name = timeline->find_branch(before)->name;
+    (void)timeline->delete_branch(before);
+    timeline->name_branch(timeline->branch(), name);
+    side_runs.erase(before);
+  }
   ++generation;
   playing = false;
   selected_message = 0;

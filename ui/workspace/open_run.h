@@ -67,6 +67,11 @@ struct OpenRun {
   bool manual() const { return session().setup().manual; }
   // Where playing ends. Requires: the run was simulated until nothing was due any more.
   Time end_us() const;
+  // The reader is still building: the run is at its start, with no schedule and no lesson.
+  bool is_unplayed() const {
+    return timeline->cursor_us() == 0 && timeline->head().setup().script.empty() &&
+           scenario.lesson.empty();
+  }
   bool over() const;  // the reader has come there
   Time usual_delay_us() const;
   // The branch beside which the run that is shown was opened; -1: it was not.

@@ -143,6 +143,13 @@ Status add_group(Scenario& scenario, NodeGroup group) {
   return set_nodes(scenario, std::move(groups), origin);
 }
 
+Status add_node(Scenario& scenario, const std::string& role) {
+  NodeGroup group;
+  group.role = role;
+  group.name = next_in_series(scenario.setup, role);
+  return add_group(scenario, std::move(group));
+}
+
 Status remove_group(Scenario& scenario, std::size_t index) {
   std::vector<NodeGroup> groups = scenario.setup.nodes;
   if (groups.size() < 2) return Error{std::string(t().last_node)};

@@ -23,6 +23,8 @@ Status set_nodes(Scenario& scenario, std::vector<NodeGroup> groups,
 
 // Behind the last of its role.
 Status add_group(Scenario& scenario, NodeGroup group);
+// One node of the role, named as the next of its series.
+Status add_node(Scenario& scenario, const std::string& role);
 // Errors: the last group stays.
 Status remove_group(Scenario& scenario, std::size_t index);
 // Another name, role, number or clock.

@@ -1,0 +1,96 @@
+// The bar at the foot of the network. It offers the selected node's actions, and in a network of
+// one's own, while no node is selected, a button for each role that adds a node.
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "ui/network/canvas.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/setup_edit.h"
+
+namespace netsplit::ui {
+
+std::vector<Canvas::NodeAction> Canvas::actions_of(const Scene& scene, NodeId node) {
+  const Session& session = scene.session();
+  const Condition condition = session.node_condition(node);
+  const std::string& role =
+      session.protocol().roles[static_cast<std::size_t>(session.node_role(node))].name;
+  std::vector<NodeAction> actions;
+  for (const RequestInfo& request : session.protocol().requests) {
+    const bool understood =
+        std::find(request.roles.begin(), request.roles.end(), role) != request.roles.end();
+    if (condition != Condition::up || !understood) continue;
+    actions.push_back({"request." + request.name, Icon::play,
+                       say(t().ask_to, {translated_name(request.name)}),
+                       [node, name = request.name](Workspace& w) { w.ask(node, name); }});
+  }
+  const auto toggle_pause = [node](Workspace& w) { w.toggle_pause(node); };
+  const auto toggle_crash = [node](Workspace& w) { w.toggle_crash(node); };
+  if (condition == Condition::paused)
+    actions.push_back({"resume", Icon::play, std::string(t().resume_node), toggle_pause});
+  if (condition == Condition::up)
+    actions.push_back({"pause", Icon::pause_bars, std::string(t().pause_node), toggle_pause});
+  if (condition == Condition::down)
+    actions.push_back({"restart", Icon::restart, std::string(t().restart_node), toggle_crash});
+  else if (condition != Condition::absent)
+    actions.push_back({"crash", Icon::cross, std::string(t().crash_node), toggle_crash});
+  return actions;
+}
+
+std::vector<Canvas::NodeAction> Canvas::bar_actions(const Scene& scene) const {
+  if (scene.tool != Tool::select || scene.embedded || head > 0) return {};
+  if (scene.selected_node != nobody) return actions_of(scene, scene.selected_node);
+  std::vector<NodeAction> actions;
+  if (!scene.scenario.id.empty() || !scene.is_unplayed() || scene.coding) return actions;
+  for (const RoleInfo& role : scene.session().protocol().roles) {
+    const auto add = [name = role.name](Workspace& w) {
+      Scenario changed = w.edited();
+      Status done = add_node(changed, name);
+      if (done) done = w.edit(std::move(changed));
+      if (!done) w.say_toast(done.error(), Tone::bad);
+    };
+    actions.push_back({"add." + role.name, Icon::plus, translated_name(role.name), add});
+  }
+  return actions;
+}
+
+// Buttons fill rows from the bottom up, each row centred.
+void Canvas::draw_action_bar(Workspace& workspace) {
+  const std::vector<NodeAction> actions = bar_actions(workspace);
+  // A region that appears takes the focus, which would close an open menu.
+  if (actions.empty() || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
+  const bool narrow = workspace.places.form == Form::narrow;
+  const float height = px(workspace.touch || narrow ? 44 : 30);
+  const float gap = px(4);
+  const float room = whole_.w - px(16);
+  const auto look_of = [&](std::size_t i) {
+    return ButtonLook{.icon = actions[i].icon, .label = actions[i].label};
+  };
+  const auto width_of = [&](std::size_t i) { return std::min(button_width(look_of(i)), room); };
+  // A phone has the view's own buttons along the bottom edge.
+  float bottom = narrow ? open_.bottom() - px(2) : whole_.bottom() - px(8);
+  const NodeAction* pressed = nullptr;
+  for (std::size_t first = 0, end = 0; first < actions.size(); first = end) {
+    float width = -gap;
+    for (; end < actions.size() && (end == first || width + gap + width_of(end) <= room); ++end)
+      width += gap + width_of(end);
+    const Rect row{std::round(whole_.center().x - width / 2), bottom - height, width, height};
+    begin_region(("actions " + std::to_string(first)).c_str(), row, IM_COL32(0, 0, 0, 0),
+                 Region::floats);
+    float x = row.x;
+    for (std::size_t i = first; i < end; ++i) {
+      if (button(workspace.controls, "action." + actions[i].name, {x, row.y, width_of(i), height},
+                 look_of(i)))
+        pressed = &actions[i];
+      x += width_of(i) + gap;
+    }
+    end_region();
+    bottom -= height + gap;
+  }
+  if (pressed != nullptr) pressed->run(workspace);
+}
+
+}  // namespace netsplit::ui
