@@ -9,13 +9,12 @@
 #
 # The tests in tests/slow.txt also get the label `slow`. Targets quick_tests and slow_tests build what each kind needs.
 
-add_custom_target(quick_tests)
-add_custom_target(slow_tests)
+add_custom_target(quick_tests ALL)
+add_custom_target(slow_tests ALL)
 set(slow_list ${PROJECT_SOURCE_DIR}/tests/slow.txt)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${slow_list})
-file(STRINGS ${slow_list} slow_names REGEX "^[a-z]")
-file(STRINGS ${slow_list} slow_phrases REGEX "^\"")
-list(TRANSFORM slow_phrases REPLACE "\"" "")
+file(STRINGS ${slow_list} slow_names REGEX "^[a-z][^ ]*$")
+file(STRINGS ${slow_list} slow_phrases REGEX "^[a-z][^ ]* ")
 
 # Sets `tier` to quick or slow for the test.
 function(netsplit_tier_of name)

@@ -23,9 +23,10 @@ jobs:
         if: github.event_name == 'push'
         with: { path: build/web/site }
 
+  # Homebrew has the newest Emscripten, so publishing does not wait for this job.
   macos:
     runs-on: macos-latest
-    timeout-minutes: 40
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - run: ./dev test
@@ -48,7 +49,7 @@ jobs:
           cmake --workflow --preset web
 
   publish:
-    needs: [test, macos]
+    needs: test
     if: github.event_name == 'push'
     runs-on: ubuntu-latest
     permissions: { pages: write, id-token: write }

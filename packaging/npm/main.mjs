@@ -9,6 +9,7 @@ const words = process.argv.slice(2);
 if (words[0] === 'serve') {
   await serve_command(words.slice(1));
 } else {
-  await run_cli(words);
-  if (words[0] === '--help' || words[0] === '-h') console.log(`\nIn the npm package:\n${serve_summary}`);
+  if (words[0] === '--help' || words[0] === '-h')
+    process.on('exit', () => console.log(`\nIn the npm package:\n${serve_summary}`));
+  run_cli(words);
 }

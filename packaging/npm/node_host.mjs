@@ -59,32 +59,23 @@ function support_pipes(FS) {
 }
 
 /**
- * Sets process.exitCode to the command's exit status.
+ * Starts the command. Emscripten ends the process with the command's exit status.
  * @param {string[]} words  the arguments, without the program's name
- * @returns {Promise<void>}
  */
 export function run_cli(words) {
   const start = createRequire(import.meta.url)('./netsplit.js');
-  return new Promise((done) => {
-    const runtime = {
-      arguments: words,
-      thisProgram: 'netsplit',
-      wasmBinary: readFileSync(new URL('netsplit.wasm', import.meta.url)),
-      /** @param {Runtime} runtime */
-      preRun({ FS, ENV }) {
-        Object.assign(ENV, process.env);
-        support_pipes(FS);
-      },
-      /** @this {Runtime} */
-      onRuntimeInitialized() {
-        for (const fd of [0, 1, 2]) this.FS.streams[fd].tty = isatty(fd);
-      },
-      /** @param {number} status */
-      onExit(status) {
-        process.exitCode = status;
-        done();
-      },
-    };
-    start(runtime);
+  start({
+    arguments: words,
+    thisProgram: 'netsplit',
+    wasmBinary: readFileSync(new URL('netsplit.wasm', import.meta.url)),
+    /** @param {Runtime} runtime */
+    preRun({ FS, ENV }) {
+      Object.assign(ENV, process.env);
+      support_pipes(FS);
+    },
+    /** @this {Runtime} */
+    onRuntimeInitialized() {
+      for (const fd of [0, 1, 2]) this.FS.streams[fd].tty = isatty(fd);
+    },
   });
 }

@@ -32,7 +32,9 @@ prints "serve [--port N]"
 # A shard takes its number from the environment, and the threads that cannot be started are not missed.
 sweep=(sweep lock-fenced --set fencing=off --seeds 1..300 --threads 2)
 for shard in 0 1; do JOB_COMPLETION_INDEX=$shard JOB_COMPLETIONS=2 expect 1 "${sweep[@]}" --out "shard-$shard.jsonl"; done
-cmp -s shard-0.jsonl "$root/tests/released/sweep.shard-1.jsonl" || fail "a shard's file is the native program's"
+prints "shard 2 of 2"
+expect 1 merge shard-0.jsonl shard-1.jsonl --out merged.jsonl
+cmp -s merged.jsonl "$root/tests/released/sweep.jsonl" || fail "the shards add up to the native program's file"
 head -c 3000 "$root/tests/released/sweep.jsonl" >half.jsonl
 expect 1 "${sweep[@]}" --out half.jsonl --resume
 cmp -s half.jsonl "$root/tests/released/sweep.jsonl" || fail "it resumes a sweep of the native program"
