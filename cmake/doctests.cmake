@@ -4,10 +4,12 @@
 
 function(netsplit_test_options target)
   target_link_libraries(${target} PUBLIC netsplit_core netsplit_doctest netsplit_json netsplit_zlib)
-  if(target MATCHES "slow|support" AND NOT EMSCRIPTEN)
+  if(NETSPLIT_SANITIZE)
+    return()
+  elseif(target MATCHES "slow|support" AND NOT EMSCRIPTEN)
     netsplit_runs_seldom(${target})
   else()  # optimising these tests would take longer than running them
-    target_compile_options(${target} PRIVATE -O0 $<$<NOT:$<BOOL:${NETSPLIT_SANITIZE}>>:-g0>)
+    target_compile_options(${target} PRIVATE -O0 -g0)
   endif()
 endfunction()
 
