@@ -23,7 +23,7 @@ Places upright_phone(const Scene& scene, float width, float height) {
   const float top = px(56);
   const float row = px(row_css);
   const float tabs = px(tabs_css);
-  const bool long_sheet = scene.sheet == Sheet::check || scene.sheet == Sheet::data;
+  const bool long_sheet = scene.sheet == Sheet::check;
   const bool code = shows_code(scene) && scene.sheet == Sheet::lesson;
   const float sheet = std::round(code ? (height - top - row - tabs) * 0.6f
                                       : std::clamp(height * (long_sheet ? 0.37f : 0.285f), px(160),

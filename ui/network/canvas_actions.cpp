@@ -60,6 +60,7 @@ std::vector<Canvas::NodeAction> Canvas::bar_actions(const Scene& scene) const {
 // Buttons fill rows from the bottom up, each row centred.
 void Canvas::draw_action_bar(Workspace& workspace) {
   const std::vector<NodeAction> actions = bar_actions(workspace);
+  bar_rows_.clear();
   // A region that appears takes the focus, which would close an open menu.
   if (actions.empty() || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
   const bool narrow = workspace.places.form == Form::narrow;
@@ -78,6 +79,7 @@ void Canvas::draw_action_bar(Workspace& workspace) {
     for (; end < actions.size() && (end == first || width + gap + width_of(end) <= room); ++end)
       width += gap + width_of(end);
     const Rect row{std::round(whole_.center().x - width / 2), bottom - height, width, height};
+    bar_rows_.push_back(row);
     begin_region(("actions " + std::to_string(first)).c_str(), row, IM_COL32(0, 0, 0, 0),
                  Region::floats);
     float x = row.x;

@@ -9,7 +9,7 @@
 namespace netsplit::ui {
 void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& places) {
   surface_ = surface;
-  taken_.clear();
+  taken_ = bar_rows_;
   if (corner.w > 0) taken_.push_back(corner);
   find_spoken(scene);
   place_logs(scene);
