@@ -37,14 +37,14 @@ void check_sound(const viz::Views& views) {
     REQUIRE_MESSAGE(view.title != "Error in the views", view.note);
 }
 
-// A word of three or more letters that is not the name of a node or a unit.
+// A word of three or more letters that is not one of these names.
 bool has_english(const std::string& text, const std::set<std::string>& names) {
   const auto in_word = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '-'; };
   for (auto at = text.begin(); at != text.end();) {
     const auto end = std::find_if_not(at, text.end(), in_word);
     const std::string word(at, end);
     const bool letters = std::all_of(at, end, [](unsigned char c) { return std::isalpha(c) != 0; });
-    if (letters && word.size() > 2 && word != "min" && !names.contains(word)) return true;
+    if (letters && word.size() > 2 && !names.contains(word)) return true;
     at = std::find_if(end, text.end(), in_word);
   }
   return false;
@@ -86,7 +86,7 @@ TEST_CASE("library views: their texts are translated into German") {
   set_language(Language::german);
   for (const Scenario& scenario : netsplit::test::all_experiments()) {
     const std::unique_ptr<Session> session = make_session(scenario.setup).value();
-    std::set<std::string> names;
+    std::set<std::string> names{"min", "EUR", "USD", "Saga"};  // the same in German
     for (std::int32_t i = 0; i < std::min(session->node_count(), 200); ++i)
       names.insert(session->node_name({i}));
     std::set<std::string> texts;
