@@ -52,6 +52,8 @@ if(NETSPLIT_SANITIZE OR NOT TARGET netsplit)
 endif()
 
 netsplit_shell_tests(cli netsplit $<TARGET_FILE:netsplit>)
+# The longest tests begin first, so that every processor is busy until the end.
+set_tests_properties(cli/cli_test scenarios/remedies_test ui/lessons_played_test PROPERTIES COST 100)
 add_custom_target(installable)  # these tests run `cmake --install`
 add_dependencies(installable told netsplit_cli)
 if(TARGET netsplit-desktop)

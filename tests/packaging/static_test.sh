@@ -15,7 +15,8 @@ expect 0 --version
 grep -Eqx '[0-9]+\.[0-9]+\.[0-9]+ \(commit [0-9a-z-]+\)' out || fail "--version names the release and the commit"
 expect 1 sweep lock-fenced --set fencing=off --seeds 1..300 --threads 2
 expect 0 new mine.js
-expect 0 run mine.js
+expect 1 run mine.js  # the starter protocol has a bug to find
+prints "violated"
 
 # It cannot load Pango, and says so when a picture needs it.
 "$netsplit" show lock-gc-pause --json | sed 's/alice/東京/g' >tokyo.json
