@@ -2,6 +2,7 @@
 // The `netsplit` command of the npm package. `serve` runs here; every other command is the C++
 // command line, compiled to WebAssembly.
 
+import { writeSync } from 'node:fs';
 import { run_cli } from './node_host.mjs';
 import { serve_command, serve_summary } from './serve_command.mjs';
 
@@ -9,7 +10,7 @@ const words = process.argv.slice(2);
 if (words[0] === 'serve') {
   await serve_command(words.slice(1));
 } else {
-  if (words[0] === '--help' || words[0] === '-h')
-    process.on('exit', () => console.log(`\nIn the npm package:\n${serve_summary}`));
+  // This comes first because Emscripten closes standard output when the command ends.
+  if (words[0] === '--help' || words[0] === '-h') writeSync(1, `Only in the npm package:\n${serve_summary}\n\n`);
   run_cli(words);
 }
