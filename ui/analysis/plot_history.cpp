@@ -48,7 +48,7 @@ void PlotHistory::thin_out() {
   spacing_us_ = std::max(spacing_us_ * 2, 2 * replay_->now_us() / Time{plot_samples_max} + 1);
   sample_count_ = 0;
   for (auto& [name, samples] : series_) {
-    // Of the samples in one interval keep the last, whose value then holds for the longest.
+    // Keep the last sample of each interval, because its value carries over into the next.
     std::size_t kept = 0;
     for (std::size_t i = 0; i < samples.size(); ++i) {
       const bool last = i + 1 == samples.size() ||

@@ -12,8 +12,8 @@ enum class ViolationAge : std::uint8_t {
   recent,  // within an eighth of the run before the cursor; the nodes of an older one have moved on
 };
 
-// Of the properties violated up to the cursor, the one that the scenario's "expect" names first; a
-// property that it does not name comes last. Null if there is none. Verdicts that a lesson
+// Returns a property violated up to the cursor, or null. Properties rank by their order in the
+// scenario's "expect", and those that it does not list rank last. Verdicts that a lesson
 // withholds are skipped, and so is a *sometimes* that was never seen, since no node did anything
 // wrong.
 const PropertyState* shown_violation(const Scenario& scenario, const Timeline& timeline,
