@@ -45,8 +45,8 @@ struct Scenario {
   std::vector<Staging> stagings;
   std::vector<Position> positions;
   std::vector<std::string> views;  // which of the optional views are shown; empty: all
-  std::string compare;  // id of the scenario that shows the remedy (or the naive system)
-  std::string next;     // id of the next experiment
+  std::string compare;             // id of the scenario that shows the remedy (or the naive system)
+  std::string next;                // id of the next experiment
   std::int64_t speed_ppm = 1'000'000;  // playing speed to start with: 1 000 000 is real time
   // One at most: what the lesson was written for, where the run was changed since. A scenario of
   // the library is known by its id instead.

@@ -188,7 +188,7 @@ class NetworkDrawing {
   std::vector<InboxRow> rows_;
   std::vector<Rect> inboxes_;
   std::vector<Rect> bar_rows_;  // of the action bar in the last frame; words keep clear of them
-  std::vector<Rect> taken_;  // by nodes and labels, so that the next label keeps clear
+  std::vector<Rect> taken_;     // by nodes and labels, so that the next label keeps clear
   std::unordered_map<MessageId, std::int8_t> label_side_;
 };
 

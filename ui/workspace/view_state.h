@@ -54,9 +54,9 @@ struct Places {
   Rect play, tabs;   // narrow: the play buttons, and the sheet's tabs
   Rect tools, view;  // a phone on its side: beside the canvas, where else they float over it
   float higher = 0;  // … and how much of the canvas's top is free that else tools and story take
-  Rect views;  // the part of the canvas that the data views take; no width: they are elsewhere
-  Rect code;         // left free for the host's editor, while nothing lies over it
-  Rect legend;       // while it is open: at the canvas's left, or in place of what is below
+  Rect views;   // the part of the canvas that the data views take; no width: they are elsewhere
+  Rect code;    // left free for the host's editor, while nothing lies over it
+  Rect legend;  // while it is open: at the canvas's left, or in place of what is below
 };
 
 // Large is for who shows the window to a room.
