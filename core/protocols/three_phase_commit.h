@@ -37,16 +37,23 @@ namespace netsplit::three_phase_commit {
 template <class P>
 Verdict silence_is_crash(const View<P>& view) {
   if (view.now_us() == 0) return holds();
-  const Facts::List& crashed = view.facts().of("crashed");
   const auto has_crashed = [&](const Fact& taken) {
     const Condition now = view.condition(taken.node);
     const Shard* shard = view.template as<Shard>(taken.node);
-    bool found = now == Condition::down || now == Condition::absent ||
-                 (shard != nullptr && !shard->disk.has(Record::prepared, taken.key));
-    for (std::int64_t i = 0; i < crashed.size() && !found; ++i)
-      found = crashed[i].key == taken.key && crashed[i].node == taken.node;
-    return found;
+    return now == Condition::down || now == Condition::absent ||
+           (shard != nullptr && !shard->disk.has(Record::prepared, taken.key)) ||
+           view.facts().has({"crashed", taken.key, 0, taken.node});
   };
+  // An old suspicion turns out wrong when a condition changes, or when a shard prepares after all.
+  bool may_be_wrong = !view.only_changes();
+  view.for_each_new_fact("taken for crashed",
+                         [&](const Fact& taken) { may_be_wrong |= !has_crashed(taken); });
+  view.template for_each_changed<Shard>([&](NodeId id, const Shard& shard) {
+    if (!shard.lock.owner) return;
+    const Fact taken{"taken for crashed", *shard.lock.owner, 0, id};
+    may_be_wrong |= view.facts().has(taken) && !has_crashed(taken);
+  });
+  if (!may_be_wrong) return holds();
   const Facts::List& silent = view.facts().of("taken for crashed");
   for (std::int64_t i = 0; i < silent.size(); ++i) {
     if (has_crashed(silent[i])) continue;

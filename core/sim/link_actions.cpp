@@ -65,6 +65,9 @@ bool change_links(LinkTable& links, const Input& input, Rng& scenario) {
     case Action::link:
       if (groups.size() < 2) {
         links.set_default(input.link);
+      } else if (groups[0].size() * groups[1].size() > single_links_max) {
+        links.set_between(groups[0], groups[1], input.link);
+        if (!input.one_way) links.set_between(groups[1], groups[0], input.link);
       } else {
         for_pairs(input, [&](NodeId a, NodeId b) { links.set_link(a, b, input.link); });
       }

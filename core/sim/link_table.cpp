@@ -9,10 +9,10 @@ namespace netsplit {
 
 void LinkTable::note_change() {
   const LinkSpec& link = spec_.link;
-  only_delays_ = links_.empty() && sides_.empty() && alone_.empty() && masks_used_ == 0 &&
-                 random_cut_ppm_ == 0 && !link.fifo && link.bytes_per_second == 0 &&
-                 link.loss_ppm == 0 && link.duplicate_ppm == 0 && link.tamper_ppm == 0 &&
-                 link.nanocents_per_byte == 0;
+  only_delays_ = links_.empty() && groups_.empty() && sides_.empty() && alone_.empty() &&
+                 masks_used_ == 0 && random_cut_ppm_ == 0 && !link.fifo &&
+                 link.bytes_per_second == 0 && link.loss_ppm == 0 && link.duplicate_ppm == 0 &&
+                 link.tamper_ppm == 0 && link.nanocents_per_byte == 0;
 }
 
 bool LinkTable::is_cut(NodeId from, NodeId to) const {
@@ -32,9 +32,34 @@ bool LinkTable::is_cut(NodeId from, NodeId to) const {
 }
 
 const LinkSpec& LinkTable::link(NodeId from, NodeId to) const {
-  if (links_.empty()) return spec_.link;
+  if (links_.empty() && groups_.empty()) return spec_.link;
   const auto at = links_.find(key(from, to));
-  return at != links_.end() && at->second.has_own ? at->second.own : spec_.link;
+  if (at != links_.end() && at->second.has_own) return at->second.own;
+  for (auto group = groups_.rbegin(); from != to && group != groups_.rend(); ++group) {
+    if (group->has(static_cast<std::size_t>(from.value), static_cast<std::size_t>(to.value)))
+      return group->link;
+  }
+  return spec_.link;
+}
+
+void LinkTable::set_between(const std::vector<NodeId>& senders,
+                            const std::vector<NodeId>& receivers, const LinkSpec& link) {
+  const auto members = [&](const std::vector<NodeId>& nodes) {
+    std::vector<bool> is_member(static_cast<std::size_t>(node_count_));
+    for (const NodeId node : nodes) is_member[static_cast<std::size_t>(node.value)] = true;
+    return is_member;
+  };
+  GroupLinks group{members(senders), members(receivers), link};
+  for (auto& [pair, state] : links_) {
+    if (group.has(static_cast<std::size_t>(pair >> 32),
+                  static_cast<std::size_t>(pair & 0xffffffff)))
+      state.has_own = false;
+  }
+  std::erase_if(groups_, [&](const GroupLinks& earlier) {
+    return earlier.senders == group.senders && earlier.receivers == group.receivers;
+  });
+  groups_.push_back(std::move(group));
+  note_change();
 }
 
 void LinkTable::set_link(NodeId from, NodeId to, const LinkSpec& link) {
@@ -156,7 +181,8 @@ std::int64_t LinkTable::bytes_held() const {
   constexpr std::size_t tree_node = 48;  // what a red-black tree adds to an entry, roughly
   return static_cast<std::int64_t>(sizeof(*this) + links_.size() * (sizeof(State) + tree_node) +
                                    (sends_.capacity() + receives_.capacity()) * 8 +
-                                   sides_.capacity() * 4 + alone_.capacity());
+                                   sides_.capacity() * 4 + alone_.capacity() +
+                                   groups_.size() * static_cast<std::size_t>(node_count_) / 4);
 }
 
 void LinkTable::hash_into(Hasher& hasher) const {
@@ -168,6 +194,11 @@ void LinkTable::hash_into(Hasher& hasher) const {
   for (const std::uint8_t bits : alone_) hasher.integer(bits);
   for (const std::uint64_t mask : sends_) hasher.integer(mask);
   for (const std::uint64_t mask : receives_) hasher.integer(mask);
+  for (const GroupLinks& group : groups_) {
+    encode(hasher, group.link);
+    for (std::size_t i = 0; i < group.senders.size(); ++i)
+      hasher.integer((group.senders[i] ? 1U : 0U) | (group.receivers[i] ? 2U : 0U));
+  }
   hasher.integer(links_.size());
   for (const auto& [link, state] : links_) {
     hasher.integer(link);

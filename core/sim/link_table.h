@@ -32,6 +32,9 @@ class LinkTable {
   bool is_cut(NodeId from, NodeId to) const;
   const LinkSpec& link(NodeId from, NodeId to) const;
   void set_link(NodeId from, NodeId to, const LinkSpec& link);
+  // The same for every link from `senders` to `receivers`, at a cost in proportion to the nodes.
+  void set_between(const std::vector<NodeId>& senders, const std::vector<NodeId>& receivers,
+                   const LinkSpec& link);
   void set_default(const LinkSpec& link) {
     spec_.link = link;
     note_change();
@@ -72,6 +75,12 @@ class LinkTable {
     Time free_us = 0;  // when the link has sent what is queued
     Time last_us = 0;  // the latest arrival so far
   };
+  struct GroupLinks {
+    std::vector<bool> senders;  // by node
+    std::vector<bool> receivers;
+    LinkSpec link;
+    bool has(std::size_t from, std::size_t to) const { return senders[from] && receivers[to]; }
+  };
   static std::uint64_t key(NodeId from, NodeId to) {
     return static_cast<std::uint64_t>(static_cast<std::uint32_t>(from.value)) << 32 |
            static_cast<std::uint32_t>(to.value);
@@ -80,6 +89,7 @@ class LinkTable {
   NetworkSpec spec_;
   std::int32_t node_count_ = 0;
   std::map<std::uint64_t, State> links_;
+  std::vector<GroupLinks> groups_;       // a later one overrides an earlier one
   std::vector<std::int32_t> sides_;      // by node, when the network is split: where it is
   std::vector<std::uint8_t> alone_;      // by node, when any is isolated: 1 not heard, 2 deaf
   std::vector<std::uint64_t> sends_;     // by node: the cuts it is a sender of

@@ -11,6 +11,7 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/sweep/fault_injection.h"
+#include "tests/scenarios/long_run.h"
 
 namespace netsplit::test::looks_test {
 namespace {
@@ -110,6 +111,41 @@ TEST_CASE("looks: an event costs about as many in twice as large a network, in e
                     small, " looks an event, then ", large);
     }
   }
+}
+
+// Looks do not count the work of handlers; `./dev bench --benchmark_filter=length/` times it.
+TEST_CASE("looks: an event costs about as many in four times as long a run, in every protocol") {
+  for (const ProtocolEntry& protocol : protocols()) {
+    const double shorter = looks_per_event(long_run(protocol.info->name, 10));
+    const double longer = looks_per_event(long_run(protocol.info->name, 40));
+    CHECK_MESSAGE(longer <= 1.3 * shorter + 2, protocol.info->name, ": ", shorter,
+                  " looks an event, then ", longer);
+  }
+}
+
+TEST_CASE("looks: settings between two groups take memory in proportion to the nodes") {
+  const auto bytes_with = [](std::int32_t half) {
+    Setup setup;
+    setup.protocol = "gossip";
+    setup.nodes.push_back({"n", "peer", 2 * half, false, {}});
+    setup.until_us = 1;
+    Input slow = on_nodes(Action::link, 0, {});
+    slow.groups.emplace_back();
+    for (std::int32_t i = 0; i < 2 * half; ++i) slow.groups[i < half ? 0 : 1].push_back(NodeId{i});
+    slow.link.latency.base_us = 80;
+    Input one = on_link(Action::link, 0, NodeId{0}, NodeId{half});
+    one.link.latency.base_us = 70;
+    setup.script = {one, slow, one};
+    setup.script[0].groups[0] = {NodeId{1}};
+    const auto session = session_of(setup);
+    while (session->step(nullptr)) {
+    }
+    CHECK(session->link_spec(NodeId{half}, NodeId{1}).latency.base_us == 80);
+    CHECK(session->link_spec(NodeId{0}, NodeId{half}).latency.base_us == 70);
+    CHECK(session->link_spec(NodeId{0}, NodeId{1}) == setup.network.link);
+    return session->bytes_held();
+  };
+  CHECK(bytes_with(400) < 5 * bytes_with(100));
 }
 
 }  // namespace netsplit::test::looks_test

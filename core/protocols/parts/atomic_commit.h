@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/protocols/parts/holders.h"
+#include "core/protocols/parts/key_index.h"
 #include "core/protocols/parts/own_numbers.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
@@ -69,15 +70,18 @@ struct WriteAheadLog {
     FIELDS(record, transaction)
   };
   Log<Entry> log;
+  KeyIndex<Entry, &Entry::transaction> index;
+  static constexpr std::size_t caches = 1;
   FIELDS(log)
 
-  void write(Record record, Transaction transaction) { log.append({record, transaction}); }
+  void write(Record record, Transaction transaction) {
+    log.append({record, transaction});
+    index.extend(log.entries);
+  }
   // The last that was written about the transaction.
   Record of(Transaction transaction) const {
     Record last = Record::none;
-    for (const Entry& entry : log.entries) {
-      if (entry.transaction == transaction) last = entry.record;
-    }
+    index.for_each(log.entries, transaction, [&](const Entry& entry) { last = entry.record; });
     return last;
   }
   // The transaction for which a shard has voted yes and does not know the outcome: as long as there
@@ -91,9 +95,10 @@ struct WriteAheadLog {
     return {};
   }
   bool has(Record record, Transaction transaction) const {
-    return std::any_of(log.entries.begin(), log.entries.end(), [&](const Entry& entry) {
-      return entry.record == record && entry.transaction == transaction;
-    });
+    bool found = false;
+    index.for_each(log.entries, transaction,
+                   [&](const Entry& entry) { found = found || entry.record == record; });
+    return found;
   }
   // visit(record, transaction) for each entry, in order.
   template <class Visit>
@@ -219,31 +224,41 @@ bool blocked(const View<P>& view, NodeId node) {
 // The transactions of which no shard that is up shows its row as if they had never been. A row that
 // is locked shows nothing.
 struct KeptTransactions : Holders {
+  std::map<NodeId, std::optional<Transaction>> lock_owners;  // as they were counted
+
   template <class P, class Shard>
   bool count(const View<P>& view, NodeId id, const Shard& shard) {
     if (view.condition(id) != Condition::up) return false;
-    std::set<Transaction> kept;
-    if (shard.lock.owner) kept.insert(*shard.lock.owner);
-    shard.disk.for_each([&](auto record, Transaction transaction) {
-      if (record == decltype(record)::committed) {
-        kept.insert(transaction);
-      } else if (!shard.lock.held_by(transaction)) {
-        kept.erase(transaction);
-      }
-    });
-    return replace(id, std::move(kept));
+    using Record = decltype(shard.disk.of(0));
+    bool differs = false;
+    const auto recount = [&](Transaction transaction) {
+      differs |=
+          set(id, transaction,
+              shard.lock.held_by(transaction) || shard.disk.of(transaction) == Record::committed);
+    };
+    const auto& entries = shard.disk.log.entries;
+    for (std::size_t& at = counted(id); at < entries.size(); ++at) recount(entries[at].transaction);
+    for (const std::optional<Transaction>& owner : {lock_owners[id], shard.lock.owner}) {
+      if (owner) recount(*owner);
+    }
+    lock_owners[id] = shard.lock.owner;
+    return differs;
   }
 };
 template <class Shard, class P>
 bool half_done(const View<P>& view, NodeId node) {
   const Shard* shard = view.template as<Shard>(node);
-  if (shard == nullptr) return false;
-  bool found = false;
-  shard->disk.for_each([&](auto record, Transaction transaction) {
-    found |= record == decltype(record)::committed &&
-             !view.template tally<Shard, KeptTransactions>().all_hold(transaction);
+  if (shard == nullptr || shard->disk.log.empty()) return false;
+  using Record = decltype(shard->disk.of(0));
+  const KeptTransactions& kept = view.template tally<Shard, KeptTransactions>();
+  if (view.condition(node) == Condition::up) {
+    return std::any_of(kept.disputed().begin(), kept.disputed().end(),
+                       [&](Transaction one) { return shard->disk.has(Record::committed, one); });
+  }
+  const auto& entries = shard->disk.log.entries;
+  return std::any_of(entries.begin(), entries.end(), [&](const auto& entry) {
+    return entry.record == Record::committed && !kept.all_hold(entry.transaction);
   });
-  return found;
 }
 
 template <class P, class Shard>

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "core/protocols/parts/key_index.h"
 #include "core/sim/protocol.h"
 #include "core/sim/view.h"
 
@@ -71,23 +72,25 @@ struct Entry {
 // What stands in it survives a crash, and nothing else does.
 struct Wal {
   Log<Entry> log;
+  KeyIndex<Entry, &Entry::saga> index;
+  static constexpr std::size_t caches = 1;
   FIELDS(log)
 
   void write(Record record, SagaId saga, std::optional<NodeId> who = {}) {
     log.append({record, saga, who});
+    index.extend(log.entries);
   }
   // The last that was written about the saga.
   Record of(SagaId saga) const {
     Record last = Record::none;
-    for (const Entry& entry : log.entries) {
-      if (entry.saga == saga) last = entry.record;
-    }
+    index.for_each(log.entries, saga, [&](const Entry& entry) { last = entry.record; });
     return last;
   }
   std::int64_t count(Record record, SagaId saga) const {
-    return std::count_if(log.entries.begin(), log.entries.end(), [&](const Entry& entry) {
-      return entry.record == record && entry.saga == saga;
-    });
+    std::int64_t found = 0;
+    index.for_each(log.entries, saga,
+                   [&](const Entry& entry) { found += entry.record == record ? 1 : 0; });
+    return found;
   }
 };
 

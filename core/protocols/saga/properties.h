@@ -22,11 +22,13 @@ struct ShownSagas : Holders {
   bool count(const View<P>& view, NodeId id, const Service& service) {
     if (last == nobody)
       view.template for_each<Service>([&](NodeId one, const Service&) { last = one; });
-    std::set<SagaId> shown;
-    for (const Entry& entry : service.disk.log.entries) shown.insert(entry.saga);
-    std::erase_if(shown,
-                  [&](SagaId saga) { return !service.shows(saga, view.params(), id == last); });
-    return replace(id, std::move(shown));
+    bool differs = false;
+    const std::vector<Entry>& entries = service.disk.log.entries;
+    for (std::size_t& at = counted(id); at < entries.size(); ++at) {
+      const SagaId saga = entries[at].saga;
+      differs |= set(id, saga, service.shows(saga, view.params(), id == last));
+    }
+    return differs;
   }
 };
 // It is shown here and not at another service.
@@ -35,10 +37,8 @@ bool half_done(const View<P>& view, NodeId node) {
   const Service* service = view.template as<Service>(node);
   if (service == nullptr || service->disk.log.entries.empty()) return false;
   const ShownSagas& shown = view.template tally<Service, ShownSagas>();
-  const auto& entries = service->disk.log.entries;
-  return std::any_of(entries.begin(), entries.end(), [&](const Entry& entry) {
-    return !shown.all_hold(entry.saga) &&
-           service->shows(entry.saga, view.params(), node == shown.last);
+  return std::any_of(shown.disputed().begin(), shown.disputed().end(), [&](SagaId saga) {
+    return service->shows(saga, view.params(), node == shown.last);
   });
 }
 
@@ -81,11 +81,14 @@ Verdict all_or_nothing(const View<P>& view) {
 template <class P>
 Verdict undone_once(const View<P>& view) {
   Verdict verdict = holds();
+  auto& read = view.template notes<std::map<NodeId, std::size_t>>();  // of each log
   view.template for_each_changed<Service>([&](NodeId id, const Service& service) {
-    for (const Entry& entry : service.disk.log.entries) {
-      if (service.in_force(entry.saga) >= 0) continue;
-      verdict = violated(
-          view.name(id) + " has undone saga " + std::to_string(entry.saga) + " twice.", {id});
+    const std::vector<Entry>& entries = service.disk.log.entries;
+    for (std::size_t& at = read[id]; at < entries.size(); ++at) {
+      const SagaId saga = entries[at].saga;
+      if (service.in_force(saga) >= 0) continue;
+      verdict =
+          violated(view.name(id) + " has undone saga " + std::to_string(saga) + " twice.", {id});
     }
   });
   return verdict;
@@ -94,20 +97,23 @@ Verdict undone_once(const View<P>& view) {
 // Always: nobody has seen what was undone later, also if the reader has forgotten it.
 template <class P>
 Verdict no_dirty_read(const View<P>& view) {
-  using Seen = std::map<NodeId, std::set<SagaId>>;  // by service
-  const auto is_undone = [&](Seen& seen_at) {
+  using Read = std::map<NodeId, std::size_t>;  // entries of each service's log
+  const auto is_undone = [&](Read& read) {
     bool found = false;
     view.for_each_new_fact("seen done", [&](const Fact& fact) {
       const Service* service = view.template as<Service>(fact.node);
-      seen_at[fact.node].insert(fact.key);
       found |= service != nullptr && service->in_force(fact.key) <= 0;
     });
     view.template for_each_changed<Service>([&](NodeId id, const Service& service) {
-      for (const SagaId saga : seen_at[id]) found |= service.in_force(saga) <= 0;
+      const std::vector<Entry>& entries = service.disk.log.entries;
+      for (std::size_t& at = read[id]; at < entries.size(); ++at) {
+        found |= entries[at].record == Record::undone &&
+                 view.facts().has({"seen done", entries[at].saga, 0, id});
+      }
     });
     return found;
   };
-  if (!view.template suspects<Seen>(is_undone)) return holds();
+  if (!view.template suspects<Read>(is_undone)) return holds();
   const Facts::List& seen = view.facts().of("seen done");
   for (std::int64_t i = 0; i < seen.size(); ++i) {
     const EstablishedFact& fact = seen[i];
