@@ -116,6 +116,12 @@ target_link_libraries(netsplit_script_engine PRIVATE netsplit_json)
 target_link_libraries(netsplit_script_interpreter PRIVATE quickjs netsplit_json)
 add_library(netsplit_script INTERFACE)  # the engine with the interpreter in the same program
 target_link_libraries(netsplit_script INTERFACE netsplit_script_engine netsplit_script_interpreter)
+if(NOT EMSCRIPTEN)
+  netsplit_script_library(netsplit_script_sandbox core/script/sandbox
+    netsplit_script_wire netsplit_script_engine netsplit_script_interpreter)
+  target_link_libraries(netsplit_script_sandbox PRIVATE netsplit_json)
+  target_link_libraries(netsplit_script INTERFACE netsplit_script_sandbox)
+endif()
 
 # --- Pictures of a run, for window and command line: no window, no graphics card. --------------------------------
 netsplit_sources(picture_sources core/picture)

@@ -10,10 +10,13 @@
 #include "cli/common.h"
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
+#include "cli/regression_file.h"
+#include "cli/script_warnings.h"
 #include "core/library/share_link_check.h"
 #include "core/report/check_report.h"
 #include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
+#include "core/run/code_identity.h"
 #include "core/scenario/registry.h"
 #include "core/threads/threads.h"
 
@@ -53,8 +56,7 @@ Status take_duration(const std::string& option, const std::string& text, Clock::
 Result<Request> request_of(const CheckWords& words, const Scenario& scenario) {
   Request request;
   check::CheckOptions& options = request.options;
-  options.expected_violations = expected_violations(scenario);
-  options.faults = check::faults_of(scenario.setup);
+  options = check_options_of(scenario);
   options.limits.bytes_max = std::int64_t{2} << 30;
   request.threads = machine_threads();
   const std::string repeats = words.repeats == "unbounded" ? "" : words.repeats;
@@ -69,13 +71,13 @@ Result<Request> request_of(const CheckWords& words, const Scenario& scenario) {
         take("threads", words.threads, 1, 256, request.threads)}) {
     if (!status) return Error{status.error()};
   }
+  set_faults(options, scenario, options.faults);
   if (!words.memory.empty()) {
     const Result<std::int64_t> bytes = bytes_of_text(words.memory);
     if (!bytes) return Error{bytes.error()};
     options.limits.bytes_max = bytes.value();
   }
   options.symmetry = words.symmetry;
-  options.widening = true;
   Clock::duration every = std::chrono::minutes(1);
   for (const Status& status : {take_duration("--time", words.time, request.time_max),
                                take_duration("--save-every", words.save_every, every)}) {
@@ -144,11 +146,11 @@ std::string reason_of(check::Stop stop) {
   return std::string(enumerator_name_of(stop));
 }
 
-std::string coverage_of(const check::CheckReport& report, const Request& request,
-                        const std::string& stop, Clock::duration taken) {
+std::string coverage_of(const Scenario& scenario, const check::CheckReport& report,
+                        const Request& request, const std::string& stop, Clock::duration taken) {
   const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken).count();
   std::string text;
-  for (const CoverageLine& line : check_coverage(request.options, report, stop, ms))
+  for (const CoverageLine& line : check_coverage(scenario, request.options, report, stop, ms))
     text += pad_right(line.label, 10) + line.text + "\n";
   return text;
 }
@@ -177,6 +179,10 @@ int check(const CheckWords& words) {
   Result<Source> source = open_source(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
+  if (words.ignore_model) scenario = without_model(std::move(scenario));
+  const Result<std::string> code_file =
+      words.regression ? code_file_for(words.what, words.out) : std::string();
+  if (!code_file) return refuse(code_file.error());
   Result<Request> request = request_of(words, scenario);
   if (!request) return refuse(request.error());
 
@@ -200,9 +206,15 @@ int check(const CheckWords& words) {
                          on_threads(request.value().threads), on_progress);
   };
   Result<check::CheckReport> made = explore();
-  if (!made && request.value().options.resume && request.value().kept->is_outdated()) {
-    const Status anew =
-        request.value().kept->begin_anew("the protocol has changed since this was written");
+  const bool may_have_changed =
+      !scenario.claims.empty() || scenario.fault_model || was_corrected(scenario.setup.code);
+  if (!made && request.value().options.resume &&
+      (request.value().kept->is_outdated() ||
+       (may_have_changed && request.value().kept->is_of_another_check()))) {
+    const Status anew = request.value().kept->begin_anew(
+        request.value().kept->is_of_another_check()
+            ? "this was written for another check, or for an earlier version of the scenario"
+            : "the protocol has changed since this was written");
     if (!anew) return refuse(anew.error());
     request.value().options.resume = false;
     made = explore();
@@ -215,10 +227,13 @@ int check(const CheckWords& words) {
   const std::string stop = reason_of(report.exploration.stop);
   const check::CheckedProperty* shown = worth_showing(scenario, report);
 
+  const auto shown_text = [&] {
+    return counterexample_text(scenario_of(scenario, *shown), shown->name, code_file.value());
+  };
   if (words.out == "-") {
-    if (shown != nullptr) print(write_scenario(scenario_of(scenario, *shown)));
+    if (shown != nullptr) print(shown_text());
   } else if (!words.out.empty() && shown != nullptr) {
-    const Status written = file.write_or_print(write_scenario(scenario_of(scenario, *shown)));
+    const Status written = file.write_or_print(shown_text());
     if (!written) return refuse(written.error());
   }
   if (words.out == "-") {
@@ -229,7 +244,7 @@ int check(const CheckWords& words) {
     print((scenario.id.empty() ? std::string() : scenario.id + ": ") +
           (scenario.title.empty() ? scenario.setup.protocol : scenario.title) + "  (" +
           scenario.setup.protocol + ")\n\n");
-    print(coverage_of(report, request.value(), stop, taken));
+    print(coverage_of(scenario, report, request.value(), stop, taken));
     for (const check::CheckedProperty& property : report.properties)
       print(verdict_of(scenario, property, report));
     print("\nResult " + check_result(scenario, report, stop) + "\n");
@@ -248,7 +263,8 @@ int check(const CheckWords& words) {
   if (request.value().kept != nullptr && !request.value().kept->status())
     return refuse(request.value().kept->status().error());
   if (is_interrupted()) end_as_interrupted();
-  return exit_status_of(verdict_on(scenario, report), words.allow_undecided);
+  return with_warnings(exit_status_of(verdict_on(scenario, report), words.allow_undecided),
+                       words.what, scenario.setup, words.strict);
 }
 
 }  // namespace netsplit::cli

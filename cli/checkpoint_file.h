@@ -31,6 +31,8 @@ class CheckpointFile final : public check::CheckpointStore {
   // Whether what was kept is whole and of this check, and yet was given up half-way: the protocol
   // comes to something else than it did then. Requires: a check has tried to go on with it.
   bool is_outdated();
+  // Whether resuming failed at the identity of the scenario and the bounds.
+  bool is_of_another_check() const { return before_ != nullptr && read_bytes_ == heading_bytes_; }
   // Keeps the file under another name and says so, and why. Errors: it cannot be renamed.
   Status begin_anew(std::string_view why);
   // What went wrong in a save; the check itself went on.

@@ -22,6 +22,7 @@ struct RunOptions {
   std::string junit;
   bool json = false;
   bool quiet = false;
+  bool strict = false;
 };
 
 // One scenario, told; several in one table, on all processors.
@@ -46,6 +47,9 @@ struct CheckWords {
   std::string save_every;
   bool resume = false;
   bool symmetry = false;
+  bool ignore_model = false;
+  bool strict = false;
+  bool regression = false;
   bool allow_undecided = false;
   bool json = false;
 };
@@ -60,6 +64,8 @@ struct SweepWords {
   std::vector<std::string> set;
   std::string faults;
   bool vary_script = false;
+  bool ignore_model = false;
+  bool strict = false;
   std::string shard;
   std::string threads;
   std::string out;
@@ -67,7 +73,7 @@ struct SweepWords {
   bool allow_undecided = false;
   bool json = false;
 };
-int sweep(const SweepWords& words);
+int sweep(SweepWords words);
 
 struct MergeWords {
   std::vector<std::string> files;
@@ -81,6 +87,7 @@ struct ShrinkWords {
   std::string property;
   std::vector<std::string> set;
   std::string out;
+  bool regression = false;
   bool json = false;
 };
 int shrink(const ShrinkWords& words);

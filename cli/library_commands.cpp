@@ -10,6 +10,7 @@
 #include "core/library/share_link_check.h"
 #include "core/report/coverage_page.h"
 #include "core/report/run_report.h"
+#include "core/scenario/fault_model_json.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::cli {
@@ -170,6 +171,11 @@ int show(const std::string& what, bool as_json) {
     print("\nScript\n" + indented(write_script(scenario.setup.script, scenario.setup)));
   }
   print("\nProperties\n" + expectations_text(scenario, *session.value()));
+  if (!scenario.claims.empty()) print("\nClaims\n" + indented(listed(scenario.claims)));
+  if (scenario.fault_model) {
+    print("\nFault model\n" + indented(fault_model_text(*scenario.fault_model)));
+    if (!scenario.fault_model->reason.empty()) print(indented(scenario.fault_model->reason));
+  }
   if (!scenario.compare.empty()) print("\nCompare with " + scenario.compare + "\n");
   if (!scenario.next.empty()) print("Next is " + scenario.next + "\n");
   return as_expected;

@@ -11,6 +11,7 @@
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/script/sandbox/sandbox.h"
 
 namespace netsplit::cli {
 namespace {
@@ -118,7 +119,12 @@ std::vector<std::string> with_lists_ended(int count, char** words) {
 }
 
 int main_of(int count, char** words) {
+#if defined(__EMSCRIPTEN__)
   script::run_scripts();
+#else
+  script::serve_if_sandbox(count, words);
+  script::run_scripts_with_sandbox();
+#endif
   CLI::App app("Netsplit: a deterministic laboratory for distributed systems", "netsplit");
   Arguments arguments;
   describe(app, arguments);

@@ -8,6 +8,11 @@ namespace {
 const char* const scenario_help = "A scenario's id, a file (- is standard input), or a link";
 const char* const steps_help = "Stop the run after so many steps; usually 20000000";
 const char* const undecided_help = "Exit with 0 instead of 3 when the result is undecided";
+const char* const strict_help = "Exit with 1 if the protocol's JavaScript gets a warning";
+const char* const ignore_model_help = "Ignore the scenario's claims and its fault model";
+const char* const regression_help =
+    "Make the file of --out a regression test: it refers to the JavaScript file and fails until "
+    "that is fixed";
 
 void describe_search(CLI::App& app, Arguments& arguments) {
   SweepWords& words = arguments.sweep;
@@ -37,6 +42,8 @@ void describe_search(CLI::App& app, Arguments& arguments) {
   sweep->add_option("--out", words.out,
                     "Write what is found to this file as JSON lines (- is standard output)");
   sweep->add_flag("--resume", words.resume, "Go on where the file of --out ends");
+  sweep->add_flag("--ignore-model", words.ignore_model, ignore_model_help);
+  sweep->add_flag("--strict", words.strict, strict_help);
   sweep->add_flag("--allow-undecided", words.allow_undecided, undecided_help);
   sweep->add_flag("--json", words.json, "Print the report as one JSON document");
 
@@ -56,6 +63,7 @@ void describe_search(CLI::App& app, Arguments& arguments) {
       ->take_all();
   shrink->add_option("--out", arguments.shrink.out,
                      "Write the result to this scenario file (- is standard output)");
+  shrink->add_flag("--regression", arguments.shrink.regression, regression_help);
   shrink->add_flag("--json", arguments.shrink.json, "Print the report as one JSON document");
 }
 
@@ -111,10 +119,12 @@ void describe(CLI::App& app, Arguments& arguments) {
                   "Write every event to this file as JSON lines (- is standard output)");
   run->add_option("--junit", options.junit, "Write the verdicts to this file, for CI servers");
   run->add_flag("--json", options.json, "Print the judgement as one JSON document");
+  run->add_flag("--strict", options.strict, strict_help);
   run->add_flag("--quiet", options.quiet, "Leave out the story");
   for (CLI::Option* option : run->get_options()) {
     const std::string name = option->get_name();
-    if (option != all && name != "--help" && name != "--json" && name != "--junit")
+    if (option != all && name != "--help" && name != "--json" && name != "--junit" &&
+        name != "--strict")
       all->excludes(option);
   }
   what->required(false);
@@ -162,6 +172,9 @@ void describe(CLI::App& app, Arguments& arguments) {
   check->add_flag("--resume", words.resume, "Go on with the file of --save, when it is there");
   check->add_option("--out", words.out,
                     "Write what was found to this file, as a scenario (- is standard output)");
+  check->add_flag("--regression", words.regression, regression_help);
+  check->add_flag("--ignore-model", words.ignore_model, ignore_model_help);
+  check->add_flag("--strict", words.strict, strict_help);
   check->add_flag("--allow-undecided", words.allow_undecided, undecided_help);
   check->add_flag("--json", words.json, "Print the report as one JSON document");
 

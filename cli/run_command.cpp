@@ -10,6 +10,7 @@
 #include "cli/common.h"
 #include "cli/output_file.h"
 #include "cli/run_setup.h"
+#include "cli/script_warnings.h"
 #include "cli/story.h"
 #include "core/base/hash.h"
 #include "core/library/share_link_check.h"
@@ -171,7 +172,9 @@ int run(const RunOptions& options) {
   const bool is_cut_off = session.ending() == Ending::too_many_steps;
   const bool reproduced = !compared || compared->outcome == Reproduction::reproduced ||
                           (is_cut_off && compared->outcome == Reproduction::so_far);
-  return reproduced ? exit_status_of(verdict_on(ran.value().properties)) : not_as_expected;
+  const int status =
+      reproduced ? exit_status_of(verdict_on(ran.value().properties)) : not_as_expected;
+  return with_warnings(status, options.what.front(), scenario.setup, options.strict);
 }
 
 }  // namespace netsplit::cli

@@ -13,6 +13,7 @@
 #include "cli/output_file.h"
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
+#include "cli/script_warnings.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/base/time.h"
@@ -40,6 +41,7 @@ struct Line {
   std::vector<std::string> cells;  // name, messages, bytes, end, verdicts
   std::string json;
   TestCase test;
+  std::optional<Setup> scripted;  // of a run whose protocol is JavaScript
 };
 
 constexpr std::size_t right_aligned_from = 1;
@@ -156,6 +158,7 @@ Line line_of(const Case& one, const RunOptions& options) {
   line.group = group;
   line.cells = {one.name(), std::to_string(counters.sent), std::to_string(counters.bytes),
                 format_time_for_people(run.session->now_us()), verdicts_text(run)};
+  if (scenario.setup.code.text != nullptr) line.scripted = scenario.setup;
   const std::optional<ShareLink>& link = source.value().link;
   std::optional<Comparison> compared = link ? replay_link(*link, UINT64_MAX) : std::nullopt;
   const bool differs = compared && compared->outcome == Reproduction::differs;
@@ -178,6 +181,21 @@ Line line_of(const Case& one, const RunOptions& options) {
   return line;
 }
 
+// Several runs may share a script, so its warnings are complete only after all of them.
+void add_warnings(const Case& one, const RunOptions& options, Line& line) {
+  if (!line.scripted) return;
+  const std::vector<std::string> warnings = warning_lines(one.what, *line.scripted);
+  for (const std::string& warning : warnings) note(warning);
+  if (warnings.empty()) return;
+  line.cells[verdicts_column] += "; " + counted(warnings.size(), "warning", "warnings");
+  if (!options.strict || line.status == not_as_expected) return;
+  line.status = not_as_expected;
+  line.test.outcome = TestCase::Outcome::failed;
+  line.test.message = warnings.front();
+  for (const std::string& warning : warnings) line.test.details += warning + "\n";
+  line.test.details += "\n" + replay_command(one, options) + " --strict\n";
+}
+
 std::vector<Line> run_all_cases(const std::vector<Case>& cases, const RunOptions& options) {
   using Clock = std::chrono::steady_clock;
   std::vector<Line> lines(cases.size());
@@ -191,6 +209,7 @@ std::vector<Line> run_all_cases(const std::vector<Case>& cases, const RunOptions
     test.seconds = std::chrono::duration<double>(Clock::now() - begun).count();
   };
   on_threads(machine_threads())(static_cast<std::int32_t>(cases.size()), run_one);
+  for (std::size_t i = 0; i < lines.size(); ++i) add_warnings(cases[i], options, lines[i]);
   return lines;
 }
 

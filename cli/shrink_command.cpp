@@ -5,6 +5,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/output_file.h"
+#include "cli/regression_file.h"
 #include "core/base/hash.h"
 #include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
@@ -42,6 +43,9 @@ int shrink(const ShrinkWords& words) {
     if (!first) return refuse(first.error());
     property = std::move(first).value();
   }
+  const Result<std::string> code_file =
+      words.regression ? code_file_for(words.what, words.out) : std::string();
+  if (!code_file) return refuse(code_file.error());
   OutputFile file;
   if (!words.out.empty() && words.out != "-") {
     Result<OutputFile> place = OutputFile::open("--out", words.out);
@@ -55,7 +59,8 @@ int shrink(const ShrinkWords& words) {
   const Result<FoundScenario> found =
       found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, property));
   if (!found) return refuse(found.error());
-  const std::string smallest = write_scenario(found.value().scenario);
+  const std::string smallest =
+      counterexample_text(found.value().scenario, property, code_file.value());
   if (words.out == "-") {
     print(smallest);
     return as_expected;

@@ -154,6 +154,18 @@ std::string line_of(const HeadlessRun& run, const Event& event, const Columns& c
          (why.empty() ? "" : "  " + ink(style, Ink::dim, why)) + "\n";
 }
 
+// What the event's handler printed, below the event's sentence.
+std::string output_of(const Trace& trace, EventIndex event, const Columns& columns) {
+  const std::string margin(columns.number + columns.time + columns.node + 7, ' ');
+  std::string text;
+  for (std::string_view rest = trace.output(event); !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n') + 1);
+    text.append(margin).append("> ").append(line);
+    rest.remove_prefix(line.size());
+  }
+  return text;
+}
+
 const char* kind_text(PropertyKind kind) {
   switch (kind) {
     case PropertyKind::always:
@@ -245,7 +257,7 @@ std::string story_of(const HeadlessRun& run, const StoryStyle& style) {
   for (const auto& [begin, end] : told(run)) {
     tell_gap(begin);
     for (EventIndex i = begin; i < end; ++i)
-      text += line_of(run, run.trace[i], columns, bad, style);
+      text += line_of(run, run.trace[i], columns, bad, style) + output_of(run.trace, i, columns);
     next = end;
   }
   return text;

@@ -13,12 +13,14 @@
 #include "cli/common.h"
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
+#include "cli/script_warnings.h"
 #include "cli/set_aside.h"
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/report/found_scenario.h"
 #include "core/report/sweep_file.h"
 #include "core/report/sweep_report.h"
+#include "core/run/code_identity.h"
 #include "core/scenario/registry.h"
 #include "core/threads/threads.h"
 
@@ -126,6 +128,13 @@ Result<SweepFile> open_sweep_file(const std::string& path) {
   return parse_sweep_file(text.value(), path);
 }
 
+// Whether the file to resume was written without the claims or the model that the scenario states.
+bool predates_model(const SweepWords& words, const Scenario& scenario) {
+  if (scenario.claims.empty() && !scenario.fault_model) return false;
+  const Result<SweepFile> file = open_sweep_file(words.out);
+  return file && file.value().header.fault_model.empty() && file.value().header.unclaimed.empty();
+}
+
 // Whether the protocol comes to something else than when the file was made. One that does not say
 // how it behaved then is held against what its first and its last block come to today.
 bool is_outdated(const SweepFile& before, const SweepHeader& header, const check::Sweep& sweep) {
@@ -183,6 +192,8 @@ class SweepOutput {
   // protocol that was corrected since are kept under another name, and the sweep begins anew.
   Result<bool> go_on(SweepHeader& header, check::Sweep& sweep,
                      std::vector<check::SweptBlock>& done);
+  // Keeps the file under another name. Returns false, as go_on does then.
+  Result<bool> begin_anew();
   Status failure() const {
     return Error{"--out " + path_ + ": cannot be written: " + std::strerror(errno)};
   }
@@ -199,6 +210,17 @@ Status SweepOutput::cut(std::uint64_t bytes) {
   return std::fseek(lock_.file(), 0, SEEK_END) == 0 ? Status(Done{}) : failure();
 }
 
+Result<bool> SweepOutput::begin_anew() {
+  const Result<std::string> name = set_aside("--out", path_);
+  if (!name) return Error{name.error()};
+  note("--out " + path_ + ": the protocol behaves otherwise than when this was made; " +
+       "it is kept as " + name.value() + ", and the sweep begins anew");
+  Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
+  if (!anew) return Error{anew.error()};
+  lock_ = std::move(anew).value();
+  return false;
+}
+
 Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
                                 std::vector<check::SweptBlock>& done) {
   const Result<std::string> text = read_long_file(path_);
@@ -208,7 +230,9 @@ Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
   Result<SweepFile> before = parse_sweep_file(text.value(), path_);
   if (!before) return Error{before.error()};
   const SweepHeader& then = before.value().header;
-  if (then.scenario == header.scenario && then.run_hash != header.run_hash)
+  const bool is_other_run = then.scenario == header.scenario && then.run_hash != header.run_hash;
+  if (is_other_run && was_corrected(sweep.setup_of(1).code)) return begin_anew();
+  if (is_other_run)
     return Error{path_ + ": is of this scenario with other parameters, or as another version of " +
                  "Netsplit has it; expected the same, or a new file"};
   SweepHeader own = header;
@@ -218,16 +242,7 @@ Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
   const bool same_judged = then.judged == own.judged || then.properties != own.properties;
   if (!of_same_runs(then, header) || !same_judged)
     return Error{path_ + ": is of another sweep or shard; expected the same options"};
-  if (is_outdated(before.value(), own, older ? *older : sweep)) {
-    const Result<std::string> name = set_aside("--out", path_);
-    if (!name) return Error{name.error()};
-    note("--out " + path_ + ": the protocol behaves otherwise than when this was made; " +
-         "it is kept as " + name.value() + ", and the sweep begins anew");
-    Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
-    if (!anew) return Error{anew.error()};
-    lock_ = std::move(anew).value();
-    return false;
-  }
+  if (is_outdated(before.value(), own, older ? *older : sweep)) return begin_anew();
   done = std::move(before.value().blocks);
   const Status cut_off = cut(before.value().sound_bytes);
   if (!cut_off) return Error{cut_off.error()};
@@ -316,6 +331,7 @@ std::string command_of(const SweepWords& words, std::uint64_t seed) {
   for (const std::string& one : words.property) text += " --property " + shell_quoted(one);
   if (!words.faults.empty()) text += " --faults " + shell_quoted(words.faults);
   if (words.vary_script) text += " --vary-script";
+  if (words.ignore_model) text += " --ignore-model";
   return text + " --seeds " + std::to_string(seed) + ".." + std::to_string(seed);
 }
 
@@ -461,15 +477,21 @@ int SweepRun::report() const {
       print(text);
     }
   }
-  return exit_status_of(verdict_on(totals_), words_.allow_undecided);
+  return exit_status_of(verdict_on(header_, totals_), words_.allow_undecided);
 }
 
 }  // namespace
 
-int sweep(const SweepWords& words) {
+int sweep(SweepWords words) {
   Result<Source> source = open_source(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
+  if (!words.ignore_model && words.resume && predates_model(words, scenario)) {
+    note("--out " + words.out + ": this sweep began without the scenario's claims and fault " +
+         "model, and continues without them");
+    words.ignore_model = true;
+  }
+  if (words.ignore_model) scenario = without_model(std::move(scenario));
   const Result<check::SeedRange> seeds = seeds_of(words);
   if (!seeds) return refuse(seeds.error());
   // The command that replays one seed must also work inside a task of a batch job.
@@ -493,7 +515,8 @@ int sweep(const SweepWords& words) {
     judged = std::move(usual).value();
   }
   const Result<check::Sweep> made =
-      check::Sweep::make(scenario.setup, judged, faults.value(), make_session, words.vary_script);
+      check::Sweep::make(scenario.setup, judged, faults.value(), make_session, words.vary_script,
+                         scenario.fault_model);
   if (!made) return refuse(made.error());
   SweepHeader header = sweep_header(scenario, made.value(), seeds.value(), shard.value());
   if (!words.out.empty()) header.behaviour = made.value().behaviour();
@@ -511,7 +534,7 @@ int sweep(const SweepWords& words) {
                               : "; --resume goes on with " + words.out));
     end_as_interrupted();
   }
-  return exit_status;
+  return with_warnings(exit_status, words.what, scenario.setup, words.strict);
 }
 
 int merge(const MergeWords& words) {
@@ -544,7 +567,7 @@ int merge(const MergeWords& words) {
     print(header_for_people(merged.header) + failing_seeds_text(merged) +
           totals_text(merged.header, totals));
   }
-  return exit_status_of(verdict_on(totals), words.allow_undecided);
+  return exit_status_of(verdict_on(merged.header, totals), words.allow_undecided);
 }
 
 }  // namespace netsplit::cli

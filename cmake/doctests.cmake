@@ -45,8 +45,9 @@ set(skipped_cases)
 if(NETSPLIT_SANITIZE OR EMSCRIPTEN)
   list(REMOVE_ITEM folders protocols)
   set(skipped_files "^(core/(source_rules|commuting_steps|published_counts|released_protocols|event_queue|history_property)\
-|scenarios/(sweep_file|looks)|script/remedies|ui/(translated_runs|library_views))_test$")
-  set(skipped_cases "*10000 seeds*,*own run violates*,*found in any scenario*,*played by its reader*,\
+|scenarios/(sweep_file|looks)|script/(remedies|library_sweep)\
+|ui/(translated_runs|library_views))_test$")
+  set(skipped_cases "*000 seeds*,*generated protocols:*,*own run violates*,*found in any scenario*,*played by its reader*,\
 *every lesson stays*,drawing: in every scenario*,window: every scenario*,picture: every scenario*,title: every experiment*")
 endif()
 set(script_libraries netsplit_script_wire netsplit_script)

@@ -393,7 +393,17 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
       out.open('{').key("why").text(fault).key("event").number(no_event).close('}');
   }
   const HandlerCalls calls = calls_of(session, trace, scene.listed_handler);
-  out.close(']').key("listed").text(scene.listed_handler).key("count").number(calls.count);
+  out.close(']').key("warnings").open('[');
+  if (scene.coding) {
+    for (const std::string& warning : session.warnings()) out.text(warning);
+  }
+  out.close(']')
+      .key("output")
+      .text(output_at(trace, chosen))
+      .key("listed")
+      .text(scene.listed_handler)
+      .key("count")
+      .number(calls.count);
   out.key("calls").open('[');
   for (const EventIndex event : calls.listed) {
     out.open('{').key("event").number(event).key("at").text(duration_text(trace[event].at_us));
@@ -423,7 +433,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
     out.key("moving").flag(workspace.guide.moving());
   }
   constexpr std::array<std::string_view, 3> tones{"plain", "good", "bad"};
-  const bool toasting = workspace.now_s - workspace.toast.born_s <= toast_life_s;
+  const bool toasting = workspace.toast.is_shown(workspace.now_s);
   out.key("toast").text(toasting ? workspace.toast.text : "");
   out.key("toast_tone").text(tones[static_cast<std::size_t>(workspace.toast.tone)]);
   constexpr std::array<std::string_view, 7> overlays{"none",      "palette", "keys", "open_file",

@@ -354,7 +354,9 @@ Status App::open_lesson(std::string_view address) {
 
 Status App::open_link(std::string_view link) {
   workspace_->overlay = Overlay::none;
-  return report_opening(*workspace_, workspace_->open_link(link));
+  Status done = report_opening(*workspace_, workspace_->open_link(link));
+  if (!done) workspace_->toast.stays = true;
+  return done;
 }
 
 Status App::open_file(std::string_view text, std::string_view name) {
@@ -431,7 +433,7 @@ void App::frame(double dt_seconds) {
     for (const auto& [name, refusal] : fields->refused)
       workspace.refused.emplace_back(name, refusal.sentence);
   }
-  toast_bubble(workspace, workspace.controls, workspace.places.canvas);
+  if (toast_bubble(workspace, workspace.controls, workspace.places.canvas)) workspace.toast = {};
   workspace.controls.draw_focus();
 }
 

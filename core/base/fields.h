@@ -120,6 +120,14 @@ constexpr std::array<std::string_view, n> split_names(std::string_view list) {
   return names;
 }
 
+// How many members T has beyond its fields: caches that follow from them, and are no part of the
+// state. T says so with `static constexpr std::size_t caches`.
+template <class T>
+inline constexpr std::size_t caches_of = 0;
+template <class T>
+requires requires { T::caches; }
+inline constexpr std::size_t caches_of<T> = T::caches;
+
 // Compiles only when T has exactly n members: that is the whole purpose of this function.
 template <std::size_t n, class T>
 constexpr void require_all_listed([[maybe_unused]] T& t) {

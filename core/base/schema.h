@@ -312,7 +312,8 @@ constexpr Schema make_schema() {
   } else if constexpr (std::is_same_v<T, Packed>) {
     schema.kind = Kind::packed;
   } else if constexpr (Described<T>) {
-    [[maybe_unused]] constexpr auto check = &require_all_listed<count_names(T::field_list()), T>;
+    [[maybe_unused]] constexpr auto check =
+        &require_all_listed<count_names(T::field_list()) + caches_of<T>, T>;
     schema.kind = Kind::group;
     schema.hint = hint_of<T>;
     schema.name = type_name<T>();

@@ -41,6 +41,36 @@ FaultBudget faults_of(const Setup& setup) {
   return faults;
 }
 
+FaultBudget faults_of(const Setup& setup, const std::optional<FaultModel>& model) {
+  FaultBudget faults = faults_of(setup);
+  if (!model || !model->applies_to.empty()) return faults;
+  const auto raise = [&](std::uint32_t& budget, FaultKind kind) {
+    if (!model->kinds[static_cast<std::size_t>(kind)] || !model->allows(kind)) return;
+    const FaultBounds& bounds = model->bounds(kind);
+    const std::int64_t count = bounds.max_count.value_or(bounds.max_at_once.value_or(1));
+    budget =
+        std::max(budget, static_cast<std::uint32_t>(std::min<std::int64_t>(count, faults_max)));
+  };
+  raise(faults.drops, FaultKind::loss);
+  raise(faults.duplicates, FaultKind::duplicate);
+  raise(faults.crashes, FaultKind::crash);
+  return faults;
+}
+
+std::set<NodeId> never_crashing(const Setup& setup, const FaultModel& model) {
+  std::set<NodeId> spared;
+  const std::vector<bool> listed = nodes_within(model.bounds(FaultKind::crash), setup.nodes);
+  for (std::size_t i = 0; i < listed.size(); ++i) {
+    if (!listed[i] || !model.allows(FaultKind::crash))
+      spared.insert(NodeId{static_cast<std::int32_t>(i)});
+  }
+  for (const Input& input : setup.script) {
+    if (input.action != Action::crash) continue;
+    for (const NodeId node : input.groups[0]) spared.erase(node);
+  }
+  return spared;
+}
+
 std::set<NodeId> left_down(const std::vector<Input>& script) {
   std::set<NodeId> down;
   for (const Input& input : script) {

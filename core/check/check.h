@@ -13,6 +13,7 @@
 
 #include "core/base/result.h"
 #include "core/explorer/exploration.h"
+#include "core/run/fault_model.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
 
@@ -33,6 +34,11 @@ FaultBudget faults_of(const std::vector<Input>& script);
 // And one of each kind that links do by chance.
 FaultBudget faults_of(const Setup& setup);
 
+// The same, raised to what the model states for all properties.
+FaultBudget faults_of(const Setup& setup, const std::optional<FaultModel>& model);
+// The nodes that neither the model nor the schedule lets crash.
+std::set<NodeId> never_crashing(const Setup& setup, const FaultModel& model);
+
 // The nodes that the script crashes and never restarts.
 std::set<NodeId> left_down(const std::vector<Input>& script);
 
@@ -40,6 +46,8 @@ struct CheckedProperty;
 
 struct CheckOptions {
   FaultBudget faults;
+  std::set<NodeId> never_crash;
+  std::uint32_t down_at_once = faults_max;
   // How often the same timer of a node may run out. One that is always set again would make the
   // states endless.
   std::uint32_t repeats = 2;
@@ -52,6 +60,8 @@ struct CheckOptions {
   bool symmetry = false;
   // Properties whose violation is known: it is found and shown, but does not end the exploration.
   std::vector<std::string> expected_violations;
+  // Properties that are said to hold with the scenario's times. Its other seeds test that.
+  std::vector<std::string> hold_in_time;
   // Begin with the scenario's own run, and where every run within the bounds is too much, look at
   // runs near it and explore smaller bounds whole.
   bool widening = false;
@@ -92,7 +102,7 @@ struct CheckedProperty {
   std::string provided;    // what was taken for granted where nothing was found; may be empty
   // Of a *finally* that holds in all that was explored: why that does not prove it. May be empty.
   std::string unproven;
-  bool violated_in_own_run = false;
+  bool violated_in_own_run = false;  // or in the same run with another seed
   std::uint32_t depth = 0;
   Verdict witness;
   std::optional<Path> way;

@@ -109,6 +109,8 @@ class Check {
   // answer does not depend on the machine.
   static constexpr std::uint64_t first_round = 25'000;
   static constexpr std::uint64_t near_steps_for_a_state = 12;
+  static constexpr int other_seeds = 200;
+  static constexpr std::uint64_t other_seeds_steps = 100'000;
 
   CheckedProperty blank(std::size_t property) const {
     const PropertyEntry& entry = model_.properties()[property];
@@ -203,6 +205,27 @@ class Check {
       if (!sometimes) violated_in_own_run_ |= std::uint64_t{1} << i;
       if (trail && tell_of_short_way(*trail, i, wanted)) continue;
       if (!sometimes) tell_of_run(setup_, i);
+    }
+    if (!options_.hold_in_time.empty()) look_at_other_seeds();
+  }
+
+  // Another seed draws other latencies, timeouts and choices, all within the scenario's times.
+  void look_at_other_seeds() {
+    const auto session = protocol_.session(setup_);
+    Setup other = setup_;
+    std::uint64_t steps = 0;
+    for (int i = 0; i < other_seeds && steps < other_seeds_steps; ++i) {
+      ++other.seed;
+      session.value()->run_unrecorded(std::make_shared<const Setup>(other));
+      steps += session.value()->steps();
+      for (const std::string& name : options_.hold_in_time) {
+        const std::size_t property = index_of(name);
+        if (property == found_.size() || (violated_in_own_run_ >> property & 1) != 0 ||
+            session.value()->properties()[property].standing != PropertyStatus::violated)
+          continue;
+        violated_in_own_run_ |= std::uint64_t{1} << property;
+        tell_of_run(other, property);
+      }
     }
   }
 
@@ -331,7 +354,8 @@ class Check {
       } else if (properties[i].kind == PropertyKind::budget) {
         checked.not_judged = "a budget is about one run, not about all";
       } else if (((memory.asked_for_more | misled_) >> i & 1) != 0) {
-        checked.not_judged = "it looks at times or counters, which a check does not have";
+        checked.not_judged =
+            "it reads the time, a counter or who established a fact, which a check does not have";
       } else if ((memory.uneven >> i & 1) != 0) {
         checked.not_judged = "it is not the same for nodes that were taken for interchangeable";
       }

@@ -16,6 +16,8 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
   }
   WorldModel model(std::move(topology), std::move(handlers));
   model.faults_ = options.faults;
+  for (const NodeId node : options.never_crash) model.never_crash_ |= 1U << node.value;
+  model.down_at_once_ = options.down_at_once;
   model.expiries_ = options.expiries;
   model.timers_repeat_ = options.timers_repeat;
   model.expected_violations_ = options.expected_violations;

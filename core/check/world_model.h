@@ -447,6 +447,8 @@ class WorldModel {
   std::shared_ptr<const Topology> topology_;
   std::shared_ptr<const HandlerRunner> handlers_;
   FaultBudget faults_;
+  std::uint32_t never_crash_ = 0;  // a bit for each node
+  std::uint32_t down_at_once_ = faults_max;
   std::uint32_t expiries_ = repeats_unbounded;
   bool changes_links_ = true;
   bool timers_repeat_ = false;  // see CheckOptions

@@ -89,7 +89,9 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
   const auto take_event = [&](Transition& act, Cause cause, std::uint64_t detail,
                               std::int32_t removed, std::uint64_t letter_bit,
                               std::uint64_t faults) {
-    const bool elsewhere = found_elsewhere(index(act.node), letter_bit);
+    // Under a limit on nodes that are down at once, crashes and restarts do not commute.
+    const bool commutes = down_at_once_ == faults_max || (cause != Cause::crash && cause != Cause::restart && cause != Cause::line);
+    const bool elsewhere = commutes && found_elsewhere(index(act.node), letter_bit);
     const Event event{act.node, cause, state.nodes[index(act.node)], detail};
     for (const LocalStep& step : local_steps(event, memory).ways) {
       Successor made = after_step(state, act.node, network, removed, step, memory);
@@ -109,7 +111,15 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
   };
   const bool may_drop = state.count(Counted::drops) < faults_.drops;
   const bool may_duplicate = state.count(Counted::duplicates) < faults_.duplicates;
-  const bool may_crash = state.count(Counted::crashes) < faults_.crashes;
+  bool may_crash = state.count(Counted::crashes) < faults_.crashes;
+  const bool limits_down = down_at_once_ != faults_max;
+  if (may_crash && limits_down) {
+    const auto is_down = [](const HashedNodeState* node) {
+      return node != nullptr && node->condition == Condition::down;
+    };
+    may_crash = static_cast<std::uint32_t>(std::count_if(nodes.begin(), nodes.end(), is_down)) <
+                down_at_once_;
+  }
   const bool counts_timers = expiries_ != repeats_unbounded;
   const bool may_fire = !counts_timers || state.count(Counted::timers) < expiries_;
 
@@ -205,7 +215,7 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
       hold_back(act);
     }
     if (node.lines < lines_[i].size()) happens(Kind::line, Cause::line, 0, state.faults);
-    if (up && may_crash) happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
+    if (up && may_crash && (never_crash_ >> i & 1) == 0) happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
     if (node.condition == Condition::down) happens(Kind::restart, Cause::restart, 0, state.faults);
   }
   return whole;

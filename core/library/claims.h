@@ -217,7 +217,7 @@ inline constexpr Claim claims[] = {
      "failure-suspicion"},
     {chapters::next,
      "A global state includes what is on its way; markers record it while all goes on.",
-     "global-snapshot"},
+     "global-snapshot inconsistent-cut"},
     {chapters::next, "One traitor is too many for three generals, unless orders are signed.",
      "byzantine-three byzantine-four"},
 };

@@ -4,6 +4,7 @@
 #include "core/library/share_link.h"
 
 #include <zlib.h>
+#include <algorithm>
 
 #include <array>
 
@@ -141,13 +142,17 @@ Result<std::string> unpack(std::string_view text) {
   return damaged("it does not unpack");
 }
 
-// A patch that replaces the lesson does not inherit the keys that belong to that lesson.
+// A patch that replaces the lesson does not inherit the keys that belong to that lesson, and one
+// that replaces the protocol does not inherit what was claimed of it.
 Json patched(Json json, const Json& patch) {
-  if (patch.contains("lesson")) {
-    for (const char* key : {"takeaway", "lesson_view"}) {
+  const auto drop_unless_patched = [&](std::initializer_list<const char*> keys) {
+    for (const char* key : keys) {
       if (!patch.contains(key)) json.erase(key);
     }
-  }
+  };
+  if (patch.contains("lesson")) drop_unless_patched({"takeaway", "lesson_view"});
+  if (patch.contains("protocol") || patch.contains("code"))
+    drop_unless_patched({"claims", "fault_model"});
   json.merge_patch(patch);
   return json;
 }
@@ -159,7 +164,7 @@ Result<Scenario> read_fitting_parts(const Json& json, const Json& patch, std::st
   if (whole) return whole;
   std::vector<std::string> inherited;
   Json fitting = json;
-  for (const char* key : {"lesson", "stagings", "positions"}) {
+  for (const char* key : {"lesson", "stagings", "positions", "zones", "fault_model"}) {
     if (!patch.contains(key) && fitting.erase(key) != 0) inherited.emplace_back(key);
   }
   if (Result<Scenario> bare = scenario_of_json(fitting, "link"); !bare) return bare;
@@ -296,6 +301,12 @@ Result<std::string_view> payload_of(std::string_view text) {
   return text.substr(dot + 1);
 }
 
+// Also looks inside "changes" and "original", which are patches.
+bool holds_code(const Json& json) {
+  return json.is_object() &&
+         (json.contains("code") || std::any_of(json.begin(), json.end(), holds_code));
+}
+
 Result<std::string> unpack_link(std::string_view text) {
   const Result<std::string_view> payload = payload_of(text);
   if (!payload) return Error{payload.error()};
@@ -344,6 +355,7 @@ Result<ShareLink> decode_share_link(std::string_view text) {
   if (!bytes) return Error{bytes.error()};
   const Result<Json> json = parse_json(bytes.value(), "link");
   if (!json) return Error{json.error()};
+  if (holds_code(json.value())) announce_code_from_link();
   return read_link(json.value());
 }
 

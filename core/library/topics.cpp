@@ -98,7 +98,7 @@ constexpr Topic all_topics[] = {
      "session-guarantees session-*"},
     {"Isolation levels", "serializability, MVCC, Berenson", "write-skew write-* saga-isolation*"},
     {"Global snapshots", "distributed snapshot, consistent cut, checkpoint, Chandy, Lamport",
-     "global-snapshot global-*"},
+     "global-snapshot global-* inconsistent-cut"},
     {"Commit wait", "external consistency, TrueTime, Spanner, Corbett",
      "commit-wait commit-wait-*"},
     {"Escrow", "bounded counter, overdraft, double spend, Balegas",

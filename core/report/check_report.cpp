@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "core/base/names.h"
+#include "core/check/checked_protocol.h"
 #include "core/library/share_link_check.h"
 #include "core/report/run_report.h"
 #include "core/run/faulty_property.h"
+#include "core/scenario/fault_model_json.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
 
@@ -31,7 +33,43 @@ std::vector<std::string> expected_violations(const Scenario& scenario) {
     if (expectation.standing != PropertyStatus::holds || expectation.in_time)
       names.push_back(expectation.property);
   }
+  if (scenario.claims.empty()) return names;
+  const Result<ProtocolEntry> entry = protocol_of(scenario.setup);
+  for (const check::PropertyEntry& property : entry.value().checked->properties) {
+    const bool can_stop =
+        property.kind == PropertyKind::always || property.kind == PropertyKind::finally;
+    if (can_stop && !is_claimed(scenario, property.name) &&
+        std::find(names.begin(), names.end(), property.name) == names.end())
+      names.emplace_back(property.name);
+  }
   return names;
+}
+
+check::CheckOptions check_options_of(const Scenario& scenario) {
+  check::CheckOptions options;
+  options.widening = true;
+  options.expected_violations = expected_violations(scenario);
+  for (const Expectation& expectation : scenario.expect) {
+    if (expectation.in_time) options.hold_in_time.push_back(expectation.property);
+  }
+  set_faults(options, scenario, check::faults_of(scenario.setup, scenario.fault_model));
+  return options;
+}
+
+void set_faults(check::CheckOptions& options, const Scenario& scenario,
+                const check::FaultBudget& faults) {
+  options.faults = faults;
+  options.never_crash.clear();
+  options.down_at_once = check::faults_max;
+  // A model that only some properties need must not hide runs from the others.
+  const std::optional<check::FaultModel>& model = scenario.fault_model;
+  if (!model || !model->applies_to.empty() || faults.crashes == 0) return;
+  options.never_crash = check::never_crashing(scenario.setup, *model);
+  if (std::ssize(options.never_crash) == NodeIndex(scenario.setup.nodes).count())
+    options.never_crash.clear();
+  const auto at_once = model->bounds(check::FaultKind::crash).max_at_once;
+  if (at_once && *at_once < faults.crashes)
+    options.down_at_once = static_cast<std::uint32_t>(*at_once);
 }
 
 bool holds_in_time(const Scenario& scenario, std::string_view property) {
@@ -47,7 +85,7 @@ bool is_as_expected(const Scenario& scenario, const check::CheckedProperty& prop
   const bool is_cost = property.kind == PropertyKind::budget && !expected;
   return !property.not_judged.empty() || property.standing != PropertyStatus::violated || is_cost ||
          expected == PropertyStatus::violated || expected == PropertyStatus::open ||
-         is_excused_by_timing(scenario, property);
+         !is_claimed(scenario, property.name) || is_excused_by_timing(scenario, property);
 }
 
 bool is_excused_by_timing(const Scenario& scenario, const check::CheckedProperty& property) {
@@ -134,7 +172,8 @@ std::string symmetry_text(const check::CheckReport& report) {
 
 }  // namespace
 
-std::vector<CoverageLine> check_coverage(const check::CheckOptions& options,
+std::vector<CoverageLine> check_coverage(const Scenario& scenario,
+                                         const check::CheckOptions& options,
                                          const check::CheckReport& report, const std::string& stop,
                                          std::int64_t taken_ms) {
   const check::Exploration& all = report.exploration;
@@ -161,6 +200,8 @@ std::vector<CoverageLine> check_coverage(const check::CheckOptions& options,
                  : ", which left something out in " + some_or_no(all.held_back, "state", "states"));
   }
   lines.push_back({"Within", text});
+  if (scenario.fault_model && scenario.fault_model->applies_to.empty())
+    lines.push_back({"Model", fault_model_text(*scenario.fault_model)});
   if (options.symmetry) lines.push_back({"Symmetry", symmetry_text(report)});
   for (const std::string& bound : report.whole) lines.push_back({"Whole", bound});
   if (!report.near.empty()) lines.push_back({"Near", "the scenario's own run, " + report.near});
@@ -204,8 +245,11 @@ std::string check_verdict(const Scenario& scenario, const check::CheckedProperty
       return "undecided: no violation so far";
     case PropertyStatus::violated:
       if (is_excused_by_timing(scenario, property)) return "violated by other timing, as expected";
+      if (!sometimes && !is_claimed(scenario, property.name) &&
+          expected != PropertyStatus::violated)
+        return "violated, but not claimed";
       if (holds_in_time(scenario, property.name))
-        return "violated, not as expected; the scenario's own run violates it too";
+        return "violated, not as expected; a run with the scenario's own times violates it too";
       return std::string(sometimes ? "never happens" : "violated") + proviso +
              (expected == PropertyStatus::open       ? ""
               : expected == PropertyStatus::violated ? ", as expected"

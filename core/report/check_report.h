@@ -18,9 +18,15 @@ std::optional<PropertyStatus> expected_of(const Scenario& scenario, std::string_
 // The properties that the scenario allows to be violated: they do not end a check.
 std::vector<std::string> expected_violations(const Scenario& scenario);
 
+// The options that follow from the scenario: its faults, its model and what it expects.
+check::CheckOptions check_options_of(const Scenario& scenario);
+// Replaces the numbers of faults. Crashes that the model excludes altogether may strike any node.
+void set_faults(check::CheckOptions& options, const Scenario& scenario,
+                const check::FaultBudget& faults);
+
 // Does the scenario say that only other times than its own violate it?
 bool holds_in_time(const Scenario& scenario, std::string_view property);
-// The scenario says so of a violated property, and its own run does not contradict it.
+// The scenario says so of a violated property, and no run with its times contradicts it.
 bool is_excused_by_timing(const Scenario& scenario, const check::CheckedProperty& property);
 
 // Why the check has no verdict on the property, whatever its limits; empty when it has one.
@@ -46,7 +52,8 @@ struct CoverageLine {
   std::string text;
 };
 // `stop` is the name of exploration.stop or, for one that was cancelled, "time" or "interrupted".
-std::vector<CoverageLine> check_coverage(const check::CheckOptions& options,
+std::vector<CoverageLine> check_coverage(const Scenario& scenario,
+                                         const check::CheckOptions& options,
                                          const check::CheckReport& report, const std::string& stop,
                                          std::int64_t taken_ms);
 

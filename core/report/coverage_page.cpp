@@ -25,7 +25,7 @@ engine's meters, the others the protocol's own. The links open the experiment in
 `./dev run` serves.
 
 What a check of all interleavings covers of each experiment stands in
-[Checking](checking.md#what-a-check-of-each-experiment-covers).
+[Checking](checking.md#what-a-check-of-the-library-covers).
 
 `./dev coverage` makes this page anew; a test fails while it is out of date.
 )";

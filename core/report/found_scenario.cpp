@@ -17,10 +17,17 @@ Result<std::vector<std::string>> judged_properties(const Scenario& scenario) {
   for (const JudgedProperty& property : known.value()) {
     const bool may_be_violated =
         property.expected == PropertyStatus::violated || property.expected == PropertyStatus::open;
-    if (property.state.kind != PropertyKind::sometimes && !may_be_violated)
+    if (property.state.kind != PropertyKind::sometimes && !may_be_violated &&
+        is_claimed(scenario, property.state.name))
       names.emplace_back(property.state.name);
   }
   return names;
+}
+
+Scenario without_model(Scenario scenario) {
+  scenario.claims.clear();
+  scenario.fault_model.reset();
+  return scenario;
 }
 
 Result<std::string> first_violated(const Scenario& scenario) {

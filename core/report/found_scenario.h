@@ -12,9 +12,12 @@
 namespace netsplit {
 
 // What a violation of it makes a seed fail: all that a single run can violate, but for those that
-// the scenario expects to be violated.
+// the scenario expects to be violated or does not claim.
 // Errors: the setup is not sound.
 Result<std::vector<std::string>> judged_properties(const Scenario& scenario);
+
+// The scenario without its claims and its fault model.
+Scenario without_model(Scenario scenario);
 
 // The first property that the scenario's own run violates.
 // Errors: the setup is not sound, or no property is violated.

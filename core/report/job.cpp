@@ -113,7 +113,8 @@ std::string explored_headline(const Scenario& scenario, const check::CheckReport
   }
   const bool judged = std::any_of(report.properties.begin(), report.properties.end(),
                                   [](const auto& one) { return why_not_checked(one).empty(); });
-  const bool complete = judged && report.exploration.stop == check::Stop::complete;
+  const bool complete = judged && report.exploration.stop == check::Stop::complete &&
+                        verdict_on(scenario, report) == RunVerdict::as_expected;
   standing = complete ? PropertyStatus::holds : PropertyStatus::open;
   if (complete) {
     if (std::any_of(report.properties.begin(), report.properties.end(),
@@ -177,13 +178,11 @@ class FoundSoFar {
 };
 
 Result<JobResult> explore(const JobRequest& request, const JobHelp& help, Teller& teller) {
-  check::CheckOptions options;
-  options.faults = request.faults;
+  check::CheckOptions options = check_options_of(request.scenario);
+  set_faults(options, request.scenario, request.faults);
   options.repeats = request.repeats;
   options.symmetry = request.symmetry;
-  options.widening = true;
   options.limits.bytes_max = request.bytes_max;
-  options.expected_violations = expected_violations(request.scenario);
   FoundSoFar found(request.scenario, teller);
   options.on_found = [&](const check::CheckedProperty& property) { found.add(property); };
   const Result<check::CheckReport> made = explore_setup(
@@ -201,7 +200,7 @@ Result<JobResult> explore(const JobRequest& request, const JobHelp& help, Teller
   if (report.exploration.stop == check::Stop::cancelled) stop = "time";
   JobResult result;
   result.headline = explored_headline(request.scenario, report, result.standing);
-  result.coverage = check_coverage(options, report, stop, teller.elapsed_ms());
+  result.coverage = check_coverage(request.scenario, options, report, stop, teller.elapsed_ms());
   for (const check::CheckedProperty& property : report.properties) {
     result.findings.push_back(
         finding_of(request.scenario, property, check_verdict(request.scenario, property, report)));
@@ -234,7 +233,9 @@ Result<SweptNames> swept_names(const Scenario& scenario) {
   for (const PropertyState& state : session.value()->properties()) {
     const bool known =
         std::find(names.judged.begin(), names.judged.end(), state.name) != names.judged.end();
-    if (known || state.kind == PropertyKind::sometimes) continue;
+    const bool is_ignored = !is_claimed(scenario, state.name) &&
+                            expected_of(scenario, state.name) != PropertyStatus::violated;
+    if (known || is_ignored || state.kind == PropertyKind::sometimes) continue;
     names.expected.emplace_back(state.name);
   }
   names.judged.insert(names.judged.end(), names.expected.begin(), names.expected.end());
@@ -281,6 +282,8 @@ void describe_sweep(JobResult& result, const JobRequest& request, const SweptNam
   if (totals.failing == 0 && totals.undecided > 0)
     result.headline = "Undecided: the step limit cut off " + std::to_string(totals.undecided) +
                       " of " + std::to_string(totals.runs) + " seeds";
+  else if (totals.failing == 0 && !why_undecided(header, totals).empty())
+    result.headline = "Undecided: " + why_undecided(header, totals);
   else if (totals.failing == 0)
     result.headline = "None of " + counted(totals.runs, "seed", "seeds") + " fails";
   else if (unexpected == 0)
@@ -294,16 +297,18 @@ void describe_sweep(JobResult& result, const JobRequest& request, const SweptNam
                                           counted(totals.steps, "step", "steps") + ", " +
                                           taken_text(ms, teller.out_of_time())});
   result.coverage.push_back({"Faults", listed_words(header.faults)});
+  if (!header.fault_model.empty()) {
+    result.coverage.push_back({"Model", header.fault_model});
+    result.coverage.push_back({"Outside", counted(totals.outside, "seed", "seeds")});
+  }
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     const auto is_in = [&](const std::vector<std::string>& names) {
       return std::find(names.begin(), names.end(), name) != names.end();
     };
-    std::string text = "violated in " + std::to_string(totals.violated[i]);
-    if (is_in(header.sometimes))
-      text = "seen in " + std::to_string(totals.runs - totals.violated[i]);
-    else if (is_in(swept.expected))
-      text += ", as expected";
+    std::string text = property_total_text(header, totals, i);
+    if (is_in(swept.expected)) text += ", as expected";
+    if (is_in(header.unclaimed) && !is_in(header.sometimes)) text += ", not claimed";
     result.coverage.push_back({name, text});
   }
   result.coverage.push_back(
@@ -313,8 +318,8 @@ void describe_sweep(JobResult& result, const JobRequest& request, const SweptNam
 Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& teller) {
   const Result<SweptNames> names = swept_names(request.scenario);
   if (!names) return Error{names.error()};
-  const auto made =
-      check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds, make_session);
+  const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
+                                       make_session, false, request.scenario.fault_model);
   if (!made) return Error{made.error()};
   const check::Sweep& sweep = made.value();
   const SweepHeader header = sweep_header(request.scenario, sweep, request.seeds, {});

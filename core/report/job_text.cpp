@@ -243,7 +243,8 @@ std::string job_command(const JobRequest& request) {
   std::string text =
       std::string("netsplit ") + verbs[static_cast<std::size_t>(request.kind)] + what;
   if (request.kind == JobKind::explore) {
-    const check::FaultBudget usual = check::faults_of(request.scenario.setup);
+    const check::FaultBudget usual =
+        check::faults_of(request.scenario.setup, request.scenario.fault_model);
     const auto option = [&](const char* name, std::uint32_t value, std::uint32_t unless) {
       if (value != unless) text += std::string(" --") + name + " " + std::to_string(value);
     };

@@ -125,6 +125,23 @@ bool ends_early(const Scenario& scenario, const Session& session) {
          std::any_of(session.properties().begin(), session.properties().end(), is_last_event);
 }
 
+Status check_property_names(const Scenario& scenario, const std::vector<std::string>& known) {
+  std::vector<std::pair<std::string, std::string>> named;  // where, and which property
+  named.reserve(scenario.expect.size() + scenario.claims.size());
+  for (const Expectation& one : scenario.expect) named.emplace_back("expect", one.property);
+  for (const std::string& name : scenario.claims) named.emplace_back("claims", name);
+  if (scenario.fault_model) {
+    for (const std::string& name : scenario.fault_model->applies_to)
+      named.emplace_back("fault_model.applies_to", name);
+  }
+  const auto unknown = std::find_if(named.begin(), named.end(), [&](const auto& one) {
+    return std::find(known.begin(), known.end(), one.second) == known.end();
+  });
+  if (unknown == named.end()) return Done{};
+  return Error{unknown->first + ": there is no property " + in_quotes(unknown->second) + "; " +
+               expected_names(unknown->second, known)};
+}
+
 }  // namespace
 
 Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Session& session) {
@@ -141,8 +158,9 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
       one.as_expected =
           named->standing == PropertyStatus::open || state.standing == named->standing;
     } else {
-      const bool required = state.kind == PropertyKind::always ||
-                            (state.kind == PropertyKind::finally && requires_liveness);
+      const bool required = is_claimed(scenario, state.name) &&
+                            (state.kind == PropertyKind::always ||
+                             (state.kind == PropertyKind::finally && requires_liveness));
       one.as_expected = state.standing == PropertyStatus::holds ||
                         (state.standing == PropertyStatus::violated && !required);
     }
@@ -150,13 +168,8 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
     judged.push_back(std::move(one));
     known.emplace_back(state.name);
   }
-  for (const Expectation& expectation : scenario.expect) {
-    const std::string& name = expectation.property;
-    if (std::find(known.begin(), known.end(), name) == known.end()) {
-      return Error{"expect: there is no property " + in_quotes(name) + "; " +
-                   expected_names(name, known)};
-    }
-  }
+  const Status named = check_property_names(scenario, known);
+  if (!named) return Error{named.error()};
   const Status told = check_lesson(scenario, session);
   if (!told) return Error{told.error()};
   return judged;
@@ -219,6 +232,7 @@ std::string event_json(const Session& session, const Trace& trace, EventIndex in
   }
   if (!event.payload.empty()) json["content"] = row_json(session.describe_payload(event));
   json["sentence"] = sentence_of(session, event);
+  if (!trace.output(index).empty()) json["output"] = trace.output(index);
   return compact_json(json);
 }
 

@@ -20,8 +20,8 @@ struct JudgedProperty {
 };
 
 // Errors: `expect` names a property that the protocol does not have; as check_lesson.
-// A property that `expect` does not name is as expected unless it is violated and is an *always*,
-// or a *finally* of a user's own protocol.
+// A property that `expect` does not name is as expected unless it is claimed, violated, and
+// an *always* or a *finally* of a user's own protocol.
 Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Session& session);
 
 bool all_as_expected(const std::vector<JudgedProperty>& properties);

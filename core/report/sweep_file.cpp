@@ -6,6 +6,7 @@
 #include "core/base/hash.h"
 #include "core/run/code_identity.h"
 #include "core/scenario/earlier_formats.h"
+#include "core/scenario/fault_model_json.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario_json.h"
 
@@ -57,9 +58,9 @@ std::uint64_t read_run_hash(const JsonCursor& at) {
 
 void read_header(const JsonCursor& root, SweepHeader& header) {
   static const std::vector<std::string> keys = {
-      "netsplit_sweep", "scenario",        "run",    "behaviour",   "properties",
-      "sometimes",      "judged",          "faults", "vary_script", "first_seed",
-      "last_seed",      "seeds_per_block", "shard",  "shards"};
+      "netsplit_sweep", "scenario", "run",         "behaviour",  "properties", "sometimes",
+      "judged",         "faults",   "vary_script", "first_seed", "last_seed",  "seeds_per_block",
+      "shard",          "shards",   "fault_model", "modelled",   "unclaimed"};
   if (!root.json().is_object() || !root.json().contains("netsplit_sweep"))
     return root.fail("this is no file of a sweep: expected a header with \"netsplit_sweep\"");
   root.only_keys(keys);
@@ -77,6 +78,9 @@ void read_header(const JsonCursor& root, SweepHeader& header) {
   };
   header.sometimes = some_of_them("sometimes");
   header.judged = some_of_them("judged");
+  if (root.find("modelled")) header.modelled = some_of_them("modelled");
+  if (root.find("unclaimed")) header.unclaimed = some_of_them("unclaimed");
+  if (const auto at = root.find("fault_model")) header.fault_model = at->text(json_bytes_max);
   if (const auto at = root.require("faults")) header.faults = read_names(*at);
   if (const auto at = root.find("vary_script")) header.vary_script = at->flag();
   header.seeds.first = read_natural(root, "first_seed");
@@ -115,12 +119,13 @@ check::FailingSeed read_failing(const JsonCursor& root, const SweepHeader& heade
 
 // Requires: block.failing is what stood above it.
 void read_block(const JsonCursor& root, const SweepHeader& header, check::SweptBlock& block) {
-  static const std::vector<std::string> keys = {"block", "runs",     "failing",
-                                                "steps", "violated", "undecided"};
+  static const std::vector<std::string> keys = {
+      "block", "runs", "failing", "steps", "violated", "undecided", "outside", "violated_outside"};
   root.only_keys(keys);
   block.index = read_natural(root, "block");
   block.steps = read_natural(root, "steps");
   block.violated.assign(header.properties.size(), 0);
+  block.violated_outside = block.violated;
   if (root.failed()) return;
   if (block.index >= header.seeds.blocks()) {
     return root.fail("block: " + std::to_string(block.index) + " of a sweep of " +
@@ -137,17 +142,21 @@ void read_block(const JsonCursor& root, const SweepHeader& header, check::SweptB
     const auto count = static_cast<std::int64_t>(block.failing.size());
     at->integer(count, count);
   }
-  if (const auto at = root.find("undecided"))
-    block.undecided =
-        static_cast<std::uint64_t>(at->integer(0, static_cast<std::int64_t>(block.runs)));
-  if (const auto violated = root.require("violated")) {
-    for (const auto& member : violated->members()) {
-      const std::size_t property = property_of(member.second, member.first, header);
-      const std::int64_t count = member.second.integer(1, static_cast<std::int64_t>(block.runs));
-      if (root.failed()) return;
-      block.violated[property] = static_cast<std::uint64_t>(count);
+  const auto read_runs = [&](const JsonCursor& at, std::int64_t least) {
+    return static_cast<std::uint64_t>(at.integer(least, static_cast<std::int64_t>(block.runs)));
+  };
+  const auto read_counts = [&](const JsonCursor& at, std::vector<std::uint64_t>& counts) {
+    for (const auto& [name, value] : at.members()) {
+      const std::size_t property = property_of(value, name, header);
+      const std::uint64_t count = read_runs(value, 1);
+      if (!root.failed()) counts[property] = count;
     }
-  }
+  };
+  if (const auto at = root.find("undecided")) block.undecided = read_runs(*at, 0);
+  if (const auto at = root.find("outside")) block.outside = read_runs(*at, 0);
+  if (const auto at = root.require("violated")) read_counts(*at, block.violated);
+  if (const auto at = root.find("violated_outside")) read_counts(*at, block.violated_outside);
+  if (root.failed()) return;
   const std::uint64_t first = header.seeds.first_of(block.index);
   for (std::size_t i = 0; i < block.failing.size(); ++i) {
     const std::uint64_t seed = block.failing[i].seed;
@@ -169,7 +178,9 @@ bool same_sweep(const SweepHeader& a, SweepHeader b) {
 std::string difference(const SweepHeader& a, const SweepHeader& b) {
   if (a.scenario != b.scenario || a.run_hash != b.run_hash) return "another scenario";
   if (a.faults != b.faults || a.vary_script != b.vary_script) return "other faults";
-  if (a.judged != b.judged || a.properties != b.properties || a.sometimes != b.sometimes)
+  if (a.fault_model != b.fault_model) return "another fault model";
+  if (a.judged != b.judged || a.unclaimed != b.unclaimed || a.properties != b.properties ||
+      a.sometimes != b.sometimes)
     return "other properties";
   return "seeds " + std::to_string(b.seeds.first) + ".." + std::to_string(b.seeds.last) +
          " instead of " + std::to_string(a.seeds.first) + ".." + std::to_string(a.seeds.last);
@@ -200,7 +211,8 @@ std::string gaps(const SweepHeader& header, const std::map<std::uint64_t, std::s
 
 bool of_same_runs(const SweepHeader& a, const SweepHeader& b) {
   return a.scenario == b.scenario && a.run_hash == b.run_hash && a.faults == b.faults &&
-         a.vary_script == b.vary_script && a.seeds == b.seeds && a.shard == b.shard;
+         a.vary_script == b.vary_script && a.seeds == b.seeds && a.shard == b.shard &&
+         a.fault_model == b.fault_model;
 }
 
 SweepHeader sweep_header(const Scenario& scenario, const check::Sweep& sweep,
@@ -218,7 +230,11 @@ SweepHeader sweep_header(const Scenario& scenario, const check::Sweep& sweep,
     header.properties.emplace_back(property.name);
     if (property.kind == PropertyKind::sometimes) header.sometimes.emplace_back(property.name);
     if (property.judged) header.judged.emplace_back(property.name);
+    if (property.judged && property.needs_model) header.modelled.emplace_back(property.name);
+    if (!property.judged && !is_claimed(scenario, property.name))
+      header.unclaimed.emplace_back(property.name);
   }
+  if (sweep.model() != nullptr) header.fault_model = fault_model_text(*sweep.model());
   header.faults = fault_names(sweep.plan().kinds);
   header.vary_script = sweep.plan().vary_script;
   header.seeds = seeds;
@@ -237,6 +253,9 @@ std::string header_text(const SweepHeader& header) {
   json["judged"] = names_json(header.judged);
   json["faults"] = names_json(header.faults);
   if (header.vary_script) json["vary_script"] = true;
+  if (!header.fault_model.empty()) json["fault_model"] = header.fault_model;
+  if (!header.modelled.empty()) json["modelled"] = names_json(header.modelled);
+  if (!header.unclaimed.empty()) json["unclaimed"] = names_json(header.unclaimed);
   json["first_seed"] = header.seeds.first;
   json["last_seed"] = header.seeds.last;
   json["seeds_per_block"] = check::seeds_per_block;
@@ -268,6 +287,11 @@ std::string block_text(const SweepHeader& header, const check::SweptBlock& block
   json["violated"] = Json::object();
   for (std::size_t i = 0; i < block.violated.size(); ++i) {
     if (block.violated[i] != 0) json["violated"][header.properties[i]] = block.violated[i];
+  }
+  if (block.outside > 0) json["outside"] = block.outside;
+  for (std::size_t i = 0; i < block.violated_outside.size(); ++i) {
+    if (block.violated_outside[i] != 0)
+      json["violated_outside"][header.properties[i]] = block.violated_outside[i];
   }
   return text + compact_json(json) + "\n";
 }

@@ -33,6 +33,9 @@ struct SweepHeader {
   std::vector<std::string> judged;
   std::vector<std::string> faults;
   bool vary_script = false;  // the script's own faults are moved and repeated too
+  std::string fault_model;   // in words; empty when the scenario states none
+  std::vector<std::string> modelled;   // the judged properties that need that model
+  std::vector<std::string> unclaimed;  // not judged, because the scenario does not claim them
   check::SeedRange seeds;
   Shard shard;
   friend bool operator==(const SweepHeader&, const SweepHeader&) = default;

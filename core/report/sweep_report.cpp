@@ -39,12 +39,38 @@ void SweepTotals::add(const check::SweptBlock& block) {
   steps += block.steps;
   failing += block.failing.size();
   undecided += block.undecided;
+  outside += block.outside;
   for (std::size_t i = 0; i < violated.size(); ++i) violated[i] += block.violated[i];
+  for (std::size_t i = 0; i < block.violated_outside.size(); ++i)
+    violated_outside[i] += block.violated_outside[i];
 }
 
-RunVerdict verdict_on(const SweepTotals& totals) {
+std::string why_undecided(const SweepHeader& header, const SweepTotals& totals) {
+  if (totals.runs == 0) return "this shard has none of the seeds";
+  if (totals.undecided > 0)
+    return "the step limit cut off " + counted(totals.undecided, "seed", "seeds");
+  if (totals.outside == totals.runs && !header.modelled.empty())
+    return "no seed is inside the fault model";
+  const bool judges_any = std::any_of(header.judged.begin(), header.judged.end(),
+                                      [](const std::string& name) { return name != "no_fault"; });
+  const bool any_violated = !unjudged_violated(header, totals).empty();
+  return judges_any || any_violated ? "" : "no property was judged";
+}
+
+RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals) {
   if (totals.failing > 0) return RunVerdict::not_as_expected;
-  return totals.undecided > 0 || totals.runs == 0 ? RunVerdict::undecided : RunVerdict::as_expected;
+  return why_undecided(header, totals).empty() ? RunVerdict::as_expected : RunVerdict::undecided;
+}
+
+std::string property_total_text(const SweepHeader& header, const SweepTotals& totals,
+                                std::size_t property) {
+  const std::string& name = header.properties[property];
+  const std::uint64_t all = totals.violated[property];
+  if (is_among(header.sometimes, name)) return "seen in " + std::to_string(totals.runs - all);
+  const std::uint64_t outside = totals.violated_outside[property];
+  if (outside == 0 || !is_among(header.modelled, name)) return "violated in " + std::to_string(all);
+  return "violated in " + std::to_string(all - outside) + " inside the fault model, and in " +
+         std::to_string(outside) + " outside";
 }
 
 FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
@@ -74,7 +100,8 @@ std::string header_for_people(const SweepHeader& header) {
             std::to_string(header.shard.count);
   }
   return text + "\nJudged  " + listed(header.judged) + "\nFaults  " +
-         faults_text(header.faults, header) + "\n\n";
+         faults_text(header.faults, header) +
+         (header.fault_model.empty() ? "" : "\nModel   " + header.fault_model) + "\n\n";
 }
 
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
@@ -106,23 +133,23 @@ std::string totals_text(const SweepHeader& header, const SweepTotals& totals) {
     besides += counted(totals.violated[i], "violates ", "violate ") + header.properties[i] + ", ";
   }
   const std::string none = besides.empty() ? "none fails" : besides + "none fails otherwise";
-  if (totals.runs == 0) return "0 seeds: undecided, because this shard has none of the seeds\n";
+  const std::string undecided = why_undecided(header, totals);
+  if (totals.runs == 0) return "0 seeds: undecided, because " + undecided + "\n";
   std::string outcome = totals.failing == 0 ? none : counted(totals.failing, "fails", "fail");
-  if (totals.undecided > 0) {
-    outcome = (totals.failing == 0 ? "undecided: " + besides : outcome + "; ") +
-              "the step limit cut off " + counted(totals.undecided, "seed", "seeds");
-  }
+  if (totals.failing == 0 && !undecided.empty()) outcome = "undecided: " + besides + undecided;
+  if (totals.failing > 0 && totals.undecided > 0) outcome += "; " + undecided;
   std::string text = counted(totals.runs, "seed", "seeds") + ", " +
                      counted(totals.steps, "step", "steps") + ": " + outcome + "\n";
+  if (!header.fault_model.empty()) {
+    text += "    " + std::to_string(totals.runs - totals.outside) + " inside the fault model, " +
+            std::to_string(totals.outside) + " outside (--ignore-model judges those too)\n";
+  }
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
-    if (is_among(header.sometimes, name)) {
-      text +=
-          "    " + name + ": seen in " + std::to_string(totals.runs - totals.violated[i]) + "\n";
-      continue;
-    }
-    text += "    " + name + ": violated in " + std::to_string(totals.violated[i]) +
-            (is_among(header.judged, name) ? "" : " (not judged)") + "\n";
+    text += "    " + name + ": " + property_total_text(header, totals, i);
+    if (!is_among(header.judged, name) && !is_among(header.sometimes, name))
+      text += is_among(header.unclaimed, name) ? " (not claimed)" : " (not judged)";
+    text += "\n";
   }
   return text;
 }
@@ -154,17 +181,23 @@ std::string sweep_json(const SweepHeader& header, const SweepTotals& totals,
   json["steps"] = totals.steps;
   json["failing"] = totals.failing;
   json["undecided"] = totals.undecided;
-  json["verdict"] = enumerator_name_of(verdict_on(totals));
+  json["verdict"] = enumerator_name_of(verdict_on(header, totals));
+  if (!header.fault_model.empty()) {
+    json["fault_model"] = header.fault_model;
+    json["outside"] = totals.outside;
+  }
   json["properties"] = Json::array();
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     Json one = Json::object();
     one["name"] = name;
     one["judged"] = is_among(header.judged, name);
+    if (is_among(header.unclaimed, name)) one["claimed"] = false;
     if (is_among(header.sometimes, name)) {
       one["seen"] = totals.runs - totals.violated[i];
     } else {
       one["violated"] = totals.violated[i];
+      if (!header.fault_model.empty()) one["violated_outside"] = totals.violated_outside[i];
     }
     json["properties"].push_back(std::move(one));
   }

@@ -15,7 +15,8 @@ inline constexpr std::size_t shown_seeds_max = 3;
 
 // All blocks so far, together.
 struct SweepTotals {
-  explicit SweepTotals(std::size_t properties) : violated(properties) {}
+  explicit SweepTotals(std::size_t properties)
+      : violated(properties), violated_outside(properties) {}
   void add(const check::SweptBlock& block);
 
   std::uint64_t runs = 0;
@@ -23,10 +24,17 @@ struct SweepTotals {
   std::uint64_t failing = 0;
   std::uint64_t undecided = 0;
   std::vector<std::uint64_t> violated;  // by property, in so many runs
+  std::uint64_t outside = 0;            // the fault model
+  std::vector<std::uint64_t> violated_outside;
 };
 
-// Undecided when no seed fails, but one was cut off or none was run.
-RunVerdict verdict_on(const SweepTotals& totals);
+// Why a sweep without failing seeds is no pass: it left seeds or properties untested. Empty when
+// it is one.
+std::string why_undecided(const SweepHeader& header, const SweepTotals& totals);
+RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals);
+// "violated in 0; outside the fault model in 12", "seen in 7".
+std::string property_total_text(const SweepHeader& header, const SweepTotals& totals,
+                                std::size_t property);
 
 // One that failed, with all that one needs to see it.
 struct FoundSeed {
@@ -46,7 +54,7 @@ FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
 std::string header_for_people(const SweepHeader& header);
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found);
 std::string totals_text(const SweepHeader& header, const SweepTotals& totals);
-// The properties that some seed violates without failing for it.
+// The properties that are not judged and that some seed violates.
 std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals);
 std::string failing_seeds_text(const SweepFile& file);  // the first ones
 

@@ -1,5 +1,6 @@
 #include "core/run/code_identity.h"
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -24,24 +25,10 @@ constexpr Rewording rewordings[] = {
      "In the end every site shows every post."},
     {"No overdraft: the branches never pay out more in total than the account held.",
      "All branches together never pay out more than the account held."},
-    {"Agreement: all loyal lieutenants make the same decision.",
-     "All loyal lieutenants decide the same."},
-    {"Validity: if the commander is loyal, every loyal lieutenant obeys the order.",
-     "If the commander is loyal, every loyal lieutenant does what was ordered."},
     {"Retry budget: after the first retry, at most one more is sent per ten responses.",
      "Beyond the first, there is at most one retry for ten answers."},
     {"Recovery: the service eventually answers its users again.",
      "In the end users are served again."},
-    {"Read your writes: no client reads a version older than its own last write.",
-     "No client reads something older than what it has written."},
-    {"Monotonic reads: no client reads a version older than one it has already read.",
-     "No client reads something older than what it has read."},
-    {"Consistent snapshot: an audit's total equals the money in the system.",
-     "An audit finds as much money as there is."},
-    {"Accuracy: only a crashed member is declared dead.",
-     "Only a member that has crashed is declared dead."},
-    {"Completeness: every running member eventually detects every crashed member.",
-     "In the end all know of every member that is down."},
     {"A deleted photo never reappears on a replica.",
      "What a replica has deleted does not come back to it."},
     {"A deleted photo eventually disappears from every replica.",
@@ -52,12 +39,20 @@ constexpr Rewording rewordings[] = {
      "timestamp.",
      "A transaction that begins after another has committed gets a higher stamp."},
     {"`buffered posts: ${this.disk.heldBack.length}`", "`keeps ${this.disk.heldBack.length} back`"},
-    {"`received orders: ${", "`was told: ${"},
-    {", recorded ${recorded}", ", noted ${recorded}"},
     {"\"commit wait until\" : \"timestamp\"", "\"waits out\" : \"stamped\""},
 };
 
 }  // namespace
+
+bool was_corrected(const Code& code) {
+  constexpr std::string_view titles[] = {"title = \"Byzantine generals\"",
+                                         "title = \"Global snapshot\"",
+                                         "title = \"Session guarantees\"", "title = \"SWIM\""};
+  return code.text != nullptr &&
+         std::any_of(std::begin(titles), std::end(titles), [&](std::string_view title) {
+           return code.text->find(title) != std::string::npos;
+         });
+}
 
 Code identifying_code(const Code& code) {
   if (code.text == nullptr) return code;

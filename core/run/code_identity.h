@@ -9,4 +9,8 @@ namespace netsplit {
 // can change a run, so a sweep or a check resumes after they were edited.
 Code identifying_code(const Code& code);
 
+// Whether this is a script of the library whose behaviour was corrected after a release. Saved
+// searches of its earlier text cannot be resumed.
+bool was_corrected(const Code& code);
+
 }  // namespace netsplit

@@ -107,6 +107,7 @@ struct DataView {
   std::string note;                  // one sentence below the view
   Status note_status = Status::plain;
   MeterUnit unit = MeterUnit::count;  // of a plot
+  std::int64_t axis_reach = 0;        // ... whose axis goes at least this high
   std::int64_t key_before = -1;       // in a ring: the key lies just before this row
   std::string key;                    // ... and has this label
 

@@ -45,7 +45,24 @@ std::string loss_reason(LossReason reason, const std::string& receiver) {
   return "lost";
 }
 
+// Empty when the change has no direction.
+std::string one_way_change(const Session& session, const Event& event) {
+  const std::vector<Row> groups = session.describe_payload(event).children;
+  if (!event.one_way || groups.empty()) return {};
+  const auto action = static_cast<Action>(event.label);
+  const bool has_receivers = groups.size() > 1 && action != Action::partition;
+  const std::string links = event.node != nobody && has_receivers
+                                ? "the link from " + session.node_name(event.node) + " to " +
+                                      session.node_name(event.peer) + " is "
+                                : "the links from " + brief(groups[0]) + " to " +
+                                      (has_receivers ? brief(groups[1]) : "everyone else") +
+                                      " are ";
+  const char* what = action == Action::heal ? "healed" : action == Action::link ? "changed" : "cut";
+  return links + what + ", in this direction only";
+}
+
 std::string network_change(const Session& session, const Event& event) {
+  if (std::string text = one_way_change(session, event); !text.empty()) return text;
   const Action action = static_cast<Action>(event.label);
   if (event.node != nobody) {
     const std::string link =

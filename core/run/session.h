@@ -137,6 +137,9 @@ class Session {
   virtual std::vector<std::int64_t> meter_by_node(std::int64_t index) const = 0;
   virtual std::vector<OperationRecord> history() const = 0;
   virtual const std::vector<PropertyState>& properties() const = 0;
+  // Likely mistakes in a script, as found by this program's runs of it so far. Each begins with
+  // "line 3, column 9: ".
+  virtual std::vector<std::string> warnings() const { return {}; }
   // What the protocol shows of this state. `trace` is the run's, or null; it may reach beyond this
   // moment. `chosen` is the scenario's "views".
   virtual viz::Views views(const Trace* trace, std::span<const std::string> chosen) const = 0;

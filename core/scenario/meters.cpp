@@ -152,7 +152,7 @@ std::string format_reading(MeterUnit unit, std::int64_t value) {
     }
     case MeterUnit::nanocents: {
       const std::string decimals = std::to_string(1'000'000'000 + value % 1'000'000'000);
-      return std::to_string(value / 1'000'000'000) + "." + decimals.substr(1, 4) + " ct";
+      return std::to_string(value / 1'000'000'000) + "." + decimals.substr(1, 4) + " ¢";
     }
   }
   return {};

@@ -25,7 +25,7 @@ std::vector<Reading> read_meters(const Session& session, const Trace& trace);
 // The names of all meters of the session's protocol.
 std::vector<std::string> meter_names(const Session& session);
 
-// "14", "1.1 kB", "412 ms", "0.0032 ct": as a person reads it.
+// "14", "1.1 kB", "412 ms", "0.0032 ¢": as a person reads it.
 std::string format_reading(MeterUnit unit, std::int64_t value);
 
 // How many messages, one after the other, an answer had to wait for: those on the chain of causes

@@ -33,10 +33,14 @@ std::uint64_t identity_of(const Setup& setup, const check::CheckOptions& options
   hasher.integer(options.symmetry ? 1 : 0);
   hasher.integer(options.limits.stop_at_violation ? 1 : 0);
   for (const std::string& name : options.expected_violations) hasher.text(name);
+  if (options.down_at_once != check::faults_max) hasher.integer(options.down_at_once);
+  for (const NodeId node : options.never_crash)
+    hasher.integer(static_cast<std::uint64_t>(node.value));
   return hasher.digest();
 }
 
 ReadScript read_script_of = nullptr;
+void (*code_from_link_hook)() = nullptr;
 
 template <class P>
 ProtocolEntry entry_of() {
@@ -115,6 +119,12 @@ const ProtocolEntry* find_protocol(std::string_view name) {
 }
 
 void read_scripts_with(ReadScript read) { read_script_of = read; }
+
+void before_code_from_links(void (*hook)()) { code_from_link_hook = hook; }
+
+void announce_code_from_link() {
+  if (code_from_link_hook != nullptr) code_from_link_hook();
+}
 
 Result<ProtocolEntry> protocol_of(const Setup& setup) {
   if (setup.code.text != nullptr) {

@@ -38,6 +38,10 @@ bool is_own_protocol(const Setup& setup);
 using ReadScript = Result<ProtocolEntry> (*)(const Setup& setup);
 void read_scripts_with(ReadScript read);
 
+// `announce_code_from_link` calls the hook, before any code from a share link is read.
+void before_code_from_links(void (*hook)());
+void announce_code_from_link();
+
 // The setup's own: one of the above, or its script.
 // Errors: there is none of that name, or what is wrong in the script, and where.
 Result<ProtocolEntry> protocol_of(const Setup& setup);

@@ -5,6 +5,7 @@
 
 #include "core/base/plain_text.h"
 #include "core/scenario/earlier_formats.h"
+#include "core/scenario/fault_model_json.h"
 #include "core/scenario/lesson_json.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
@@ -19,10 +20,11 @@ constexpr std::int64_t speed_max_ppm = 1'000'000'000'000;
 
 const std::vector<std::string>& scenario_keys() {
   static const std::vector<std::string> keys = {
-      "netsplit", "id",         "title",    "chapter", "order",    "summary",    "protocol",
-      "code",     "parameters", "nodes",    "network", "links",    "seed",       "until",
-      "manual",   "script",     "expect",   "lesson",  "stagings", "positions",  "compare",
-      "next",     "speed",      "original", "views",   "takeaway", "lesson_view"};
+      "netsplit", "id",        "title",       "chapter", "order",       "summary",
+      "protocol", "code",      "parameters",  "nodes",   "network",     "links",
+      "seed",     "until",     "manual",      "script",  "expect",      "lesson",
+      "stagings", "positions", "compare",     "next",    "speed",       "original",
+      "views",    "takeaway",  "lesson_view", "claims",  "fault_model", "zones"};
   return keys;
 }
 
@@ -89,6 +91,18 @@ std::vector<Position> read_positions(const JsonCursor& at, const SetupNames& nam
   return positions;
 }
 
+std::vector<Zone> read_zones(const JsonCursor& at, const SetupNames& names) {
+  std::vector<Zone> zones;
+  for (const auto& [name, members] : at.members()) {
+    Zone& zone = zones.emplace_back(Zone{name, {}});
+    for (const JsonCursor& node : members.items(100)) {
+      read_node(node, names);
+      zone.nodes.push_back(node.text(80));
+    }
+  }
+  return zones;
+}
+
 void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) {
   if (const auto at = root.find("id")) scenario.id = read_id(*at);
   if (const auto at = root.find("title")) scenario.title = at->text(title_bytes_max);
@@ -98,6 +112,9 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
   }
   if (const auto at = root.find("summary")) scenario.summary = at->text(text_bytes_max, true);
   if (const auto at = root.find("expect")) scenario.expect = read_expect(*at);
+  if (const auto at = root.find("claims")) scenario.claims = read_property_names(*at);
+  if (const auto at = root.find("fault_model")) scenario.fault_model = read_fault_model(*at, names);
+  if (const auto at = root.find("zones")) scenario.zones = read_zones(*at, names);
   if (const auto at = root.find("lesson")) scenario.lesson = read_lesson(*at, names);
   if (const auto at = root.find("takeaway")) scenario.takeaway = read_takeaway(*at);
   if (const auto at = root.find("lesson_view")) scenario.lesson_view = read_lesson_detail(*at);
@@ -150,6 +167,12 @@ void read_setup(const JsonCursor& root, const ProtocolInfo& protocol, Setup& set
 }
 
 }  // namespace
+
+bool is_claimed(const Scenario& scenario, std::string_view property) {
+  const std::vector<std::string>& claims = scenario.claims;
+  return claims.empty() || property == "no_fault" ||
+         std::find(claims.begin(), claims.end(), property) != claims.end();
+}
 
 Json merge_patch_between(const Json& from, const Json& to) {
   Json patch = Json::object();
@@ -227,6 +250,8 @@ Json scenario_json(const Scenario& scenario) {
                                    : one.standing == PropertyStatus::open  ? "any"
                                                                            : "violated";
   }
+  if (!scenario.claims.empty()) json["claims"] = scenario.claims;
+  if (scenario.fault_model) json["fault_model"] = fault_model_json(*scenario.fault_model, names);
   if (!scenario.lesson.empty()) json["lesson"] = lesson_json(scenario.lesson, names);
   if (scenario.takeaway != Takeaway{}) json["takeaway"] = takeaway_json(scenario.takeaway);
   if (scenario.lesson_view != LessonDetail{})
@@ -234,6 +259,11 @@ Json scenario_json(const Scenario& scenario) {
   if (!scenario.stagings.empty()) json["stagings"] = stagings_json(scenario.stagings, names);
   for (const Position& one : scenario.positions) {
     json["positions"][one.node] = Json::array({one.x, one.y});
+  }
+  for (const Zone& zone : scenario.zones) {
+    for (const std::string& node : zone.nodes) {
+      if (names.nodes.find(node) != nobody) json["zones"][zone.name].push_back(node);
+    }
   }
   if (!scenario.views.empty()) json["views"] = scenario.views;
   if (!scenario.compare.empty()) json["compare"] = scenario.compare;

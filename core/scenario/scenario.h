@@ -3,12 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/run/fault_model.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
 #include "core/scenario/lesson_step.h"
@@ -33,6 +35,13 @@ struct Position {
   friend bool operator==(const Position&, const Position&) = default;
 };
 
+// Nodes that are drawn inside one labelled outline, such as a data centre.
+struct Zone {
+  std::string name;
+  std::vector<std::string> nodes;
+  friend bool operator==(const Zone&, const Zone&) = default;
+};
+
 struct Scenario {
   std::string id;          // "lock-gc-pause"
   std::string title;       // "The lock that lies"
@@ -41,11 +50,14 @@ struct Scenario {
   std::string summary;     // one or two sentences
   Setup setup;
   std::vector<Expectation> expect;
+  std::vector<std::string> claims;  // the properties promised beyond this one run; empty means all
+  std::optional<check::FaultModel> fault_model;
   std::vector<LessonStep> lesson;
   Takeaway takeaway;
   LessonDetail lesson_view;
   std::vector<Staging> stagings;
   std::vector<Position> positions;
+  std::vector<Zone> zones;
   std::vector<std::string> views;  // which of the optional views are shown; empty: all
   std::string compare;             // id of the scenario that shows the remedy (or the naive system)
   std::string next;                // id of the next experiment
@@ -55,6 +67,9 @@ struct Scenario {
   std::vector<Scenario> original;
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
+
+// `no_fault`, which reports a script's errors, is always claimed.
+bool is_claimed(const Scenario& scenario, std::string_view property);
 
 // Reads a scenario written by a person. Unknown keys are refused with their path and the nearest
 // known key; names of nodes, parameters and requests are checked against the protocol.

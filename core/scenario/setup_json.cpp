@@ -252,6 +252,13 @@ NodeId read_node(const JsonCursor& at, const SetupNames& names) {
   return id;
 }
 
+std::vector<std::string> read_property_names(const JsonCursor& at) {
+  std::vector<std::string> names;
+  for (const JsonCursor& item : at.items(1'000)) names.push_back(snake_case(item.text(200)));
+  if (names.empty()) at.fail("expected at least one property");
+  return names;
+}
+
 std::vector<LinkException> read_links(const JsonCursor& at, const SetupNames& names) {
   static const std::vector<std::string> keys = [] {
     std::vector<std::string> all = {"between", "from", "to"};

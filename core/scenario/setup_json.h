@@ -58,6 +58,9 @@ Json links_json(const std::vector<LinkException>& links, const SetupNames& names
 
 NodeId read_node(const JsonCursor& at, const SetupNames& names);
 
+// At least one, as files spell them.
+std::vector<std::string> read_property_names(const JsonCursor& at);
+
 // In the order they apply.
 std::vector<Input> read_script(const JsonCursor& at, SetupNames& names);
 Json script_json(const std::vector<Input>& script, const SetupNames& names);

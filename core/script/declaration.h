@@ -86,8 +86,9 @@ struct Declaration {
   std::vector<Link> links;  // empty: all roles talk
   bool tells_effects = false;
   bool value_is_node = false;  // of a client's operation
+  std::vector<Fault> warnings;  // the mistakes that show without a run
   FIELDS(title, sentence, roles, messages, timers, requests, parameters, properties, meters,
-         history, scenario, links, tells_effects, value_is_node)
+         history, scenario, links, tells_effects, value_is_node, warnings)
 };
 
 }  // namespace netsplit::script

@@ -55,6 +55,12 @@ declare function equal(a: unknown, b: unknown): boolean;
 /** A whole number of 53 bits that stands for a value, the same everywhere. */
 declare function hash(value: unknown): number;
 
+interface Console {
+  /** In a handler: the output appears at that event. */
+  log(...values: any[]): void;
+}
+declare var console: Console;
+
 /** A class of the protocol. */
 type Role<State = object> = new () => State;
 type Outcome = "ok" | "failed" | "unknown";
@@ -132,8 +138,10 @@ interface Fact {
   readonly key: number;
   readonly value: number;
   readonly node: NetworkNode | null;
-  /** Who established it; a check does not know. */
+  /** Who established it. A check does not know, and reports a property that depends on it as not checked. */
   readonly by: NetworkNode | null;
+  /** When, in microseconds. A check does not know that either. */
+  readonly establishedAt: number | null;
 }
 interface World {
   readonly nodeCount: number;
@@ -155,8 +163,11 @@ interface World {
 
 /** Why a property does not hold, in a sentence, and the nodes that show it. */
 type Witness = string | { why: string; nodes?: readonly (NetworkNode | SeenNode | null)[] };
-/** `always`, `eventually`: a witness where it does not hold. `sometimes`: a witness where it does. */
-type Properties = Record<string, (world: World) => Witness | false | null | void>;
+/**
+ * A function returns a witness: in `always` and `eventually` when the property is violated, and in `sometimes` when it is seen.
+ * `{ holds }` is a predicate instead: true means that the property holds.
+ */
+type Properties = Record<string, ((world: World) => Witness | false | null | void) | { holds: (world: World) => boolean }>;
 type Measure = (world: World) => number;
 type Budgets = Record<string, {
   limit: Duration | Measure;

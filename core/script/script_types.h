@@ -14,6 +14,7 @@ namespace netsplit::script {
 
 class CheckedVerdicts;
 class Script;
+class Warnings;
 
 // A node's state: a group of its fields, `disk` among them where the role has one. After a crash
 // only `disk` is there; what is missing is as the role begins with it.
@@ -39,6 +40,7 @@ struct Parameters {
   std::shared_ptr<const Script> script;
   std::vector<std::int64_t> values;                // in the order of the declaration
   std::shared_ptr<CheckedVerdicts> verdicts = {};  // in a check
+  Warnings* warnings = nullptr;                    // the script's
 };
 
 using ScriptContext = Context<Event, Event, Parameters>;

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "core/script/warnings.h"
+
 namespace netsplit::script {
 namespace {
 
@@ -23,6 +25,20 @@ std::string EngineSurroundings::name(NodeId id) {
 
 const Parameters& EngineSurroundings::params() {
   return view_ != nullptr ? *static_cast<const Parameters*>(view_->params()) : context_->params();
+}
+
+void EngineSurroundings::warn(const Fault& warning) {
+  if (params().warnings != nullptr) params().warnings->add(warning);
+}
+
+void EngineSurroundings::print(const std::string& line) {
+  constexpr std::size_t output_bytes_max = 4'000;
+  if (routine_ == nullptr) return;
+  routine_->repeats = false;
+  std::string& output = routine_->output;
+  if (output.size() > output_bytes_max) return;
+  output += line + "\n";
+  if (output.size() > output_bytes_max) output += "(further output of this handler is left out)\n";
 }
 
 void EngineSurroundings::send(NodeId to, Event message) {

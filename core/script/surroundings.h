@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/script/declaration.h"
 #include "core/script/script_types.h"
 #include "core/sim/run_view.h"
 
@@ -40,6 +41,7 @@ class Surroundings {
   virtual NodeId first_of(std::int32_t role) = 0;
   virtual std::vector<NodeId> nodes_of(std::int32_t role) = 0;
   virtual const Parameters& params() = 0;
+  virtual void warn(const Fault& warning) = 0;
 
   // For handlers: as in core/sim/context.h.
   virtual NodeId self() = 0;
@@ -55,6 +57,7 @@ class Surroundings {
   virtual void complete(std::uint32_t number, Outcome outcome, std::int64_t result) = 0;
   virtual void took_effect(NodeId client, std::int64_t key) = 0;
   virtual void establish(const Fact& fact) = 0;
+  virtual void print(const std::string& line) = 0;
 
   // For properties and meters: as in core/sim/run_view.h. A state lasts until the next is asked.
   virtual const Node& state(NodeId id) = 0;
@@ -105,6 +108,7 @@ struct Routine {
     Time high_us = 0;
   };
   std::vector<Step> steps;
+  std::string output;  // of console.log
   bool repeats = true;
 };
 
@@ -124,6 +128,7 @@ class EngineSurroundings final : public Surroundings {
   NodeId first_of(std::int32_t role) override { return topology_->first_of(role); }
   std::vector<NodeId> nodes_of(std::int32_t role) override { return topology_->nodes_of(role); }
   const Parameters& params() override;
+  void warn(const Fault& warning) override;
 
   NodeId self() override { return context_->self(); }
   void send(NodeId to, Event message) override;
@@ -142,6 +147,7 @@ class EngineSurroundings final : public Surroundings {
     no_routine().took_effect(client, key);
   }
   void establish(const Fact& fact) override { no_routine().establish(fact); }
+  void print(const std::string& line) override;
 
   const Node& state(NodeId id) override;
   Condition condition(NodeId id) override { return view(Reading::conditions).condition(id); }

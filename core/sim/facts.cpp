@@ -31,7 +31,14 @@ const Facts::Named* Facts::find(std::string_view name) const {
   return nullptr;
 }
 
-void Facts::add(const Fact& fact, NodeId by, EventIndex event) {
+bool Facts::has(const Fact& fact) const {
+  const List& list = of(fact.name);
+  const std::int64_t at =
+      count_first(list, [&](const Fact& one) { return order_of(one) < order_of(fact); });
+  return at < list.size() && list[at] == fact;
+}
+
+void Facts::add(const Fact& fact, NodeId by, EventIndex event, Time at_us) {
   auto own = std::find_if(named_.begin(), named_.end(),
                           [&](const Named& one) { return one.name >= fact.name; });
   if (own == named_.end() || own->name != fact.name)
@@ -42,7 +49,7 @@ void Facts::add(const Fact& fact, NodeId by, EventIndex event) {
   const std::int64_t low =
       list.size() > 0 && is_earlier(list.back()) ? list.size() : count_first(list, is_earlier);
   if (low < list.size() && list[low] == fact) return;
-  const EstablishedFact fresh{fact, by, event};
+  const EstablishedFact fresh{fact, by, event, at_us};
   if (!own->contradiction) {
     for (const std::int64_t beside : {low - 1, low}) {
       if (beside < 0 || beside >= list.size() || list[beside].key != fact.key) continue;

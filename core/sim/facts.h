@@ -13,6 +13,7 @@
 #include "core/base/append_log.h"
 #include "core/base/encode.h"
 #include "core/base/ids.h"
+#include "core/base/time.h"
 
 namespace netsplit {
 
@@ -37,6 +38,7 @@ void encode_fact(Sink& sink, const Fact& fact) {
 struct EstablishedFact : Fact {
   NodeId by = nobody;           // who established it first; a check does not know
   EventIndex event = no_event;  // at which
+  Time at_us = 0;               // and when
 };
 
 class Facts {
@@ -45,7 +47,7 @@ class Facts {
 
   // A fact that is known stays as it was established first. Cost: a binary search, and a move of
   // all with a higher key.
-  void add(const Fact& fact, NodeId by, EventIndex event);
+  void add(const Fact& fact, NodeId by, EventIndex event, Time at_us = 0);
 
   // Those of a name, by key, value and node.
   const List& of(std::string_view name) const;
@@ -55,6 +57,9 @@ class Facts {
                       std::int64_t value = INT64_MIN) const;
   // How many have the name, key and value of this one, whatever their node. Cost: two.
   std::int64_t count_like(const Fact& fact) const;
+
+  // Cost: a binary search.
+  bool has(const Fact& fact) const;
 
   // The first two that have the same key and differ, in the order in which they were established;
   // null while there are none. Cost: does not depend on how many facts there are.

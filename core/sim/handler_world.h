@@ -107,7 +107,7 @@ class HandlerWorld : public WorldBase {
   template <bool in_one_piece>
   void carry_out(NodeId id, const Fact& fact, EventIndex cause, Recorder*) {
     changes_.facts.push_back(fact);
-    facts_.add(fact, id, cause);
+    facts_.add(fact, id, cause, now_us());
   }
 
   Params params_;

@@ -5,6 +5,8 @@
 #include <array>
 #include <cstdint>
 #include <span>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/trace/prefix_hashes.h"
@@ -37,6 +39,11 @@ class Recorder {
   // Stamps and hashes the draft. `slot` is where the world keeps the message, for sends and what
   // ends them.
   void record(Event& draft, std::uint32_t slot);
+
+  // Attaches what a handler printed to its event.
+  void print(EventIndex event, std::string lines) {
+    if (traces_[0] != nullptr) traces_[0]->set_output(event, std::move(lines));
+  }
 
   // A duplicate carries the stamps of its original.
   void copy_message(std::uint32_t slot, std::uint32_t copy);

@@ -262,6 +262,7 @@ class WorldBase {
     NodeId peer;
     MessageId message = 0;
     EventIndex cause = no_event;
+    bool one_way = false;
   };
   static Note note(EventKind kind, NodeId node, NodeId peer = nobody) {
     return {kind, {}, 0, node, peer, 0, no_event};

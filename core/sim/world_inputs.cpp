@@ -145,6 +145,7 @@ void WorldBase::apply_to_network(const Input& input, Recorder* recorder) {
     changed.peer = groups[1][0];
   }
   changed.label = static_cast<std::uint16_t>(input.action);
+  changed.one_way = input.one_way;
   emit(recorder, changed, &schema_of<std::vector<std::vector<NodeId>>>, &groups);
   sweep_cut_links(recorder);
   release_held();

@@ -107,6 +107,7 @@ void WorldBase::record(Recorder& recorder, const Note& note, EventIndex index, c
   event.peer = note.peer;
   event.label = note.label;
   event.loss = note.loss;
+  event.one_way = note.one_way;
   event.message = note.message;
   event.cause = note.cause;
   event.index = index;

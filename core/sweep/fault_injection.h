@@ -16,24 +16,10 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/run/fault_model.h"
 #include "core/run/session.h"
 
 namespace netsplit::check {
-
-enum class FaultKind : std::uint8_t {
-  partition,  // into two groups of any size, now and then three
-  one_way,    // a group is not heard by the others, but hears them
-  isolate,    // one node from all others, or only unheard
-  cut,        // one link, both ways or one
-  pause,
-  crash,        // and restart
-  clock_step,   // the wall clock jumps
-  clock_drift,  // both clocks run fast or slow
-  loss,         // of single messages
-  duplicate,
-  reorder,  // single messages are late, others overtake them
-};
-inline constexpr std::uint32_t fault_kinds = 11;
 
 // A set of kinds, a bit each.
 using FaultSet = std::uint32_t;

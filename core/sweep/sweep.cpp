@@ -39,7 +39,8 @@ Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& stat
 }  // namespace
 
 Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& judged,
-                          FaultSet faults, const MakeSession& make_session, bool vary_script) {
+                          FaultSet faults, const MakeSession& make_session, bool vary_script,
+                          const std::optional<FaultModel>& model) {
   if (setup.manual) {
     return Error{
         "manual: in a manual run nothing happens by itself; expected one that runs in "
@@ -56,6 +57,10 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   sweep.session_ = made.value()->clone();
   sweep.plan_ = plan_faults(*made.value(), faults);
   sweep.plan_.vary_script = vary_script;
+  if (!model) return sweep;
+  sweep.model_.emplace(*model, setup);
+  for (SweptProperty& property : sweep.properties_)
+    property.needs_model = model->covers(property.name);
   return sweep;
 }
 
@@ -100,23 +105,29 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
   result.index = block;
   result.runs = seeds.runs_of(block);
   result.violated.resize(properties_.size());
+  result.violated_outside.resize(properties_.size());
   const std::unique_ptr<Session> session = session_->clone();
   for (std::uint64_t i = 0; i < result.runs; ++i) {
     const std::uint64_t seed = seeds.first_of(block) + i;
-    session->run_unrecorded(std::make_shared<const Setup>(setup_of(seed)));
+    auto setup = std::make_shared<const Setup>(setup_of(seed));
+    const bool is_outside = model_ && model_->exceeded_by(*setup);
+    result.outside += is_outside ? 1 : 0;
+    session->run_unrecorded(std::move(setup));
     result.steps += session->steps();
     FailingSeed failing{seed, {}};
     for (std::size_t p = 0; p < properties_.size(); ++p) {
       const PropertyState& state = session->properties()[properties_[p].place];
       if (state.standing != PropertyStatus::violated) continue;
       ++result.violated[p];
-      if (!properties_[p].judged) continue;
+      result.violated_outside[p] += is_outside ? 1 : 0;
+      if (!properties_[p].judged || (is_outside && properties_[p].needs_model)) continue;
       failing.violations.push_back(
           {static_cast<std::int32_t>(p), state.first_step, state.first_us});
     }
     if (!failing.violations.empty()) {
       result.failing.push_back(std::move(failing));
-    } else if (session->ending() == Ending::too_many_steps) {
+    } else if (session->ending() == Ending::too_many_steps &&
+               !(is_outside && model()->applies_to.empty())) {
       ++result.undecided;
     }
   }

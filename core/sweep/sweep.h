@@ -28,6 +28,7 @@ struct SweptProperty {
   PropertyKind kind{};
   bool judged = true;     // a seed fails when one of these is violated
   std::size_t place = 0;  // among all of the protocol's
+  bool needs_model = false;  // it is judged only in seeds inside the fault model
 };
 
 struct Violation {
@@ -52,6 +53,8 @@ struct SweptBlock {
   std::vector<std::uint64_t> violated;
   std::vector<FailingSeed> failing;  // by seed
   std::uint64_t undecided = 0;       // runs that the step limit cut off before they failed
+  std::uint64_t outside = 0;         // runs whose faults exceed the fault model
+  std::vector<std::uint64_t> violated_outside = {};  // the part of `violated` in those runs
   friend bool operator==(const SweptBlock&, const SweptBlock&) = default;
 };
 
@@ -77,10 +80,12 @@ class Sweep {
   // a *sometimes*, which no single run can violate.
   static Result<Sweep> make(const Setup& setup, const std::vector<std::string>& judged,
                             FaultSet faults, const MakeSession& make_session,
-                            bool vary_script = false);
+                            bool vary_script = false,
+                            const std::optional<FaultModel>& model = std::nullopt);
 
   const std::vector<SweptProperty>& properties() const { return properties_; }
   const FaultPlan& plan() const { return plan_; }
+  const FaultModel* model() const { return model_ ? &model_->model() : nullptr; }
 
   // The same sweep, told by these properties alone: as it was before the protocol had others.
   // Nothing when one of them is none of the sweep's.
@@ -101,6 +106,7 @@ class Sweep {
   Setup setup_;
   MakeSession make_session_;
   FaultPlan plan_;
+  std::optional<FaultModelJudge> model_;
   std::vector<SweptProperty> properties_;
   std::shared_ptr<const Session> session_;  // at its first moment
 };

@@ -51,6 +51,7 @@ struct Event {
   Time at_us = 0;
   EventKind kind{};
   LossReason loss{};
+  bool one_way = false;     // of a change to the network; no part of the hash
   std::uint16_t label = 0;  // which alternative of the protocol's messages, timers or requests
   NodeId node;
   NodeId peer;

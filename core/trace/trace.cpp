@@ -1,5 +1,7 @@
 #include "core/trace/trace.h"
 
+#include <utility>
+
 namespace netsplit {
 namespace {
 
@@ -65,10 +67,19 @@ void Trace::stamp(std::span<const std::uint32_t> vector) {
   if (events_.size() - events_.first() > events_max_) {
     events_.release_before(events_.size() - events_max_ + events_max_ / 8);
     vectors_.release_before(events_.first() * width_);
+    output_.erase(output_.begin(), output_.lower_bound(events_.first()));
   }
 }
 
+std::string_view Trace::output(EventIndex index) const {
+  const auto found = output_.find(index);
+  return found == output_.end() ? std::string_view() : found->second;
+}
+
+void Trace::set_output(EventIndex index, std::string lines) { output_[index] = std::move(lines); }
+
 void Trace::truncate(std::int64_t new_size) {
+  output_.erase(output_.lower_bound(new_size), output_.end());
   // Before all that is kept: nothing is left, and what comes next keeps its number.
   if (new_size < first()) {
     events_.restart_at(new_size);

@@ -3,7 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <span>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/append_log.h"
@@ -45,12 +48,18 @@ class Trace {
   // Completes the event just added. `vector` is empty when the event has no stamp.
   void stamp(std::span<const std::uint32_t> vector);
   void truncate(std::int64_t new_size);
+
+  // What the event's handler printed, each line with its line break. It is no part of the hash.
+  std::string_view output(EventIndex index) const;
+  void set_output(EventIndex index, std::string lines);
+
   // What a copy costs.
   std::int64_t bytes_of_copy() const { return events_.bytes_of_copy() + vectors_.bytes_of_copy(); }
 
  private:
   AppendLog<Event> events_;
   AppendLog<std::uint32_t, 8192> vectors_;
+  std::map<EventIndex, std::string> output_;
   std::int32_t width_;
   std::int64_t events_max_;
 };

@@ -22,3 +22,4 @@ expect() {
   [ "$status" = "$wanted" ] || fail "netsplit $* ended with $status, expected $wanted"
 }
 prints() { grep -qF -e "$1" "$work/out" || fail "expected to print: $1"; }
+notes() { grep -qF -e "$1" "$work/err" || fail "expected on standard error: $1"; }

@@ -4,7 +4,6 @@ netsplit=$1
 scripts=$(dirname "$0")/verdicts
 # shellcheck source=/dev/null
 . "$(dirname "$0")/prelude.sh"
-notes() { grep -qF -e "$1" "$work/err" || fail "expected on standard error: $1"; }
 export netsplit
 
 # A check that a limit stops is undecided.
@@ -35,7 +34,12 @@ expect 0 check "$scripts/flicker.js" --json
 prints '"standing": "open"'
 
 expect 1 check "$scripts/holds-in-time.js"
-prints "once (always): violated, not as expected; the scenario's own run violates it too"
+prints "once (always): violated, not as expected; a run with the scenario's own times violates it too"
+expect 0 run "$scripts/holds-in-this-seed.js"
+expect 1 check "$scripts/holds-in-this-seed.js"
+expect 0 check "$scripts/fact-by.js"
+prints "never_b (always): not checked: it reads the time, a counter or who established a fact"
+expect 1 sweep "$scripts/fact-by.js" --count 100
 expect 0 check "$scripts/crash-while-busy.js" --crashes 1
 prints "published (finally): not checked: liveness is undecided, because a crash during work"
 expect 3 check "$scripts/many-choices.js"

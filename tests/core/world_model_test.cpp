@@ -349,7 +349,7 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
   setup.script.push_back(test::ask(0, "a", "go", {{"to", "b"}, {"number", "1"}}));
   const CheckReport report = checked<P>(setup);
   CHECK(property(report, "before_noon").not_judged ==
-        "it looks at times or counters, which a check does not have");
+        "it reads the time, a counter or who established a fact, which a check does not have");
   const CheckedProperty& home = property(report, "all_home");
   REQUIRE(home.standing == PropertyStatus::violated);
   REQUIRE(home.way);

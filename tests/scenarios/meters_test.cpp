@@ -94,7 +94,7 @@ TEST_CASE("meters: numbers are written for people") {
   CHECK(format_reading(MeterUnit::time_us, 0) == "0");
   CHECK(format_reading(MeterUnit::ppm, 12'500) == "1.25 %");
   CHECK(format_reading(MeterUnit::ppm, 50'000) == "5 %");
-  CHECK(format_reading(MeterUnit::nanocents, 3'200'000) == "0.0032 ct");
+  CHECK(format_reading(MeterUnit::nanocents, 3'200'000) == "0.0032 ¢");
   CHECK(format_reading(MeterUnit::count, -3) == "-3");
 }
 

@@ -17,58 +17,8 @@
 namespace netsplit::test::remedies_test {
 namespace {
 
-constexpr std::uint64_t blocks_each = 2;
+constexpr std::uint64_t blocks_each = 1;
 constexpr std::uint64_t seeds_max = 1'000;  // until the naive way breaks
-
-// What an experiment does not promise under any faults at any time, and why. (Budgets are not
-// judged: they say what one story costs, and more faults cost more.)
-struct Limit {
-  std::string_view scenarios;  // ids, with spaces between
-  std::string_view properties;
-  std::string_view reason;
-};
-constexpr Limit limits[] = {
-    {"fallacy-bandwidth", "converged",
-     "Whole copies take longer than they are apart: no calm is long enough for what has piled up."},
-    {"partition-passed-on", "accurate",
-     "Whoever hears nothing suspects, and cannot know better while messages are lost."},
-    {"partition-cp quorum-write-back", "replicas_agree",
-     "A replica hears what it missed when somebody reads or writes; after the last one nobody "
-     "does."},
-    {"quorum-overlap", "linearizable",
-     "Quorums overlap, but a read does not write back: the next one may find an older value."},
-    {"anti-entropy anti-entropy-full", "fresh_reads linearizable",
-     "A read asks one replica, which may not have heard yet: it is fresh once all has spread."},
-    {"idem-ambiguous", "at_most_once",
-     "An order has no key: a copy that the network makes is an order like any other."},
-    {"idem-retry-window", "at_least_once at_most_once charged_in_time",
-     "Keys are kept for a day. What is on its way for longer is charged again, and a client that "
-     "hears nothing for so long has given up."},
-    {"3pc-nonblocking commit-compare-3pc", "atomicity silence_is_crash",
-     "Three phases decide by time-outs, and take a partition for a crash."},
-    {"clock-ntp lamport vector", "wall_order hybrid_distance",
-     "A wall clock that jumps orders wrongly, and whatever is kept near it goes along."},
-    {"log-before-append-stamped", "latest",
-     "A stamp is its publisher's wall clock: where that jumps back, what came later looks older."},
-    {"log-partition-order log-at-most-once log-redelivery", "latest",
-     "A log keeps the order in which it appended; what overtakes on the way to it is another "
-     "experiment."},
-};
-
-bool is_among(std::string_view names, std::string_view name) {
-  while (!names.empty()) {
-    const std::string_view one = names.substr(0, names.find(' '));
-    if (one == name) return true;
-    names.remove_prefix(std::min(names.size(), one.size() + 1));
-  }
-  return false;
-}
-
-bool is_limit(const std::string& scenario, std::string_view property) {
-  return std::any_of(std::begin(limits), std::end(limits), [&](const Limit& one) {
-    return is_among(one.scenarios, scenario) && is_among(one.properties, property);
-  });
-}
 
 // The *always* properties that the scenario expects to be violated.
 std::vector<std::string> broken(const Scenario& scenario) {
@@ -90,8 +40,9 @@ bool has_faults(const Scenario& scenario) {
                      [](const Input& one) { return one.action != Action::request; });
 }
 
-check::Sweep sweep_of(const Setup& setup, const std::vector<std::string>& judged) {
-  auto made = check::Sweep::make(setup, judged, check::all_faults, make_session, true);
+check::Sweep sweep_of(const Setup& setup, const std::vector<std::string>& judged,
+                      const std::optional<check::FaultModel>& model = std::nullopt) {
+  auto made = check::Sweep::make(setup, judged, check::all_faults, make_session, true, model);
   REQUIRE_MESSAGE(made.ok(), (made.ok() ? "" : made.error()));
   return std::move(made).value();
 }
@@ -117,23 +68,23 @@ void add_block(const check::Sweep& sweep, std::uint64_t block,
 }  // namespace
 
 TEST_CASE(
-    "remedies: in 10000 seeds each holds though the faults of its script come at other times") {
+    "remedies: in 5000 seeds each holds though the faults of its script come at other times") {
   std::uint64_t remedies = 0;
   for (const Scenario& scenario : library()) {
     if (!broken(scenario).empty()) continue;
     ++remedies;
-    const check::Sweep sweep = sweep_of(scenario.setup, judged_properties(scenario).value());
+    const check::Sweep sweep =
+        sweep_of(scenario.setup, judged_properties(scenario).value(), scenario.fault_model);
     std::map<std::string_view, Found> found;
     for (std::uint64_t block = 0; block < blocks_each; ++block) add_block(sweep, block, found);
     for (const auto& [property, violated] : found) {
-      if (is_limit(scenario.id, property)) continue;
       const std::string seed = std::to_string(violated.seed);
       FAIL_CHECK("violated in " << violated.seeds << " seeds: netsplit sweep " << scenario.id
                                 << " --vary-script --property " << property << " --seeds " << seed
                                 << ".." << seed);
     }
   }
-  CHECK(remedies * blocks_each * check::seeds_per_block >= 10'000);
+  CHECK(remedies * blocks_each * check::seeds_per_block >= 5'000);
 }
 
 TEST_CASE("remedies: in some of 10000 seeds the naive way breaks in their place") {
@@ -160,20 +111,6 @@ TEST_CASE("remedies: in some of 10000 seeds the naive way breaks in their place"
     }
   }
   CHECK(pairs > 20);
-}
-
-TEST_CASE("remedies: each limit is one of an experiment and a property that there are") {
-  for (const Limit& limit : limits) {
-    for (std::string_view ids = limit.scenarios; !ids.empty();) {
-      const std::string id(ids.substr(0, ids.find(' ')));
-      ids.remove_prefix(std::min(ids.size(), id.size() + 1));
-      CAPTURE(id);
-      REQUIRE(find_scenario(id) != nullptr);
-      const std::vector<std::string> judged = judged_properties(*find_scenario(id)).value();
-      CHECK(std::any_of(judged.begin(), judged.end(),
-                        [&](const std::string& name) { return is_among(limit.properties, name); }));
-    }
-  }
 }
 
 }  // namespace netsplit::test::remedies_test

@@ -14,16 +14,16 @@ TEST_CASE("sweep: seeds that the step limit cuts off are counted, saved, and lea
       check::Sweep::make(scenario.setup, {"no_stale_write"}, 0, make_session).value();
   const SweepHeader header = sweep_header(scenario, sweep, {1, 5}, {});
   SweepTotals totals(header.properties.size());
-  CHECK(verdict_on(totals) == RunVerdict::undecided);
+  CHECK(verdict_on(header, totals) == RunVerdict::undecided);
   totals.add(sweep.run_block(header.seeds, 0));
-  CHECK(verdict_on(totals) == RunVerdict::as_expected);
+  CHECK(verdict_on(header, totals) == RunVerdict::as_expected);
 
   limit_steps(10);
   const check::SweptBlock cut_off = sweep.run_block(header.seeds, 0);
   limit_steps(0);
   CHECK(cut_off.undecided == 5);
   totals.add(cut_off);
-  CHECK(verdict_on(totals) == RunVerdict::undecided);
+  CHECK(verdict_on(header, totals) == RunVerdict::undecided);
   CHECK(totals_text(header, totals).find("the step limit cut off 5 seeds") != std::string::npos);
 
   const Result<SweepFile> read =

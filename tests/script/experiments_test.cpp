@@ -51,8 +51,9 @@ TEST_CASE("experiments: each is what its head says, leads somewhere, and is a sh
     CHECK(head->summary == scenario.summary);
     CHECK(find_listed(scenario.next) != nullptr);
     const Setup& other = experiment(scenario.compare).setup;
-    CHECK((other.code == scenario.setup.code && other.seed == scenario.setup.seed &&
-           other.script == scenario.setup.script));
+    CHECK((other.code == scenario.setup.code && other.seed == scenario.setup.seed));
+    const bool is_pair = experiment(scenario.compare).compare == scenario.id;
+    if (is_pair) CHECK(other.script == scenario.setup.script);
     const std::string link = encode_share_link({scenario, 0, -1, std::nullopt, 0}).value();
     CHECK(link.size() < 72);
     CHECK(decode_share_link(link).value().scenario == scenario);

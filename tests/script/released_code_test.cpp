@@ -31,18 +31,21 @@ void check_identity(const Code& code, const Released& released) {
 }  // namespace
 
 TEST_CASE("released code: the library's scripts have their released identity") {
-  for (const Released& released : {Released{"byzantine-four", 0x15354634b1ec7140},
-                                   {"causal-order-kept", 0xb652be850fda5e3b},
+  for (const Released& released : {Released{"causal-order-kept", 0xb652be850fda5e3b},
                                    {"commit-wait-waited", 0x80a3b86781e3ace1},
                                    {"deleted-comes-back-tombstones", 0x0cb3e338cc7dc632},
-                                   {"failure-suspicion-swim", 0x96da34d7f6997ca0},
-                                   {"global-snapshot-markers", 0xb9bc1ae661857daf},
                                    {"log-exactly-once-fenced", 0x14bfa829094ba5a7},
                                    {"payment-escrow-shares", 0xbf9109db36e66ef5},
                                    {"retry-storm-budget", 0x9197e2d5f6cec9c4},
-                                   {"session-guarantees-kept", 0x78ece170c0c799bf},
                                    {"write-skew-serializable", 0x1d220865c766bf06}})
     check_identity(experiment(released.first).setup.code, released);
+}
+
+TEST_CASE("released code: the corrected scripts are known as such") {
+  for (const char* id : {"byzantine-four", "failure-suspicion-swim", "global-snapshot-markers",
+                         "session-guarantees-kept"})
+    CHECK(was_corrected(experiment(id).setup.code));
+  CHECK_FALSE(was_corrected(experiment("causal-order").setup.code));
 }
 
 }  // namespace netsplit::test::released_code_test

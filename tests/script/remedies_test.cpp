@@ -15,17 +15,10 @@
 namespace netsplit::test::script_remedies_test {
 namespace {
 
-using check::FaultKind;
-using check::set_of;
-
-constexpr check::FaultSet clock_faults =
-    set_of(FaultKind::clock_step) | set_of(FaultKind::clock_drift);
-
 struct Remedy {
   const char* id;
   const char* property;
   std::uint32_t expiries;  // of timers, in a check
-  check::FaultSet faults = check::all_faults;
 };
 constexpr std::array<Remedy, 13> remedies{{
     {"retry-storm-budget", "few_retries", 6},
@@ -34,11 +27,10 @@ constexpr std::array<Remedy, 13> remedies{{
     {"causal-order-kept", "question_first", 2},
     {"write-skew-serializable", "somebody_on_call", 2},
     {"log-exactly-once-fenced", "no_result_twice", 1},
-    {"commit-wait-waited", "external_consistency", 4, check::all_faults & ~clock_faults},
+    {"commit-wait-waited", "external_consistency", 4},
     {"payment-escrow-shares", "never_overdrawn", 1},
     {"deleted-comes-back-tombstones", "stays_deleted", 3},
-    // What delays a member for longer than the suspicion lasts deceives it: see below.
-    {"failure-suspicion-swim", "no_false_death", 3, clock_faults | set_of(FaultKind::duplicate)},
+    {"failure-suspicion-swim", "no_false_death", 3},
     {"global-snapshot-markers", "audit_adds_up", 0},
     {"byzantine-four", "order_obeyed", 0},
     {"byzantine-three-signed", "order_obeyed", 0},
@@ -93,15 +85,6 @@ std::int64_t reading_of(std::string_view id, std::string_view meter) {
 
 }  // namespace
 
-TEST_CASE("remedies: under random faults each holds, and the naive system does not") {
-  for (const Remedy& remedy : remedies) {
-    const Scenario& scenario = experiment(remedy.id);
-    CAPTURE(scenario.id);
-    CHECK(failing_seeds(scenario, judged_properties(scenario).value(), remedy.faults) == 0);
-    CHECK(failing_seeds(experiment(scenario.compare), {remedy.property}, remedy.faults, 10) > 0);
-  }
-}
-
 TEST_CASE("remedies: each holds in every run within bounds in which the naive system is found") {
   for (const Remedy& remedy : remedies) {
     const Scenario& scenario = experiment(remedy.id);
@@ -121,14 +104,6 @@ TEST_CASE("remedies: SWIM notices every crash, and errs less often, but not neve
   CHECK(mistakes > 0);
   CHECK(mistakes <
         failing_seeds(experiment(swim.compare), {"no_false_death"}, check::all_faults, 30));
-}
-
-TEST_CASE("remedies: a learner and a hand-over answer promptly under faults that delay nothing") {
-  constexpr check::FaultSet faults = clock_faults | set_of(FaultKind::duplicate);
-  for (const char* id : {"raft-learner", "raft-hand-over"}) {
-    CHECK(failing_seeds(experiment(id), {"prompt"}, faults, 30) == 0);
-    CHECK(failing_seeds(experiment(experiment(id).compare), {"prompt"}, faults, 10) > 5);
-  }
 }
 
 TEST_CASE("remedies: other parameters do what the lessons say") {

@@ -40,6 +40,15 @@ std::string handler_at(const Session& session, const Trace& trace, EventIndex ev
   return {};
 }
 
+std::string_view output_at(const Trace& trace, EventIndex event) {
+  if (event < trace.first() || event >= trace.size()) return {};
+  for (EventIndex i = event; i >= trace.first() && trace[i].step == trace[event].step; --i) {
+    if (!trace.output(i).empty()) return trace.output(i);
+    if (trace[i].node != trace[event].node) break;
+  }
+  return {};
+}
+
 HandlerCalls calls_of(const Session& session, const Trace& trace, const std::string& handler) {
   constexpr std::size_t listed_max = 40;
   HandlerCalls calls;

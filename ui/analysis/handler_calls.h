@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/run/session.h"
@@ -12,6 +13,9 @@ namespace netsplit::ui {
 // Role and handler as files name them: "lock_service.Acquire", "client.give_up". Of what a handler
 // did, such as a send, it is that handler. Empty where none ran.
 std::string handler_at(const Session& session, const Trace& trace, EventIndex event);
+
+// What that handler printed with console.log.
+std::string_view output_at(const Trace& trace, EventIndex event);
 
 struct HandlerCalls {
   std::int64_t count = 0;

@@ -24,8 +24,9 @@
 #include "core/picture/picture.h"
 #include "core/picture/system_fonts.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
-#include "core/script/engine/script_protocols.h"
+#include "core/script/sandbox/sandbox.h"
 #include "ui/app.h"
 #include "ui/desktop/followed_file.h"
 #include "ui/desktop/jobs.h"
@@ -107,11 +108,21 @@ Result<std::string> read_file(const std::string& path) {
   return text.str();
 }
 
+// A scenario may name the file of its code, relative to its own.
+Result<std::string> read_with_code(const std::string& path) {
+  Result<std::string> text = read_file(path);
+  if (!text || !path.ends_with(".json")) return text;
+  return with_script_beside(text.value(), path, [&](const std::string& name) {
+    return read_file((std::filesystem::path(path).parent_path() / name).string());
+  });
+}
+
 Status open_what(App& app, const std::string& what) {
   if (what.empty()) return Done{};
   if (what.starts_with("v1.") || what.find('#') != std::string::npos) return app.open_link(what);
-  if (const auto text = read_file(what)) return app.open_file(text.value(), what);
-  return app.open_lesson(what);
+  if (!read_file(what)) return app.open_lesson(what);
+  const Result<std::string> text = read_with_code(what);
+  return text ? app.open_file(text.value(), what) : Status(Error{text.error()});
 }
 
 // POSIX, "Environment variables", 8.2: the first one that is set counts.
@@ -241,7 +252,7 @@ void run(GLFWwindow* window, App& app, FollowedFile& file) {
       last_s = glfwGetTime();
     }
     if (file.was_written()) {
-      if (const auto text = read_file(file.path()))
+      if (const auto text = read_with_code(file.path()))
         (void)app.reopen_file(text.value(), file.path());
     }
     float density = 1;
@@ -292,7 +303,7 @@ int main_with(const Options& options) {
   host.copy_text = [window](const std::string& text) {
     glfwSetClipboardString(window, text.c_str());
   };
-  host.read_file = read_file;
+  host.read_file = read_with_code;
   FollowedFile followed;
   followed.follow(options.what);
   host.write_file = [&](const std::string& path, const std::string& bytes) {
@@ -347,6 +358,7 @@ int once_printed(int status) {
 }  // namespace netsplit::ui
 
 int main(int argc, char** argv) {
+  netsplit::script::serve_if_sandbox(argc, argv);
   const std::string_view first = argc > 1 ? argv[1] : "";
   if (first == "--help" || first == "-h") {
     std::fputs(netsplit::ui::usage.data(), stdout);
@@ -357,7 +369,7 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "%s\n", options.error().c_str());
     return 2;
   }
-  netsplit::script::run_scripts();
+  netsplit::script::run_scripts_with_sandbox();
   netsplit::picture::use_system_fonts();
   return netsplit::ui::once_printed(netsplit::ui::main_with(options.value()));
 }

@@ -52,6 +52,7 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   place_logs(scene);
   place_captions(scene, places);
   place_scissors(scene);
+  draw_zones(scene);
   draw_islands(scene);
   draw_lesson_marks(scene, surface, reaches(scene), routes_);
   draw_links(scene);

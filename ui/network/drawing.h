@@ -180,6 +180,9 @@ class NetworkDrawing {
   void draw_violation_marks(const Scene& scene);
   void draw_violation_reason(const Scene& scene);
 
+  // drawing_zones.cpp
+  void draw_zones(const Scene& scene);
+
   // drawing_partitions.cpp
   static bool crosses_wall(const Scene& scene, const LinkShown& link);
   void draw_islands(const Scene& scene);

@@ -129,6 +129,7 @@ float legend_width(const Legend& legend);
 // The legend over the network's left edge, or in place of what is below the network.
 void legend_beside(Playback& playback, const Rect& strip);
 void legend_below(Playback& playback, const Rect& rect);
-void toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas);
+// True when the reader has dismissed it.
+bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas);
 
 }  // namespace netsplit::ui

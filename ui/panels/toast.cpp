@@ -68,21 +68,21 @@ Bubble bubble_of(const Scene& scene, const Rect& canvas, float lead) {
 
 }  // namespace
 
-void toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
+bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
   const double age_s = scene.now_s - scene.toast.born_s;
-  if (age_s > toast_life_s || scene.toast.text.empty()) return;
+  if (!scene.toast.is_shown(scene.now_s)) return false;
   // The dialogue itself says that the link was copied.
-  if (scene.overlay == Overlay::share && scene.toast.tone == Tone::good) return;
+  if (scene.overlay == Overlay::share && scene.toast.tone == Tone::good) return false;
   const Palette& p = palette();
   auto strength = 1.f;
-  if (!scene.reduced_motion) {
+  if (!scene.reduced_motion && !scene.toast.stays) {
     strength =
         std::min(1.f, static_cast<float>(std::min(age_s / 0.12, (toast_life_s - age_s) / 0.4)));
     strength = std::max(strength, 0.f);
   }
   const bool sign = scene.toast.tone != Tone::plain;
   const float lead = sign ? px(24) : 0;
-  const Bubble bubble = bubble_of(scene, canvas, lead);
+  const Bubble bubble = bubble_of(scene, canvas, lead + (scene.toast.stays ? px(24) : 0));
   const Rect& r = bubble.rect;
   ImDrawList* list = ImGui::GetForegroundDrawList();
   const ImU32 edge = scene.toast.tone == Tone::good  ? p.green
@@ -92,12 +92,20 @@ void toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
   draw::card(list, r, with_alpha(edge, strength),
              with_alpha(theme() == Theme::dark ? p.raised : p.panel, strength), px(10));
   if (sign) {
-    draw_icon(list, scene.toast.tone == Tone::good ? Icon::check : Icon::cross,
+    draw_icon(list,
+              scene.toast.tone == Tone::good ? Icon::check
+              : scene.toast.stays            ? Icon::warning
+                                             : Icon::cross,
               {r.x + px(24), r.y + px(20)}, px(13), with_alpha(edge, strength));
   }
   draw::paragraph(list, r.x + px(16) + lead, r.y + px(11), bubble.text_w, Type::body,
                   with_alpha(p.text, strength), scene.toast.text);
   controls.add("toast", r);
+  if (!scene.toast.stays) return false;
+  draw_icon(list, Icon::cross, {r.right() - px(18), r.y + px(20)}, px(11), p.muted);
+  const bool is_clicked =
+      ImGui::IsMouseClicked(ImGuiMouseButton_Left) && r.contains(ImGui::GetMousePos());
+  return is_clicked || ImGui::IsKeyPressed(ImGuiKey_Escape, false);
 }
 
 }  // namespace netsplit::ui

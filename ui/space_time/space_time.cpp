@@ -294,7 +294,9 @@ void SpaceTime::explain(const Scene& scene) {
   if (!begin_bubble()) return;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   ImDrawList* list = ImGui::GetWindowDrawList();
-  const std::string sentence = translated_event(sentence_of(scene.session(), event));
+  std::string sentence = translated_event(sentence_of(scene.session(), event));
+  if (const std::string_view output = trace.output(hot_); !output.empty())
+    sentence.append("\n").append(output.substr(0, output.size() - 1));
   const std::string when =
       say(t().event_line, {std::to_string(event.index), clock_text(event.at_us)}) +
       stamp_words(scene, event);

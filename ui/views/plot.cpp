@@ -249,6 +249,7 @@ void draw_plot(const Subject& subject, Surface surface, const Rect& whole) {
   }
   const std::vector<Line> lines = lines_of(subject);
   Chart chart{{}, time_range(subject.scene)};
+  chart.high = static_cast<double>(view.axis_reach);
   std::vector<const Line*> labelled;
   for (const Line& line : lines) {
     if (!line.label.empty()) labelled.push_back(&line);

@@ -81,7 +81,8 @@ void begin(Workspace& workspace, JobRequest request) {
 void forget_checks(Workspace& workspace) {
   for (std::size_t i = 0; i < job_kinds; ++i) cancel_check(workspace, static_cast<JobKind>(i));
   workspace.checker.tasks = {};
-  workspace.checker.faults = check::faults_of(workspace.scenario.setup);
+  workspace.checker.faults =
+      check::faults_of(workspace.scenario.setup, workspace.scenario.fault_model);
 }
 
 void follow_checks(Workspace& workspace) {

@@ -121,6 +121,8 @@ Status set_nodes(Scenario& scenario, std::vector<NodeGroup> groups,
     return link.from == nobody || link.to == nobody;
   });
   const Names names{before, after, moves};
+  for (Zone& zone : scenario.zones)
+    std::erase_if(zone.nodes, [&](std::string& node) { return !names.follow(node); });
   std::erase_if(scenario.positions, [&](Position& each) { return !names.follow(each.node); });
   for (LessonStep& step : scenario.lesson) follow(step, names);
   for (Staging& staging : scenario.stagings) {

@@ -26,12 +26,16 @@ inline constexpr std::array<std::string_view, 6> tool_names{"select", "cut",   "
 
 enum class Tone : std::uint8_t { plain, good, bad };
 
+inline constexpr double toast_life_s = 4.5;
 struct Toast {
   std::string text;
   Tone tone = Tone::plain;
   double born_s = -1e9;
+  bool stays = false;  // until it is dismissed, as a warning about a link does
+  bool is_shown(double now_s) const {
+    return !text.empty() && (stays || now_s - born_s <= toast_life_s);
+  }
 };
-inline constexpr double toast_life_s = 4.5;
 
 // A receiver's flash, which fades.
 struct Effect {

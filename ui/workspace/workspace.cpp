@@ -134,7 +134,10 @@ Status Workspace::open_link(std::string_view text) {
   goal.to_us = std::clamp<Time>(link.cursor_us, 0, session().setup().until_us);
   goal.to_step = link.cursor_step;
   if (link.hash) goal.compared = link;
-  if (!link.dropped.empty()) say_toast(dropped_parts_text(link));
+  if (!link.dropped.empty()) {
+    say_toast(dropped_parts_text(link));
+    toast.stays = true;
+  }
   start_seek(std::move(goal));
   refresh();
   return Done{};

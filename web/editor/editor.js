@@ -27,13 +27,14 @@ const offers = new Offers((what) => open(what, change.begun));
 const actions = element('div', { className: 'row' });
 const bar = element('div', { id: 'bar', className: 'row' }, offers.opener, actions);
 const status = element('div', { id: 'status', role: 'status' });
+const output = element('pre', { id: 'output', lang: 'en' });
 const calls = element('div', { id: 'calls' });
 const view = new EditorView({ root });
 const lesson = new LessonPanel((source) => {
   rewrite(view, source);
   run();
 });
-root.append(bar, offers.list, lesson.element, view.dom, status, calls);
+root.append(bar, offers.list, lesson.element, view.dom, status, output, calls);
 
 let running = '';       // the source that the window has
 let refusal = '';       // why it does not have the text
@@ -169,26 +170,45 @@ function show_bar() {
   fill(actions, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
 }
 
-/** @param {CodeMarks} marks */
-function show_fault(marks) {
-  const thrown = refusal ? undefined : marks.faults[0];
-  const sentence = refusal || thrown?.why || '';
-  if (sentence && rest_timer) return;
+/** @type {(sentence: string, name: string) => HTMLElement} The sentence, with a link to the place that it names. */
+function located(sentence, name) {
   const { message, place } = fault_in(view.state, sentence);
-  if (shown.fault !== sentence) view.dispatch(setDiagnostics(view.state, place ? [{ ...place, severity: 'error', message }] : []));
-  shown.fault = sentence;
-  if (!sentence) return fill(status);
   const go_there = () => {
     view.dispatch({ selection: { anchor: fault_in(view.state, sentence).place?.from ?? 0 }, scrollIntoView: true });
     view.focus();
   };
   const said = element('p', {}, element('span', { lang: 'en' }, message));
-  if (place) said.prepend(button('fault', words('code_place', place.line, place.column), go_there, 'link'), ' ');
+  if (place) said.prepend(button(name, words('code_place', place.line, place.column), go_there, 'link'), ' ');
+  return said;
+}
+
+/** @param {string[]} warnings */
+function show_warnings(warnings) {
+  if (shown.fault !== warnings.join('\n')) {
+    view.dispatch(setDiagnostics(view.state, warnings.flatMap((sentence) => {
+      const { message, place } = fault_in(view.state, sentence);
+      return place ? [{ ...place, severity: /** @type {const} */ ('warning'), message }] : [];
+    })));
+  }
+  shown.fault = warnings.join('\n');
+  fill(status, ...warnings.map((sentence, i) => located(sentence, `warning-${i}`)));
+}
+
+/** @param {CodeMarks} marks */
+function show_fault(marks) {
+  const thrown = refusal ? undefined : marks.faults[0];
+  const sentence = refusal || thrown?.why || '';
+  if ((sentence || marks.warnings.length > 0) && rest_timer) return;
+  status.classList.toggle('warnings', !sentence);
+  if (!sentence) return show_warnings(marks.warnings);
+  const { message, place } = fault_in(view.state, sentence);
+  if (shown.fault !== sentence) view.dispatch(setDiagnostics(view.state, place ? [{ ...place, severity: 'error', message }] : []));
+  shown.fault = sentence;
   const remedy = refusal.startsWith('run: ') ? button('own', words('code_own_scenario'), () => run(change.begun), 'link') :
     !thrown ? words('code_last_good') :
       thrown.event < 0 ? words('code_no_result') :
         button(`thrown-${thrown.event}`, words('code_thrown', thrown.at), () => netsplit.command('event', thrown.event), 'link');
-  fill(status, said, element('p', { className: 'muted' }, remedy));
+  fill(status, located(sentence, 'fault'), element('p', { className: 'muted' }, remedy));
 }
 
 /** @param {CodeMarks} marks */
@@ -222,6 +242,7 @@ function follow(state) {
   show_bar();
   lesson.follow(state);
   show_fault(marks);
+  if (output.textContent !== marks.output) output.textContent = marks.output;
   show_calls(marks);
 }
 

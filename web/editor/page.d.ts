@@ -17,6 +17,8 @@ interface CodeMarks {
   run: number;
   ran: string;
   faults: { why: string; event: number; at: string }[];
+  warnings: string[];
+  output: string;
   listed: string;
   count: number;
   calls: { event: number; at: string; node: string; now: boolean }[];

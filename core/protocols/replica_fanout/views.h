@@ -22,9 +22,8 @@ void add_zones(const View<P>& world, viz::Views& views) {
     updates = std::ssize(m.texts);
   });
   if (updates == 0) return;
-  std::vector<NodeId> ids;
-  world.template for_each<Replica>([&](NodeId id, const Replica&) { ids.push_back(id); });
-  const std::int64_t replicas = std::ssize(ids);
+  std::int64_t replicas = 0;
+  world.template for_each<Replica>([&](NodeId, const Replica&) { ++replicas; });
   const Params& p = world.params();
   std::int64_t crossing = 0;
   for (std::int64_t i = 0; i < p.zones; ++i) {
@@ -32,25 +31,21 @@ void add_zones(const View<P>& world, viz::Views& views) {
     const std::int64_t copies = p.relay ? std::min<std::int64_t>(members, 1) : members;
     if (i > 0) crossing += copies;
     const std::string count = std::to_string(copies);
-    std::string zone = i == 0 ? "own zone" : "zone " + std::to_string(i + 1);
-    if (i > 0 && members > 1) {
-      const auto first = static_cast<std::size_t>(i * replicas / p.zones);
-      zone = "zone " + world.name(ids[first]) + "–" +
-             world.name(ids[first + static_cast<std::size_t>(members) - 1]);
-    }
+    const std::string zone = "zone " + std::to_string(i + 1) + (i == 0 ? " (free)" : "");
     viz::Row& row = table.row(zone, {copies < members ? count + ", relayed" : count,
                                      viz::number(copies * bytes / updates)});
     if (i == 0) row.status = viz::Status::muted;
     if (i > 0 && copies > 1) row.status = viz::Status::warning;
   }
-  table.row("cross-zone", {std::to_string(crossing), viz::number(crossing * bytes / updates)})
-      .total = true;
+  table.row("billed", {std::to_string(crossing), viz::number(crossing * bytes / updates)}).total =
+      true;
   if (updates > 1) table.say(std::to_string(updates) + " updates share one message.");
 }
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   viz::DataView& plot = views.plot("Cost per hour", MeterUnit::nanocents);
+  plot.axis_reach = 5 * cost_limit_nanocents;  // one scale with and without the savings
   plot.series("cost", cost_per_hour(world));
   plot.series("budget", cost_limit_nanocents).limit = true;
   add_zones(world, views);

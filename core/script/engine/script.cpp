@@ -108,7 +108,15 @@ Script::Script(std::string source, Declaration declaration)
              std::count_if(declaration_.meters.begin(), declaration_.meters.end(),
                            [](const auto& meter) { return meter.stopwatch; }),
              steps_max, false},
-      checked_(checked_protocol()) {}
+      checked_(checked_protocol()) {
+  for (const Fault& warning : declaration_.warnings) warnings_.add(warning);
+}
+
+std::vector<std::string> Script::warnings() const {
+  std::vector<std::string> sentences;
+  for (const Fault& warning : warnings_.all()) sentences.push_back(in_words(warning));
+  return sentences;
+}
 
 std::variant<std::shared_ptr<const Script>, Fault> Script::of(const std::string& source) {
   const std::lock_guard lock(known_guard);
@@ -154,7 +162,7 @@ Interpreter& Script::interpreter() const {
 }
 
 Result<Parameters> Script::parameters(const Setup& setup) const {
-  Parameters parameters{shared_from_this(), {}};
+  Parameters parameters{shared_from_this(), {}, {}, &warnings_};
   for (const ParameterInfo& one : info_.parameters) parameters.values.push_back(one.usual);
   for (const auto& [name, value] : setup.parameters) {
     const Result<std::size_t> found = find_parameter(info_.parameters, name, value);

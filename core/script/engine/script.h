@@ -15,6 +15,7 @@
 #include "core/script/engine/kinds.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/interpreter.h"
+#include "core/script/warnings.h"
 #include "core/sim/world_session.h"
 
 namespace netsplit::script {
@@ -37,6 +38,8 @@ class Script : public std::enable_shared_from_this<Script> {
   const check::CheckedProtocol& checked() const { return checked_; }
   const SessionRules& rules() const { return rules_; }
   const WorldTypes& types() const { return types_; }
+
+  std::vector<std::string> warnings() const;
 
   // The calling thread's own.
   Interpreter& interpreter() const;
@@ -67,6 +70,7 @@ class Script : public std::enable_shared_from_this<Script> {
   ProtocolInfo info_;
   SessionRules rules_;
   check::CheckedProtocol checked_;
+  mutable Warnings warnings_;
   mutable std::mutex faults_guard_;
   mutable std::map<std::int64_t, std::string> faults_;  // by the hash of their text
 };

@@ -57,7 +57,8 @@ void Routines::forget() {
   bytes_ = 0;
 }
 
-bool Routines::handle(Node& node, ScriptContext& context, const Happening& happening) {
+bool Routines::handle(Node& node, ScriptContext& context, const Happening& happening,
+                      std::string& output) {
   std::string occasion = occasion_of(node, context.self(), happening);
   const std::size_t state_at = occasion.size() - node.content.bytes.size();
   const auto has_changed = [&] {
@@ -71,6 +72,7 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
   Routine routine;
   routine.steps.reserve(4);
   call_handler(node, context, happening, &routine);
+  output = std::exchange(routine.output, {});
   const bool changed = has_changed();
   if (!routine.repeats || happening.content == nullptr) return changed;
   bytes_ += sizeof(Known) + occasion.capacity() + node.content.bytes.size();

@@ -25,7 +25,7 @@ class Routines {
   }
 
   // As call_handler. Returns whether the node's state has changed.
-  bool handle(Node& node, ScriptContext& context, const Happening& happening);
+  bool handle(Node& node, ScriptContext& context, const Happening& happening, std::string& output);
 
  private:
   struct Known {

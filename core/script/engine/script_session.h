@@ -28,6 +28,7 @@ class ScriptSession final : public WorldSession {
   std::int64_t parameter(std::int64_t index) const override {
     return world_.params().values[static_cast<std::size_t>(index)];
   }
+  std::vector<std::string> warnings() const override { return script().warnings(); }
   std::string meter_fault(std::int64_t index) const override;
   std::string describe_operation(const OperationRecord& record) const override;
   std::string describe_answer(const OperationRecord& record) const override;

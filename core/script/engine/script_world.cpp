@@ -4,7 +4,9 @@ namespace netsplit::script {
 
 void ScriptWorld::handle(NodeId id, const Happening& happening, Recorder* recorder) {
   run<false>(id, happening, {}, recorder, [&](Node& node, Ctx& context) {
-    if (routines_.handle(node, context, happening)) ++states_changed_;
+    std::string output;
+    if (routines_.handle(node, context, happening, output)) ++states_changed_;
+    if (recorder != nullptr && !output.empty()) recorder->print(happening.event, std::move(output));
   });
 }
 

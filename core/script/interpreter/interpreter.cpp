@@ -1,5 +1,6 @@
 #include "core/script/interpreter.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/run/faulty_property.h"
@@ -137,9 +138,12 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   Machine& machine = *machine_;
   const Role& role = machine.roles.at(node.kind);
   const Owned* handler = handler_of(role, happening);
-  if (handler == nullptr) return std::nullopt;
-  machine.names().tidy();
   const Call call(machine, around, &Machine::handler);
+  if (handler == nullptr) {
+    machine.mistakes.note_unhandled(role, happening);
+    return std::nullopt;
+  }
+  machine.names().tidy();
   machine.asked = 0;
   std::string state;
   state.reserve(node.content.bytes.size() + 8);
@@ -157,12 +161,20 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     }
     if (happening.content != nullptr) {
       const auto& bytes = static_cast<const Event*>(happening.content)->content.bytes;
-      content = machine.own(machine.values().read_group(bytes));
+      content = machine.own(machine.values().read_message(bytes));
       if (content.failed()) return false;
       given[count++] = content.get();
     }
     if (machine.call(handler->get(), self.get(), count, given).failed()) return false;
-    return machine.values().write_group(self.get(), Place{nullptr, role.name, -1}, state);
+    std::vector<PackedValues::Alias> aliases;
+    if (!machine.values().write_state(self.get(), Place{nullptr, role.name, -1}, state, aliases))
+      return false;
+    const auto alias = std::find_if(aliases.begin(), aliases.end(), [&](const auto& one) {
+      return machine.mistakes.may_change(one.object);
+    });
+    if (alias != aliases.end())
+      machine.mistakes.note_alias(handler->get(), alias->first, alias->second);
+    return true;
   }();
   machine.handler = nullptr;
   if (!done) return machine.fault(handler->get());
@@ -175,6 +187,7 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   const Call call(machine, around, &Machine::view);
   const Owned& function = machine.properties.at(property);
   JSValueConst world = machine.world_object.get();
+  machine.read_unknown_author = false;
   const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
   const PropertyKind kind = machine.declaration.properties[property].kind;
   if (value.failed()) return faulty(with_line(machine.fault(function.get())));
@@ -183,11 +196,30 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
     return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));
   }
   const bool said = JS_ToBool(machine.context(), value.get()) == 1;
-  if (!said) return kind == PropertyKind::sometimes ? not_seen() : holds();
+  const bool is_sometimes = kind == PropertyKind::sometimes;
+  const bool is_predicate =
+      std::count(machine.predicates.begin(), machine.predicates.end(), property) != 0;
+  const bool found = is_predicate && !is_sometimes ? !said : said;
+  // A finding is replayed with its authors. Finding nothing without them proves nothing, and
+  // asking for the time is what tells a check that it cannot judge a property.
+  if (!found && machine.read_unknown_author) around.now_us();
+  if (is_predicate && JS_IsString(value.get()))
+    return faulty("holds returns a text: return true when the property holds, and false when not");
+  if (!found) {
+    if (!is_predicate && !is_sometimes && JS_IsBool(value.get()))
+      machine.mistakes.note_false_from(property);
+    return is_sometimes ? not_seen() : holds();
+  }
+  if (is_predicate && !is_sometimes)
+    return violated("The predicate " + machine.declaration.properties[property].name +
+                    " is false.");
+  if (is_predicate) return seen({});
   Answer answer = answer_of(machine, value.get());
   if (kind == PropertyKind::sometimes) return seen(std::move(answer.why), std::move(answer.nodes));
   if (answer.why.empty())
-    return faulty("it returns true: return why it does not hold, in a sentence, or nothing");
+    return faulty(
+        "it returns true: return why it does not hold, in a sentence, or nothing; write a "
+        "predicate as { holds: (world) => … }");
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }
 

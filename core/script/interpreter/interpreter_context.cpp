@@ -226,7 +226,13 @@ JSValue of_context(JSContext* context, JSValueConst, int, JSValueConst*, int of)
 // The field of an object that may be missing, or the object itself.
 std::optional<std::int64_t> number_in(Machine& machine, JSValueConst object, const char* name) {
   if (!JS_IsObject(object)) return 0;
-  const Owned value = machine.field(object, name);
+  // A message that is passed on whole need not have every field.
+  const JSAtom atom = JS_NewAtom(machine.context(), name);
+  const bool has = JS_HasProperty(machine.context(), object, atom) != 0;
+  JS_FreeAtom(machine.context(), atom);
+  const bool is_message =
+      quickjs_prototype(object) == machine.values().prototype(PackedValues::message);
+  const Owned value = has || !is_message ? machine.field(object, name) : Owned();
   return value.exists() ? number_of(machine, value.get(), name) : 0;
 }
 

@@ -188,8 +188,14 @@ class Reader {
   std::optional<Fault> read_properties(const char* kind_name, PropertyKind kind) {
     const Owned all = machine_.field(exports_, kind_name);
     for (auto& [name, function] : entries_of(machine_, all.get())) {
+      if (JS_IsObject(function.get()) && quickjs_kind(function.get()) == QUICKJS_OBJECT) {
+        function = machine_.field(function.get(), "holds");
+        machine_.predicates.push_back(machine_.properties.size());
+      }
       if (JS_IsFunction(machine_.context(), function.get()) == 0)
-        return at_name(machine_, name, name + " is a function: " + name + "(world) { … }");
+        return at_name(machine_, name,
+                       name + " is a function: " + name +
+                           "(world) { … }, or a predicate: { holds: (world) => … }");
       machine_.declaration.properties.push_back({snake_case(name), sentence_of(name), kind});
       machine_.properties.push_back(std::move(function));
       machine_.limits.emplace_back();

@@ -57,6 +57,9 @@ Machine::Machine(std::string_view source) : source_(std::string(source)) {
   JS_SetMaxStackSize(engine_.runtime, stack_max);
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
   names_.add_all(source_);
+  mentions_author = std::any_of(
+      source_.tokens().begin(), source_.tokens().end(),
+      [](const SourceToken& token) { return token.text == "by" || token.text == "establishedAt"; });
 }
 Machine::~Machine() { quickjs_free_variables(context_, variables_); }
 
@@ -96,6 +99,18 @@ std::optional<Fault> Machine::run_prelude_text() {
                  return JS_NewBool(context, quickjs_kind(given[0]) == QUICKJS_PROXY);
                });
   add_function(native.get(), "condition", 1, condition_of);
+  add_function(native.get(), "print", 2,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 Machine& machine = Machine::of(context);
+                 const std::string line = machine.text(given[0]);
+                 if (machine.handler != nullptr) {
+                   machine.handler->print(line.empty() ? line : one_line(line));
+                 } else {
+                   machine.mistakes.note_print_outside_handler(machine.text(given[1]));
+                 }
+                 return JS_UNDEFINED;
+               });
+  mistakes.add_natives(native.get());
   JSValueConst given = native.get();
   const Owned made =
       own(make.failed() ? JS_EXCEPTION : JS_Call(context_, make.get(), JS_UNDEFINED, 1, &given));
@@ -106,6 +121,9 @@ std::optional<Fault> Machine::run_prelude_text() {
   scenario = field(made.get(), "scenario");
   values_.set_prototype(PackedValues::lock, field(made.get(), "lock").release());
   values_.set_prototype(PackedValues::log, field(made.get(), "log").release());
+  const Owned watcher = field(made.get(), "watcher");
+  values_.set_prototype(PackedValues::message, JS_DupValue(context_, watcher.get()));
+  JS_SetPrototype(context_, values_.number_prototype(PackedKind::node), watcher.get());
   const Owned plain = own(JS_NewObject(context_));
   values_.set_prototype(PackedValues::plain, JS_GetPrototype(context_, plain.get()));
   const auto guard_of = [&](const char* what) {
@@ -143,6 +161,7 @@ std::optional<Fault> Machine::run_script() {
   if (JS_HasException(context_)) return fault();
   const Owned exports = own(JS_GetModuleNamespace(context_, definition));
   if (auto refused = declare(*this, exports.get())) return refused;
+  mistakes.find_in_declaration();
   if (quickjs_fix_heap(context_) < 0) return fault();
   variables_ = quickjs_remember_variables(context_);
   names_.keep();
@@ -206,6 +225,13 @@ Fault Machine::fault(JSValueConst blamed) {
     }
   }
   return fault;
+}
+
+Fault Machine::located(std::string_view stack, std::string_view word, std::string text) const {
+  Fault place;
+  find_place(stack, place);
+  const std::size_t offset = source_.offset_of(place.line, place.column);
+  return source_.fault_at(source_.word_at(offset, word), one_line(std::move(text)));
 }
 
 // QuickJS's own words leave out what was written.

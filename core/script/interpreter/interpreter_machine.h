@@ -16,6 +16,7 @@
 
 #include "core/script/declaration.h"
 #include "core/script/interpreter/interpreter_names.h"
+#include "core/script/interpreter/mistakes.h"
 #include "core/script/interpreter/packed_values.h"
 #include "core/script/interpreter/quickjs_inside.h"
 #include "core/script/interpreter/small_blocks.h"
@@ -104,6 +105,9 @@ class Machine {
   // What was thrown; `blamed` is the function whose line is told when nothing better is known.
   Fault fault(JSValueConst blamed = JS_UNDEFINED);
 
+  // At the first place in the script that a trace of calls names, and there at `word`.
+  Fault located(std::string_view stack, std::string_view word, std::string text) const;
+
   // An object of the role with this state.
   Owned object_of(const Role& role, std::string_view state, JSValueConst prototype);
 
@@ -146,6 +150,7 @@ class Machine {
   std::vector<Role> roles;                   // as they are declared, and the rest likewise
   std::vector<std::string> parameter_names;  // as the script has them
   std::vector<Owned> properties;             // functions
+  std::vector<std::size_t> predicates;       // the properties written as { holds }
   std::vector<Owned> limits;                 // of budgets: a number or a function
   std::vector<Owned> meters;
   Owned views;
@@ -163,6 +168,10 @@ class Machine {
   Surroundings* view = nullptr;
   std::int32_t asked = 0;            // sends and timers of this call
   std::string_view known_operation;  // the last name found to be one of the shared object's
+
+  Mistakes mistakes{*this};
+  bool mentions_author = false;      // the source may read who established a fact, or when
+  bool read_unknown_author = false;  // this call did so in a check, which does not know it
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

@@ -75,14 +75,35 @@ JSValue history(Machine& machine, Surroundings& view) {
   return list;
 }
 
+JSValue unknown_author(JSContext* context, JSValueConst, int, JSValueConst*, int) {
+  Machine::of(context).read_unknown_author = true;
+  return JS_NULL;
+}
+
 JSValue seen_fact(Machine& machine, const EstablishedFact& fact) {
   JSContext* context = machine.context();
-  return machine.values().record({
+  if (!machine.mentions_author) {
+    return machine.values().record({
+        {"key", JS_NewInt64(context, fact.key)},
+        {"value", JS_NewInt64(context, fact.value)},
+        {"node", machine.node(fact.node)},
+        {"by", machine.node(fact.by)},
+    });
+  }
+  const JSValue seen = machine.values().record({
       {"key", JS_NewInt64(context, fact.key)},
       {"value", JS_NewInt64(context, fact.value)},
       {"node", machine.node(fact.node)},
-      {"by", machine.node(fact.by)},
   });
+  if (JS_IsException(seen) != 0) return seen;
+  if (fact.by == nobody) {
+    machine.add_getter(seen, "by", unknown_author);
+    machine.add_getter(seen, "establishedAt", unknown_author);
+  } else {
+    set(machine, seen, "by", machine.node(fact.by));
+    JS_DefinePropertyValueStr(context, seen, "establishedAt", JS_NewInt64(context, fact.at_us), 0);
+  }
+  return seen;
 }
 
 JSValue facts(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
@@ -119,6 +140,18 @@ JSValue never_two(JSContext* context, JSValueConst, int, JSValueConst* given, in
   return witness.release();
 }
 
+// Takes the value.
+void set_envelope_field(Machine& machine, JSValueConst object, const std::string& message,
+                        const char* field, JSValue value) {
+  const JSAtom atom = JS_NewAtom(machine.context(), field);
+  const JSValueConst own = quickjs_own(object, atom);
+  JS_FreeAtom(machine.context(), atom);
+  const bool is_same =
+      JS_IsObject(own) && JS_IsObject(value) && JS_VALUE_GET_PTR(own) == JS_VALUE_GET_PTR(value);
+  if (JS_IsUndefined(own) == 0 && !is_same) machine.mistakes.note_hidden_field(message, field);
+  set(machine, object, field, value);
+}
+
 // Those on their way: their fields, and `from` and `to`.
 JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
   Machine& machine = Machine::of(context);
@@ -139,11 +172,12 @@ JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* give
   });
   const JSValue list = JS_NewArray(context);
   for (const MessageInFlight& one : sent) {
-    const JSValue object = machine.values().read_group(one.content.content.bytes);
+    const JSValue object = machine.values().read_message(one.content.content.bytes);
     if (JS_IsException(object)) break;
-    set(machine, object, "from", machine.node(one.from));
-    set(machine, object, "to", machine.node(one.to));
-    set(machine, object, "message", machine.text_value(names[one.content.kind]));
+    const std::string& name = names[one.content.kind];
+    set_envelope_field(machine, object, name, "from", machine.node(one.from));
+    set_envelope_field(machine, object, name, "to", machine.node(one.to));
+    set_envelope_field(machine, object, name, "message", machine.text_value(name));
     quickjs_append(context, list, object);
   }
   return list;

@@ -11,6 +11,7 @@
 namespace netsplit::script {
 namespace {
 
+constexpr std::size_t aliases_max = 16;
 constexpr double whole_max = 9007199254740991;  // 2^53 - 1: up to here every whole number is exact
 
 JSClassID number_class() {
@@ -30,9 +31,9 @@ void add_integer(std::string& bytes, std::uint64_t value) {
 }
 void add_kind(std::string& bytes, PackedKind kind) { bytes.push_back(static_cast<char>(kind)); }
 
-std::string text_of(const Place& place) {
-  std::string text = place.around != nullptr ? text_of(*place.around) : std::string();
-  if (place.index >= 0) return text + "[" + std::to_string(place.index) + "]";
+std::string text_of(const Place& place, bool numbered = true) {
+  std::string text = place.around != nullptr ? text_of(*place.around, numbered) : std::string();
+  if (place.index >= 0) return text + "[" + (numbered ? std::to_string(place.index) : "…") + "]";
   if (!text.empty() && !place.name.empty()) text += ".";
   return text + std::string(place.name);
 }
@@ -303,6 +304,15 @@ bool PackedValues::write_group(JSValueConst object, const Place& place, std::str
   return write_fields(object, place, bytes, 0);
 }
 
+bool PackedValues::write_state(JSValueConst object, const Place& place, std::string& bytes,
+                               std::vector<Alias>& aliases) {
+  aliases_ = &aliases;
+  const bool written = write_group(object, place, bytes);
+  aliases_ = nullptr;
+  if (!shared_.empty()) shared_.clear();
+  return written;
+}
+
 bool PackedValues::write_value(JSValueConst value, const Place& place, std::string& bytes,
                                int depth) {
   if (bytes.size() > bytes_max) return refuse_size(place);
@@ -384,6 +394,11 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
     add_integer(bytes, zigzag(number->number));
     return true;
   }
+  if (aliases_ != nullptr && aliases_->size() < aliases_max && quickjs_is_shared(value) != 0) {
+    const auto [first, is_new] =
+        shared_.try_emplace(JS_VALUE_GET_PTR(value), text_of(place, false));
+    if (!is_new) aliases_->push_back({value, first->second, text_of(place, false)});
+  }
   switch (quickjs_kind(value)) {
     case QUICKJS_ARRAY:
       add_kind(bytes, PackedKind::list);
@@ -405,7 +420,7 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
   const auto is_made_by = [&](Prototype which) {
     return JS_IsObject(made_by_[which]) && prototype == JS_VALUE_GET_PTR(made_by_[which]);
   };
-  if (is_made_by(plain) || is_made_by(disk) || prototype == nullptr)
+  if (is_made_by(plain) || is_made_by(disk) || is_made_by(message) || prototype == nullptr)
     return write_fields(value, place, bytes, depth);
   if (is_made_by(lock)) return write_lock(value, place, bytes, depth);
   if (is_made_by(log)) return write_log(value, place, bytes, depth);

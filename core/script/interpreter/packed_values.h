@@ -31,8 +31,9 @@ class PackedValues {
  public:
   static constexpr std::size_t bytes_max = std::size_t{1} << 20;
 
-  // What lock() and log() make: their classes are written in the prelude.
-  enum Prototype : std::uint8_t { plain, lock, log, disk, prototypes };
+  // What lock() and log() make: their classes are written in the prelude. A message is
+  // a plain object that reports reads of fields that it lacks.
+  enum Prototype : std::uint8_t { plain, lock, log, disk, message, prototypes };
 
   explicit PackedValues(JSContext* context, FieldNames& names);
   ~PackedValues();
@@ -46,6 +47,10 @@ class PackedValues {
   // Takes the object.
   void set_number_prototype(PackedKind kind, JSValue object);
 
+  JSValueConst number_prototype(PackedKind kind) const {
+    return number_prototypes_[static_cast<std::size_t>(kind)];
+  }
+
   // A value of its own. Frees nothing that is given; on a fault the answer is JS_EXCEPTION.
   JSValue read(std::string_view bytes, bool is_disk = false);
   // What is read while this is set can never change.
@@ -54,6 +59,8 @@ class PackedValues {
   // An object with a group's fields, to which more may be added; plain without a prototype.
   JSValue read_group(std::string_view bytes, JSValueConst prototype = JS_UNDEFINED);
 
+  JSValue read_message(std::string_view bytes) { return read_group(bytes, made_by_[message]); }
+
   // An object with these fields, by their packed names. Takes the values.
   JSValue record(std::initializer_list<std::pair<std::string_view, JSValue>> fields,
                  Prototype prototype = plain, int flags = JS_PROP_ENUMERABLE);
@@ -61,6 +68,16 @@ class PackedValues {
   // False with an exception when the value cannot be packed.
   bool write(JSValueConst value, const Place& place, std::string& bytes);
   bool write_group(JSValueConst object, const Place& place, std::string& bytes);
+
+  // An object that stands in two places of a state.
+  struct Alias {
+    JSValueConst object;
+    std::string first;
+    std::string second;
+  };
+  // As write_group, and lists the first few aliases.
+  bool write_state(JSValueConst object, const Place& place, std::string& bytes,
+                   std::vector<Alias>& aliases);
 
   // A token, an epoch, a log index or a node: the same object for the same number, while it lives.
   JSValue number(PackedKind kind, std::int64_t number);
@@ -117,6 +134,8 @@ class PackedValues {
   std::unordered_map<Number, void*, Hash> numbers_;  // those that live
   std::array<JSValue, 256> recent_numbers_;  // kept alive, since the next state has them too
   std::vector<Field> fields_;                // of the objects that are being written
+  std::vector<Alias>* aliases_ = nullptr;    // while a state is written
+  std::unordered_map<const void*, std::string> shared_;  // its objects with several references
   JSAtom owner_;
   JSAtom entries_;
   JSAtom dropped_;

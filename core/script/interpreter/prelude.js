@@ -8,6 +8,9 @@
  * @property {(name: string) => string} snake
  * @property {(object: object) => boolean} isProxy
  * @property {(node: NetworkNode) => string} condition
+ * @property {(object: object, name: string) => string} missingField  the warning, or ""
+ * @property {(stack: string | undefined, word: string, text: string) => void} warn
+ * @property {(line: string, stack: string | undefined) => void} print
  */
 (function (/** @type {Native} */ native) {
   "use strict";
@@ -37,13 +40,38 @@
     WeakSet: "a state is written down after each handler: use a Set",
     Proxy: "state is plain objects: write a function",
     BigInt: "numbers are exact up to 2^53: count in larger units",
-    console: "what a node should show belongs into a field, or into caption()",
   })) gone(globalThis, name, text);
   const inexact = "its last digit differs between machines: count in whole numbers";
   for (const name of ["acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "cbrt", "cos",
     "cosh", "exp", "expm1", "hypot", "log", "log10", "log1p", "log2", "sin", "sinh", "tan", "tanh"])
     gone(Math, name, `Math.${name} cannot be used: ${inexact}`);
   gone(Math, "random", 'chance is ctx.chance("10%"), and a choice among n is ctx.choose(n)');
+
+  /** @type {(value: any, depth?: number) => string} */
+  const shown = (value, depth = 0) => {
+    if (typeof value === "string") return depth === 0 ? value : JSON.stringify(value);
+    if (typeof value === "function") return `[function ${value.name}]`;
+    if (value === null || typeof value !== "object") return String(value);
+    if (depth > 4) return "…";
+    /** @type {(items: Iterable<any>, show: (item: any) => string) => string} */
+    const list = (items, show) => [...items].slice(0, 100).map(show).join(", ");
+    /** @param {unknown} part */
+    const inner = (part) => shown(part, depth + 1);
+    if (Array.isArray(value)) return `[${list(value, inner)}]`;
+    if (value instanceof Set) return `Set {${list(value, inner)}}`;
+    if (value instanceof Map)
+      return `Map {${list(value, ([key, part]) => `${inner(key)} => ${inner(part)}`)}}`;
+    if ("toJSON" in value || value instanceof Error) return String(value);
+    return `{${list(Object.entries(value), ([name, part]) => `${name}: ${inner(part)}`)}}`;
+  };
+  /** @param {unknown[]} values */
+  const print = (...values) => {
+    for (const line of values.map((value) => shown(value)).join(" ").split("\n"))
+      native.print(line, new Error().stack);
+  };
+  Object.defineProperty(globalThis, "console", {
+    value: { log: print, info: print, debug: print, warn: print, error: print },
+  });
 
   // A lock that one owner holds, or nobody.
   class Lock {
@@ -122,6 +150,17 @@
     set(target, name, value, object) { return unknown(what, String(name), object); },
   });
 
+  // Stands behind messages and nodes. A missing field is still undefined, but may get a warning.
+  const watcher = new ProxyOfOurs({}, {
+    get(target, name, object) {
+      if (typeof name === "symbol" || name in target || name === "toJSON")
+        return Reflect.get(target, name, object);
+      const warning = native.missingField(object, name);
+      if (warning) native.warn(new Error().stack, name, warning);
+      return undefined;
+    },
+  });
+
   // Puts a guard behind a role's methods.
   /** @type {(role: Role, name: string) => void} */
   const guard_role = (role, name) => {
@@ -144,7 +183,7 @@
   // --- The scenario, as its file has it ---------------------------------------------------------
   const { snake } = native;
   const named = new Set(["request", "property", "timer", "fire", "parameter", "meter"]);
-  const by_node = new Set(["positions"]);
+  const by_node = new Set(["positions", "zones"]);
   /** @param {string} text */
   const path = (text) => text.split(".").map(snake).join(".");
   /** @type {(value: any, key?: string) => any} */
@@ -180,5 +219,5 @@
     });
   };
 
-  return { lock: Lock.prototype, log: Log.prototype, guard, guard_role, view_of, scenario };
+  return { lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario };
 })

@@ -101,6 +101,11 @@ QuickjsKind quickjs_kind(JSValueConst object) {
   }
 }
 
+int quickjs_is_shared(JSValueConst object) {
+  const JSObject* p = JS_VALUE_GET_OBJ(object);
+  return p->header.ref_count > 1 && p->extensible;
+}
+
 const void* quickjs_prototype(JSValueConst object) {
   return JS_VALUE_GET_OBJ(object)->shape->proto;
 }

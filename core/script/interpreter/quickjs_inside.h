@@ -25,6 +25,9 @@ QuickjsKind quickjs_kind(JSValueConst object);
 /* Its prototype's address, to compare; null for none. */
 const void* quickjs_prototype(JSValueConst object);
 
+/* Whether the object can change and has more than one reference. */
+int quickjs_is_shared(JSValueConst object);
+
 /* Borrowed; undefined for what is not there or computed. */
 JSValueConst quickjs_own(JSValueConst object, JSAtom name);
 uint32_t quickjs_length(JSValueConst array);

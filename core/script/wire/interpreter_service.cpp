@@ -24,7 +24,7 @@ class RemoteSurroundings final : public Surroundings {
   }
 
  public:
-  explicit RemoteSurroundings(Channel engine) : engine_(engine) {}
+  explicit RemoteSurroundings(const Channel& engine) : engine_(engine) {}
 
   std::string name(NodeId id) override { return ask<&S::name>(id); }
   std::int32_t node_count() override {
@@ -55,6 +55,8 @@ class RemoteSurroundings final : public Surroundings {
   }
   void took_effect(NodeId client, std::int64_t key) override { ask<&S::took_effect>(client, key); }
   void establish(const Fact& fact) override { ask<&S::establish>(fact); }
+  void print(const std::string& line) override { ask<&S::print>(line); }
+  void warn(const Fault& warning) override { ask<&S::warn>(warning); }
 
   const Node& state(NodeId id) override { return state_ = ask<&S::state>(id); }
   Condition condition(NodeId id) override { return ask<&S::condition>(id); }
@@ -70,13 +72,13 @@ class RemoteSurroundings final : public Surroundings {
   std::optional<std::vector<RecentStep>> recent_steps() override { return ask<&S::recent_steps>(); }
 
  private:
-  Channel engine_;
+  const Channel& engine_;
   std::int32_t node_count_ = 0;
   std::optional<Parameters> parameters_;
   Node state_;
 };
 
-std::string handled(Interpreter& script, Channel engine, ByteReader& in) {
+std::string handled(Interpreter& script, const Channel& engine, ByteReader& in) {
   auto node = wire::take<Node>(in);
   Happening happening;
   wire::get(in, happening.kind);

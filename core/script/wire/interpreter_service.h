@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/script/wire/remote_interpreter.h"
 
@@ -14,7 +15,7 @@ namespace netsplit::script {
 class InterpreterService {
  public:
   // `engine` leads to answer_interpreter.
-  explicit InterpreterService(Channel engine) : engine_(engine) {}
+  explicit InterpreterService(Channel engine) : engine_(std::move(engine)) {}
 
   std::string answer(std::string_view call);
 

@@ -7,7 +7,7 @@
 namespace netsplit::script {
 namespace {
 
-constexpr const char* broke_down = "this needs more stack or memory than the browser gives";
+constexpr const char* broke_down = "this needs more stack or memory than the interpreter has";
 
 thread_local Surroundings* asked = nullptr;
 thread_local std::int64_t scripts_read = 0;
@@ -15,7 +15,7 @@ thread_local std::int64_t scripts_read = 0;
 class RemoteInterpreter final : public Interpreter {
  public:
   RemoteInterpreter(Channel channel, std::string_view source)
-      : channel_(channel), source_(source) {}
+      : channel_(std::move(channel)), source_(source) {}
   ~RemoteInterpreter() override { channel_(wire::bytes(wire::Call::forget, number_)); }
   RemoteInterpreter(const RemoteInterpreter&) = delete;
 
@@ -25,6 +25,7 @@ class RemoteInterpreter final : public Interpreter {
     ByteReader in(answer);
     if (!wire::take<bool>(in)) return wire::take<Fault>(in);
     wire::get(in, declaration_);
+    if (!in.ok()) return Fault{0, 0, broke_down};
     return std::nullopt;
   }
 
@@ -97,7 +98,7 @@ class RemoteInterpreter final : public Interpreter {
 }  // namespace
 
 Interpreter::OrFault read_remotely(Channel channel, std::string_view source) {
-  auto remote = std::make_unique<RemoteInterpreter>(channel, source);
+  auto remote = std::make_unique<RemoteInterpreter>(std::move(channel), source);
   if (auto fault = remote->load()) return *std::move(fault);
   return std::unique_ptr<Interpreter>(std::move(remote));
 }

@@ -2,6 +2,7 @@
 // This is the engine's end; interpreter_service.h is the other.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,7 @@ namespace netsplit::script {
 
 // Hands a call to the other program and returns its answer; nothing when that program broke down,
 // and another takes its place. What it asks meanwhile goes to answer_interpreter.
-using Channel = std::string (*)(std::string_view call);
+using Channel = std::function<std::string(std::string_view call)>;
 
 Interpreter::OrFault read_remotely(Channel channel, std::string_view source);
 

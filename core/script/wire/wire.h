@@ -45,7 +45,7 @@ auto members(Value& v) {
   } else if constexpr (std::is_same_v<T, Fact>) {
     return std::tie(v.name, v.key, v.value, v.node);
   } else if constexpr (std::is_same_v<T, EstablishedFact>) {
-    return std::tie(v.key, v.value, v.node, v.by, v.event);
+    return std::tie(v.key, v.value, v.node, v.by, v.event, v.at_us);
   } else if constexpr (std::is_same_v<T, Operation>) {
     return std::tie(v.name, v.key, v.argument, v.expected);
   } else if constexpr (std::is_same_v<T, OperationRecord>) {
@@ -156,6 +156,6 @@ using Callbacks =
             &S::set_timer, &S::cancel_timer, &S::choose, &S::chance, &S::work, &S::monotonic,
             &S::wall_clock, &S::invoke, &S::complete, &S::took_effect, &S::establish, &S::state,
             &S::condition, &S::now_us, &S::history, &S::facts, &S::contradiction, &S::messages,
-            &S::recent_steps>;
+            &S::recent_steps, &S::warn, &S::print>;
 
 }  // namespace netsplit::script::wire

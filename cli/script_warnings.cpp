@@ -1,0 +1,26 @@
+#include "cli/script_warnings.h"
+
+#include "cli/common.h"
+#include "core/scenario/registry.h"
+
+namespace netsplit::cli {
+
+std::vector<std::string> warning_lines(const std::string& what, const Setup& setup) {
+  if (setup.code.text == nullptr) return {};
+  const Result<std::unique_ptr<Session>> session = make_session(setup);
+  if (!session) return {};
+  std::vector<std::string> lines = session.value()->warnings();
+  const std::string prefix = (is_file(what) ? what + ": " : "") + "warning: ";
+  for (std::string& line : lines) line.insert(0, prefix);
+  return lines;
+}
+
+int with_warnings(int status, const std::string& what, const Setup& setup, bool strict) {
+  const std::vector<std::string> lines = warning_lines(what, setup);
+  for (const std::string& line : lines) note(line);
+  if (!strict || lines.empty()) return status;
+  note("--strict: the script has warnings, so this command fails");
+  return not_as_expected;
+}
+
+}  // namespace netsplit::cli

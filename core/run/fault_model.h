@@ -1,0 +1,76 @@
+// The faults under which a scenario claims its properties. docs/fault-models.md lists the keys.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/run/setup.h"
+
+namespace netsplit::check {
+
+enum class FaultKind : std::uint8_t {
+  partition,  // into two groups of any size, now and then three
+  one_way,    // a group is not heard by the others, but hears them
+  isolate,    // one node from all others, or only unheard
+  cut,        // one link, both ways or one
+  pause,
+  crash,        // and restart
+  clock_step,   // the wall clock jumps
+  clock_drift,  // both clocks run fast or slow
+  loss,         // of single messages
+  duplicate,
+  reorder,  // single messages are late, others overtake them
+};
+inline constexpr std::uint32_t fault_kinds = 11;
+
+// What a model says about one kind of fault. An absent bound is no limit.
+struct FaultBounds {
+  bool allowed = true;
+  std::vector<std::string> nodes;  // names of nodes, groups or roles; empty means any node
+  std::optional<std::int64_t> max_count;
+  std::optional<std::int64_t> max_at_once;
+  std::optional<Time> max_duration_us;  // of an outage, a clock step or a message's latency
+  std::optional<std::int64_t> max_ppm;
+  friend bool operator==(const FaultBounds&, const FaultBounds&) = default;
+};
+
+// The scenario's own schedule and network always belong to its model.
+struct FaultModel {
+  std::string reason;                   // the assumption in words
+  std::vector<std::string> applies_to;  // the properties that need it; empty means all
+  std::array<std::optional<FaultBounds>, fault_kinds> kinds;
+  bool others = false;  // whether the kinds that are not listed can happen
+  friend bool operator==(const FaultModel&, const FaultModel&) = default;
+
+  bool allows(FaultKind kind) const;
+  // Without limits when the kind is not listed.
+  const FaultBounds& bounds(FaultKind kind) const;
+  bool covers(std::string_view property) const;
+};
+
+// The nodes that a fault may strike, indexed by node.
+std::vector<bool> nodes_within(const FaultBounds& bounds, const std::vector<NodeGroup>& groups);
+
+// Tells whether a run with injected faults is still inside a scenario's model.
+class FaultModelJudge {
+ public:
+  FaultModelJudge(FaultModel model, const Setup& own);
+
+  const FaultModel& model() const { return model_; }
+  // The first kind of fault with which `run` exceeds the model, if there is one.
+  // Requires: `run` has the nodes and the links of the scenario's own setup.
+  std::optional<FaultKind> exceeded_by(const Setup& run) const;
+
+ private:
+  class Walk;
+
+  FaultModel model_;
+  std::array<std::vector<bool>, fault_kinds> nodes_;
+  std::vector<Input> own_faults_;
+  std::vector<LinkSpec> own_links_;  // the network's settings, then those of each exception
+};
+
+}  // namespace netsplit::check

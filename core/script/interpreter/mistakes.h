@@ -1,0 +1,53 @@
+// Finds code that is valid JavaScript but almost certainly not what its author meant, and warns of
+// it. Nothing here changes what a script does. docs/protocols.md lists the warnings.
+#pragma once
+
+#include <quickjs.h>
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "core/script/declaration.h"
+#include "core/script/script_types.h"
+
+namespace netsplit::script {
+
+class Machine;
+struct Role;
+
+class Mistakes {
+ public:
+  explicit Mistakes(Machine& machine) : machine_(machine) {}
+
+  // Gives the prelude the functions that its watchers and its console call.
+  void add_natives(JSValueConst native);
+  // Adds the mistakes that show without a run to the declaration.
+  void find_in_declaration();
+
+  void note_unhandled(const Role& role, const Happening& happening);
+  // False for a plain object none of whose fields the script ever changes: its copies stay equal.
+  bool may_change(JSValueConst object);
+  void note_alias(JSValueConst handler, const std::string& first, const std::string& second);
+  void note_false_from(std::size_t property);
+  void note_hidden_field(const std::string& message, const std::string& field);
+  void note_print_outside_handler(std::string_view stack);
+
+ private:
+  // True only the first time, and only in a call whose warnings reach the engine.
+  bool is_new(std::string key);
+  void warn_at(JSValueConst function, std::string text);
+  Fault at_function(JSValueConst function, std::string text) const;
+  // The warning for reading a field that a message or a node lacks; empty when none is due.
+  std::string missing_field(JSValueConst object, const std::string& name);
+
+  Machine& machine_;
+  std::set<std::string, std::less<>> seen_;
+  std::optional<std::set<std::string, std::less<>>> written_fields_;
+  std::optional<std::set<std::string, std::less<>>> changed_fields_;
+};
+
+}  // namespace netsplit::script

@@ -1,0 +1,265 @@
+#include "core/script/interpreter/source_patterns.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <map>
+#include <string_view>
+
+namespace netsplit::script {
+namespace {
+
+using At = std::ptrdiff_t;  // a token's position; looking beyond either end finds nothing
+using Texts = std::initializer_list<std::string_view>;
+
+struct TokenRange {
+  At begin = 0;
+  At end = 0;
+};
+
+// The tokens of a source with their brackets matched.
+class Tokens {
+ public:
+  explicit Tokens(const SourceText& source)
+      : all_(source.tokens()), partner_(all_.size(), -1), parent_(all_.size(), -1) {
+    std::vector<At> open;
+    for (At i = 0; i < size(); ++i) {
+      if (is(i, {")", "]", "}"}) && !open.empty()) {
+        partner_[index(i)] = open.back();
+        partner_[index(open.back())] = i;
+        open.pop_back();
+      }
+      if (!open.empty()) parent_[index(i)] = open.back();
+      if (is(i, {"(", "[", "{"})) open.push_back(i);
+    }
+  }
+
+  At size() const { return std::ssize(all_); }
+  const SourceToken& operator[](At i) const { return all_[index(i)]; }
+  bool is_word(At i) const { return has(i) && all_[index(i)].kind == SourceToken::Kind::word; }
+  bool is_text(At i) const { return has(i) && all_[index(i)].kind == SourceToken::Kind::text; }
+  bool is(At i, Texts texts) const {
+    return has(i) && !is_text(i) &&
+           std::find(texts.begin(), texts.end(), all_[index(i)].text) != texts.end();
+  }
+  // The matching bracket, or `i` itself when it has none.
+  At partner(At i) const { return has(i) && partner_[index(i)] >= 0 ? partner_[index(i)] : i; }
+  At parent(At i) const { return has(i) ? parent_[index(i)] : -1; }
+  bool is_assignment(At i) const { return is(i, {"="}) && !is(i + 1, {"=", ">"}); }
+  bool is_arrow(At i) const { return is(i, {"="}) && is(i + 1, {">"}); }
+
+ private:
+  bool has(At i) const { return i >= 0 && i < size(); }
+  static std::size_t index(At i) { return static_cast<std::size_t>(i); }
+
+  const std::vector<SourceToken>& all_;
+  std::vector<At> partner_;
+  std::vector<At> parent_;
+};
+
+// Whether the braces that open at `open` take an object apart instead of making one.
+bool is_destructuring(const Tokens& tokens, At open) {
+  for (; tokens.is(open, {"{", "["}); open = tokens.parent(open)) {
+    const At after = tokens.partner(open) + 1;
+    if (tokens.is_assignment(after) || tokens.is(after, {"of"})) return true;
+    if (!tokens.is(open - 1, {"(", "[", ",", ":"})) return false;
+  }
+  if (!tokens.is(open, {"("}) || tokens.is(open - 1, {"if", "while", "for", "switch"}))
+    return false;
+  const At after = tokens.partner(open) + 1;
+  return tokens.is(after, {"{"}) || tokens.is_arrow(after);
+}
+
+// Whether the string at `i` may be a result, and is no argument or operand of a comparison.
+bool is_result(const Tokens& tokens, At i) {
+  if (tokens.is(i + 1, {"=", "!"})) return false;
+  At before = i - 1;
+  while (tokens.is(before, {"("}) &&
+         (!tokens.is_word(before - 1) || tokens.is(before - 1, {"return"})))
+    --before;
+  if (tokens.is(before, {"="})) return !tokens.is(before - 1, {"=", "!"});
+  return tokens.is(before, {"&", "|", "?", ":", "+", "return"}) || tokens.is_arrow(before - 1);
+}
+
+// Constants, functions and methods by name. Names that occur twice have two entries.
+std::multimap<std::string_view, TokenRange> definitions_in(const Tokens& tokens) {
+  std::multimap<std::string_view, TokenRange> found;
+  const Texts keywords = {"const", "function", "class", "export"};
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_word(i)) continue;
+    if (tokens[i].depth == 0 && tokens.is(i - 1, {"const", "function"})) {
+      At end = i;
+      while (end < tokens.size() && !tokens.is(end, keywords)) end = tokens.partner(end) + 1;
+      found.emplace(tokens[i].text, TokenRange{i + 1, end});
+    } else if (tokens[i].depth == 1 && tokens.is(i + 1, {"("})) {
+      const At body = tokens.partner(i + 1) + 1;
+      if (tokens.is(body, {"{"}))
+        found.emplace(tokens[i].text, TokenRange{body, tokens.partner(body)});
+    }
+  }
+  return found;
+}
+
+// Finds the expressions whose value is a node as `world` shows it.
+class SeenNodes {
+ public:
+  explicit SeenNodes(const Tokens& tokens) : tokens_(tokens) {
+    for (At i = 0; i < tokens.size(); ++i) {
+      if (tokens.is_word(i) && tokens.is(i + 1, {"."}) &&
+          tokens.is(i + 2, {"send", "self", "after", "others"}))
+        contexts_.insert(tokens[i].text);
+    }
+    for (At i = 0; i < tokens.size(); ++i) note_variable(i);
+  }
+
+  bool has(TokenRange operand) const {
+    if (end_of_call(operand.begin, {"first", "node"}) == operand.end) return true;
+    if (operand.end != operand.begin + 1 || !tokens_.is_word(operand.begin)) return false;
+    const auto named = variables_.equal_range(tokens_[operand.begin].text);
+    return std::any_of(named.first, named.second, [&](const auto& variable) {
+      return operand.begin > variable.second.begin && operand.begin < variable.second.end;
+    });
+  }
+
+ private:
+  // The position after `world.METHOD(…)` when that begins at `i`; otherwise -1.
+  At end_of_call(At i, Texts methods) const {
+    const bool fits = tokens_.is_word(i) && !contexts_.contains(tokens_[i].text) &&
+                      tokens_.is(i + 1, {"."}) && tokens_.is(i + 2, methods) &&
+                      tokens_.is(i + 3, {"("});
+    return fits ? tokens_.partner(i + 3) + 1 : -1;
+  }
+
+  At end_of_statement(At i) const {
+    if (tokens_.is(i, {"{"})) return tokens_.partner(i);
+    while (i < tokens_.size() && !tokens_.is(i, {";", "}"})) {
+      const bool is_block = tokens_.is(i, {"{"}) && tokens_.is(i - 1, {")"});
+      i = tokens_.partner(i) + 1;
+      if (is_block) break;
+    }
+    return i;
+  }
+
+  void note_variable(At i) {
+    const auto add = [&](At name, At end) {
+      if (tokens_.is_word(name)) variables_.emplace(tokens_[name].text, TokenRange{name, end});
+    };
+    if (tokens_.is(end_of_call(i, {"first", "node"}), {";"}) && tokens_.is(i - 1, {"="}) &&
+        tokens_.is(i - 3, {"const"}))
+      add(i - 2, tokens_.partner(tokens_.parent(i)));
+    const At after = end_of_call(i, {"all"});
+    if (tokens_.is(after, {")"}) && tokens_.is(i - 1, {"of"}))
+      add(i - 2, end_of_statement(after + 1));
+    if (tokens_.is(after, {"."}) && tokens_.is(after + 2, {"("}) &&
+        tokens_.is(after + 1, {"some", "every", "find", "filter", "map", "forEach"}))
+      add(after + (tokens_.is(after + 3, {"("}) ? 4 : 3), tokens_.partner(after + 2));
+  }
+
+  const Tokens& tokens_;
+  std::set<std::string_view> contexts_{"ctx", "this"};
+  std::multimap<std::string_view, TokenRange> variables_;
+};
+
+// Operands are chains such as `world.first(Server)?.disk.owner`.
+TokenRange operand_before(const Tokens& tokens, At end) {
+  At i = end - 1;
+  for (;;) {
+    while (tokens.is(i, {")", "]"})) i = tokens.partner(i) - 1;
+    if (!tokens.is_word(i)) return {i + 1, end};
+    if (!tokens.is(i - 1, {"."})) return {i, end};
+    i -= tokens.is(i - 2, {"?"}) ? 3 : 2;
+  }
+}
+
+TokenRange operand_after(const Tokens& tokens, At begin) {
+  At i = begin;
+  while (tokens.is_word(i)) {
+    ++i;
+    while (tokens.is(i, {"(", "["})) i = tokens.partner(i) + 1;
+    if (tokens.is(i, {"?"}) && tokens.is(i + 1, {"."})) ++i;
+    if (!tokens.is(i, {"."})) break;
+    ++i;
+  }
+  return {begin, i};
+}
+
+}  // namespace
+
+std::set<std::string, std::less<>> written_fields(const SourceText& source) {
+  const Tokens tokens(source);
+  std::set<std::string, std::less<>> names;
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_word(i) && !tokens.is_text(i)) continue;
+    const bool is_assigned = tokens.is_assignment(i + 1) && !tokens.is(i - 1, {"const", "let"});
+    const bool is_key = tokens.is(tokens.parent(i), {"{"}) && tokens.is(i - 1, {"{", ","}) &&
+                        tokens.is(i + 1, {":", ",", "}"}) &&
+                        !is_destructuring(tokens, tokens.parent(i));
+    if (is_assigned || is_key || tokens.is_text(i)) names.emplace(tokens[i].text);
+  }
+  return names;
+}
+
+std::set<std::string, std::less<>> changed_fields(const SourceText& source) {
+  const Tokens tokens(source);
+  const auto is_increment = [&](At i) {
+    return tokens.is(i, {"+", "-"}) && tokens.is(i + 1, {tokens[i].text});
+  };
+  std::set<std::string, std::less<>> names;
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_word(i) || !tokens.is(i - 1, {"."})) continue;
+    At next = i + 1;
+    while (tokens.is(next, {"["})) next = tokens.partner(next) + 1;
+    const bool is_stepped =
+        is_increment(next) || is_increment(operand_before(tokens, i + 1).begin - 2);
+    const bool is_called = tokens.is(next, {"."}) &&
+                           tokens.is(next + 1, {"push", "pop", "shift", "unshift", "splice", "sort",
+                                                "add", "set", "delete", "clear", "append"});
+    while (tokens.is(next, {"+", "-", "*", "/", "%", "?", "|", "&"})) ++next;
+    if (is_stepped || is_called || tokens.is_assignment(next)) names.emplace(tokens[i].text);
+  }
+  return names;
+}
+
+bool may_return_text(const SourceText& function, const SourceText& source) {
+  std::vector<std::string_view> named;
+  const auto has_text = [&](const Tokens& tokens, TokenRange range) {
+    for (At i = range.begin; i < range.end; ++i) {
+      if (tokens.is_text(i) && is_result(tokens, i)) return true;
+      if (tokens.is(i, {"why", "neverTwo", "String", "join", "stringify", "name"})) return true;
+      if (tokens.is_word(i)) named.push_back(tokens[i].text);
+    }
+    return false;
+  };
+  const Tokens own(function);
+  if (has_text(own, {0, own.size()})) return true;
+  const Tokens all(source);
+  auto unseen = definitions_in(all);
+  while (!named.empty()) {
+    const auto found = unseen.equal_range(named.back());
+    named.pop_back();
+    for (auto at = found.first; at != found.second; ++at) {
+      if (has_text(all, at->second)) return true;
+    }
+    unseen.erase(found.first, found.second);
+  }
+  return false;
+}
+
+std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
+  const Tokens tokens(source);
+  const SeenNodes seen(tokens);
+  const auto is_field = [&](TokenRange operand) {
+    return operand.end - operand.begin >= 3 && tokens.is_word(operand.end - 1);
+  };
+  std::vector<std::size_t> offsets;
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is(i, {"=", "!"}) || !tokens.is(i + 1, {"="}) || tokens.is(i - 1, {"=", "!"}))
+      continue;
+    const TokenRange left = operand_before(tokens, i);
+    const TokenRange right = operand_after(tokens, i + (tokens.is(i + 2, {"="}) ? 3 : 2));
+    if ((is_field(left) && seen.has(right)) || (is_field(right) && seen.has(left)))
+      offsets.push_back(tokens[i].begin);
+  }
+  return offsets;
+}
+
+}  // namespace netsplit::script

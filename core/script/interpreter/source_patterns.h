@@ -1,0 +1,27 @@
+// What a script's tokens suggest about its meaning. These are heuristics for warnings: when in
+// doubt, each answers so that no warning is given.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/script/interpreter/source_text.h"
+
+namespace netsplit::script {
+
+// The names that the script gives to a field somewhere, in an object literal or an assignment.
+std::set<std::string, std::less<>> written_fields(const SourceText& source);
+
+// The names of the fields that the script changes in place, as in `round.votes++`.
+std::set<std::string, std::less<>> changed_fields(const SourceText& source);
+
+// Whether the function, or a part of `source` that it names, may compute a sentence.
+bool may_return_text(const SourceText& function, const SourceText& source);
+
+// The offsets of the comparisons between a field and a node as `world` shows it. They never match.
+std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
+
+}  // namespace netsplit::script

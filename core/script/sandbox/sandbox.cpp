@@ -1,0 +1,88 @@
+#include "core/script/sandbox/sandbox.h"
+
+#include <atomic>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+#include "core/scenario/registry.h"
+#include "core/script/engine/script_protocols.h"
+#include "core/script/sandbox/child_process.h"
+#include "core/script/sandbox/untrusted_interpreter.h"
+#include "core/script/wire/interpreter_service.h"
+#include "core/script/wire/remote_interpreter.h"
+
+namespace netsplit::script {
+namespace {
+
+using FrameKind = FrameSocket::Kind;
+
+std::atomic<bool> has_seen_link_code{false};
+
+// Returns the child's answer, or nothing when the child is gone.
+std::optional<std::string> call_child(ChildProcess& child, std::string_view call) {
+  bool connected = child.send(FrameKind::call, call);
+  while (connected) {
+    std::optional<FrameSocket::Frame> frame = child.receive();
+    if (!frame) break;
+    if (frame->kind == FrameKind::answer) return std::move(frame->bytes);
+    connected = child.send(FrameKind::answer, answer_interpreter(frame->bytes));
+  }
+  return std::nullopt;
+}
+
+// A child that has crashed is replaced for the next call.
+Channel channel_to(std::shared_ptr<ChildProcess> child) {
+  return [child = std::move(child)](std::string_view call) mutable {
+    if (child == nullptr) {
+      Result<std::unique_ptr<ChildProcess>> started = ChildProcess::start();
+      if (!started) return std::string();
+      child = std::move(started).value();
+    }
+    std::optional<std::string> answer = call_child(*child, call);
+    if (!answer) child.reset();
+    return std::move(answer).value_or("");
+  };
+}
+
+Interpreter::OrFault read_script(std::string_view source) {
+  if (!has_seen_link_code) return Interpreter::read(source);
+  const char* trust = std::getenv("NETSPLIT_TRUST_LINKS");
+  if (trust != nullptr && std::string_view(trust) == "1") return Interpreter::read(source);
+  Result<std::unique_ptr<ChildProcess>> child = ChildProcess::start();
+  if (!child) {
+    return Fault{0, 0,
+                 "code from a link runs in a sandbox, which cannot be started here (" +
+                     child.error() + "); if you trust the link, set NETSPLIT_TRUST_LINKS=1"};
+  }
+  Interpreter::OrFault read = read_remotely(channel_to(std::move(child).value()), source);
+  return read.index() == 0 ? untrusted(std::get<0>(std::move(read))) : std::move(read);
+}
+
+}  // namespace
+
+void serve_if_sandbox(int count, char** words) {
+  if (count != 2 || words[1] != sandbox_argument) return;
+  FrameSocket parent(child_descriptor);
+  const Status dropped = drop_rights();
+  if (!parent.send(FrameKind::answer, dropped ? "" : dropped.error()) || !dropped) std::_Exit(2);
+  const auto exchange = [&](FrameKind kind, std::string_view bytes) {
+    std::optional<FrameSocket::Frame> next;
+    if (parent.send(kind, bytes)) next = parent.receive();
+    if (!next) std::_Exit(0);
+    return std::move(next->bytes);
+  };
+  InterpreterService service(
+      [&](std::string_view callback) { return exchange(FrameKind::callback, callback); });
+  std::optional<FrameSocket::Frame> first = parent.receive();
+  if (!first) std::_Exit(0);
+  for (std::string call = std::move(first->bytes);;)
+    call = exchange(FrameKind::answer, service.answer(call));
+}
+
+void run_scripts_with_sandbox() {
+  before_code_from_links([] { has_seen_link_code = true; });
+  run_scripts(read_script);
+}
+
+}  // namespace netsplit::script

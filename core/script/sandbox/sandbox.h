@@ -1,0 +1,15 @@
+// Runs code from share links in a child process that can use neither files nor the network, so
+// that a memory-safety bug in QuickJS does not hand the machine to whoever wrote the link.
+// The child is this same program, started again. docs/limits.md says what is covered.
+#pragma once
+
+namespace netsplit::script {
+
+// The first thing for `main` to call. In the child it serves the parent and never returns.
+void serve_if_sandbox(int count, char** words);
+
+// As run_scripts. Once a link with code has been opened, every script that is read afterwards runs
+// in the sandbox, because it may be an edited copy of that code.
+void run_scripts_with_sandbox();
+
+}  // namespace netsplit::script

@@ -1,0 +1,76 @@
+# Claims and fault models in checks and sweeps.   fault_model_test.sh PROGRAM
+# shellcheck shell=bash disable=SC2154  # prelude.sh sets $work and $failures
+netsplit=$1
+scripts=$(dirname "$0")/verdicts
+# shellcheck source=/dev/null
+. "$(dirname "$0")/prelude.sh"
+
+expect 0 check "$scripts/crash-any-node.js" --crashes 2
+prints "intact (always): holds"
+prints "Model     crash (only worker)"
+expect 1 check "$scripts/crash-any-node.js" --ignore-model
+expect 0 sweep "$scripts/crash-any-node.js" --count 1000
+prints "intact: violated in 0 inside the fault model, and in "
+expect 1 sweep "$scripts/crash-any-node.js" --count 1000 --ignore-model
+prints " --ignore-model --seeds "
+expect 3 sweep "$scripts/crash-any-node.js" --count 100 --faults clock_step
+prints "no seed is inside the fault model"
+
+# A check explores the faults that the model names, within its bounds.
+two_down() {
+  cat >"$work/two.js" <<END
+export class Peer {}
+export const always = { quorum: (world) => world.all(Peer).filter((peer) => peer.condition === "down").length > 1 && "Two are down." };
+export const scenario = { nodes: { p: [Peer, 3] }, faultModel: { crash: $1 } };
+END
+}
+two_down '{ maxCount: 2 }'
+expect 1 check "$work/two.js"
+expect 0 check "$work/two.js" --crashes 1
+two_down '{ maxCount: 3, maxAtOnce: 1 }'
+expect 0 check "$work/two.js"
+prints "3 crashes"
+two_down '{ maxCount: 2, nodes: ["p1", "p3"] }'
+expect 1 check "$work/two.js" --symmetry
+prints "p1 and p3 are interchangeable"
+two_down '{ nodes: ["p4"] }'
+expect 2 check "$work/two.js"
+notes 'fault_model.crash.nodes[0]: there is no node "p4"'
+
+# An unclaimed property is reported, and fails nothing.
+expect 0 sweep anti-entropy --count 200
+prints "(not claimed)"
+expect 1 sweep anti-entropy --count 200 --property fresh_reads
+sed 's/expect: .*/claims: ["noFault"],/' "$scripts/holds-in-time.js" >"$work/unclaimed.js"
+expect 0 check "$work/unclaimed.js"
+prints "violated, but not claimed"
+sed 's/expect: .*/claims: ["onse"],/' "$scripts/holds-in-time.js" >"$work/unclaimed.js"
+expect 2 run "$work/unclaimed.js"
+notes 'claims: there is no property "onse"; did you mean "once"?'
+
+# Shards merge to the same counts, and a file from before the model continues without it.
+for shard in 1 2; do
+  expect 0 sweep fallacy-latency-batched --count 400 --shard "$shard/2" --out "$work/$shard.jsonl"
+done
+expect 0 sweep fallacy-latency-batched --count 400 --out "$work/whole.jsonl"
+inside=$(grep " outside (" "$work/out")
+expect 0 merge "$work/1.jsonl" "$work/2.jsonl" --out "$work/merged.jsonl"
+prints "$inside"
+cmp -s "$work/whole.jsonl" "$work/merged.jsonl" || fail "shards merge into the whole sweep's file"
+expect 1 sweep fallacy-latency-batched --count 400 --ignore-model --out "$work/old.jsonl"
+head -n 90 "$work/old.jsonl" >"$work/resumed.jsonl"
+expect 1 sweep fallacy-latency-batched --count 400 --out "$work/resumed.jsonl" --resume
+notes "continues without them"
+cmp -s "$work/old.jsonl" "$work/resumed.jsonl" || fail "an earlier sweep file resumes as it began"
+
+expect 0 show fallacy-latency-batched
+prints "An outage or a delay makes a response late"
+
+# A checkpoint from before the model is kept, and the check restarts.
+sed 's/"down"/"paused"/' "$scripts/crash-any-node.js" >"$work/unbroken.js"
+expect 3 check "$work/unbroken.js" --ignore-model --states 1 --save "$work/kept"
+expect 0 check "$work/unbroken.js" --save "$work/kept" --resume
+notes "it is kept as $work/kept.old"
+
+[ "$failures" = 0 ] && echo "all as expected"
+exit "$((failures > 0))"

@@ -1,0 +1,71 @@
+# Warnings, predicates, console.log and regression files.   warnings_test.sh PROGRAM
+# shellcheck shell=bash disable=SC2154  # prelude.sh sets $work and $failures
+netsplit=$1
+scripts=$(dirname "$0")/verdicts
+# shellcheck source=/dev/null
+. "$(dirname "$0")/prelude.sh"
+
+for command in run check "sweep --count 10"; do
+  # shellcheck disable=SC2086  # a command with its options
+  expect 0 $command "$scripts/silent-typos.js"
+  notes "line 2, column 14: Client has no method for the message Lost"
+  notes "line 12, column 21: this reads the field trem, which was not sent and is undefined: did you mean term?"
+  notes "line 13, column 17: a node has only a name and an id"
+  notes "line 14, column 3: Generator is a generator"
+  notes "line 19, column 49: this compares a field with a node's whole state"
+  # shellcheck disable=SC2086
+  expect 1 $command "$scripts/silent-typos.js" --strict
+done
+expect 0 run "$scripts/silent-alias.js"
+notes "line 6, column 3: Leader.rounds[…] and Leader.current are one object"
+expect 0 run "$scripts/eventually-false.js"
+notes "line 3, column 39: the property finished returns false"
+expect 0 run "$scripts/message-field-hidden.js"
+notes 'hides the field "from" of Transfer'
+expect 1 run "$scripts/silent-alias.js" "$scripts/chatty.js" --strict --junit "$work/v.xml"
+prints "2 scenarios, 1 not as expected"
+grep -qF 'failures="1"' "$work/v.xml" || fail "--strict fails in JUnit too"
+
+# Correct scripts get none.
+expect 0 run --all --strict
+expect 0 check "$scripts/chatty.js" --strict
+prints "served (finally): holds"
+for twin in lease_lock two_phase_commit raft gossip; do
+  expect 0 new "$work/$twin.js" --from "$twin"
+  "$netsplit" sweep "$work/$twin.js" --count 10 >"$work/out" 2>"$work/err"
+  [ ! -s "$work/err" ] || fail "the twin of $twin gets no warning"
+done
+
+# A predicate that stays false is a violation.
+sed 's/finished: \(.*\) };/finished: { holds: \1 } };/' "$scripts/eventually-false.js" >"$work/predicate.js"
+for command in run check sweep; do
+  expect 1 "$command" "$work/predicate.js"
+  prints "The predicate finished is false."
+done
+
+# Output appears at its event, and changes nothing in the run.
+expect 0 run "$scripts/chatty.js" --strict
+grep -A1 "is asked to go" "$work/out" | grep -qF '> asking server {ids: Set {1}, byNode: Map {client => 3}}' ||
+  fail "console.log prints below its event"
+hash=$(grep '^Trace' "$work/out")
+grep -v console.log "$scripts/chatty.js" >"$work/quiet.js"
+expect 0 run "$work/quiet.js"
+prints "$hash"
+expect 0 run "$scripts/chatty.js" --trace -
+prints '"output":"asking server'
+
+# A regression file fails until the protocol's file is fixed.
+mkdir "$work/regressions"
+sed '/expect:/d' "$scripts/holds-in-time.js" >"$work/mine.js"
+expect 1 check "$work/mine.js" --out "$work/regressions/checked.json" --regression
+expect 0 shrink "$work/mine.js" --out "$work/regressions/shrunk.json" --regression
+grep -qF '"file": "../mine.js"' "$work/regressions/checked.json" || fail "the file names the protocol"
+expect 1 run "$work/regressions"
+prints "2 scenarios, 2 not as expected"
+sed -i.before 's/this.taken++/this.taken = 1/' "$work/mine.js"
+expect 0 run "$work/regressions"
+expect 2 check lock-gc-pause --out "$work/x.json" --regression
+notes "expected a scenario whose protocol is a JavaScript file"
+
+[ "$failures" = 0 ] && echo "all as expected"
+exit "$((failures > 0))"
