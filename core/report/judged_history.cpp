@@ -107,6 +107,8 @@ Result<check::TransactionHistory> transactions_after(const std::string& initial,
   return check::transactions_of(extended);
 }
 
+constexpr const char* no_success = "no operation succeeded";
+
 template <class Operations>
 bool nothing_succeeded(const Operations& operations) {
   return std::none_of(operations.begin(), operations.end(),
@@ -141,6 +143,7 @@ Status judge_by_findings(JudgedHistory& judged, const check::RecordedHistory& re
     judged.findings.insert(judged.findings.end(), judged.delays.begin(), judged.delays.end());
     judged.delays.clear();
   }
+  if (judged.findings.empty()) judged.untested = std::move(judgement.value().untested);
   judged.ruling = judged.findings.empty() ? Ruling::linearizable : Ruling::not_linearizable;
   return Done{};
 }
@@ -171,8 +174,8 @@ JudgedHistory judge_object(check::History history, const std::string& source,
   left.bytes_max -= static_cast<std::int64_t>(history.operations.size() *
                                               (sizeof(check::HistoryOperation) + sizeof(int)));
   judged.judgement = check::judge(history, left);
-  judged.nothing_succeeded = nothing_succeeded(history.operations);
-  if (judged.nothing_succeeded) judged.judgement.ruling = Ruling::unknown;
+  if (nothing_succeeded(history.operations)) judged.untested = no_success;
+  if (!judged.untested.empty()) judged.judgement.ruling = Ruling::unknown;
   judged.ruling = judged.judgement.ruling;
   if (judged.ruling == Ruling::not_linearizable)
     judged.first_value = check::first_value_that_fits(history, judged.judgement, left);
@@ -255,8 +258,8 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
                           ? judge_levels(judged, file.recorded, question.initial)
                           : judge_by_findings(judged, file.recorded, file.workload);
   if (!done) return Error{done.error()};
-  judged.nothing_succeeded = nothing_succeeded(file.recorded.operations);
-  if (judged.nothing_succeeded) judged.ruling = Ruling::unknown;
+  if (nothing_succeeded(file.recorded.operations)) judged.untested = no_success;
+  if (!judged.untested.empty()) judged.ruling = Ruling::unknown;
   judged.faults = file.recorded.faults;
   judged.recorded = std::move(file.recorded);
   return judged;

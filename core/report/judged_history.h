@@ -30,7 +30,7 @@ struct JudgedHistory {
   std::string model;
   std::size_t operations = 0;
   check::Ruling ruling{};
-  bool nothing_succeeded = false;  // the ruling is then unknown
+  std::string untested;  // why the history shows nothing; the ruling is then unknown
   // Things that the test broke meanwhile.
   std::vector<check::RecordedFault> faults;
   // Of an object that clients share.

@@ -180,8 +180,8 @@ std::string judged_text(const JudgedHistory& judged, bool with_order) {
          (judged.history ? " on a " + check::object_in_words(*judged.history)
                          : ", judged as " + judged.model) +
          "\n\n" +
-         (judged.nothing_succeeded
-              ? "Unknown: no operation succeeded, so the history shows nothing.\n"
+         (!judged.untested.empty()
+              ? "Unknown: " + judged.untested + ", so the history shows nothing.\n"
           : judged.history ? object_text(judged, with_order)
                            : findings_text(judged));
 }

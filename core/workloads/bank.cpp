@@ -53,6 +53,7 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
     }
   }
   if (total) judgement.facts.push_back("The first read adds up to " + std::to_string(*total) + ".");
+  if (!total) judgement.untested = "no read succeeded";
   return judgement;
 }
 

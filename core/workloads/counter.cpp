@@ -142,8 +142,10 @@ Result<WorkloadJudgement> CounterJudge::run() {
     for (Sums* sums : {&count.begun[0], &count.begun[1], &count.over[0], &count.over[1]})
       sums->seal();
   }
+  judgement_.untested = "no read succeeded";
   for (const RecordedOperation& one : history_.operations) {
     if (history_.function_of(one) != "read" || one.outcome != Outcome::ok) continue;
+    judgement_.untested.clear();
     const Status looked = look_at_read(one);
     if (!looked) return Error{looked.error()};
   }

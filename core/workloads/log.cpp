@@ -1,13 +1,18 @@
 // Logs as Kafka's: messages are sent to keys and get offsets, and are polled in their order
 // (jepsen.tests.kafka). An offset has one message, and a message one offset. Some client must poll
-// each acknowledged message. A client's polls go forward without gaps while it is assigned the key.
+// each acknowledged message. A client's sends and polls go forward, the polls without gaps, while
+// it is assigned the key. Only committed messages are polled.
+//
+// Kafka does not isolate the sends of transactions from each other, so interleaved sends and
+// cycles through the order of sends are not anomalies.
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "core/transactions/dependency_graph.h"
+#include "core/workloads/log_operations.h"
 #include "core/workloads/workload_judge.h"
 
 namespace netsplit::check {
@@ -15,33 +20,51 @@ namespace {
 
 struct LoggedMessage {
   std::string value;
-  const RecordedOperation* sent = nullptr;
-  const RecordedOperation* polled = nullptr;
+  const RecordedOperation* witness = nullptr;
 };
+
+// What the history says about one value of one key.
+struct MessageFacts {
+  const LogOperation* sender = nullptr;
+  std::optional<std::int64_t> offset;
+  bool polled = false;  // by an operation that succeeded
+};
+
+using Positions = std::map<std::string, std::int64_t>;  // the last offset, by key
+
+struct LogClient {
+  Positions sent;
+  Positions polled;
+  bool subscribed = false;  // a rebalance may then move its positions between two operations
+};
+
+bool succeeded(const LogOperation& operation) { return operation.recorded->outcome == Outcome::ok; }
 
 class LogJudge {
  public:
-  explicit LogJudge(const RecordedHistory& history) : history_(history) {}
-  Result<WorkloadJudgement> run();
+  LogJudge(const RecordedHistory& history, std::vector<LogOperation> operations)
+      : history_(history), operations_(std::move(operations)) {}
+  WorkloadJudgement run();
 
  private:
   using Log = std::map<std::int64_t, LoggedMessage>;  // by offset
-  void meet(const std::string& key, const Datum& offset, const Datum& value,
-            const RecordedOperation& by, bool polled);
-  void follow(const std::string& key, const Datum& messages, const RecordedOperation& by);
-  void keep_positions(std::int32_t client, const std::vector<Datum>& keys);
+  MessageFacts& facts_of(const LogRecord& record) { return facts_[{record.key, record.value}]; }
+  bool committed(const LogOperation& operation);
+  void meet(const LogRecord& record, const LogOperation& by);
+  void check_sender(const LogRecord& polled, const LogOperation& by);
+  void follow_poll(Positions& positions, const LogRecord& polled, const LogOperation& by);
+  void follow_send(Positions& positions, const LogRecord& sent, const LogOperation& by);
+  void follow(const LogOperation& operation);
   void look_for_lost();
+  void look_for_cycles();
   void violated(const char* name, const std::string& sentence,
                 const std::vector<const RecordedOperation*>& by);
-  // The parts of a transaction, [:send key [offset value]] or [:poll {key [[offset value] …]}].
-  template <class Visit>
-  Status for_each_part(Visit visit);
 
   const RecordedHistory& history_;
+  std::vector<LogOperation> operations_;
   std::map<std::string, Log> logs_;
-  std::map<std::pair<std::string, std::string>, std::int64_t> offsets_;  // by key and value
-  std::set<std::pair<std::string, std::string>> failed_;
-  std::map<std::pair<std::int32_t, std::string>, std::int64_t> last_;  // by client and key
+  std::map<std::pair<std::string, std::string>, MessageFacts> facts_;  // by key and value
+  std::map<std::int32_t, LogClient> clients_;
   WorkloadJudgement judgement_;
 };
 
@@ -57,156 +80,201 @@ void LogJudge::violated(const char* name, const std::string& sentence,
   add_case(judgement_.violations, name, sentence, std::move(steps), std::move(lines));
 }
 
-void LogJudge::meet(const std::string& key, const Datum& offset, const Datum& value,
-                    const RecordedOperation& by, bool polled) {
-  if (offset.kind != Datum::Kind::integer) return;
-  const std::string name = written(value);
-  const std::string place = "offset " + std::to_string(offset.integer) + " of key " + key;
-  LoggedMessage& message = logs_[key][offset.integer];
-  const RecordedOperation* known = message.polled != nullptr ? message.polled : message.sent;
-  if (known != nullptr && message.value != name) {
-    violated("inconsistent-offset", place + " held both " + message.value + " and " + name + ".",
-             {known, &by});
-  }
-  message.value = name;
-  (polled ? message.polled : message.sent) = &by;
-  const auto [at, fresh] = offsets_.try_emplace({key, name}, offset.integer);
-  if (!fresh && at->second != offset.integer) {
-    const LoggedMessage& other = logs_[key][at->second];
-    violated("duplicate",
-             name + " stands in key " + key + " at offsets " + std::to_string(at->second) +
-                 " and " + std::to_string(offset.integer) + ".",
-             {other.polled != nullptr ? other.polled : other.sent, &by});
-  }
-  if (polled && failed_.contains({key, name}))
-    violated("aborted-read", name + " was polled from key " + key + ", and its sending had failed.",
-             {&by});
+// An indeterminate transaction has committed as a whole if one of its messages was polled.
+bool LogJudge::committed(const LogOperation& operation) {
+  if (operation.recorded->outcome != Outcome::unknown) return succeeded(operation);
+  return std::any_of(operation.sends.begin(), operation.sends.end(),
+                     [&](const LogRecord& sent) { return facts_of(sent).polled; });
 }
 
-// A client's polls of one key, in their order.
-void LogJudge::follow(const std::string& key, const Datum& messages, const RecordedOperation& by) {
-  for (const Datum& pair : messages.items) {
-    if (pair.items.empty() || pair.items[0].kind != Datum::Kind::integer) continue;
-    const std::int64_t offset = pair.items[0].integer;
-    const auto [at, fresh] = last_.try_emplace({by.client, key}, offset);
-    if (fresh) continue;
-    const std::int64_t last = std::exchange(at->second, offset);
-    if (offset <= last) {
-      violated("nonmonotonic-poll",
-               "A client polled offset " + std::to_string(offset) + " of key " + key + " after " +
-                   std::to_string(last) + ".",
-               {&by});
-      continue;
-    }
-    const Log& log = logs_[key];
-    const auto between = log.upper_bound(last);
-    if (between == log.end() || between->first >= offset) continue;
-    const LoggedMessage& skipped = between->second;
-    violated("poll-skip",
-             "A client went from offset " + std::to_string(last) + " of key " + key + " to " +
-                 std::to_string(offset) + " and left out " + skipped.value + " at " +
-                 std::to_string(between->first) + ".",
-             {skipped.polled != nullptr ? skipped.polled : skipped.sent, &by});
+void LogJudge::meet(const LogRecord& record, const LogOperation& by) {
+  if (!record.offset) return;
+  Log& log = logs_[record.key];
+  LoggedMessage& message = log[*record.offset];
+  if (message.witness != nullptr && message.value != record.value) {
+    violated("inconsistent-offset",
+             "offset " + std::to_string(*record.offset) + " of key " + record.key + " held both " +
+                 message.value + " and " + record.value + ".",
+             {message.witness, by.recorded});
+  }
+  message = {record.value, by.recorded};
+  std::optional<std::int64_t>& known = facts_of(record).offset;
+  if (!known) known = record.offset;
+  if (*known == *record.offset) return;
+  violated("duplicate",
+           record.value + " stands in key " + record.key + " at offsets " + std::to_string(*known) +
+               " and " + std::to_string(*record.offset) + ".",
+           {log[*known].witness, by.recorded});
+}
+
+void LogJudge::check_sender(const LogRecord& polled, const LogOperation& by) {
+  const LogOperation* sender = facts_of(polled).sender;
+  if (sender == nullptr) return;
+  const std::string what = polled.value + " was polled from key " + polled.key;
+  if (sender->recorded->outcome == Outcome::failed) {
+    violated("aborted-read", what + ", and its sending had failed.",
+             {sender->recorded, by.recorded});
+  } else if (sender == &by) {
+    violated("precommitted-read", what + " before the transaction that sent it committed.",
+             {by.recorded});
   }
 }
 
-// A client keeps its position in the keys that stay assigned to it, and forgets the others.
-void LogJudge::keep_positions(std::int32_t client, const std::vector<Datum>& keys) {
-  std::set<std::string> kept;
-  for (const Datum& key : keys) kept.insert(written(key));
-  auto at = last_.lower_bound({client, std::string()});
-  while (at != last_.end() && at->first.first == client)
-    at = kept.contains(at->first.second) ? std::next(at) : last_.erase(at);
+void LogJudge::follow_poll(Positions& positions, const LogRecord& polled, const LogOperation& by) {
+  const std::int64_t offset = polled.offset.value_or(0);
+  const auto [at, fresh] = positions.try_emplace(polled.key, offset);
+  if (fresh) return;
+  const std::int64_t last = std::exchange(at->second, offset);
+  if (offset <= last) {
+    violated("nonmonotonic-poll",
+             "A client polled offset " + std::to_string(offset) + " of key " + polled.key +
+                 " after " + std::to_string(last) + ".",
+             {by.recorded});
+    return;
+  }
+  const Log& log = logs_[polled.key];
+  const auto between = log.upper_bound(last);
+  if (between == log.end() || between->first >= offset) return;
+  violated("poll-skip",
+           "A client went from offset " + std::to_string(last) + " of key " + polled.key + " to " +
+               std::to_string(offset) + " and left out " + between->second.value + " at " +
+               std::to_string(between->first) + ".",
+           {between->second.witness, by.recorded});
+}
+
+void LogJudge::follow_send(Positions& positions, const LogRecord& sent, const LogOperation& by) {
+  const std::optional<std::int64_t> offset = sent.offset ? sent.offset : facts_of(sent).offset;
+  if (!offset) return;
+  const auto [at, fresh] = positions.try_emplace(sent.key, *offset);
+  const std::int64_t last = std::exchange(at->second, *offset);
+  if (!fresh && *offset <= last) {
+    violated("nonmonotonic-send",
+             "A client sent " + sent.value + " to key " + sent.key + " and got offset " +
+                 std::to_string(*offset) + ", after an earlier send got offset " +
+                 std::to_string(last) + ".",
+             {logs_[sent.key][last].witness, by.recorded});
+  }
+}
+
+void LogJudge::follow(const LogOperation& operation) {
+  LogClient& client = clients_[operation.recorded->client];
+  const std::string& function = history_.function_of(*operation.recorded);
+  if (function == "assign" || function == "subscribe") {
+    if (operation.recorded->outcome == Outcome::failed) return;
+    // A client keeps its position in the keys that stay assigned to it, and forgets the others.
+    const std::set<std::string> kept(operation.keys.begin(), operation.keys.end());
+    for (Positions* positions : {&client.sent, &client.polled})
+      std::erase_if(*positions, [&](const auto& entry) { return !kept.contains(entry.first); });
+    client.subscribed = function == "subscribe";
+    return;
+  }
+  if (client.subscribed) client.polled.clear();
+  if (operation.polls.empty() && !committed(operation)) return;
+  // An aborted transaction rewinds the polls. An indeterminate send may be overtaken by later ones.
+  LogClient unconfirmed;
+  if (!succeeded(operation)) unconfirmed = client;
+  LogClient& moved = succeeded(operation) ? client : unconfirmed;
+  for (const LogRecord& polled : operation.polls) follow_poll(moved.polled, polled, operation);
+  if (!committed(operation)) return;
+  for (const LogRecord& sent : operation.sends) follow_send(moved.sent, sent, operation);
 }
 
 void LogJudge::look_for_lost() {
-  for (const auto& [key, log] : logs_) {
-    std::int64_t highest = -1;
-    const RecordedOperation* highest_poll = nullptr;
-    for (const auto& [offset, message] : log) {
-      if (message.polled == nullptr) continue;
-      highest = offset;
-      highest_poll = message.polled;
+  std::map<std::string, std::pair<std::int64_t, const RecordedOperation*>> highest;  // by key
+  for (const LogOperation& operation : operations_) {
+    if (!succeeded(operation)) continue;
+    for (const LogRecord& polled : operation.polls) {
+      auto& [offset, by] = highest[polled.key];
+      if (by != nullptr && polled.offset <= offset) continue;
+      offset = polled.offset.value_or(0);
+      by = operation.recorded;
     }
-    for (const auto& [offset, message] : log) {
-      if (message.polled != nullptr) continue;
-      if (offset > highest) {
+  }
+  if (highest.empty()) judgement_.untested = "no poll returned a message";
+  for (const LogOperation& operation : operations_) {
+    if (!committed(operation)) continue;
+    for (const LogRecord& sent : operation.sends) {
+      const MessageFacts& facts = facts_of(sent);
+      if (facts.polled) continue;
+      const auto last = highest.find(sent.key);
+      if (facts.offset && last != highest.end() && *facts.offset < last->second.first) {
+        violated("lost-write",
+                 sent.value + " was sent to key " + sent.key + " and got offset " +
+                     std::to_string(*facts.offset) + "; offset " +
+                     std::to_string(last->second.first) +
+                     " was polled, and nobody ever polled this one.",
+                 {operation.recorded, last->second.second});
+      } else if (succeeded(operation)) {
         violated("unseen",
-                 message.value + " was sent to key " + key +
+                 sent.value + " was sent to key " + sent.key +
                      " and acknowledged, but no client ever polled it.",
-                 {message.sent});
-        continue;
+                 {operation.recorded});
       }
-      violated("lost-write",
-               message.value + " was sent to key " + key + " and got offset " +
-                   std::to_string(offset) + "; offset " + std::to_string(highest) +
-                   " was polled, and nobody ever polled this one.",
-               {message.sent, highest_poll});
     }
   }
 }
 
-template <class Visit>
-Status LogJudge::for_each_part(Visit visit) {
-  for (const RecordedOperation& one : history_.operations) {
-    const bool known = one.outcome == Outcome::ok;
-    const Result<Datum> value =
-        known ? history_.value(one.answered, one.answer_line) : history_.value(one.asked, one.line);
-    if (!value) return Error{value.error()};
-    visit(one, value.value());
-  }
-  return Done{};
-}
-
-Result<WorkloadJudgement> LogJudge::run() {
-  const auto is = [](const Datum& part, const char* name) {
-    return !part.items.empty() && part.items[0].is_name() && part.items[0].text == name;
+// Adya's G1c: each transaction of a cycle polled a message of the one before it.
+void LogJudge::look_for_cycles() {
+  const auto index = [&](const LogOperation* operation) {
+    return static_cast<std::int32_t>(operation - operations_.data());
   };
-  const Status failures = for_each_part([&](const RecordedOperation& one, const Datum& value) {
-    if (one.outcome != Outcome::failed) return;
-    for (const Datum& part : value.items) {
-      if (is(part, "send") && part.items.size() == 3)
-        failed_.emplace(written(part.items[1]), written(part.items[2]));
+  DependencyGraph graph(static_cast<std::int32_t>(operations_.size()));
+  for (const LogOperation& operation : operations_) {
+    if (!succeeded(operation)) continue;
+    for (const LogRecord& polled : operation.polls) {
+      if (const LogOperation* sender = facts_of(polled).sender)
+        graph.add({index(sender), index(&operation), write_read});
     }
-  });
-  if (!failures) return Error{failures.error()};
-  const Status meetings = for_each_part([&](const RecordedOperation& one, const Datum& value) {
-    if (one.outcome != Outcome::ok) return;
-    for (const Datum& part : value.items) {
-      if (is(part, "send") && part.items.size() == 3 && part.items[2].is_list_of(2))
-        meet(written(part.items[1]), part.items[2].items[0], part.items[2].items[1], one, false);
-      if (!is(part, "poll") || part.items.size() != 2) continue;
-      const std::vector<Datum>& polled = part.items[1].items;
-      for (std::size_t i = 0; i + 1 < polled.size(); i += 2) {
-        for (const Datum& pair : polled[i + 1].items) {
-          if (pair.is_list_of(2)) meet(written(polled[i]), pair.items[0], pair.items[1], one, true);
-        }
-      }
+  }
+  graph.seal();
+  const std::vector<std::int32_t> components = graph.components(write_read);
+  CycleSearch search(graph);
+  std::set<std::int32_t> reported;
+  for (const DependencyEdge& edge : graph.edges()) {
+    const std::int32_t component = components[static_cast<std::size_t>(edge.from)];
+    if (component != components[static_cast<std::size_t>(edge.to)]) continue;
+    if (!reported.insert(component).second) continue;
+    std::vector<const RecordedOperation*> cycle;
+    for (const DependencyEdge& step : search.through(edge, write_read, false, components))
+      cycle.push_back(operations_[static_cast<std::size_t>(step.from)].recorded);
+    violated("G1c", "These transactions polled each other's messages, so none committed first.",
+             cycle);
+  }
+}
+
+WorkloadJudgement LogJudge::run() {
+  for (const LogOperation& operation : operations_) {
+    for (const LogRecord& sent : operation.sends) {
+      // A client may retry a failed send with the same value.
+      const LogOperation*& sender = facts_of(sent).sender;
+      if (sender == nullptr || sender->recorded->outcome == Outcome::failed) sender = &operation;
     }
-  });
-  if (!meetings) return Error{meetings.error()};
-  const Status polls = for_each_part([&](const RecordedOperation& one, const Datum& value) {
-    const std::string& function = history_.function_of(one);
-    if (function == "subscribe") keep_positions(one.client, {});
-    if (function == "assign" && one.outcome != Outcome::failed)
-      keep_positions(one.client, value.items);
-    if (one.outcome != Outcome::ok) return;
-    for (const Datum& part : value.items) {
-      if (!is(part, "poll") || part.items.size() != 2) continue;
-      const std::vector<Datum>& polled = part.items[1].items;
-      for (std::size_t i = 0; i + 1 < polled.size(); i += 2)
-        follow(written(polled[i]), polled[i + 1], one);
+    if (!succeeded(operation)) continue;
+    for (const LogRecord& polled : operation.polls) facts_of(polled).polled = true;
+  }
+  for (const LogOperation& operation : operations_) {
+    if (committed(operation)) {
+      for (const LogRecord& sent : operation.sends) meet(sent, operation);
     }
-  });
-  if (!polls) return Error{polls.error()};
+    // A poll must return correct offsets whether or not its transaction commits.
+    for (const LogRecord& polled : operation.polls) {
+      meet(polled, operation);
+      if (succeeded(operation)) check_sender(polled, operation);
+    }
+  }
+  for (const LogOperation& operation : operations_) follow(operation);
   look_for_lost();
+  look_for_cycles();
   return std::move(judgement_);
 }
 
 }  // namespace
 
 Result<WorkloadJudgement> judge_log(const RecordedHistory& history) {
-  return LogJudge(history).run();
+  Result<std::vector<LogOperation>> operations = log_operations(history);
+  if (!operations) return Error{operations.error()};
+  return LogJudge(history, std::move(operations).value()).run();
 }
 
 }  // namespace netsplit::check

@@ -232,9 +232,12 @@ Result<WorkloadJudgement> SetJudge::run() {
     const Status looked = look_at_read(i);
     if (!looked) return Error{looked.error()};
   }
+  judgement_.untested = "no read came late enough to show an element";
   for (const auto& [key, elements] : sets_) {
-    for (const auto& [name, element] : elements)
+    for (const auto& [name, element] : elements) {
       judge(!key.empty() ? name + " (key " + key + ")" : name, element);
+      if (element.last_present >= 0 || element.last_read >= 0) judgement_.untested.clear();
+    }
   }
   judgement_.facts.push_back(counted(added_, "element was", "elements were") + " added, " +
                              counted(reads.size(), "read", "reads") + " looked; " +

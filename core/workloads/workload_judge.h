@@ -17,6 +17,8 @@ struct WorkloadJudgement {
   // What is allowed where nobody promised that it is seen at once: stale reads.
   std::vector<HistoryFinding> delays;
   std::vector<std::string> facts;  // "12 elements were added, 3 were never read"
+  // Why the history could not have shown a violation; without one, the ruling is then unknown.
+  std::string untested;
 };
 
 // Requires: a workload that is neither an object's nor one of transactions. Errors: a value that is

@@ -5,41 +5,10 @@
 #include <vector>
 
 #include "core/report/judged_history.h"
+#include "tests/core/history_lines.h"
 
 namespace netsplit::test::history_edge_cases_test {
 namespace {
-
-// Each line is "PROCESS TYPE FUNCTION VALUE", and may end in further keys.
-std::string edn(const std::vector<std::string>& lines) {
-  std::string text;
-  for (const std::string& line : lines) {
-    const std::size_t first = line.find(' ');
-    const std::size_t second = line.find(' ', first + 1);
-    const std::size_t third = line.find(' ', second + 1);
-    text += "{:process " + line.substr(0, first) +
-            " :type :" + line.substr(first + 1, second - first - 1) +
-            " :f :" + line.substr(second + 1, third - second - 1) + " :value" + line.substr(third) +
-            "}\n";
-  }
-  return text;
-}
-
-// One operation, answered at once.
-std::string done(const std::string& process, const std::string& function, const std::string& asked,
-                 const std::string& answer = "") {
-  return edn({process + " invoke " + function + " " + asked,
-              process + " ok " + function + " " + (answer.empty() ? asked : answer)});
-}
-
-// "valid", "unknown", or "invalid" with the name of the first finding; or the error.
-std::string outcome(const std::string& text, const JudgeQuestion& question = {}) {
-  const Result<JudgedHistory> judged = judge_file(text, "file", question);
-  if (!judged) return judged.error();
-  if (judged.value().ruling == check::Ruling::linearizable) return "valid";
-  if (judged.value().ruling == check::Ruling::unknown) return "unknown";
-  return judged.value().findings.empty() ? "invalid"
-                                         : "invalid: " + judged.value().findings[0].name;
-}
 
 JudgeQuestion question(const char* model, const char* consistency = "", const char* initial = "") {
   JudgeQuestion made;
@@ -62,7 +31,7 @@ TEST_CASE("judge: a history in which nothing succeeded is unknown") {
     const std::string failed = edn({"0 invoke " + operation, "0 fail " + operation});
     CHECK(outcome(failed) == "unknown");
     CHECK(mentions(failed, "no operation succeeded"));
-    CHECK(outcome(edn({"0 invoke " + operation, "0 ok " + operation})) == "valid");
+    CHECK_FALSE(mentions(edn({"0 invoke " + operation, "0 ok " + operation}), "no operation"));
   }
 }
 
@@ -77,7 +46,8 @@ TEST_CASE("judge: a drain leaves the queue empty, and a total queue must give ev
 
 TEST_CASE("judge: a read of nil is the empty set") {
   CHECK(outcome(done("0", "broadcast", "1") + done("1", "read", "nil")) == "invalid: lost");
-  CHECK(outcome(done("1", "read", "nil") + done("0", "broadcast", "1")) == "valid");
+  CHECK(outcome(done("1", "read", "nil") + done("0", "broadcast", "1") +
+                done("1", "read", "nil", "[1]")) == "valid");
 }
 
 TEST_CASE("judge: a counter's value is a sum of whole additions") {
@@ -89,16 +59,13 @@ TEST_CASE("judge: a counter's value is a sum of whole additions") {
   CHECK_FALSE(mentions(added + done("0", "read", "nil", "0 :final? true"), "No read is marked"));
 }
 
-TEST_CASE("judge: a log's messages must be polled, and a position survives a new assignment") {
-  const std::string sent =
-      done("0", "send", "[[:send 1 7]]", "[[:send 1 [0 7]]]") + done("1", "assign", "[1]");
-  const std::string polled = done("1", "poll", "[[:poll]]", "[[:poll {1 [[0 7]]}]]");
-  CHECK(outcome(sent + done("1", "poll", "[[:poll]]", "[[:poll {}]]")) == "invalid: unseen");
-  CHECK(outcome(sent + polled) == "valid");
-  CHECK(outcome(sent + polled + done("1", "assign", "[1 2]") + polled) ==
-        "invalid: nonmonotonic-poll");
-  CHECK(outcome(sent + polled + done("1", "assign", "[2]") + done("1", "assign", "[1]") + polled) ==
-        "valid");
+TEST_CASE("judge: writes that no read tested are unknown") {
+  const std::string added = done("0", "add", "1");
+  CHECK(outcome(added, question("set-full")) == "unknown");
+  CHECK(outcome(added, question("counter")) == "unknown");
+  CHECK(outcome(edn({"1 invoke read nil"}) + added + edn({"1 ok read #{}"})) == "unknown");
+  CHECK(outcome(edn({"1 invoke read nil"}) + added + edn({"1 ok read #{1}"})) == "valid");
+  CHECK(outcome(done("0", "transfer", "{:from 0 :to 1 :amount 2}"), question("bank")) == "unknown");
 }
 
 TEST_CASE("judge: a fractured read violates read atomic") {
