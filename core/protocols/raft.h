@@ -143,8 +143,8 @@ struct Protocol {
         {"state_machine_safety",
          "State machine safety: no two servers apply different entries at the same log index.",
          always, state_machine_safety<Protocol>},
-        {"has_leader", "A majority of the servers eventually follows one live leader.", finally,
-         has_leader<Protocol>},
+        {"has_leader", "A majority of the servers eventually follows one live, stable leader.",
+         finally, has_leader<Protocol>},
         {"leader_is_answered",
          "Eventually, no server remains leader without responses from a majority.", finally,
          leader_is_answered<Protocol>},
@@ -163,6 +163,9 @@ struct Protocol {
     return {
         {"terms", MeterUnit::count, "The highest term that was begun.", highest_term<Protocol>},
         {"log_entries", MeterUnit::count, "Entries in the longest log.", longest_log<Protocol>},
+        {"learners_abandoned", MeterUnit::count,
+         "Times a leader gave up adding a server because it did not catch up.",
+         abandoned_learners<Protocol>},
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {

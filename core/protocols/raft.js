@@ -48,8 +48,10 @@ export class Server {
   /** @type {{ client: NetworkNode, serial: number, round: number }[]} */
   _readers = [];
   _leaseEnd = 0;
-  /** @type {{ server: NetworkNode, goal: number, rounds: number } | null} */
+  /** @type {{ server: NetworkNode, goal: number, rounds: number, slow: boolean, progress: number } | null} */
   _wanted = null; // who is to come or go next; with a goal, it is a learner
+  /** @type {NetworkNode | null} */
+  _abandoned = null; // the last learner that did not catch up
   /** @type {NetworkNode | null} */
   _successor = null;
   _invited = false; // somebody was told to stand for election
@@ -64,7 +66,7 @@ export class Server {
   /** @type {On} */
   restart(ctx) {
     if (!ctx.parameters.saveVote) this.disk.votedFor = null; // the mistake: a crash makes it forget
-    this.machine = this.disk.snapshot.machine;
+    this.machine = copyOf(this.disk.snapshot.machine);
     this.commit = this.disk.log.dropped;
     this.promise(ctx); // it may have, before the crash
     this.start(ctx);
@@ -92,6 +94,7 @@ export class Server {
   }
   /** @type {On} */
   leaveOffice(ctx) {
+    this._abandoned = null;
     for (const timer of ["heartbeatDue", "handOverFailed", "leaseOver", "catchUpRound"]) ctx.cancel(timer);
     this._round = this._leaseEnd = 0;
     this._readers = [];
@@ -334,7 +337,7 @@ export class Server {
     const { disk, commit, machine } = this;
     if (!disk.log.has(commit) || commit.value - disk.log.dropped.value < ctx.parameters.snapshotAfter) return;
     const _configuration = this.configurationAt(ctx, commit);
-    disk.snapshot = { term: this.termAt(commit), machine, _configuration }; // a copy, once this handler is over
+    disk.snapshot = { term: this.termAt(commit), machine: copyOf(machine), _configuration };
     disk.log.dropThrough(commit);
     save(ctx);
   }
@@ -346,7 +349,7 @@ export class Server {
       if (this.termAt(last) !== snapshot.term) log.cutAfter(log.dropped);
       log.dropThrough(last);
       this.disk.snapshot = snapshot;
-      this.machine = snapshot.machine;
+      this.machine = copyOf(snapshot.machine);
       this.commit = last;
       this.recallConfiguration(ctx);
       save(ctx);
@@ -425,22 +428,41 @@ export class Server {
     if (this.state !== "leader" || this._wanted) return;
     const server = ctx.all(Server).findLast((one) =>
       (named ? one === named : one !== ctx.self) && one !== this.configuration.joint && this.hasVote(one) !== comes);
-    if (server) this._wanted = { server, goal: 0, rounds: 0 };
+    if (server) this._wanted = { server, goal: 0, rounds: 0, slow: false, progress: 0 };
     if (server && comes && ctx.parameters.catchUp) {
-      this.catchUpRound(ctx);
+      this._abandoned = null;
+      this.beginCatchUpRound(ctx);
       this.sendEntries(ctx, server, this.progressOf(server));
     }
     this.changeConfiguration(ctx);
   }
-  // A learner has caught up when it has, within a round, all that the leader had at its beginning (4.2.1).
+  // A round ends when the learner has all that the leader had at its beginning. The learner has caught up when a round
+  // took less than an election timeout (4.2.1). A timeout without progress counts as a round.
+  /** @type {On} */
+  beginCatchUpRound(ctx) {
+    const learner = this._wanted;
+    if (!learner) return;
+    if (learner.rounds++ < 10) {
+      learner.goal = this.disk.log.last().value;
+      learner.slow = false;
+      ctx.after(ctx.parameters.electionLow, "catchUpRound");
+    } else {
+      ctx.establish("abandoned", this.disk.term, this.disk.log.last(), learner.server);
+      ctx.cancel("catchUpRound");
+      this._abandoned = learner.server;
+      this._wanted = null;
+    }
+    this.enlist(ctx);
+  }
   /** @type {On} */
   catchUpRound(ctx) {
-    if (this._wanted && this._wanted.rounds < 10) {
-      this._wanted.rounds += 1;
-      this._wanted.goal = this.disk.log.last().value;
-      ctx.after(ctx.parameters.electionLow, "catchUpRound");
-    } else this._wanted = null;
-    this.enlist(ctx);
+    const learner = this._wanted;
+    if (!learner) return;
+    const match = this.progressOf(learner.server).match.value;
+    if (match === learner.progress) return this.beginCatchUpRound(ctx);
+    learner.progress = match;
+    learner.slow = true;
+    ctx.after(ctx.parameters.electionLow, "catchUpRound");
   }
   // Takes each step that is due; none while a change is not committed.
   /** @type {On} */
@@ -452,7 +474,9 @@ export class Server {
     let kind = outside.has(server) ? "add" : "remove";
     if (!joint && this._wanted) {
       if (ctx.parameters.changes === "single" && !this.hasCommitted()) return; // the correction of 2015
-      if (this.progressOf(server).match.value < this._wanted.goal) return;
+      const match = this.progressOf(server).match.value;
+      if (match >= this._wanted.goal && this._wanted.slow) this.beginCatchUpRound(ctx);
+      if (!this._wanted || match < this._wanted.goal) return;
       ctx.cancel("catchUpRound");
       this._wanted = null;
       if (kind === "remove" && this.followers.size === 0) return; // the last one stays
@@ -524,7 +548,8 @@ export class Server {
 
   caption() {
     if (this._successor) return "transferring leadership";
-    if (this.state === "leader") return this.unanswered ? "leader without a quorum" : "";
+    if (this.state === "leader" && this.unanswered) return "leader without a quorum";
+    if (this.state === "leader") return this._abandoned ? `gave up adding ${this._abandoned}` : "";
     if (this.state !== "follower") return this.votes.size === 1 ? "1 vote" : `${this.votes.size} votes`;
     if (this._voteless) return "non-voter";
     return this.leader ? `follows ${this.leader}` : "no known leader";
@@ -535,6 +560,8 @@ export class Server {
 const wait = (ctx) => ctx.after([ctx.parameters.electionLow, ctx.parameters.electionHigh], "electionTimeout");
 /** @type {On} */
 const save = (ctx) => ctx.work(ctx.parameters.sync); // before anything is said that depends on it
+/** @type {(machine: Machine) => Machine} */
+const copyOf = ({ value, sessions }) => ({ value, sessions: new Map([...sessions].map(([client, last]) => [client, { ...last }])) });
 /** @type {(a: Counted, b: Counted) => Counted} */
 const lower = (a, b) => (a < b ? a : b);
 /** @param {Entry} entry */
@@ -697,6 +724,13 @@ export const eventually = {
       isMajority(configuration, servers.map((one) => one.node), (one) =>
         world.node(one).leader === node && world.node(one).disk.term === disk.term));
     if (!followed) return "No leader is followed by a majority.";
+    // Six leaders in a row that were each replaced within a few election timeouts.
+    const led = world.facts("led").slice(-6);
+    if (led.length < 6) return;
+    const short = 4 * Math.max(world.parameters.electionLow, world.parameters.electionHigh);
+    const times = led.map(({ establishedAt }) => establishedAt ?? 0).concat(world.now);
+    if (led.every((_, i) => times[i + 1] - times[i] <= short))
+      return `The leader keeps changing: the cluster has reached term ${led[5].key}.`;
   },
   leaderIsAnswered(world) {
     for (const { node, unanswered, disk } of world.all(Server))
@@ -714,6 +748,7 @@ export const eventually = {
 export const meters = {
   terms: (world) => Math.max(0, ...world.all(Server).map(({ disk }) => disk.term.value)),
   logEntries: (world) => Math.max(0, ...world.all(Server).map(({ disk }) => disk.log.entries.length)),
+  learnersAbandoned: (world) => world.facts("abandoned").length,
 };
 /** @type {Stopwatches} */
 export const stopwatches = {
@@ -748,7 +783,7 @@ export const sentences = {
   logMatching: "Log matching: two logs with an entry of the same index and term are identical up to that entry.",
   leaderCompleteness: "Leader completeness: a leader's log contains every entry committed in an earlier term.",
   stateMachineSafety: "State machine safety: no two servers apply different entries at the same log index.",
-  hasLeader: "A majority of the servers eventually follows one live leader.",
+  hasLeader: "A majority of the servers eventually follows one live, stable leader.",
   leaderIsAnswered: "Eventually, no server remains leader without responses from a majority.",
   allAnswered: "Every request eventually completes, possibly with an unknown outcome.",
   fewTerms: "The number of terms does not exceed terms_limit.",
@@ -756,6 +791,7 @@ export const sentences = {
   prompt: "Latency: no completed request took longer than answer_limit, if that limit is set.",
   terms: "The highest term that was begun.",
   logEntries: "Entries in the longest log.",
+  learnersAbandoned: "Times a leader gave up adding a server because it did not catch up.",
   leaderless: "How long servers knew of no leader, added up.",
 };
 

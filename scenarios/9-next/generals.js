@@ -2,13 +2,16 @@
 // and says what it likes. The loyal lieutenants must all do the same (IC1), and what a loyal commander
 // ordered (IC2). By word of mouth that takes four generals: OM(1). With signatures three will do: SM(1).
 // Lamport, Shostak and Pease, "The Byzantine Generals Problem", 1982, sections 2 to 4.
-// The paper assumes that every message arrives and that a missing one is noticed (A1, A3). So a traitor's
-// silence is here a message that says "nothing", and whoever loses a message never decides. A signature is
-// a symbol: the order that the commander signed, which no lieutenant's code alters.
+// The paper assumes that a missing message is noticed (A3), which needs a known bound on message delay. Each
+// round therefore has a timeout, and a missing value counts as "retreat". A signature is a symbol: the order
+// that the commander signed, which no lieutenant's code alters.
 
 export const title = "Byzantine generals";
 export const sentence = "Generals agree whether to attack, while one of them lies.";
-export const parameters = { traitor: ["lieutenant", "commander", "nobody"], signatures: false };
+export const parameters = { traitor: ["lieutenant", "commander", "nobody"], signatures: false, timeouts: true };
+
+const longestDelay = 800_000; // of a message, in microseconds
+const lastOrder = 30_000_000; // all have agreed that a commander who is silent until then orders a retreat
 
 /** @typedef {{ order: string, signature?: string }} Word */
 
@@ -27,10 +30,15 @@ export class Commander {
   disk = { loyal: true, order: /** @type {string | null} */ (null) };
 
   /** @type {On} */
-  start(ctx) { this.disk.loyal = ctx.parameters.traitor !== "commander"; }
+  start(ctx) {
+    this.disk.loyal = ctx.parameters.traitor !== "commander";
+    if (ctx.parameters.timeouts && !this.disk.order) ctx.after(lastOrder, "tooLateToOrder");
+  }
+  tooLateToOrder() { this.disk.order = "retreat"; }
   /** @type {On<{ attack: boolean }>} */
   giveOrder(ctx, { attack }) {
     if (this.disk.order) return;
+    ctx.cancel("tooLateToOrder");
     this.disk.order = attack ? "attack" : "retreat";
     for (const lieutenant of ctx.all(Lieutenant)) {
       const order = this.disk.loyal ? this.disk.order : anything(ctx);
@@ -52,23 +60,50 @@ export class Lieutenant {
   };
 
   /** @type {On} */
-  start(ctx) { this.disk.loyal = ctx.parameters.traitor !== "lieutenant" || ctx.self !== ctx.all(Lieutenant).at(-1); }
+  start(ctx) {
+    this.disk.loyal = ctx.parameters.traitor !== "lieutenant" || ctx.self !== ctx.all(Lieutenant).at(-1);
+    if (!ctx.parameters.timeouts || this.hasHeardAll(ctx)) return;
+    if (this.disk.heard.size > 0) this.beginRounds(ctx);
+    else ctx.after(lastOrder + 2 * longestDelay, "firstRoundOver");
+  }
+  // The first message tells a lieutenant that the commander has spoken. Another lieutenant may learn that one
+  // delay later, wait one more for its own order, and relay it within a third.
+  /** @type {On} */
+  beginRounds(ctx) {
+    ctx.after(longestDelay, "firstRoundOver");
+    ctx.after(3 * longestDelay, "secondRoundOver");
+  }
+  /** @type {On} */
+  firstRoundOver(ctx) {
+    const commander = ctx.first(Commander);
+    if (commander) this.Command(ctx, commander, { order: "nothing" });
+  }
+  /** @type {On} */
+  secondRoundOver(ctx) {
+    this.firstRoundOver(ctx);
+    for (const other of ctx.others(Lieutenant)) this.HeSaid(ctx, other, { order: "nothing" });
+  }
   /** @type {OnMessage<Word>} */
   Command(ctx, from, word) {
     if (this.disk.heard.has(from)) return;
     for (const other of ctx.others(Lieutenant))
       ctx.send(other, "HeSaid", this.disk.loyal ? word : { ...word, order: anything(ctx) });
     this.HeSaid(ctx, from, word);
+    ctx.cancel("firstRoundOver");
   }
   /** @type {OnMessage<Word>} */
   HeSaid(ctx, from, { order, signature }) {
-    const { signatures } = ctx.parameters;
+    const { signatures, timeouts } = ctx.parameters;
     const { heard, loyal } = this.disk;
     if (heard.has(from)) return;
+    if (timeouts && heard.size === 0) this.beginRounds(ctx);
     heard.set(from, signatures && order !== "nothing" && signature !== signed(order) ? "forged" : order);
-    if (loyal && heard.size === ctx.all(Lieutenant).length)
-      this.disk.decision = (signatures ? choice : majority)([...heard.values()]);
+    if (!this.hasHeardAll(ctx)) return;
+    ctx.cancel("secondRoundOver");
+    if (loyal) this.disk.decision = (signatures ? choice : majority)([...heard.values()]);
   }
+  /** @param {Context} ctx */
+  hasHeardAll(ctx) { return this.disk.heard.size === ctx.all(Lieutenant).length; }
   caption() {
     if (!this.disk.loyal) return "traitor";
     if (this.disk.decision) return `decides: ${this.disk.decision}`;
@@ -89,9 +124,10 @@ export const always = {
   orderObeyed(world) {
     const commander = world.first(Commander);
     if (!commander?.disk.loyal) return;
-    const astray = decided(world).find(({ disk }) => disk.decision !== commander.disk.order);
+    const order = commander.disk.order ?? "retreat";
+    const astray = decided(world).find(({ disk }) => disk.decision !== order);
     if (!astray) return;
-    const why = `${commander.name} ordered ${commander.disk.order} and ${astray.name} chose ${astray.disk.decision}, and both are loyal.`;
+    const why = `${commander.name} ordered ${order} and ${astray.name} chose ${astray.disk.decision}, and both are loyal.`;
     return { why, nodes: [commander, astray] };
   },
 };
@@ -108,6 +144,7 @@ export const meters = {
 export const sentences = {
   traitor: "Who says what it likes: the last lieutenant, the commander, or nobody.",
   signatures: "The commander signs each order, and nobody can forge that.",
+  timeouts: "Each round times out, and a missing value counts as retreat. Off, one silent general blocks the others.",
   loyalAgree: "Agreement: all loyal lieutenants make the same decision.",
   orderObeyed: "Validity: if the commander is loyal, every loyal lieutenant obeys the order.",
   loyalDecide: "The loyal lieutenants come to a decision.",

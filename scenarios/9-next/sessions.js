@@ -2,8 +2,10 @@
 // then miss its own write, or lose what it has read. So it keeps two version vectors, of what it wrote and
 // of what it read, and is served only by a server whose own vector dominates them.
 // Terry, Demers, Petersen, Spreitzer, Theimer and Welch, "Session Guarantees for Weakly Consistent
-// Replicated Data", 1994. Simplified: one document, whose highest draft wins; of the four guarantees the
+// Replicated Data", 1994. Simplified: one document, whose highest version wins; of the four guarantees the
 // two about reads; the server compares the vectors, and a client tries the next only when it is turned down.
+// A write gets a version above that of its server's copy and that of its session's last write. Messages leave
+// the version out where it equals the number before it.
 
 export const title = "Session guarantees";
 export const sentence = "Clients read and write a document at whichever server is near.";
@@ -23,33 +25,51 @@ function merge(into, other) {
   for (const [server, count] of other) into.set(server, Math.max(into.get(server) ?? 0, count));
 }
 
+/** @typedef {{ draft: number, version?: number }} Copy */
+
+// Concurrent writes may get the same version, and then the higher draft wins.
+/** @type {(a: Copy, b: Copy) => boolean} */
+const isOlder = (a, b) => ((a.version ?? a.draft) - (b.version ?? b.draft) || a.draft - b.draft) < 0;
+
 export class Server {
   static shape = "server";
-  disk = { draft: 0, vector: /** @type {Vector} */ (new Map()) };
+  disk = {
+    draft: 0,
+    vector: /** @type {Vector} */ (new Map()),
+    version: 0,
+    _calls: /** @type {Map<NetworkNode, number>} */ (new Map()), // each client's latest write
+  };
 
   /** @type {On} */
   start(ctx) { ctx.after(ctx.parameters.syncEvery, "syncDue"); }
   /** @type {On} */
   syncDue(ctx) {
-    if (this.disk.vector.size > 0) ctx.send(ctx.others(Server), "Sync", this.disk);
+    if (this.disk.vector.size > 0) ctx.send(ctx.others(Server), "Sync", this.copy());
     this.start(ctx);
   }
-  /** @type {OnMessage<{ draft: number, vector: Vector }>} */
-  Sync(ctx, from, { draft, vector }) {
-    this.disk.draft = Math.max(this.disk.draft, draft);
+  /** @type {OnMessage<Copy & { vector: Vector }>} */
+  Sync(ctx, from, { draft, version = draft, vector }) {
+    if (isOlder(this.disk, { draft, version })) Object.assign(this.disk, { draft, version });
     merge(this.disk.vector, vector);
   }
-  /** @type {OnMessage<{ draft: number, _call: number }>} */
-  Write(ctx, from, { draft, _call }) {
+  /** @type {OnMessage<{ draft: number, follows?: number, _call: number }>} */
+  Write(ctx, from, { draft, follows = 0, _call }) {
+    if (_call <= (this.disk._calls.get(from) ?? -1)) return; // a duplicate
+    this.disk._calls.set(from, _call);
     const count = (this.disk.vector.get(ctx.self) ?? 0) + 1;
+    const version = Math.max(this.disk.version, follows) + 1;
     this.disk.vector.set(ctx.self, count);
-    this.disk.draft = Math.max(this.disk.draft, draft);
-    ctx.send(from, "Written", { count, _call });
+    Object.assign(this.disk, { draft, version });
+    ctx.send(from, "Written", { count, _call, ...(version !== count && { version }) });
   }
   /** @type {OnMessage<{ needed: Vector, _call: number }>} */
   Read(ctx, from, { needed, _call }) {
-    if (dominates(this.disk.vector, needed)) ctx.send(from, "Document", { ...this.disk, _call });
+    if (dominates(this.disk.vector, needed)) ctx.send(from, "Document", { ...this.copy(), _call });
     else ctx.send(from, "Behind", { _call });
+  }
+  copy() {
+    const { draft, vector, version } = this.disk;
+    return { draft, vector, ...(version !== draft && { version }) };
   }
 }
 
@@ -59,6 +79,7 @@ export class Client {
   disk = {
     writeVector: /** @type {Vector} */ (new Map()),
     readVector: /** @type {Vector} */ (new Map()),
+    _lastVersion: 0,
     _detours: 0,
   };
   /** @type {NetworkNode[]} the nearest first */
@@ -75,13 +96,18 @@ export class Client {
   changeServer() { this.servers.push(...this.servers.splice(0, 1)); }
   /** @type {On<{ draft: number }>} */
   write(ctx, { draft }) {
+    const follows = this.disk._lastVersion;
     if (this.begin(ctx, ctx.invoke("write", { value: draft })))
-      ctx.send(this.servers[0] ?? null, "Write", { draft, _call: this._call });
+      ctx.send(this.servers[0] ?? null, "Write", { draft, _call: this._call, ...(follows > 0 && { follows }) });
   }
-  /** @type {OnMessage<{ count: number, _call: number }>} */
-  Written(ctx, from, { count, _call }) {
+  /** @type {OnMessage<{ count: number, version?: number, _call: number }>} */
+  Written(ctx, from, { count, version = count, _call }) {
     if (_call !== this._call) return;
-    if (ctx.parameters.writeVector) this.disk.writeVector.set(from, count);
+    ctx.establish("version", _call, version, ctx.self);
+    if (ctx.parameters.writeVector) {
+      this.disk.writeVector.set(from, count);
+      this.disk._lastVersion = version;
+    }
     this._screen = "has saved";
     this.finish(ctx, "ok");
   }
@@ -103,9 +129,10 @@ export class Client {
     this._asked += 1;
     this.ask(ctx);
   }
-  /** @type {OnMessage<{ draft: number, vector: Vector, _call: number }>} */
-  Document(ctx, from, { draft, vector, _call }) {
+  /** @type {OnMessage<Copy & { vector: Vector, _call: number }>} */
+  Document(ctx, from, { draft, version = draft, vector, _call }) {
     if (_call !== this._call) return;
+    ctx.establish("version", _call, version, ctx.self);
     if (ctx.parameters.readVector) merge(this.disk.readVector, vector);
     this._screen = draft ? `sees draft ${draft}` : "sees an empty page";
     this.finish(ctx, "ok", draft || null);
@@ -134,16 +161,30 @@ export class Client {
   caption() { return this._screen; }
 }
 
-// Judged by what clients were told, not by their vectors.
+// The earlier operation of the same client, with this name, that was newer than what `read` returned.
+// A client's own writes are in the order in which it made them, whatever versions the servers gave them.
+/** @type {(world: World, read: SeenOperation, name: "read" | "write") => SeenOperation | undefined} */
+function newerBefore(world, read, name) {
+  const versions = world.facts("version");
+  /** @type {(operation: SeenOperation) => Copy} */
+  const copyOf = ({ client, number, name, value, result }) => ({
+    draft: (name === "write" ? value : result) ?? 0,
+    version: versions.find(({ key, node }) => key === number && node === client)?.value ?? 0,
+  });
+  const earlier = world.history.filter((one) => one.outcome === "ok" && one.client === read.client && one.number < read.number);
+  const shown = copyOf(read);
+  const own = earlier.findLast((one) => one.name === "write" && equal(copyOf(one), shown));
+  return earlier.findLast((one) => one.name === name &&
+    (own && name === "write" ? one.number > own.number : isOlder(shown, copyOf(one))));
+}
+
 /** @type {(world: World, name: "read" | "write", did: string) => Witness | void} */
 function readOlderThan(world, name, did) {
-  const answered = world.history.filter(({ outcome }) => outcome === "ok");
-  for (const first of answered.filter((operation) => operation.name === name)) {
-    const draft = (name === "write" ? first.value : first.result) ?? 0;
-    const wentBack = answered.some((later) => later.name === "read" && later.client === first.client &&
-      later.number > first.number && (later.result ?? 0) < draft);
-    if (wentBack)
-      return { why: `${first.client.name} ${did} draft ${draft}, and was then shown an older page.`, nodes: [first.client] };
+  for (const read of world.history.filter((one) => one.name === "read" && one.outcome === "ok")) {
+    const newer = newerBefore(world, read, name);
+    if (!newer) continue;
+    const draft = name === "write" ? newer.value : newer.result;
+    return { why: `${read.client.name} ${did} draft ${draft}, and was then shown an older page.`, nodes: [read.client] };
   }
 }
 
@@ -172,21 +213,22 @@ export const views = (world) => {
   const page = (draft) => (draft ? `draft ${draft}` : "empty");
   /** @type {(...vectors: Vector[]) => Cell} */
   const merged = (...vectors) => ({ vector: servers.map(({ node }) => Math.max(...vectors.map((one) => one.get(node) ?? 0))) });
-  const newest = Math.max(0, ...servers.map(({ disk }) => disk.draft));
+  /** @param {Copy} copy */
+  const isStale = (copy) => servers.some(({ disk }) => isOlder(copy, disk));
   /** @type {ViewRow[]} */
   const rows = servers.map(({ node, disk }) =>
-    ({ node, cells: [merged(disk.vector), { text: page(disk.draft), status: disk.draft < newest ? "warning" : "plain" }] }));
+    ({ node, cells: [merged(disk.vector), { text: page(disk.draft), status: isStale(disk) ? "warning" : "plain" }] }));
   for (const { node, disk } of clients.slice(0, 50)) {
     if (disk.writeVector.size + disk.readVector.size > 0)
       rows.push({ node, total: true, cells: [merged(disk.writeVector, disk.readVector), "required by the session"] });
   }
   const answered = world.history.filter(({ outcome }) => outcome === "ok");
   /** @type {(operation: SeenOperation) => ViewRow} */
-  const row = ({ client, number, name, value, result }) => {
+  const row = (operation) => {
+    const { client, name, value, result } = operation;
     if (name === "write") return { node: client, cells: ["write", page(value)] };
-    const earlier = answered.filter((one) => one.client === client && one.number < number);
-    const missesWrite = earlier.some((one) => one.name === "write" && one.value > (result ?? 0));
-    const goesBack = earlier.some((one) => one.name === "read" && (one.result ?? 0) > (result ?? 0));
+    const missesWrite = newerBefore(world, operation, "write");
+    const goesBack = newerBefore(world, operation, "read");
     if (!missesWrite && !goesBack) return { node: client, cells: ["read", page(result)] };
     return { node: client, status: "bad", cells: ["read", page(result), missesWrite ? "violates read-your-writes" : "violates monotonic reads"] };
   };

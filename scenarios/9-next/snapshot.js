@@ -2,12 +2,12 @@
 // that records its balance sends a marker down every channel before anything else, and what arrives on a
 // channel between its own recording and that channel's marker is recorded as the state of the channel.
 // Chandy and Lamport, "Distributed Snapshots: Determining Global States of Distributed Systems", 1985, 3.2.
-// The paper's channels keep their order and lose nothing. Here numbers keep the order and nothing is sent
-// again: after a loss the audit may never end, but not with a wrong sum. A run has one audit.
+// The paper's channels are FIFO and lose nothing. That is up to the network here: without its `fifo` setting a
+// marker can overtake money, unless the banks restore the order by sequence numbers. A run has one audit.
 
 export const title = "Global snapshot";
 export const sentence = "Banks send each other money, and the first of them adds up how much there is.";
-export const parameters = { markers: false };
+export const parameters = { markers: false, restoreOrder: false };
 
 const openingBalance = 100;
 
@@ -84,6 +84,7 @@ export class Bank {
   Marker(ctx, from, item) { this.takeInOrder(ctx, from, item); }
   /** @type {OnMessage<Item>} */
   takeInOrder(ctx, from, item) {
+    if (!ctx.parameters.restoreOrder) return this.take(ctx, from, item);
     const channel = this.channel(from);
     if (item._sequence > channel.taken) channel.early.set(item._sequence, item);
     for (;;) {
@@ -124,6 +125,7 @@ export const sometimes = {
 export const stopwatches = { channelsRecorded: (world, node) => node instanceof Bank && node.disk.recording.size > 0 };
 export const sentences = {
   markers: "Markers go down every channel, and what is on its way is recorded too.",
+  restoreOrder: "Receivers make each channel FIFO by sequence numbers. Off, the snapshot relies on a FIFO network.",
   auditAddsUp: "Consistent snapshot: an audit's total equals the money in the system.",
   auditEnds: "The audit comes to a total.",
   channelsRecorded: "How long banks noted what arrived while they waited for markers.",

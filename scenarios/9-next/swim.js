@@ -5,6 +5,7 @@
 // Protocol", 2002. Simplified: targets take turns in a fixed order; every message carries all news, not
 // just the recent, and their bytes are not counted; who restarts, or hears of its own death, joins again
 // in a new life; only the suspect's own objection lifts a suspicion, not an Ack as such.
+// As in the paper, nobody pings a dead member, so the sides of a long partition stay apart after it heals.
 
 export const title = "SWIM";
 export const sentence = "Members ping each other in turn, and pass on who has failed.";
@@ -139,6 +140,25 @@ export const eventually = {
       if (gone) return { why: `${unaware.name} has not noticed that ${gone.name} is gone.`, nodes: [unaware, gone] };
     }
   },
+  rejoins(world) {
+    const running = world.all(Member).filter((member) => !isGone(member));
+    /** @type {(judge: Seen<Member>, member: Seen<Member>) => boolean} */
+    const shuns = (judge, member) => judge.news.get(member.node)?.status === "dead";
+    for (const one of running) {
+      const other = running.find((member) => shuns(one, member) && shuns(member, one));
+      if (other) return { why: `${one.name} and ${other.name} consider each other dead, and SWIM never pings a dead member.`, nodes: [one, other] };
+    }
+  },
+};
+/** @type {Budgets} */
+export const budget = {
+  fewFalseAlarms: {
+    limit: 1,
+    measure(world) {
+      const value = world.all(Member).reduce((sum, { node, news, disk }) => sum + (news.get(node)?.incarnation ?? 0) + disk._expelled, 0);
+      return { value, why: `Suspicions and verdicts that a running member had to contradict: ${value}.` };
+    },
+  },
 };
 /** @type {Meters} */
 export const meters = { expelledAlive: (world) => world.all(Member).reduce((sum, { disk }) => sum + disk._expelled, 0) };
@@ -150,6 +170,8 @@ export const sentences = {
   period: "How often a member pings another.",
   noFalseDeath: "Accuracy: only a crashed member is declared dead.",
   crashNoticed: "Completeness: every running member eventually detects every crashed member.",
+  rejoins: "Running members eventually stop considering each other dead.",
+  fewFalseAlarms: "At most one running member is wrongly suspected or declared dead.",
   expelledAlive: "Times a member heard of its own death and had to join again.",
   crashUnnoticed: "How long a crash went unnoticed, added up over all members.",
 };

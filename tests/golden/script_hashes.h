@@ -27,6 +27,7 @@ inline constexpr auto golden_script_hashes = std::to_array<GoldenHash>({
     {"failure-suspicion", "a4c796b6e81673d6"},
     {"failure-suspicion-swim", "8c9fb02feb2fa31e"},
     {"global-snapshot", "a5052981c8de0cac"},
+    {"inconsistent-cut", "69ecfbbebecab31e"},
     {"global-snapshot-markers", "496de31a0f1cd134"},
     {"byzantine-three", "df1087de56aa48f8"},
     {"byzantine-four", "8670cc947b1b8494"},

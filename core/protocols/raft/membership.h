@@ -23,23 +23,44 @@ inline void Server::want_change(Ctx& ctx, NodeId server, bool comes) {
   }
   if (own.wanted != nobody && comes && ctx.params().membership.catch_up) {
     own.rounds_left = 10;
-    on(ctx, CatchUpRound{});
+    own.abandoned = nobody;
+    begin_catch_up_round(ctx);
     send_entries(ctx, own.wanted, followers[own.wanted]);
   }
   change_configuration(ctx);
 }
 
-// A learner is sent the log and has no vote (4.2.1). It has caught up when it has, within an
-// election timeout, all that the leader had at its beginning. The leader does not try for ever.
-inline void Server::on(Ctx& ctx, CatchUpRound) {
+// A learner is sent the log and has no vote (4.2.1). A round ends when the learner has all that the
+// leader had at its beginning, and the learner has caught up when a round took less than an
+// election timeout. The leader gives up after ten rounds; a timeout without progress counts as one.
+inline void Server::begin_catch_up_round(Ctx& ctx) {
   Office& own = office.value;
   if (own.rounds_left-- == 0) {
+    ctx.establish({"abandoned", disk.term.value, disk.log.last().value, own.wanted});
+    own.abandoned = own.wanted;
     forget_change(ctx);
   } else {
     own.goal = disk.log.last();
+    own.slow_round = false;
     ctx.set_timer(CatchUpRound{}, ctx.params().election_low_us);
   }
   enlist(ctx);
+}
+
+inline void Server::on(Ctx& ctx, CatchUpRound) {
+  Office& own = office.value;
+  const LogIndex match = followers[own.wanted].match;
+  if (match == own.progress) return begin_catch_up_round(ctx);
+  own.progress = match;
+  own.slow_round = true;
+  ctx.set_timer(CatchUpRound{}, ctx.params().election_low_us);
+}
+
+inline bool Server::has_caught_up(Ctx& ctx, NodeId learner) {
+  const Office& own = office.value;
+  const LogIndex match = followers[learner].match;
+  if (match >= own.goal && own.slow_round) begin_catch_up_round(ctx);
+  return own.has_learner() && match >= own.goal;
 }
 
 inline void Server::forget_change(Ctx& ctx) {
@@ -48,6 +69,8 @@ inline void Server::forget_change(Ctx& ctx) {
   own.wanted = nobody;
   own.goal = {};
   own.rounds_left = 0;
+  own.slow_round = false;
+  own.progress = {};
 }
 
 // Takes each step that is due; none while a change is not committed.
@@ -62,7 +85,7 @@ inline void Server::change_configuration(Ctx& ctx) {
     Kind kind = configuration.outside.contains(server) ? Kind::add : Kind::remove;
     if (begins) {
       if (changes == Changes::single && !has_committed()) return;
-      if (own.has_learner() && followers[server].match < own.goal) return;
+      if (own.has_learner() && !has_caught_up(ctx, server)) return;
       forget_change(ctx);
       if (kind == Kind::remove && followers.empty()) return;  // the last one stays
       if (changes == Changes::joint) kind = Kind::joint;

@@ -122,7 +122,23 @@ Verdict state_machine_safety(const View<P>& view) {
   });
 }
 
-// Finally: a majority follows one leader, which is up.
+// Whether each of the latest leaders was replaced within a few election timeouts, and the current
+// one is as young. A check has no time, so there no leader counts as unstable.
+template <class P>
+bool leaders_keep_changing(const View<P>& view) {
+  constexpr std::int64_t leaders_in_a_row = 6;
+  const Facts::List& led = view.facts().of("led");
+  if (led.size() < leaders_in_a_row || led.back().by == nobody) return false;
+  const Time short_us = 4 * std::max(view.params().election_low_us, view.params().election_high_us);
+  Time next_us = view.now_us();
+  for (std::int64_t i = led.size() - 1; i >= led.size() - leaders_in_a_row; --i) {
+    if (next_us - led[i].at_us > short_us) return false;
+    next_us = led[i].at_us;
+  }
+  return true;
+}
+
+// Finally: a majority follows one leader, which is up and stable.
 template <class P>
 Verdict has_leader(const View<P>& view) {
   bool followed = false;
@@ -134,8 +150,10 @@ Verdict has_leader(const View<P>& view) {
     });
     followed |= tally.is_majority();
   });
-  if (followed) return holds();
-  return violated("No leader is followed by a majority.");
+  if (!followed) return violated("No leader is followed by a majority.");
+  if (!leaders_keep_changing(view)) return holds();
+  return violated("The leader keeps changing: the cluster has reached term " +
+                  std::to_string(view.facts().of("led").back().key) + ".");
 }
 
 // Finally: nobody leads in vain.
@@ -165,6 +183,11 @@ std::int64_t longest_log(const View<P>& view) {
   view.template for_each<Server>(
       [&](NodeId, const Server& one) { longest = std::max(longest, one.disk.log.entries.size()); });
   return static_cast<std::int64_t>(longest);
+}
+
+template <class P>
+std::int64_t abandoned_learners(const View<P>& view) {
+  return view.facts().of("abandoned").size();
 }
 
 // Budgets: what elections cost, and what logs need.

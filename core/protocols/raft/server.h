@@ -307,6 +307,8 @@ struct Server : ServerState {
   void on(Ctx& ctx, const RemoveServer& r);
   void want_change(Ctx& ctx, NodeId server, bool comes);
   void on(Ctx& ctx, CatchUpRound);
+  void begin_catch_up_round(Ctx& ctx);
+  bool has_caught_up(Ctx& ctx, NodeId learner);
   void forget_change(Ctx& ctx);
   void change_configuration(Ctx& ctx);
   void enlist(Ctx& ctx);

@@ -56,9 +56,13 @@ struct ServerState {
     NodeId wanted;  // who is to come or go next
     LogIndex goal;  // what that one must have first, as a learner
     std::int32_t rounds_left = 0;
+    bool slow_round = false;  // this one has lasted longer than an election timeout
+    LogIndex progress;        // the learner's match at the last timeout
+    NodeId abandoned;         // the last learner that did not catch up
     NodeId successor;
     bool invited = false;  // somebody was told to stand for election
-    FIELDS(round, readers, lease_end_us, wanted, goal, rounds_left, successor, invited)
+    FIELDS(round, readers, lease_end_us, wanted, goal, rounds_left, slow_round, progress, abandoned,
+           successor, invited)
 
     bool has_learner() const { return goal != LogIndex{}; }
   };
@@ -97,7 +101,11 @@ struct ServerState {
   Place place(LogIndex index) const { return {disk.term_at(index), index}; }
   std::string caption(NodeNames names) const {
     if (office.value.successor != nobody) return "transferring leadership";
-    if (state == State::leader) return unanswered ? "leader without a quorum" : "";
+    if (state == State::leader) {
+      if (unanswered) return "leader without a quorum";
+      const NodeId abandoned = office.value.abandoned;
+      return abandoned == nobody ? "" : "gave up adding " + name_of(abandoned, names);
+    }
     if (state != State::follower)
       return std::to_string(votes.size()) + (votes.size() == 1 ? " vote" : " votes");
     if (voteless.value) return "non-voter";
