@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "core/sim/protocol.h"
 #include "core/sim/stale_reads.h"
@@ -13,52 +15,54 @@
 
 namespace netsplit {
 
+// The acknowledged write of one key that began last, and the writes that may be ordered after it.
+struct LastWrites {
+  std::optional<OperationRecord> last;
+  std::vector<OperationRecord> candidates;  // in the order of their invocations, with `last`
+  NodeId holder = nobody;                   // the replica that had one of them most recently
+
+  void update(const OperationRecord& write) {
+    const auto known =
+        std::find_if(candidates.rbegin(), candidates.rend(), [&](const OperationRecord& one) {
+          return one.client == write.client && one.number == write.number;
+        });
+    (known == candidates.rend() ? candidates.emplace_back() : *known) = write;
+    if (write.outcome == Outcome::pending) return;
+    for (const OperationRecord& one : candidates) {
+      if (one.outcome == Outcome::ok && (!last || last->invoked_us <= one.invoked_us)) last = one;
+    }
+    std::erase_if(candidates, [&](const OperationRecord& one) {
+      return one.outcome == Outcome::failed ||
+             (one.outcome == Outcome::ok && one.completed_us < last->invoked_us);
+    });
+  }
+};
+
 // Of the writes of a key whose clients were told that they are done, the last to begin must be on
 // some replica; or another one that was not over before it began, so that it may come after it.
-// `keeps(replica, key, value)`: has it this value? Cost: twice the history.
+// `keeps(replica, key, value)`: has it this value? Cost: the writes that can still be the last.
 template <class Replica, class P, class Keeps>
 Verdict last_writes_kept(const View<P>& view, Keeps keeps) {
-  // A value of each key that was kept and is enough: as long as it is there the rest need not be
-  // looked at.
-  struct Enough {
-    std::int64_t value = 0;
-    NodeId holder = nobody;
-  };
-  auto& enough = view.template notes<std::map<std::int64_t, Enough>>();
-  const auto has = [&](std::int64_t key, std::int64_t value) {
-    NodeId& holder = enough[key].holder;
-    if (holder != nobody && keeps(*view.template as<Replica>(holder), key, value)) return true;
-    holder = nobody;
+  auto& keys = view.template notes<std::map<std::int64_t, LastWrites>>();
+  view.for_each_changed_operation([&](const OperationRecord& one) {
+    if (one.operation.name == "write") keys[one.operation.key].update(one);
+  });
+  for (auto& entry : keys) {
+    LastWrites& writes = entry.second;
+    const auto is_kept_by = [&](const Replica& one) {
+      return std::any_of(writes.candidates.rbegin(), writes.candidates.rend(),
+                         [&](const OperationRecord& write) {
+                           return keeps(one, entry.first, write.operation.argument);
+                         });
+    };
+    if (!writes.last) continue;
+    if (writes.holder != nobody && is_kept_by(*view.template as<Replica>(writes.holder))) continue;
+    writes.holder = nobody;
     view.template for_each<Replica>([&](NodeId id, const Replica& one) {
-      if (holder == nobody && keeps(one, key, value)) holder = id;
+      if (writes.holder == nobody && is_kept_by(one)) writes.holder = id;
     });
-    return holder != nobody;
-  };
-  if (!view.operations_changed() && std::all_of(enough.begin(), enough.end(), [&](const auto& one) {
-        return has(one.first, one.second.value);
-      }))
-    return holds();
-  struct Last {
-    const OperationRecord* write = nullptr;
-    bool kept = false;
-  };
-  std::map<std::int64_t, Last> last;  // by key
-  each_operation(view, "write", [&](const OperationRecord& one) {
-    if (one.outcome != Outcome::ok) return;
-    Last& known = last[one.operation.key];
-    if (known.write == nullptr || known.write->invoked_us <= one.invoked_us) known.write = &one;
-  });
-  each_operation(view, "write", [&](const OperationRecord& one) {
-    const auto known = last.find(one.operation.key);
-    if (known == last.end() || known->second.kept || one.outcome == Outcome::failed) return;
-    const bool before =
-        one.outcome == Outcome::ok && one.completed_us < known->second.write->invoked_us;
-    known->second.kept = !before && has(one.operation.key, one.operation.argument);
-    if (known->second.kept) enough[one.operation.key].value = one.operation.argument;
-  });
-  for (const auto& [key, known] : last) {
-    if (known.kept) continue;
-    const OperationRecord& write = *known.write;
+    if (writes.holder != nobody) continue;
+    const OperationRecord& write = *writes.last;
     return violated(view.name(write.client) + " was told that " +
                         std::to_string(write.operation.argument) +
                         " is stored, and no replica has it.",
