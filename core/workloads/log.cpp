@@ -109,9 +109,13 @@ void LogJudge::meet(const LogRecord& record, const LogOperation& by) {
 
 void LogJudge::check_sender(const LogRecord& polled, const LogOperation& by) {
   const LogOperation* sender = facts_of(polled).sender;
-  if (sender == nullptr) return;
   const std::string what = polled.value + " was polled from key " + polled.key;
-  if (sender->recorded->outcome == Outcome::failed) {
+  if (sender == nullptr) {
+    violated("unexpected", what + ", but nobody sent it.", {by.recorded});
+  } else if (sender->recorded->invoked > by.recorded->completed &&
+             !sender->recorded->begins_unseen) {
+    violated("future-read", what + " before it was sent.", {by.recorded, sender->recorded});
+  } else if (sender->recorded->outcome == Outcome::failed) {
     violated("aborted-read", what + ", and its sending had failed.",
              {sender->recorded, by.recorded});
   } else if (sender == &by) {

@@ -86,9 +86,13 @@ TEST_CASE("log: only committed messages are polled") {
                 poll("1", "1 [[0 7]]")) == "valid");
   CHECK(outcome(txn("0", "ok", "[:send 1 [0 7]] [:poll {1 [[0 7]]}]")) ==
         "invalid: precommitted-read");
-  const std::string first = txn("0", "ok", "[:send 1 [0 7]] [:poll {2 [[0 8]]}]");
-  CHECK(outcome(first + txn("1", "ok", "[:send 2 [0 8]] [:poll {1 [[0 7]]}]")) == "invalid: G1c");
-  CHECK(outcome(first + txn("1", "ok", "[:send 2 [0 8]]") + poll("2", "1 [[0 7]]")) == "valid");
+  CHECK(outcome(poll("1", "1 [[0 7]]")) == "invalid: unexpected");
+  CHECK(outcome(poll("1", "1 [[0 7]]") + txn("0", "ok", "[:send 1 [0 7]]")) ==
+        "invalid: future-read");
+  const std::string both = edn({"0 invoke txn [[:send 1 7]]", "1 invoke txn [[:send 2 8]]",
+                                "0 ok txn [[:send 1 [0 7]] [:poll {2 [[0 8]]}]]"});
+  CHECK(outcome(both + edn({"1 ok txn [[:send 2 [0 8]] [:poll {1 [[0 7]]}]]"})) == "invalid: G1c");
+  CHECK(outcome(both + edn({"1 ok txn [[:send 2 [0 8]]]"}) + poll("2", "1 [[0 7]]")) == "valid");
 }
 
 TEST_CASE("log: the sends of two transactions may interleave") {
