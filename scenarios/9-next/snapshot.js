@@ -153,7 +153,13 @@ export const views = (world) => {
   );
   /** @type {ProtocolView} */
   const table = { kind: "table", title: "Global snapshot", columns: ["", "now", "recorded"], rows };
-  if (!markers) return [table];
+  // The cut: the event at which each bank recorded its balance.
+  const steps = world.recentSteps();
+  const stamps = banks.flatMap(({ node }) => {
+    const step = steps.find(({ state }) => state.node === node && state.disk.recorded !== null);
+    return step && steps.length < 200 ? [{ event: step.event, clock: `records $${step.state.disk.recorded}` }] : [];
+  });
+  if (!markers) return [table, { stamps }];
   /** @type {ViewRow[]} */
   const channels = banks.slice(0, 50).filter(({ disk }) => disk.recorded !== null).map(({ node, disk }) => {
     const awaited = [...disk.recording].slice(0, 3).map(({ name }) => name).join(", ");

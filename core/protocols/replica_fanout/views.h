@@ -1,45 +1,45 @@
-// What the window shows: what the origin sends to each zone, and what that costs.
+// What the window shows: the cost per hour, and what it is spent on.
 #pragma once
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include "core/protocols/replica_fanout/properties.h"
 #include "core/sim/data_views.h"
 
 namespace netsplit::replica_fanout {
 
-// The sizes are those of the origin's latest message. The origin is in the first zone.
+// In steps of 0.0001 cents, as on the plot.
+inline constexpr std::int64_t shown_nanocents = 100'000;
+
+inline std::string cents_text(std::int64_t steps) {
+  constexpr std::int64_t per_cent = 10'000;
+  return std::to_string(steps / per_cent) + "." +
+         std::to_string(per_cent + steps % per_cent).substr(1) + " ¢";
+}
+
+// The rows add up to the plot's cost. The origin is in the first zone.
 template <class P>
-void add_zones(const View<P>& world, viz::Views& views) {
-  viz::DataView& table = views.table("Sent by the origin", {"to", "copies", "bytes per update"});
-  std::int64_t bytes = 0;
-  std::int64_t updates = 0;
-  viz::for_each_event<Batch>(world, views, EventKind::send, [&](const Event& e, const Batch& m) {
-    if (m.texts.empty() || world.template as<Origin>(e.node) == nullptr) return;
-    bytes = header_bytes + size_in_bytes(m);
-    updates = std::ssize(m.texts);
-  });
-  if (updates == 0) return;
+void add_bill(const View<P>& world, viz::Views& views) {
+  viz::DataView& table = views.table("The bill", {"", "copies of an update", "per hour"});
+  if (world.counters().sent == 0) return;
   std::int64_t replicas = 0;
   world.template for_each<Replica>([&](NodeId, const Replica&) { ++replicas; });
   const Params& p = world.params();
   std::int64_t crossing = 0;
-  for (std::int64_t i = 0; i < p.zones; ++i) {
+  for (std::int64_t i = 1; i < p.zones; ++i) {
     const std::int64_t members = (i + 1) * replicas / p.zones - i * replicas / p.zones;
-    const std::int64_t copies = p.relay ? std::min<std::int64_t>(members, 1) : members;
-    if (i > 0) crossing += copies;
-    const std::string count = std::to_string(copies);
-    const std::string zone = "zone " + std::to_string(i + 1) + (i == 0 ? " (free)" : "");
-    viz::Row& row = table.row(zone, {copies < members ? count + ", relayed" : count,
-                                     viz::number(copies * bytes / updates)});
-    if (i == 0) row.status = viz::Status::muted;
-    if (i > 0 && copies > 1) row.status = viz::Status::warning;
+    crossing += p.relay ? std::min<std::int64_t>(members, 1) : members;
   }
-  table.row("billed", {std::to_string(crossing), viz::number(crossing * bytes / updates)}).total =
-      true;
-  if (updates > 1) table.say(std::to_string(updates) + " updates share one message.");
+  const std::int64_t total = cost_per_hour(world) / shown_nanocents;
+  const std::int64_t traffic =
+      per_hour(static_cast<std::int64_t>(world.counters().nanocents), world.now_us()) /
+      shown_nanocents;
+  viz::Row& between = table.row("between zones", {std::to_string(crossing), cents_text(traffic)});
+  if (crossing >= p.zones) between.status = viz::Status::warning;
+  table.row("within zones", {std::to_string(replicas - crossing), "0 ¢"});
+  table.row("processor time", {"", cents_text(total - traffic)});
+  table.row("total", {std::to_string(replicas), cents_text(total)}).total = true;
 }
 
 template <class P>
@@ -48,7 +48,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   plot.axis_reach = 5 * cost_limit_nanocents;  // one scale with and without the savings
   plot.series("cost", cost_per_hour(world));
   plot.series("budget", cost_limit_nanocents).limit = true;
-  add_zones(world, views);
+  add_bill(world, views);
 }
 
 }  // namespace netsplit::replica_fanout
