@@ -227,8 +227,15 @@ int check(const CheckWords& words) {
   const std::string stop = reason_of(report.exploration.stop);
   const check::CheckedProperty* shown = worth_showing(scenario, report);
 
+  // A check's schedule lists every step, so it would never fire the timer that a fix adds.
+  const bool is_liveness = shown != nullptr && shown->kind == PropertyKind::finally;
+  if (words.regression && is_liveness) {
+    note("--regression: a fixed schedule cannot show that " + shown->name +
+         " was fixed, so an ordinary counterexample is written; keep the check itself as the test");
+  }
   const auto shown_text = [&] {
-    return counterexample_text(scenario_of(scenario, *shown), shown->name, code_file.value());
+    return counterexample_text(scenario_of(scenario, *shown), shown->name,
+                               is_liveness ? "" : code_file.value());
   };
   if (words.out == "-") {
     if (shown != nullptr) print(shown_text());
@@ -239,7 +246,8 @@ int check(const CheckWords& words) {
   if (words.out == "-") {
     // The scenario is all that is printed.
   } else if (words.json) {
-    print(check_json(scenario, request.value().options, report, stop));
+    print(json_with_warnings(check_json(scenario, request.value().options, report, stop),
+                             words.what, scenario.setup, words.strict));
   } else {
     print((scenario.id.empty() ? std::string() : scenario.id + ": ") +
           (scenario.title.empty() ? scenario.setup.protocol : scenario.title) + "  (" +
@@ -247,7 +255,9 @@ int check(const CheckWords& words) {
     print(coverage_of(scenario, report, request.value(), stop, taken));
     for (const check::CheckedProperty& property : report.properties)
       print(verdict_of(scenario, property, report));
-    print("\nResult " + check_result(scenario, report, stop) + "\n");
+    const bool fails_strict = words.strict && !warning_lines(words.what, scenario.setup).empty();
+    print(std::string("\nResult ") + (fails_strict ? "failed by warnings (--strict); " : "") +
+          check_result(scenario, report, stop) + "\n");
     if (shown != nullptr) {
       const Result<std::string> link = link_to(scenario_of(scenario, *shown));
       print("Link   " + shown->name + ": " + (link ? link.value() : "none: " + link.error()) +

@@ -88,6 +88,7 @@ struct ShrinkWords {
   std::vector<std::string> set;
   std::string out;
   bool regression = false;
+  std::string code;  // the JavaScript file that a regression test of a link refers to
   bool json = false;
 };
 int shrink(const ShrinkWords& words);

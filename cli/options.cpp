@@ -63,7 +63,13 @@ void describe_search(CLI::App& app, Arguments& arguments) {
       ->take_all();
   shrink->add_option("--out", arguments.shrink.out,
                      "Write the result to this scenario file (- is standard output)");
-  shrink->add_flag("--regression", arguments.shrink.regression, regression_help);
+  CLI::Option* regression =
+      shrink->add_flag("--regression", arguments.shrink.regression, regression_help);
+  shrink
+      ->add_option(
+          "--code", arguments.shrink.code,
+          "With --regression and a link: the JavaScript file that holds the link's protocol")
+      ->needs(regression);
   shrink->add_flag("--json", arguments.shrink.json, "Print the report as one JSON document");
 }
 

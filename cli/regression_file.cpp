@@ -12,7 +12,9 @@ namespace netsplit::cli {
 Result<std::string> code_file_for(const std::string& what, const std::string& out) {
   namespace fs = std::filesystem;
   if (out.empty()) return Error{"--regression: expected a file to write, as --out FILE"};
-  const Error no_file{"--regression: expected a scenario whose protocol is a JavaScript file"};
+  const Error no_file{
+      "--regression: expected a scenario whose protocol is a JavaScript file; to shrink a link, "
+      "name that file with --code"};
   if (!is_file(what)) return no_file;
   const Result<std::string> text = read_file(what);
   if (!text) return Error{text.error()};

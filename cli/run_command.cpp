@@ -158,7 +158,8 @@ int run(const RunOptions& options) {
   const std::optional<Comparison> compared = comparison(source.value(), options, session);
 
   if (options.json) {
-    print(report_json(scenario, ran.value(), text ? text.value() : "", compared));
+    print(json_with_warnings(report_json(scenario, ran.value(), text ? text.value() : "", compared),
+                             options.what.front(), scenario.setup, options.strict));
   } else if (options.trace != "-") {
     const StoryStyle style{wants_colour()};
     print(heading(scenario) + "\n");

@@ -1,6 +1,8 @@
 #include "cli/script_warnings.h"
 
 #include "cli/common.h"
+#include "core/report/run_verdict.h"
+#include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::cli {
@@ -13,6 +15,19 @@ std::vector<std::string> warning_lines(const std::string& what, const Setup& set
   const std::string prefix = (is_file(what) ? what + ": " : "") + "warning: ";
   for (std::string& line : lines) line.insert(0, prefix);
   return lines;
+}
+
+std::string json_with_warnings(const std::string& report, const std::string& what,
+                               const Setup& setup, bool strict) {
+  const std::vector<std::string> lines = warning_lines(what, setup);
+  if (lines.empty()) return report;
+  Json json = Json::parse(report);
+  json["warnings"] = lines;
+  if (strict) {
+    json["verdict"] = enumerator_name_of(RunVerdict::not_as_expected);
+    if (json.contains("as_expected")) json["as_expected"] = false;
+  }
+  return pretty_json(json);
 }
 
 int with_warnings(int status, const std::string& what, const Setup& setup, bool strict) {

@@ -44,7 +44,8 @@ int shrink(const ShrinkWords& words) {
     property = std::move(first).value();
   }
   const Result<std::string> code_file =
-      words.regression ? code_file_for(words.what, words.out) : std::string();
+      words.regression ? code_file_for(words.code.empty() ? words.what : words.code, words.out)
+                       : std::string();
   if (!code_file) return refuse(code_file.error());
   OutputFile file;
   if (!words.out.empty() && words.out != "-") {

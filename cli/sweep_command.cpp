@@ -183,6 +183,12 @@ class SweepOutput {
                       std::fflush(lock_.file()) == 0;
     return good ? Status(Done{}) : failure();
   }
+  // Empties the file and writes the header.
+  Status start(const SweepHeader& header) {
+    const Status emptied = cut(0);
+    return emptied ? write(header_text(header)) : emptied;
+  }
+  bool began_anew() const { return began_anew_; }
   Status finish() {
     return lock_.file() == nullptr || keep_on_disk(lock_.file()) ? Status(Done{}) : failure();
   }
@@ -201,6 +207,7 @@ class SweepOutput {
   Status cut(std::uint64_t bytes);
   std::string path_;
   FileLock lock_;
+  bool began_anew_ = false;
 };
 
 Status SweepOutput::cut(std::uint64_t bytes) {
@@ -218,6 +225,7 @@ Result<bool> SweepOutput::begin_anew() {
   Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
   if (!anew) return Error{anew.error()};
   lock_ = std::move(anew).value();
+  began_anew_ = true;
   return false;
 }
 
@@ -287,8 +295,7 @@ Status SweepOutput::open(const SweepWords& words, SweepHeader& header, check::Sw
     if (!goes_on) return Error{goes_on.error()};
     if (goes_on.value()) return Done{};
   }
-  const Status emptied = cut(0);
-  return emptied ? write(header_text(header)) : emptied;
+  return start(header);
 }
 
 // The bar, the rate, and what was found so far, in one line that changes.
@@ -350,7 +357,7 @@ class SweepRun {
            SweepHeader header)
       : words_(words), scenario_(scenario), sweep_(std::move(sweep)), header_(std::move(header)) {}
 
-  Status run(int threads);
+  Status run(int threads, SweepOutput& output, const std::vector<check::SweptBlock>& done);
   int report() const;
   bool has_begun() const { return totals_.runs > 0; }
   bool is_whole() const { return totals_.runs == runs_of_shard(header_); }
@@ -390,11 +397,7 @@ void SweepRun::add(const check::SweptBlock& block) {
 
 // Blocks are done some at a time, by all threads, and written in order. How many at a time depends
 // on how fast they are; the order does not.
-Status SweepRun::run(int threads) {
-  SweepOutput output;
-  std::vector<check::SweptBlock> done;
-  const Status opened = output.open(words_, header_, sweep_, done);
-  if (!opened) return opened;
+Status SweepRun::run(int threads, SweepOutput& output, const std::vector<check::SweptBlock>& done) {
   totals_ = SweepTotals(header_.properties.size());
   if (tells()) print(header_for_people(header_));
   std::uint64_t next = header_.shard.index - 1;
@@ -465,7 +468,8 @@ std::string SweepRun::unjudged_seeds_text() const {
 int SweepRun::report() const {
   if (words_.out != "-") {
     if (words_.json) {
-      print(sweep_json(header_, totals_, first_failing_));
+      print(json_with_warnings(sweep_json(header_, totals_, first_failing_), words_.what,
+                               scenario_.setup, words_.strict));
     } else {
       const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken_).count();
       std::string text = unjudged_seeds_text() + totals_text(header_, totals_);
@@ -480,17 +484,25 @@ int SweepRun::report() const {
   return exit_status_of(verdict_on(header_, totals_), words_.allow_undecided);
 }
 
+Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepWords& words,
+                              check::FaultSet faults) {
+  std::vector<std::string> judged = words.property;
+  for (std::string& name : judged) name = snake_case(name);
+  if (judged.empty()) {
+    Result<std::vector<std::string>> usual = judged_properties(scenario);
+    if (!usual) return Error{usual.error()};
+    judged = std::move(usual).value();
+  }
+  return check::Sweep::make(scenario.setup, judged, faults, make_session, words.vary_script,
+                            scenario.fault_model);
+}
+
 }  // namespace
 
 int sweep(SweepWords words) {
   Result<Source> source = open_source(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  if (!words.ignore_model && words.resume && predates_model(words, scenario)) {
-    note("--out " + words.out + ": this sweep began without the scenario's claims and fault " +
-         "model, and continues without them");
-    words.ignore_model = true;
-  }
   if (words.ignore_model) scenario = without_model(std::move(scenario));
   const Result<check::SeedRange> seeds = seeds_of(words);
   if (!seeds) return refuse(seeds.error());
@@ -507,21 +519,33 @@ int sweep(SweepWords words) {
     if (!number) return refuse(number.error());
     threads = static_cast<int>(number.value());
   }
-  std::vector<std::string> judged = words.property;
-  for (std::string& name : judged) name = snake_case(name);
-  if (judged.empty()) {
-    Result<std::vector<std::string>> usual = judged_properties(scenario);
-    if (!usual) return refuse(usual.error());
-    judged = std::move(usual).value();
+  check::Sweep sweep;
+  SweepHeader header;
+  const auto plan = [&](const Scenario& swept) -> Status {
+    Result<check::Sweep> made = sweep_of(swept, words, faults.value());
+    if (!made) return Error{made.error()};
+    sweep = std::move(made).value();
+    header = sweep_header(swept, sweep, seeds.value(), shard.value());
+    if (!words.out.empty()) header.behaviour = sweep.behaviour();
+    return Done{};
+  };
+  const bool is_older = words.resume && predates_model(words, scenario);
+  SweepOutput output;
+  std::vector<check::SweptBlock> done;
+  Status status = plan(is_older ? without_model(scenario) : scenario);
+  if (status) status = output.open(words, header, sweep, done);
+  if (status && is_older && output.began_anew()) {
+    status = plan(scenario);
+    if (status) status = output.start(header);
+  } else if (status && is_older) {
+    note("--out " + words.out + ": this sweep began without the scenario's claims and fault " +
+         "model, and continues without them");
+    words.ignore_model = true;
+    scenario = without_model(std::move(scenario));
   }
-  const Result<check::Sweep> made =
-      check::Sweep::make(scenario.setup, judged, faults.value(), make_session, words.vary_script,
-                         scenario.fault_model);
-  if (!made) return refuse(made.error());
-  SweepHeader header = sweep_header(scenario, made.value(), seeds.value(), shard.value());
-  if (!words.out.empty()) header.behaviour = made.value().behaviour();
-  SweepRun run(words, scenario, made.value(), header);
-  const Status status = run.run(threads);
+  if (!status) return refuse(status.error());
+  SweepRun run(words, scenario, sweep, header);
+  status = run.run(threads, output, done);
   if (!status) {
     // What was found so far is not lost with the file.
     if (run.has_begun()) run.report();

@@ -45,7 +45,7 @@ FaultBudget faults_of(const Setup& setup, const std::optional<FaultModel>& model
   FaultBudget faults = faults_of(setup);
   if (!model || !model->applies_to.empty()) return faults;
   const auto raise = [&](std::uint32_t& budget, FaultKind kind) {
-    if (!model->kinds[static_cast<std::size_t>(kind)] || !model->allows(kind)) return;
+    if (!model->allows(kind)) return;
     const FaultBounds& bounds = model->bounds(kind);
     const std::int64_t count = bounds.max_count.value_or(bounds.max_at_once.value_or(1));
     budget =

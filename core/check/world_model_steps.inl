@@ -90,7 +90,9 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
                               std::int32_t removed, std::uint64_t letter_bit,
                               std::uint64_t faults) {
     // Under a limit on nodes that are down at once, crashes and restarts do not commute.
-    const bool commutes = down_at_once_ == faults_max || (cause != Cause::crash && cause != Cause::restart && cause != Cause::line);
+    const bool commutes =
+        down_at_once_ == faults_max ||
+        (cause != Cause::crash && cause != Cause::restart && cause != Cause::line);
     const bool elsewhere = commutes && found_elsewhere(index(act.node), letter_bit);
     const Event event{act.node, cause, state.nodes[index(act.node)], detail};
     for (const LocalStep& step : local_steps(event, memory).ways) {
@@ -215,7 +217,8 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
       hold_back(act);
     }
     if (node.lines < lines_[i].size()) happens(Kind::line, Cause::line, 0, state.faults);
-    if (up && may_crash && (never_crash_ >> i & 1) == 0) happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
+    if (up && may_crash && (never_crash_ >> i & 1) == 0)
+      happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
     if (node.condition == Condition::down) happens(Kind::restart, Cause::restart, 0, state.faults);
   }
   return whole;

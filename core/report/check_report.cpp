@@ -82,7 +82,8 @@ bool is_as_expected(const Scenario& scenario, const check::CheckedProperty& prop
   if (is_faulty(property.witness)) return false;
   const auto expected = expected_of(scenario, property.name);
   // A cost of which the scenario says nothing is shown, and no more.
-  const bool is_cost = property.kind == PropertyKind::budget && !expected;
+  const bool is_cost =
+      property.kind == PropertyKind::budget && !expected && scenario.claims.empty();
   return !property.not_judged.empty() || property.standing != PropertyStatus::violated || is_cost ||
          expected == PropertyStatus::violated || expected == PropertyStatus::open ||
          !is_claimed(scenario, property.name) || is_excused_by_timing(scenario, property);
@@ -170,6 +171,27 @@ std::string symmetry_text(const check::CheckReport& report) {
          " states that differ only by their names one is explored";
 }
 
+// What the check does not explore of the scenario, and of its fault model.
+std::vector<std::string> left_out(const Scenario& scenario, const check::CheckReport& report) {
+  std::vector<std::string> sentences = report.limits;
+  if (!scenario.fault_model || !scenario.fault_model->applies_to.empty()) return sentences;
+  const auto allows = [&](std::initializer_list<check::FaultKind> kinds) {
+    return std::any_of(kinds.begin(), kinds.end(),
+                       [&](check::FaultKind kind) { return scenario.fault_model->allows(kind); });
+  };
+  using enum check::FaultKind;
+  if (allows({partition, one_way, isolate, cut})) {
+    sentences.emplace_back(
+        "The fault model allows cut links, but a check explores only the script's own cuts. A "
+        "sweep injects others.");
+  }
+  if (allows({clock_step, clock_drift})) {
+    sentences.emplace_back(
+        "The fault model allows clock faults, but a check has no clocks. A sweep injects them.");
+  }
+  return sentences;
+}
+
 }  // namespace
 
 std::vector<CoverageLine> check_coverage(const Scenario& scenario,
@@ -205,7 +227,8 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
   if (options.symmetry) lines.push_back({"Symmetry", symmetry_text(report)});
   for (const std::string& bound : report.whole) lines.push_back({"Whole", bound});
   if (!report.near.empty()) lines.push_back({"Near", "the scenario's own run, " + report.near});
-  for (const std::string& sentence : report.limits) lines.push_back({"Left out", sentence});
+  for (const std::string& sentence : left_out(scenario, report))
+    lines.push_back({"Left out", sentence});
   if (all.collision_ppb > 0) {
     lines.push_back({"Chance", "of a state missed for an equal hash: below " +
                                    std::to_string(all.collision_ppb) + " in 1000000000"});
@@ -251,9 +274,9 @@ std::string check_verdict(const Scenario& scenario, const check::CheckedProperty
       if (holds_in_time(scenario, property.name))
         return "violated, not as expected; a run with the scenario's own times violates it too";
       return std::string(sometimes ? "never happens" : "violated") + proviso +
-             (expected == PropertyStatus::open       ? ""
-              : expected == PropertyStatus::violated ? ", as expected"
-                                                     : ", not as expected");
+             (expected == PropertyStatus::violated ? ", as expected"
+              : is_as_expected(scenario, property) ? ""
+                                                   : ", not as expected");
     case PropertyStatus::holds:
       break;
   }
@@ -311,7 +334,7 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
   json["messages"] = report.messages;
   json["networks"] = report.networks;
   json["histories"] = report.histories;
-  json["left_out"] = report.limits;
+  json["left_out"] = left_out(scenario, report);
   json["whole"] = report.whole;
   json["near"] = report.near;
   json["properties"] = Json::array();

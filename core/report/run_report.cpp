@@ -160,6 +160,7 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
     } else {
       const bool required = is_claimed(scenario, state.name) &&
                             (state.kind == PropertyKind::always ||
+                             (state.kind == PropertyKind::budget && !scenario.claims.empty()) ||
                              (state.kind == PropertyKind::finally && requires_liveness));
       one.as_expected = state.standing == PropertyStatus::holds ||
                         (state.standing == PropertyStatus::violated && !required);

@@ -51,10 +51,19 @@ std::string why_undecided(const SweepHeader& header, const SweepTotals& totals) 
     return "the step limit cut off " + counted(totals.undecided, "seed", "seeds");
   if (totals.outside == totals.runs && !header.modelled.empty())
     return "no seed is inside the fault model";
-  const bool judges_any = std::any_of(header.judged.begin(), header.judged.end(),
-                                      [](const std::string& name) { return name != "no_fault"; });
-  const bool any_violated = !unjudged_violated(header, totals).empty();
-  return judges_any || any_violated ? "" : "no property was judged";
+  bool any_judged = false;
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    const std::string& name = header.properties[i];
+    if (name == "no_fault" || is_among(header.unclaimed, name)) continue;
+    if (!is_among(header.sometimes, name)) {
+      any_judged = any_judged || is_among(header.judged, name) || totals.violated[i] > 0;
+    } else if (!header.unclaimed.empty()) {
+      // The scenario lists its claims, and this is one of them.
+      if (totals.violated[i] == totals.runs) return "no seed showed " + name;
+      any_judged = true;
+    }
+  }
+  return any_judged ? "" : "no property was judged";
 }
 
 RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals) {

@@ -74,7 +74,8 @@ std::vector<bool> nodes_within(const FaultBounds& bounds, const std::vector<Node
 // only an injected fault can take a run outside the model.
 class FaultModelJudge::Walk {
  public:
-  Walk(const FaultModelJudge& judge, const Setup& run) : judge_(judge), run_(run) {}
+  Walk(const FaultModelJudge& judge, const Setup& run, const Counters& counters)
+      : judge_(judge), run_(run), counters_(counters) {}
 
   std::optional<FaultKind> exceeded() {
     compare_links(run_.network.link, judge_.own_links_.front());
@@ -142,15 +143,16 @@ class FaultModelJudge::Walk {
     outages_.erase(found);
   }
 
-  // A rate has no count in advance, so a model that limits the count excludes every higher rate.
+  // Under a raised rate, a limit on the count applies to all messages that the run lost or copied.
   void compare_links(const LinkSpec& link, const LinkSpec& own) {
-    const auto compare_rate = [&](FaultKind kind, std::int64_t LinkSpec::*rate) {
+    const auto compare_rate = [&](FaultKind kind, std::int64_t LinkSpec::*rate,
+                                  std::uint64_t count) {
       if (link.*rate <= own.*rate) return;
-      happens(kind, nobody, 0, link.*rate);
-      require(kind, !bounds(kind).max_count);
+      require(kind, judge_.model_.allows(kind) && !exceeds(bounds(kind).max_ppm, link.*rate) &&
+                        !exceeds(bounds(kind).max_count, static_cast<std::int64_t>(count)));
     };
-    compare_rate(FaultKind::loss, &LinkSpec::loss_ppm);
-    compare_rate(FaultKind::duplicate, &LinkSpec::duplicate_ppm);
+    compare_rate(FaultKind::loss, &LinkSpec::loss_ppm, counters_.lost);
+    compare_rate(FaultKind::duplicate, &LinkSpec::duplicate_ppm, counters_.duplicated);
     if (longest_latency_us(link) > longest_latency_us(own))
       happens(FaultKind::reorder, nobody, longest_latency_us(link));
   }
@@ -214,6 +216,7 @@ class FaultModelJudge::Walk {
 
   const FaultModelJudge& judge_;
   const Setup& run_;
+  const Counters& counters_;
   bool injected_ = true;  // whether the line that is being followed is not the scenario's own
   std::array<Tally, fault_kinds> tallies_{};
   std::map<NodeId, Outage> outages_;
@@ -231,8 +234,9 @@ FaultModelJudge::FaultModelJudge(FaultModel model, const Setup& own)
   for (const LinkException& exception : own.links) own_links_.push_back(exception.link);
 }
 
-std::optional<FaultKind> FaultModelJudge::exceeded_by(const Setup& run) const {
-  return Walk(*this, run).exceeded();
+std::optional<FaultKind> FaultModelJudge::exceeded_by(const Setup& run,
+                                                      const Counters& counters) const {
+  return Walk(*this, run, counters).exceeded();
 }
 
 }  // namespace netsplit::check

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/run/counters.h"
 #include "core/run/setup.h"
 
 namespace netsplit::check {
@@ -62,7 +63,8 @@ class FaultModelJudge {
   const FaultModel& model() const { return model_; }
   // The first kind of fault with which `run` exceeds the model, if there is one.
   // Requires: `run` has the nodes and the links of the scenario's own setup.
-  std::optional<FaultKind> exceeded_by(const Setup& run) const;
+  // `counters` are those at the end of the run.
+  std::optional<FaultKind> exceeded_by(const Setup& run, const Counters& counters = {}) const;
 
  private:
   class Walk;

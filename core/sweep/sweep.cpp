@@ -4,6 +4,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/sweep/varied_script.h"
 
 namespace netsplit::check {
 namespace {
@@ -100,6 +101,14 @@ std::uint64_t Sweep::behaviour() const {
   return hasher.digest();
 }
 
+bool Sweep::leaves_model(std::uint64_t seed, const Setup& run, const Counters& counters) const {
+  if (!plan_.vary_script) return model_ && model_->exceeded_by(run, counters);
+  // The script's faults remain the scenario's own when they are moved.
+  Setup own = setup_;
+  own.script = varied_script(setup_, plan_, seed);
+  return FaultModelJudge(*model(), own).exceeded_by(run, counters).has_value();
+}
+
 SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
   SweptBlock result;
   result.index = block;
@@ -110,9 +119,9 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
   for (std::uint64_t i = 0; i < result.runs; ++i) {
     const std::uint64_t seed = seeds.first_of(block) + i;
     auto setup = std::make_shared<const Setup>(setup_of(seed));
-    const bool is_outside = model_ && model_->exceeded_by(*setup);
+    session->run_unrecorded(setup);
+    const bool is_outside = model_ && leaves_model(seed, *setup, session->counters());
     result.outside += is_outside ? 1 : 0;
-    session->run_unrecorded(std::move(setup));
     result.steps += session->steps();
     FailingSeed failing{seed, {}};
     for (std::size_t p = 0; p < properties_.size(); ++p) {

@@ -103,6 +103,9 @@ class Sweep {
   SweptBlock run_block(const SeedRange& seeds, std::uint64_t block) const;
 
  private:
+  // Requires: a fault model.
+  bool leaves_model(std::uint64_t seed, const Setup& run, const Counters& counters) const;
+
   Setup setup_;
   MakeSession make_session_;
   FaultPlan plan_;

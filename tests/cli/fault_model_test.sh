@@ -63,6 +63,44 @@ expect 1 sweep fallacy-latency-batched --count 400 --out "$work/resumed.jsonl" -
 notes "continues without them"
 cmp -s "$work/old.jsonl" "$work/resumed.jsonl" || fail "an earlier sweep file resumes as it began"
 
+# One request, whose answer needs both messages to arrive.
+one_call() {
+  cat >"$work/call.js" <<END
+export class Server { up = true; Call(ctx, from) { ctx.send(from, "Answer"); } restart() { this.up = false; } }
+export class Client {
+  static requests = { call: {} };
+  waits = false;
+  call(ctx) { this.waits = true; ctx.send(ctx.first(Server), "Call"); }
+  Answer() { this.waits = false; }
+}
+export const eventually = { answered: { holds: (world) => !world.first(Client).waits } };
+export const sometimes = { never: { holds: () => false } };
+export const budget = { cheap: { limit: 0, measure: () => 1 } };
+export const scenario = { nodes: { a: Client, s: Server }, $1,
+  script: [${2-} { at: "1s", request: "call", node: "a" }] };
+END
+}
+one_call 'claims: ["answered"], faultModel: { others: true }'
+expect 1 check "$work/call.js"
+one_call 'claims: ["answered"], faultModel: { cut: true }'
+expect 0 check "$work/call.js"
+prints "Left out  The fault model allows cut links"
+one_call 'claims: ["answered"], faultModel: { loss: { maxCount: 1 } }'
+expect 1 sweep "$work/call.js" --count 300 --faults loss
+one_call 'claims: ["answered"], faultModel: {}' '{ at: "200ms", crash: "s" }, { at: "900ms", restart: "s" },'
+expect 1 sweep "$work/call.js" --count 300 --faults none --vary-script
+one_call 'claims: ["never"]'
+expect 3 sweep "$work/call.js" --count 20
+prints "no seed showed never"
+one_call 'claims: ["cheap"]'
+expect 1 run "$work/call.js"
+expect 1 check "$work/call.js"
+
+# An earlier file that cannot be continued is set aside, and the new sweep has the model.
+sed '1s/"behaviour":"[0-9a-f]*"/"behaviour":"0000000000000000"/' "$work/old.jsonl" >"$work/stale.jsonl"
+expect 0 sweep fallacy-latency-batched --count 400 --out "$work/stale.jsonl" --resume
+cmp -s "$work/whole.jsonl" "$work/stale.jsonl" || fail "a sweep that starts over uses the model"
+
 expect 0 show fallacy-latency-batched
 prints "An outage or a delay makes a response late"
 

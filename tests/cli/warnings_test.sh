@@ -26,6 +26,36 @@ expect 1 run "$scripts/silent-alias.js" "$scripts/chatty.js" --strict --junit "$
 prints "2 scenarios, 1 not as expected"
 grep -qF 'failures="1"' "$work/v.xml" || fail "--strict fails in JUnit too"
 
+expect 1 run "$scripts/silent-alias.js" --strict --json
+prints '"verdict": "not_as_expected"'
+prints '"warnings": ['
+expect 1 check "$scripts/silent-typos.js" --strict
+prints "Result failed by warnings"
+
+# STATUS HANDLER PROPERTIES: the status of a strict run with this body of Put.
+strictly() {
+  cat >"$work/small.js" <<END
+export class Server {
+  log = []; last = null; done = false;
+  start(ctx) { this.last = { n: 1 }; this.log.push(this.last); ctx.send(ctx.self, "Put"); }
+  Put(ctx, from, message) { $2 }
+}
+${3-}
+export const scenario = { nodes: { s: Server } };
+END
+  expect "$1" run "$work/small.js" --strict
+}
+strictly 0 'this.done = message.hint ?? false;'
+strictly 0 'this.done = message.hint !== undefined;'
+strictly 1 'this.done = message.hint > 0;'
+strictly 1 'Object.assign(this.last, { n: 2 });'
+strictly 1 'this.last["n"] += 2;'
+strictly 1 '' 'export const eventually = { done: (w) => w.all(Server).find((s) => s.done) };'
+strictly 1 '' 'export const always = { some: (w) => w.all(Server).filter((s) => s.done).length };'
+strictly 1 '' 'export const always = { some: { holds: (w) => w.all(Server).filter((s) => s.done) } };'
+strictly 1 '' 'export const always = { some: { *holds() { return false; } } };'
+strictly 0 '' 'export const eventually = { calm(w) { if (w.first(Server).done) throw new Error("no"); } };'
+
 # Correct scripts get none.
 expect 0 run --all --strict
 expect 0 check "$scripts/chatty.js" --strict
@@ -62,6 +92,9 @@ expect 0 shrink "$work/mine.js" --out "$work/regressions/shrunk.json" --regressi
 grep -qF '"file": "../mine.js"' "$work/regressions/checked.json" || fail "the file names the protocol"
 expect 1 run "$work/regressions"
 prints "2 scenarios, 2 not as expected"
+expect 0 link "$work/mine.js"
+expect 0 shrink "$(head -n 1 "$work/out")" --out "$work/regressions/linked.json" --regression --code "$work/mine.js"
+expect 1 run "$work/regressions/linked.json"
 sed -i.before 's/this.taken++/this.taken = 1/' "$work/mine.js"
 expect 0 run "$work/regressions"
 expect 2 check lock-gc-pause --out "$work/x.json" --regression

@@ -25,7 +25,8 @@ Scenario with_model(const std::string& model) {
 }
 
 // The kind of fault with which the added lines leave the model, or "inside".
-std::string judged(const std::string& model, const std::string& lines) {
+std::string judged(const std::string& model, const std::string& lines,
+                   const Counters& counters = {}) {
   const Scenario scenario = with_model(model);
   Setup run = scenario.setup;
   const std::vector<Input> added = parse_script("[" + lines + "]", "test", run).value();
@@ -34,7 +35,7 @@ std::string judged(const std::string& model, const std::string& lines) {
                    [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
   const auto kind =
       check::FaultModelJudge(scenario.fault_model.value_or(check::FaultModel{}), scenario.setup)
-          .exceeded_by(run);
+          .exceeded_by(run, counters);
   return kind ? std::string(enumerator_name_of(*kind)) : "inside";
 }
 
@@ -68,7 +69,9 @@ TEST_CASE("fault model: kinds, nodes and bounds decide whether a run is inside")
   CHECK(judged(R"({"clock_drift": {"max_ppm": 1999}})", drift) == "clock_drift");
   const std::string lossy = R"({"at": "3s", "link": "all", "set": {"loss_ppm": 5000}})";
   CHECK(judged(R"({"loss": {"max_ppm": 5000}})", lossy) == "inside");
-  CHECK(judged(R"({"loss": {"max_count": 5}})", lossy) == "loss");
+  CHECK(judged(R"({"loss": {"max_ppm": 4999}})", lossy) == "loss");
+  CHECK(judged(R"({"loss": {"max_count": 5}})", lossy, {.lost = 5}) == "inside");
+  CHECK(judged(R"({"loss": {"max_count": 5}})", lossy, {.lost = 6}) == "loss");
 }
 
 TEST_CASE("fault model: a seed that draws one kind is inside exactly when that kind is allowed") {

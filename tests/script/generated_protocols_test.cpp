@@ -72,7 +72,8 @@ class Generator {
   std::string scenario() {
     std::string text = R"(export const scenario = { nodes: { p: [Peer, 3] }, until: "2s",
       network: { latency: { model: "uniform", base: "5ms", spread: "30ms" } },
-      script: [{ at: "10ms", request: "go", node: "p1" }, { at: "20ms", request: "go", node: "p2" })";
+      script: [{ at: "10ms", request: "go", node: "p1" },
+               { at: "20ms", request: "go", node: "p2" })";
     text += one_of({"", R"(, { at: "21ms", drop: { label: "A" } })",
                     R"(, { at: "21ms", duplicate: { label: "B" } })"});
     text += "], faultModel: { pause: true, reorder: true, clockDrift: true, crash: ";

@@ -88,7 +88,8 @@ TEST_CASE("library sweep: a remedy's claims catch its broken variant inside thei
                                                   "raft-stuck-leader"};
   int pairs = 0;
   for (const Scenario& remedy : all_experiments()) {
-    if (remedy.compare.empty()) continue;
+    // partition-basics is no remedy: it is compared with the same protocol under another fault.
+    if (remedy.compare.empty() || remedy.id == "partition-basics") continue;
     const Scenario& broken = experiment(remedy.compare);
     const std::vector<std::string> fixed = fixed_by(remedy, broken);
     if (fixed.empty() || !fixed_by(broken, remedy).empty()) continue;

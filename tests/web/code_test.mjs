@@ -57,6 +57,19 @@ lab.test('from New protocol to a link that somebody else reproduces', async (at)
   await says(other, '.cm-line', 'served = 1');
 }, options);
 
+lab.test('a likely mistake gets a warning with its line, and console.log appears at its event', async (at) => {
+  const starter = await begin(at, 'new');
+  const line = starter.split('\n').findIndex((one) => one.includes('Call(ctx, from)')) + 1;
+  await write(at, starter.replace('Call(ctx, from)', 'Call(ctx, from, { amuont })'));
+  await at.command('end');
+  await says(at, '#status', new RegExp(`Line ${line}, .*amuont`));
+  await write(at, starter.replace('this.disk.served += 1', 'console.log("served", ++this.disk.served)'));
+  await at.page.locator('#editor #status', { hasText: 'amuont' }).waitFor({ state: 'hidden' });
+  await at.page.locator('.cm-line', { hasText: 'console.log' }).click();
+  await at.page.locator('#calls button').last().click();
+  await says(at, '#output', 'served 2');
+}, options);
+
 lab.test('what cannot be read or run is told with its line, the page lives on, and a reload loses nothing', async (at) => {
   const starter = await begin(at, 'new');
   const line = starter.split('\n').findIndex((one) => one.includes('served += 1')) + 1;

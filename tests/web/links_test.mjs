@@ -105,3 +105,12 @@ for (const [kind, make] of Object.entries(bad_links)) {
     assert.equal(first.scenario.id, 'lock-gc-pause');
   });
 }
+
+lab.test('the warning about a link stays until it is dismissed', async (at) => {
+  await at.page.evaluate(() => { location.hash = '#v9.AAAA'; });
+  const { toast } = await at.shows((state) => state.toast_tone === 'bad', 'a sentence says why');
+  await at.page.waitForTimeout(9000);  // longer than an ordinary notice lives
+  assert.equal((await at.mirror()).toast, toast);
+  await at.press('toast');
+  await at.shows((state) => !state.toast, 'a click dismisses it');
+});

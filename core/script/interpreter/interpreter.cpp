@@ -205,9 +205,13 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   if (!found && machine.read_unknown_author) around.now_us();
   if (is_predicate && JS_IsString(value.get()))
     return faulty("holds returns a text: return true when the property holds, and false when not");
+  if (is_predicate && JS_IsArray(machine.context(), value.get()) == 1)
+    return faulty("holds returns an array, which is true even when empty: use some() or every()");
   if (!found) {
-    if (!is_predicate && !is_sometimes && JS_IsBool(value.get()))
-      machine.mistakes.note_false_from(property);
+    // An invariant may return a field that is null until something goes wrong.
+    const bool is_suspect =
+        kind == PropertyKind::finally || JS_IsBool(value.get()) || JS_IsNumber(value.get());
+    if (!is_predicate && !is_sometimes && is_suspect) machine.mistakes.note_false_from(property);
     return is_sometimes ? not_seen() : holds();
   }
   if (is_predicate && !is_sometimes)

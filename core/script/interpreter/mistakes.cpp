@@ -71,6 +71,11 @@ void Mistakes::find_in_declaration() {
     for (const auto* handlers : {&role.messages, &role.timers, &role.requests})
       std::for_each(handlers->begin(), handlers->end(), look_at);
   }
+  for (const Owned& property : machine_.properties) {
+    if (!returns_iterator(machine_, property.get())) continue;
+    warnings.push_back(at_function(
+        property.get(), "this property is a generator, so its body never runs: remove the *"));
+  }
   for (const std::size_t offset : comparisons_with_seen_nodes(machine_.source())) {
     warnings.push_back(machine_.source().fault_at(
         offset,
@@ -121,7 +126,7 @@ void Mistakes::note_false_from(std::size_t property) {
   if (may_return_text(SourceText(machine_.text(function)), machine_.source())) return;
   warn_at(function,
           "the property " + name +
-              " returns false, which means that it found no violation. If it is a "
+              " returns false or nothing, which means that it found no violation. If it is a "
               "predicate that is true when it holds, write it as { holds: (world) => … }");
 }
 

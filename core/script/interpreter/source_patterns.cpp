@@ -80,6 +80,13 @@ bool is_result(const Tokens& tokens, At i) {
   return tokens.is(before, {"&", "|", "?", ":", "+", "return"}) || tokens.is_arrow(before - 1);
 }
 
+// Whether the field at `i` is followed by `??`, `?.`, or a comparison with undefined or null.
+bool is_tested_for_absence(const Tokens& tokens, At i) {
+  if (tokens.is(i + 1, {"?"}) && tokens.is(i + 2, {"?", "."})) return true;
+  return tokens.is(i + 1, {"=", "!"}) && tokens.is(i + 2, {"="}) &&
+         tokens.is(i + (tokens.is(i + 3, {"="}) ? 4 : 3), {"undefined", "null"});
+}
+
 // Constants, functions and methods by name. Names that occur twice have two entries.
 std::multimap<std::string_view, TokenRange> definitions_in(const Tokens& tokens) {
   std::multimap<std::string_view, TokenRange> found;
@@ -193,7 +200,8 @@ std::set<std::string, std::less<>> written_fields(const SourceText& source) {
     const bool is_key = tokens.is(tokens.parent(i), {"{"}) && tokens.is(i - 1, {"{", ","}) &&
                         tokens.is(i + 1, {":", ",", "}"}) &&
                         !is_destructuring(tokens, tokens.parent(i));
-    if (is_assigned || is_key || tokens.is_text(i)) names.emplace(tokens[i].text);
+    if (is_assigned || is_key || tokens.is_text(i) || is_tested_for_absence(tokens, i))
+      names.emplace(tokens[i].text);
   }
   return names;
 }
@@ -205,8 +213,12 @@ std::set<std::string, std::less<>> changed_fields(const SourceText& source) {
   };
   std::set<std::string, std::less<>> names;
   for (At i = 0; i < tokens.size(); ++i) {
-    if (!tokens.is_word(i) || !tokens.is(i - 1, {"."})) continue;
-    At next = i + 1;
+    const At call = tokens.parent(tokens.parent(i));
+    if (tokens.is_word(i) && tokens.is(i - 1, {"{", ","}) && tokens.is(call - 1, {"assign"}))
+      names.emplace(tokens[i].text);
+    const bool is_indexed = tokens.is_text(i) && tokens.is(i - 1, {"["}) && tokens.is(i + 1, {"]"});
+    if (!is_indexed && !(tokens.is_word(i) && tokens.is(i - 1, {"."}))) continue;
+    At next = i + (is_indexed ? 2 : 1);
     while (tokens.is(next, {"["})) next = tokens.partner(next) + 1;
     const bool is_stepped =
         is_increment(next) || is_increment(operand_before(tokens, i + 1).begin - 2);
@@ -224,7 +236,8 @@ bool may_return_text(const SourceText& function, const SourceText& source) {
   const auto has_text = [&](const Tokens& tokens, TokenRange range) {
     for (At i = range.begin; i < range.end; ++i) {
       if (tokens.is_text(i) && is_result(tokens, i)) return true;
-      if (tokens.is(i, {"why", "neverTwo", "String", "join", "stringify", "name"})) return true;
+      if (tokens.is(i, {"why", "neverTwo", "String", "join", "stringify", "name", "throw"}))
+        return true;
       if (tokens.is_word(i)) named.push_back(tokens[i].text);
     }
     return false;
