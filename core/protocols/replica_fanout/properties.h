@@ -26,18 +26,14 @@ Time cpu_time(const View<P>& view) {
   return sum_us;
 }
 
-inline std::int64_t per_hour(std::int64_t nanocents, Time now_us) {
-  if (now_us == 0) return 0;
-  // Milliseconds: a product of nanocents and microseconds would not fit.
-  return nanocents / 1'000 * (hours(1) / 1'000) / std::max<Time>(1, now_us / 1'000) * 1'000;
-}
-
 template <class P>
 std::int64_t cost_per_hour(const View<P>& view) {
   const Time now_us = view.now_us();
   if (now_us == 0) return 0;
   const auto transport = static_cast<std::int64_t>(view.counters().nanocents);
-  return per_hour(transport + cpu_time(view) * nanocents_per_cpu_us, now_us);
+  // Milliseconds: a product of nanocents and microseconds would not fit.
+  return (transport + cpu_time(view) * nanocents_per_cpu_us) / 1'000 * (hours(1) / 1'000) /
+         std::max<Time>(1, now_us / 1'000) * 1'000;
 }
 
 template <class P>

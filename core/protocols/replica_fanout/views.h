@@ -32,9 +32,9 @@ void add_bill(const View<P>& world, viz::Views& views) {
     crossing += p.relay ? std::min<std::int64_t>(members, 1) : members;
   }
   const std::int64_t total = cost_per_hour(world) / shown_nanocents;
-  const std::int64_t traffic =
-      per_hour(static_cast<std::int64_t>(world.counters().nanocents), world.now_us()) /
-      shown_nanocents;
+  const std::int64_t processor = cpu_time(world) * nanocents_per_cpu_us;
+  const std::int64_t spent = processor + static_cast<std::int64_t>(world.counters().nanocents);
+  const std::int64_t traffic = total - total * processor / std::max<std::int64_t>(1, spent);
   viz::Row& between = table.row("between zones", {std::to_string(crossing), cents_text(traffic)});
   if (crossing >= p.zones) between.status = viz::Status::warning;
   table.row("within zones", {std::to_string(replicas - crossing), "0 ¢"});
