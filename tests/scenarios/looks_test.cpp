@@ -116,8 +116,16 @@ TEST_CASE("looks: an event costs about as many in twice as large a network, in e
 // Looks do not count the work of handlers; `./dev bench --benchmark_filter=length/` times it.
 TEST_CASE("looks: an event costs about as many in four times as long a run, in every protocol") {
   for (const ProtocolEntry& protocol : protocols()) {
-    const double shorter = looks_per_event(long_run(protocol.info->name, 10));
-    const double longer = looks_per_event(long_run(protocol.info->name, 40));
+    // The whole history is judged after each of the first 1,000 answers, and then ever more rarely.
+    const Setup once = long_run(protocol.info->name, 1);
+    const std::vector<PropertyState> properties = session_of(once)->properties();
+    const bool judges_history =
+        std::any_of(properties.begin(), properties.end(),
+                    [](const PropertyState& one) { return one.of_history; });
+    const std::int64_t rounds =
+        judges_history && !once.script.empty() ? 1 + 1'000 / std::ssize(once.script) : 10;
+    const double shorter = looks_per_event(long_run(protocol.info->name, rounds));
+    const double longer = looks_per_event(long_run(protocol.info->name, 4 * rounds));
     CHECK_MESSAGE(longer <= 1.3 * shorter + 2, protocol.info->name, ": ", shorter,
                   " looks an event, then ", longer);
   }
