@@ -2,7 +2,10 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <string>
+#include <tuple>
+#include <vector>
 
 #include "core/protocols/idempotency/client.h"
 #include "core/protocols/idempotency/server.h"
@@ -10,18 +13,38 @@
 
 namespace netsplit::idempotency {
 
-// How often the order was charged, with the amount that was asked for.
-template <class P>
-std::int64_t charges_of(const View<P>& view, const OperationRecord& order) {
-  const Intent intent{order.client, order.operation.key};
-  std::int64_t count = 0;
-  view.template for_each<PaymentProvider>([&](NodeId, const PaymentProvider& provider) {
-    for (const auto& entry : provider.disk.charges) {
-      if (entry.intent.value == intent && entry.amount == order.operation.argument) ++count;
-    }
-  });
-  return count;
-}
+// How often each order was charged, with the amount that was asked for.
+class ChargeCounts {
+ public:
+  // Counts the charges that are new since the last call, or all of them if some may have changed.
+  template <class P>
+  void update(const View<P>& view) {
+    view.template for_each_changed<PaymentProvider>([&](NodeId id,
+                                                        const PaymentProvider& provider) {
+      std::vector<Order>& counted = counted_[id];
+      const auto& charges = provider.disk.charges;
+      if (view.params().method == Method::put || charges.size() < counted.size()) {
+        for (const Order& order : counted) --counts_[order];
+        counted.clear();
+      }
+      while (counted.size() < charges.size()) {
+        const auto& charge = charges[counted.size()];
+        counted.emplace_back(charge.intent.value.client, charge.intent.value.order, charge.amount);
+        ++counts_[counted.back()];
+      }
+    });
+  }
+
+  std::int64_t of(const OperationRecord& order) const {
+    const auto found = counts_.find({order.client, order.operation.key, order.operation.argument});
+    return found == counts_.end() ? 0 : found->second;
+  }
+
+ private:
+  using Order = std::tuple<NodeId, std::int64_t, std::int64_t>;  // client, number and amount
+  std::map<NodeId, std::vector<Order>> counted_;                 // by provider
+  std::map<Order, std::int64_t> counts_;
+};
 
 template <class P>
 std::int64_t requests(const View<P>& view) {
@@ -45,10 +68,12 @@ std::int64_t keys_kept(const View<P>& view) {
 
 template <class P>
 std::int64_t charged_too_much(const View<P>& view) {
+  ChargeCounts charges;
+  charges.update(view);
   std::int64_t sum = 0;
   for (std::int64_t i = view.history().first(); i < view.history().size(); ++i) {
     const OperationRecord& order = view.history()[i];
-    sum += std::max<std::int64_t>(0, charges_of(view, order) - 1) * order.operation.argument;
+    sum += std::max<std::int64_t>(0, charges.of(order) - 1) * order.operation.argument;
   }
   return sum;
 }
@@ -56,17 +81,18 @@ std::int64_t charged_too_much(const View<P>& view) {
 // wrong(order, how often it was charged) is empty, or what is wrong.
 template <class P, class Wrong>
 Verdict every_order(const View<P>& view, Wrong wrong) {
+  auto& charges = view.template notes<ChargeCounts>();
+  charges.update(view);
   // A charge is an order's effect, which changes the order too; but for one that replaces another.
   if (view.only_changes() && view.params().method != Method::put) {
     bool found = false;
-    view.for_each_changed_operation([&](const OperationRecord& order) {
-      found |= !wrong(order, charges_of(view, order)).empty();
-    });
+    view.for_each_changed_operation(
+        [&](const OperationRecord& order) { found |= !wrong(order, charges.of(order)).empty(); });
     if (!found) return holds();
   }
   for (std::int64_t i = view.history().first(); i < view.history().size(); ++i) {
     const OperationRecord& order = view.history()[i];
-    const std::string what = wrong(order, charges_of(view, order));
+    const std::string what = wrong(order, charges.of(order));
     if (what.empty()) continue;
     return violated(view.name(order.client) + "'s order for " +
                         std::to_string(order.operation.argument) + " " + what + ".",
