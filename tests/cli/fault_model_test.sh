@@ -1,5 +1,5 @@
 # Claims and fault models in checks and sweeps.   fault_model_test.sh PROGRAM
-# shellcheck shell=bash disable=SC2154  # prelude.sh sets $work and $failures
+# shellcheck shell=bash disable=SC2154,SC2034  # prelude.sh sets $work and $failures, and reads $netsplit
 netsplit=$1
 scripts=$(dirname "$0")/verdicts
 # shellcheck source=/dev/null

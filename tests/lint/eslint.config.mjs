@@ -24,10 +24,10 @@ export default [
     languageOptions: { sourceType: 'module', globals: { BUNDLED: 'readonly' } },
   },
   {
-    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
+    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
     languageOptions: {
       globals: Object.fromEntries(
-        ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash'].map((name) => [name, 'readonly'])),
+        ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console'].map((name) => [name, 'readonly'])),
     },
   },
 ];

@@ -25,10 +25,10 @@ std::vector<std::string> expected_violated(const Scenario& scenario) {
 }
 
 // The properties that `broken` violates and that the remedy claims.
-std::vector<std::string> fixed_by(const Scenario& remedy, const Scenario& broken) {
-  if (remedy.setup.protocol != broken.setup.protocol) return {};
-  const std::vector<std::string> claimed = judged_properties(remedy).value();
-  std::vector<std::string> fixed = expected_violated(broken);
+std::vector<std::string> fixed_by(const Scenario& one, const Scenario& other) {
+  if (one.setup.protocol != other.setup.protocol) return {};
+  const std::vector<std::string> claimed = judged_properties(one).value();
+  std::vector<std::string> fixed = expected_violated(other);
   std::erase_if(fixed, [&](const std::string& name) {
     return std::find(claimed.begin(), claimed.end(), name) == claimed.end();
   });

@@ -11,7 +11,7 @@ export class Server {
   Lost() { this.bad = true; }
   Typo(ctx, from, { trem }) { if (trem > 0) this.bad = true; } // 2: the field is term
   NoFrom(ctx, { term }) { if (term > 0) this.bad = true; } // 3: `from` is left out
-  *Generator() { this.bad = true; } // 4: never runs
+  *Generator() { this.bad = true; } // eslint-disable-line require-yield -- 4: never runs
   Who(ctx, from) { this.last = from; }
 }
 export const always = {
