@@ -24,7 +24,7 @@ std::vector<std::string> expected_violated(const Scenario& scenario) {
   return names;
 }
 
-// The properties that `broken` violates and that the remedy claims.
+// The properties that `other` violates and that `one` claims.
 std::vector<std::string> fixed_by(const Scenario& one, const Scenario& other) {
   if (one.setup.protocol != other.setup.protocol) return {};
   const std::vector<std::string> claimed = judged_properties(one).value();
