@@ -45,10 +45,13 @@ set(skipped_cases)
 if(NETSPLIT_SANITIZE OR EMSCRIPTEN)
   list(REMOVE_ITEM folders protocols)
   set(skipped_files "^(core/(source_rules|commuting_steps|published_counts|released_protocols|event_queue|history_property)\
-|scenarios/(sweep_file|looks)|script/(remedies|library_sweep)\
+|scenarios/(sweep_file|looks)|script/(remedies|library_sweep|generated_protocols)\
 |ui/(translated_runs|library_views))_test$")
-  set(skipped_cases "*000 seeds*,*generated protocols:*,*own run violates*,*found in any scenario*,*played by its reader*,\
+  set(skipped_cases "*000 seeds*,*own run violates*,*found in any scenario*,*played by its reader*,\
 *every lesson stays*,drawing: in every scenario*,window: every scenario*,picture: every scenario*,title: every experiment*")
+endif()
+if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  string(APPEND skipped_files "|^script/sandbox_test$")
 endif()
 set(script_libraries netsplit_script_wire netsplit_script)
 if(EMSCRIPTEN)

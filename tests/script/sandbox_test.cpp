@@ -98,6 +98,4 @@ TEST_CASE("sandbox: invalid values from the child become a fault of the script")
 }
 
 }  // namespace netsplit::script::test::sandbox_test
-#else
-TEST_CASE("sandbox: only Linux is tested" * doctest::skip()) {}
 #endif
