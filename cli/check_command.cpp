@@ -226,6 +226,7 @@ int check(const CheckWords& words) {
   const check::CheckReport& report = made.value();
   const std::string stop = reason_of(report.exploration.stop);
   const check::CheckedProperty* shown = worth_showing(scenario, report);
+  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
 
   // A check's schedule lists every step, so it would never fire the timer that a fix adds.
   const bool is_liveness = shown != nullptr && shown->kind == PropertyKind::finally;
@@ -246,8 +247,8 @@ int check(const CheckWords& words) {
   if (words.out == "-") {
     // The scenario is all that is printed.
   } else if (words.json) {
-    print(json_with_warnings(check_json(scenario, request.value().options, report, stop),
-                             words.what, scenario.setup, words.strict));
+    print(json_with_warnings(check_json(scenario, request.value().options, report, stop), warnings,
+                             words.strict));
   } else {
     print((scenario.id.empty() ? std::string() : scenario.id + ": ") +
           (scenario.title.empty() ? scenario.setup.protocol : scenario.title) + "  (" +
@@ -255,7 +256,7 @@ int check(const CheckWords& words) {
     print(coverage_of(scenario, report, request.value(), stop, taken));
     for (const check::CheckedProperty& property : report.properties)
       print(verdict_of(scenario, property, report));
-    const bool fails_strict = words.strict && !warning_lines(words.what, scenario.setup).empty();
+    const bool fails_strict = words.strict && !warnings.empty();
     print(std::string("\nResult ") + (fails_strict ? "failed by warnings (--strict); " : "") +
           check_result(scenario, report, stop) + "\n");
     if (shown != nullptr) {
@@ -274,7 +275,7 @@ int check(const CheckWords& words) {
     return refuse(request.value().kept->status().error());
   if (is_interrupted()) end_as_interrupted();
   return with_warnings(exit_status_of(verdict_on(scenario, report), words.allow_undecided),
-                       words.what, scenario.setup, words.strict);
+                       warnings, words.strict);
 }
 
 }  // namespace netsplit::cli

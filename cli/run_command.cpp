@@ -157,9 +157,10 @@ int run(const RunOptions& options) {
   const Result<std::string> text = encode_share_link(link);
   const std::optional<Comparison> compared = comparison(source.value(), options, session);
 
+  const std::vector<std::string> warnings = warning_lines(options.what.front(), scenario.setup);
   if (options.json) {
     print(json_with_warnings(report_json(scenario, ran.value(), text ? text.value() : "", compared),
-                             options.what.front(), scenario.setup, options.strict));
+                             warnings, options.strict));
   } else if (options.trace != "-") {
     const StoryStyle style{wants_colour()};
     print(heading(scenario) + "\n");
@@ -175,7 +176,7 @@ int run(const RunOptions& options) {
                           (is_cut_off && compared->outcome == Reproduction::so_far);
   const int status =
       reproduced ? exit_status_of(verdict_on(ran.value().properties)) : not_as_expected;
-  return with_warnings(status, options.what.front(), scenario.setup, options.strict);
+  return with_warnings(status, warnings, options.strict);
 }
 
 }  // namespace netsplit::cli

@@ -187,8 +187,7 @@ void add_warnings(const Case& one, const RunOptions& options, Line& line) {
   const std::vector<std::string> warnings = warning_lines(one.what, *line.scripted);
   for (const std::string& warning : warnings) note(warning);
   if (warnings.empty()) return;
-  if (options.json)
-    line.json = json_with_warnings(line.json, one.what, *line.scripted, options.strict);
+  if (options.json) line.json = json_with_warnings(line.json, warnings, options.strict);
   line.cells[verdicts_column] += "; " + counted(warnings.size(), "warning", "warnings");
   if (!options.strict || line.status == not_as_expected) return;
   line.status = not_as_expected;

@@ -17,9 +17,8 @@ std::vector<std::string> warning_lines(const std::string& what, const Setup& set
   return lines;
 }
 
-std::string json_with_warnings(const std::string& report, const std::string& what,
-                               const Setup& setup, bool strict) {
-  const std::vector<std::string> lines = warning_lines(what, setup);
+std::string json_with_warnings(const std::string& report, const std::vector<std::string>& lines,
+                               bool strict) {
   if (lines.empty()) return report;
   Json json = Json::parse(report);
   json["warnings"] = lines;
@@ -30,8 +29,7 @@ std::string json_with_warnings(const std::string& report, const std::string& wha
   return pretty_json(json);
 }
 
-int with_warnings(int status, const std::string& what, const Setup& setup, bool strict) {
-  const std::vector<std::string> lines = warning_lines(what, setup);
+int with_warnings(int status, const std::vector<std::string>& lines, bool strict) {
   for (const std::string& line : lines) note(line);
   if (!strict || lines.empty()) return status;
   note("--strict: the script has warnings, so this command fails");

@@ -12,10 +12,10 @@ namespace netsplit::cli {
 std::vector<std::string> warning_lines(const std::string& what, const Setup& setup);
 
 // A JSON report with those lines as "warnings". Under --strict they also fail its verdict.
-std::string json_with_warnings(const std::string& report, const std::string& what,
-                               const Setup& setup, bool strict);
+std::string json_with_warnings(const std::string& report, const std::vector<std::string>& lines,
+                               bool strict);
 
 // Writes those lines to standard error, and returns the command's exit status.
-int with_warnings(int status, const std::string& what, const Setup& setup, bool strict);
+int with_warnings(int status, const std::vector<std::string>& lines, bool strict);
 
 }  // namespace netsplit::cli

@@ -188,7 +188,7 @@ class SweepOutput {
     const Status emptied = cut(0);
     return emptied ? write(header_text(header)) : emptied;
   }
-  bool began_anew() const { return began_anew_; }
+  bool restarted() const { return restarted_; }
   Status finish() {
     return lock_.file() == nullptr || keep_on_disk(lock_.file()) ? Status(Done{}) : failure();
   }
@@ -207,7 +207,7 @@ class SweepOutput {
   Status cut(std::uint64_t bytes);
   std::string path_;
   FileLock lock_;
-  bool began_anew_ = false;
+  bool restarted_ = false;
 };
 
 Status SweepOutput::cut(std::uint64_t bytes) {
@@ -225,7 +225,7 @@ Result<bool> SweepOutput::begin_anew() {
   Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
   if (!anew) return Error{anew.error()};
   lock_ = std::move(anew).value();
-  began_anew_ = true;
+  restarted_ = true;
   return false;
 }
 
@@ -358,7 +358,7 @@ class SweepRun {
       : words_(words), scenario_(scenario), sweep_(std::move(sweep)), header_(std::move(header)) {}
 
   Status run(int threads, SweepOutput& output, const std::vector<check::SweptBlock>& done);
-  int report() const;
+  int report(const std::vector<std::string>& warnings) const;
   bool has_begun() const { return totals_.runs > 0; }
   bool is_whole() const { return totals_.runs == runs_of_shard(header_); }
 
@@ -465,11 +465,11 @@ std::string SweepRun::unjudged_seeds_text() const {
   return text;
 }
 
-int SweepRun::report() const {
+int SweepRun::report(const std::vector<std::string>& warnings) const {
   if (words_.out != "-") {
     if (words_.json) {
-      print(json_with_warnings(sweep_json(header_, totals_, first_failing_), words_.what,
-                               scenario_.setup, words_.strict));
+      print(json_with_warnings(sweep_json(header_, totals_, first_failing_), warnings,
+                               words_.strict));
     } else {
       const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken_).count();
       std::string text = unjudged_seeds_text() + totals_text(header_, totals_);
@@ -534,7 +534,7 @@ int sweep(SweepWords words) {
   std::vector<check::SweptBlock> done;
   Status status = plan(is_older ? without_model(scenario) : scenario);
   if (status) status = output.open(words, header, sweep, done);
-  if (status && is_older && output.began_anew()) {
+  if (status && is_older && output.restarted()) {
     status = plan(scenario);
     if (status) status = output.start(header);
   } else if (status && is_older) {
@@ -546,19 +546,20 @@ int sweep(SweepWords words) {
   if (!status) return refuse(status.error());
   SweepRun run(words, scenario, sweep, header);
   status = run.run(threads, output, done);
+  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
   if (!status) {
     // What was found so far is not lost with the file.
-    if (run.has_begun()) run.report();
+    if (run.has_begun()) run.report(warnings);
     return refuse(status.error());
   }
-  const int exit_status = run.report();
+  const int exit_status = run.report(warnings);
   if (!run.is_whole()) {
     note("interrupted" + (words.out.empty() || words.out == "-"
                               ? std::string(": the seeds so far are told")
                               : "; --resume goes on with " + words.out));
     end_as_interrupted();
   }
-  return with_warnings(exit_status, words.what, scenario.setup, words.strict);
+  return with_warnings(exit_status, warnings, words.strict);
 }
 
 int merge(const MergeWords& words) {
