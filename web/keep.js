@@ -37,6 +37,8 @@
   netsplit.keep_program = function () {
     try {
       navigator.serviceWorker.register('service.js', { updateViaCache: 'none' })
+        // Chromium looks for a new build only when the page is idle, which a busy page may never be.
+        .then((registration) => registration.active && navigator.onLine && registration.update().catch(() => {}))
         .catch((error) => console.info('Not kept for use without a network: ' + error.message));
     } catch { /* there are none, or they are forbidden */ }
   };
