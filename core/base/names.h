@@ -128,6 +128,9 @@ inline std::string words(std::string_view name) {
   return text;
 }
 
+// "154,183".
+std::string with_commas(std::uint64_t number);
+
 // "1 seed", "2 seeds".
 std::string counted(std::uint64_t count, std::string_view one, std::string_view many);
 
