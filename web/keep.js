@@ -39,7 +39,7 @@
       navigator.serviceWorker.register('service.js', { updateViaCache: 'none' })
         // Chromium looks for a new build only when the page is idle, which a busy page may never be.
         .then((registration) => registration.active && navigator.onLine && registration.update().catch(() => {}))
-        .catch((error) => console.info('Not kept for use without a network: ' + error.message));
+        .catch((error) => console.info('Could not cache Netsplit for offline use: ' + error.message));
     } catch { /* there are none, or they are forbidden */ }
   };
 })();

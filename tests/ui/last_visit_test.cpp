@@ -76,7 +76,7 @@ TEST_CASE("last visit: the work is there again, with theme and language") {
   CHECK(window->link("bob", "lock")["state"] == "cut");
   CHECK(seen["theme"] == "light");
   CHECK(seen["language"] == "de");
-  CHECK(seen["toast"] == "Hier haben Sie aufgehört.");
+  CHECK(seen["toast"] == "Ihre letzte Sitzung wurde wiederhergestellt.");
   window->frames(40);
   CHECK(window->fragment.rfind("#v1.", 0) == 0);
   set_language(Language::english);

@@ -25,13 +25,13 @@ TEST_CASE("legend: the roles, fields and messages of the open experiment are lis
   REQUIRE(window.app->open_scenario("lock-gc-pause").ok());
   window.frames(2);
   auto seen = window.seen();
-  for (const char* text : {"client", "lock service", "storage", "Granted", "token, by number",
-                           "lease, time left", "paused", "the lesson speaks of it"}) {
+  for (const char* text : {"client", "lock service", "storage", "Granted", "token and its number",
+                           "lease, time left", "paused", "highlighted by the lesson"}) {
     CAPTURE(text);
     CHECK(lists(seen, text));
   }
-  for (const char* text : {"epoch, a colour for each", "log, its last entries", "cut", "down",
-                           "waits for the node", "wall clock that is wrong; thin: true time"}) {
+  for (const char* text : {"epoch, one colour each", "log, latest entries", "cut", "down",
+                           "waiting in the inbox", "skewed wall clock; thin hand: true time"}) {
     CAPTURE(text);
     CHECK(!lists(seen, text));
   }
@@ -40,12 +40,12 @@ TEST_CASE("legend: the roles, fields and messages of the open experiment are lis
   window.frames(2);
   seen = window.seen();
   for (const char* text :
-       {"server", "epoch, a colour for each", "log, its last entries", "committed up to the bar"}) {
+       {"server", "epoch, one colour each", "log, latest entries", "bar: commit index"}) {
     CAPTURE(text);
     CHECK(lists(seen, text));
   }
   CHECK(!lists(seen, "lock service"));
-  CHECK(!lists(seen, "token, by number"));
+  CHECK(!lists(seen, "token and its number"));
 }
 
 TEST_CASE("legend: leaders, violations, walls, losses, tokens and vectors are explained") {
@@ -112,7 +112,7 @@ TEST_CASE("legend: a button, a key and a command open it, and it folds up again"
   CHECK(!open());
   window.app->command("palette");
   window.frames(4);
-  window.type("what is drawn");
+  window.type("legend");
   window.key(ImGuiKey_Enter);
   CHECK(open());
 }

@@ -320,7 +320,7 @@ TEST_CASE("compare: what an open question asks about is not told in the table ei
   const auto stale = [&] {
     return Harness::named(window.seen()["compare"]["rows"], "no stale write");
   };
-  CHECK(stale()["values"] == nlohmann::json::array({"your guess first", "holds"}));
+  CHECK(stale()["values"] == nlohmann::json::array({"predict first", "holds"}));
   CHECK(stale()["differs"] == false);
   window.app->command("answer", "0");
   window.frames(2);

@@ -76,14 +76,14 @@ TEST_CASE("lasso: one way, those inside are not heard, or hear nobody") {
   lasso_round(window, "alice");
   REQUIRE(window.press("menu.not_heard"));
   CHECK(state_of(window, "alice", "lock") == "one_way");
-  CHECK(has(window.seen()["islands"][0], "alice: not heard by"));
+  CHECK(has(window.seen()["islands"][0], "alice cannot send to"));
   window.app->command("heal_all");
   window.frames();
   CHECK(window.seen()["islands"].empty());
   lasso_round(window, "alice");
   REQUIRE(window.press("menu.deaf"));
   CHECK(state_of(window, "alice", "lock") == "one_way");
-  CHECK(has(window.seen()["islands"][0], "alice: hears nothing from"));
+  CHECK(has(window.seen()["islands"][0], "alice cannot receive from"));
 }
 
 TEST_CASE("lasso: a second one makes a second partition; a click on a region heals that one") {
@@ -120,7 +120,7 @@ TEST_CASE("lasso: round several, each of them can be isolated; round none, it sa
     CHECK(state_of(window, client, "storage") == "cut");
   }
   lasso(window, x - 90, (y0 + y1) / 2, 20);
-  CHECK(has(window.seen()["toast"], "No node is inside"));
+  CHECK(has(window.seen()["toast"], "No node was selected"));
 }
 
 TEST_CASE("lasso: a node's own click parts it alone, and its links heal by the same menu") {

@@ -242,11 +242,11 @@ TEST_CASE("islands: the smaller part is cut off, and says which way") {
   const auto out = islands_after({one_way(on_nodes(Action::partition, 0, {{0}}))});
   REQUIRE(out.size() == 1);
   CHECK(out[0].one_way);
-  CHECK(out[0].caption.find("not heard") != std::string::npos);
+  CHECK(out[0].caption.find("cannot send to") != std::string::npos);
   const auto in = islands_after({one_way(on_nodes(Action::partition, 0, {{1}, {2}, {3}}))});
   REQUIRE(in.size() == 1);
   CHECK(in[0].nodes == std::vector<NodeId>{{0}});
-  CHECK(in[0].caption.find("hears nothing") != std::string::npos);
+  CHECK(in[0].caption.find("cannot receive from") != std::string::npos);
 }
 
 TEST_CASE("islands: who can be reached by a way round is not cut off") {

@@ -43,7 +43,7 @@ TEST_CASE("playing: idle hours pass in seconds, and no question is leapt over") 
   REQUIRE(window.app->open_scenario("idem-retry-window").ok());
   window.app->command("play");
   window.frames(120);  // to the loss of the answer
-  CHECK(window.seen()["toast"] == "Nothing happens for 8 h: that is played fast.");
+  CHECK(window.seen()["toast"] == "Fast-forwarding through 8 h of idle time.");
   int frames = 120;
   for (; frames < 1'500 && window.seen()["playing"] == true; ++frames) window.frames();
   CHECK_MESSAGE(frames < 900, "eight hours within fifteen seconds");

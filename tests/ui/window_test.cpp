@@ -360,7 +360,7 @@ TEST_CASE("window: a thousand nodes start over many frames, and a button leaves 
   Harness window;
   REQUIRE(window.app->open_file(thousand, "thousand.json").ok());
   window.frames();
-  CHECK(window.seen()["heading"].get<std::string>().find(" nodes start: ") != std::string::npos);
+  CHECK(window.seen()["heading"].get<std::string>().find(" nodes: ") != std::string::npos);
   for (int i = 0; i < 10'000 && window.seen()["heading"] != ""; ++i) window.frames();
   CHECK(window.seen()["step"] == 1'000);
 
@@ -380,7 +380,7 @@ TEST_CASE("window: a link to a long run is compared over many frames, and so is 
     window.app->command("share");
     window.frames();
     const auto begun = window.seen();
-    CHECK(begun["heading"].get<std::string>().starts_with("simulating for the link"));
+    CHECK(begun["heading"].get<std::string>().starts_with("creating the share link"));
     CHECK(begun["time_us"] == 0);
     CHECK(window.copied.empty());
     CHECK(window.app->animating());
@@ -394,7 +394,7 @@ TEST_CASE("window: a link to a long run is compared over many frames, and so is 
     Harness other;
     REQUIRE(other.app->open_link(link).ok());
     other.frames();
-    CHECK(other.seen()["heading"].get<std::string>().starts_with("comparing with the link"));
+    CHECK(other.seen()["heading"].get<std::string>().starts_with("verifying the share link"));
     CHECK(other.seen()["toast"] == "");
     for (int i = 0; i < 20'000 && other.seen()["heading"] != ""; ++i) other.frames();
     CHECK(other.seen()["toast"].get<std::string>().starts_with("Reproduced"));

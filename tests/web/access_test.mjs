@@ -58,7 +58,7 @@ lab.test('the lesson is told as text: its question is answered there, and the an
   await page.keyboard.press('Enter');
   await says('#mirror-lesson-step', /^Step 6 of 7 Not quite\. \S[^]*Answer: Alice's value/);
   await at.command('end');
-  await says('#mirror-answered', /Which value.*(right|The run says): /);
+  await says('#mirror-answered', /Which value.*(Correct|The correct answer): /);
   await says('#mirror-operations', /alice: write "alice", OK/);
 });
 

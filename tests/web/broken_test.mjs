@@ -122,5 +122,5 @@ lab.test('without JavaScript there is a sentence', async (at) => {
 
 lab.test('a fault of the program itself is told, and the run is kept in the address', async (at) => {
   await at.page.evaluate(() => setTimeout(() => { throw new WebAssembly.RuntimeError('unreachable'); }));
-  await says(at, /has stopped/, 'stopped');
+  await says(at, /Netsplit stopped/, 'stopped');
 }, { expected: /unreachable/ });

@@ -43,7 +43,7 @@ lab.test('a Worker whose program does not come says so, and the next one has it'
   await at.open('#lock-fenced');
   await unfenced(at);
   await at.press('check.start');
-  assert.match(task(await ended(at, 'explore'), 'explore').error, /could not be loaded: the server answered 503/);
+  assert.match(task(await ended(at, 'explore'), 'explore').error, /could not be loaded: the server responded with 503/);
   assert.equal((await at.mirror()).scenario.id, 'lock-fenced');
   await at.press('check.start');
   assert.match(task(await ended(at, 'explore'), 'explore').headline, /^Violated, in/);

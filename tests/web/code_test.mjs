@@ -78,7 +78,7 @@ lab.test('what cannot be read or run is told with its line, the page lives on, a
     ['for (;;) {}', /5 million steps/],
     ['this.Call(ctx, from)', /nested too deeply/],
     ['for (const all = [];;) all.push(new Array(1000).fill(0))', /64 MiB/],
-    ['('.repeat(20_000), /(nested too deeply|more stack).*last version that worked/],
+    ['('.repeat(20_000), /(nested too deeply|more stack).*last working version/],
   ]) {
     await write(at, starter.replace('this.disk.served += 1', instead));
     await says(at, '#status', told);
@@ -91,7 +91,7 @@ lab.test('what cannot be read or run is told with its line, the page lives on, a
   await at.until(() => at.page.evaluate(() => location.hash), 'the address has a run');
   await at.rests();
   await at.page.reload();
-  await says(at, '#status', /last version that worked/);
+  await says(at, '#status', /last working version/);
   assert.equal(await text(at), unfinished);
   await at.node('bank');
 }, options);
@@ -107,7 +107,7 @@ lab.test('neither a new protocol nor another tab writes over what was written', 
   const other = await at.new_page();
   await other.page.goto(at.page.url());
   await write(other, `${mine} unfinished(`);
-  await says(other, '#status', /last version that worked/);
+  await says(other, '#status', /last working version/);
   await other.page.close();
   await write(at, `${mine}// more`);
   await at.shows((state) => state.link, 'the address follows');
@@ -157,7 +157,7 @@ lab.test('an inherited handler has its events, and a property or meter that thro
 
 lab.test('the first protocol: its counter is broken by a check in a Worker, and mended', async (at) => {
   await begin(at, 'lesson');
-  for (const outcome of [/counts 1/, /Bob is there/, /counts 2/, /in this run/, /update is lost/, /in every order/]) {
+  for (const outcome of [/counter is 1/, /Bob has joined/, /counter is 2/, /in this run/, /update is lost/, /in every order/]) {
     await at.page.locator('#show-me').click();
     await says(at, '#lesson .done', outcome);
     await at.page.locator('#next').click();

@@ -54,7 +54,7 @@ lab.test('a page that hung and was ended offers another run when it is loaded ag
   async function hang_and_load() {
     await page.evaluate(() => { window.hangs = true; });
     await page.reload();
-    assert.match(await page.locator('#failure').innerText(), /had stopped answering/);
+    assert.match(await page.locator('#failure').innerText(), /stopped responding/);
     assert.equal(await page.evaluate(() => netsplit.running), false);
   }
   async function title_after(button) {

@@ -117,7 +117,7 @@ lab.test('the last work is open again at the next visit, with theme and language
   assert.equal(state.theme, 'light');
   assert.equal(state.language, 'de');
   assert.equal(await next.page.getAttribute('html', 'lang'), 'de');
-  assert.equal(state.toast, 'Hier haben Sie aufgehört.');
+  assert.equal(state.toast, 'Ihre letzte Sitzung wurde wiederhergestellt.');
   await next.until(() => next.page.evaluate(() => location.hash.startsWith('#v1.')), 'and it stands in the address');
 }, { colorScheme: 'dark' });
 
@@ -167,7 +167,7 @@ lab.test('kept work that is not sound is left out with one sentence, and is kept
     await next.page.addInitScript((text) => localStorage.setItem('netsplit /some/dir/', text), make(good));
     await next.open();
     const state = await next.shows((seen) => seen.toast, `a sentence for what is ${kind}`);
-    assert.match(state.toast, kind === 'of a future version' ? /newer Netsplit/ : /damaged/);
+    assert.match(state.toast, kind === 'of a future version' ? /newer version of Netsplit/ : /damaged/);
     assert.equal(state.scenario.id, 'lock-gc-pause', kind);
     await leaves_work(next);
     await next.page.close();

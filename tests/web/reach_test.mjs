@@ -88,7 +88,7 @@ lab.test('the text version tells verdicts, nodes and events, and acts on them', 
   const mirror = page.locator('#mirror');
   assert.equal(await mirror.locator('h1').textContent(), 'A paused client breaks a lease-based lock');
   await at.command('end');
-  await mirror.locator('#mirror-verdicts').getByText(/^Violated, always/).first().waitFor({ state: 'attached' });
+  await mirror.locator('#mirror-verdicts').getByText(/^Violated, safety/).first().waitFor({ state: 'attached' });
   assert.match(await mirror.locator('#mirror-verdicts').textContent(), /Why: /);
   assert.ok(await mirror.locator('#mirror-events li').count() > 3);
   await page.locator('#mirror button', { hasText: 'Pause bob' }).focus();

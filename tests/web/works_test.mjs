@@ -167,5 +167,5 @@ lab.test('a file that is no scenario earns a sentence and changes nothing', asyn
   assert.equal(state.time_us, 2_000_000);
   assert.equal(state.scenario.id, 'lock-gc-pause');
   await at.page.evaluate(() => netsplit.open_file(new File([new Uint8Array(65 << 20)], 'huge.json')));
-  await at.page.getByText(/“huge.json” is too large for a page/).waitFor();
+  await at.page.getByText(/“huge.json” is too large for the browser/).waitFor();
 });

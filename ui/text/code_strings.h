@@ -13,41 +13,42 @@ struct CodeStrings {
 inline constexpr CodeStrings code_in_english{
     .heading = "Code",
     .carried =
-        "This run carries its author's code, which can compute and nothing else: it reaches no "
-        "network, no file and no page.",
+        "This run includes its author's code. The code runs in a sandbox, with no access to the "
+        "network, your files or this page.",
     .show = "Show the code",
     .save = "Save the code",
     .about_lesson =
-        "Ten minutes of JavaScript: build a counter, let the checker break it, and mend it.",
+        "Ten minutes of JavaScript: build a counter, find its bug with the model checker, and fix "
+        "it.",
     .no_twin =
-        "This protocol is there in C++ alone. The lease lock, two-phase commit, Raft and gossip "
-        "open as code.",
+        "This protocol exists only in C++. The lease lock, two-phase commit, Raft and gossip have "
+        "JavaScript versions.",
     .unknown = "There is no code \"{}\"; expected new, lesson or close.",
     .in_the_page =
-        "The editor and its lesson are in the page. Here, netsplit new mine.js writes a protocol "
-        "for any editor.",
-    .loading = "This run carries code: its interpreter is on its way.",
+        "The code editor and its lesson are only in the web version. Run netsplit new mine.js to "
+        "create a protocol for your own editor.",
+    .loading = "This run includes code. Loading the JavaScript interpreter.",
     .replaced = "The scenario in the code has replaced this run. Undo brings it back.",
 };
 
 inline constexpr CodeStrings code_in_german{
     .heading = "Quelltext",
     .carried =
-        "Dieser Lauf bringt Code seines Verfassers mit. Der kann rechnen und sonst nichts: Er "
-        "erreicht kein Netz, keine Datei und keine Seite.",
+        "Dieser Lauf enthält Code seines Verfassers. Der Code läuft in einer Sandbox, ohne "
+        "Zugriff auf das Netz, Ihre Dateien oder diese Seite.",
     .show = "Quelltext zeigen",
     .save = "Quelltext speichern",
     .about_lesson =
-        "Zehn Minuten JavaScript: einen Zähler bauen, von der Prüfung widerlegen lassen und "
-        "reparieren.",
+        "Zehn Minuten JavaScript: einen Zähler bauen, seinen Fehler mit dem Model Checker finden "
+        "und beheben.",
     .no_twin =
         "Dieses Protokoll gibt es nur in C++. Lease-Sperre, Zwei-Phasen-Commit, Raft und Gossip "
-        "lassen sich als Quelltext öffnen.",
+        "gibt es auch in JavaScript.",
     .unknown = "Es gibt keinen Quelltext „{}“; erwartet ist new, lesson oder close.",
     .in_the_page =
-        "Den Editor und seine Lektion hat die Webseite. Hier schreibt netsplit new mine.js ein "
-        "Protokoll für jeden Editor.",
-    .loading = "Dieser Lauf bringt Code mit: Sein Interpreter wird geladen.",
+        "Den Editor und seine Lektion gibt es nur in der Webversion. netsplit new mine.js legt "
+        "ein Protokoll für Ihren eigenen Editor an.",
+    .loading = "Dieser Lauf enthält Code. Der JavaScript-Interpreter wird geladen.",
     .replaced = "Das Szenario im Quelltext hat diesen Lauf ersetzt. Rückgängig holt ihn zurück.",
 };
 

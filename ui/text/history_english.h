@@ -6,40 +6,41 @@ namespace netsplit::ui {
 
 inline constexpr HistoryStrings history_in_english{
     .is_trace =
-        "{} is the trace of a run: it tells what happened, not how to run it. Open the scenario "
-        "or the link that it came from.",
+        "{} is a trace: it records a run's events and cannot be run. Open the scenario or share "
+        "link that produced it.",
     .is_script =
-        "{} is a script: it tells what happens to a network, not which network. Put it under "
-        "\"script\" in a scenario's file, or play it with netsplit run and --script.",
-    .is_sweep = "{} is the file of a sweep, which netsplit merge reads; its seeds open as links.",
+        "{} is a schedule: it lists faults and requests, but no protocol or nodes. Put it under "
+        "\"script\" in a scenario file, or pass it to netsplit run with --script.",
+    .is_sweep =
+        "{} is a sweep result. Read it with netsplit merge, and open its seeds through their "
+        "share links.",
     .is_unknown =
-        "{} is none of what Netsplit opens: a scenario, a protocol, a link, or a history that a "
-        "test of "
-        "Jepsen, Maelstrom, Porcupine or etcd recorded.",
+        "{} has an unknown format. Netsplit opens scenarios, protocols, share links, and "
+        "histories recorded by Jepsen, Maelstrom, Porcupine or etcd tests.",
     .title = "Recorded history",
     .back = "Back to the experiment",
     .back_brief = "Back",
     .tip_back = "Close the history",
-    .judging = "Looking for an order that explains every answer …",
-    .not_read = "This history cannot be judged",
-    .fits = "Everything fits",
-    .fits_not = "This cannot be",
-    .unknown = "Not known",
-    .first_value = "Begin with {}",
-    .asking = "What could it have found? …",
-    .place_in_order = "Number {} in the order that was found.",
-    .pick = "Click an operation to see what it could have found.",
+    .judging = "Checking linearizability …",
+    .not_read = "This history cannot be checked",
+    .fits = "Linearizable",
+    .fits_not = "Not linearizable",
+    .unknown = "Undecided",
+    .first_value = "Use initial value {}",
+    .asking = "Computing the possible results …",
+    .place_in_order = "Position {} in the linearization.",
+    .pick = "Click an operation to see which results it could have returned.",
     .next = "Next",
     .previous = "Previous",
-    .misfits_one = "1 operation does not fit",
-    .misfits_many = "{} operations do not fit",
-    .ordered = "fits",
-    .misfit = "does not fit",
+    .misfits_one = "1 non-linearizable operation",
+    .misfits_many = "{} non-linearizable operations",
+    .ordered = "linearized",
+    .misfit = "not linearizable",
     .open = "outcome unknown",
-    .failed = "failed, never happened",
-    .left_over = "not looked at",
-    .fault = "broken by the test",
-    .left_out = "{} operations before and after these are not drawn.",
+    .failed = "failed, no effect",
+    .left_over = "not checked",
+    .fault = "injected fault",
+    .left_out = "{} earlier and later operations are not shown.",
 };
 
 }  // namespace netsplit::ui

@@ -6,42 +6,42 @@ namespace netsplit::ui {
 
 inline constexpr HistoryStrings history_in_german{
     .is_trace =
-        "{} ist die Aufzeichnung eines Laufs: Sie sagt, was geschah, nicht, wie man ihn "
-        "wiederholt. Öffnen Sie das Szenario oder den Link, aus dem sie stammt.",
+        "{} ist ein Trace: Er enthält die Ereignisse eines Laufs und lässt sich nicht ausführen. "
+        "Öffnen Sie das Szenario oder den Link, aus dem er stammt.",
     .is_script =
-        "{} ist ein Skript: Es sagt, was einem Netz geschieht, nicht welchem. Setzen Sie es in der "
-        "Datei eines Szenarios unter \"script\" ein, oder spielen Sie es mit netsplit run und "
-        "--script ab.",
+        "{} ist ein Ablaufplan: Er enthält Fehler und Anfragen, aber weder Protokoll noch Knoten. "
+        "Setzen Sie ihn in einer Szenariodatei unter \"script\" ein, oder übergeben Sie ihn mit "
+        "--script an netsplit run.",
     .is_sweep =
-        "{} ist die Datei einer Suche, die netsplit merge liest; ihre Seeds öffnen sich als Links.",
+        "{} ist das Ergebnis eines Sweeps. Lesen Sie es mit netsplit merge und öffnen Sie die "
+        "Seeds über ihre Links.",
     .is_unknown =
-        "{} ist nichts, was Netsplit öffnet: ein Szenario, ein Protokoll, ein Link oder ein "
-        "Verlauf, den ein "
-        "Test von Jepsen, Maelstrom, Porcupine oder etcd aufgezeichnet hat.",
-    .title = "Aufgezeichneter Verlauf",
+        "{} hat ein unbekanntes Format. Netsplit öffnet Szenarien, Protokolle, Links und "
+        "Historien aus Tests von Jepsen, Maelstrom, Porcupine oder etcd.",
+    .title = "Aufgezeichnete Historie",
     .back = "Zurück zum Experiment",
     .back_brief = "Zurück",
-    .tip_back = "Den Verlauf schließen",
-    .judging = "Sucht eine Reihenfolge, die jede Antwort erklärt …",
-    .not_read = "Dieser Verlauf lässt sich nicht beurteilen",
-    .fits = "Alles passt",
-    .fits_not = "Das kann nicht sein",
-    .unknown = "Nicht bekannt",
-    .first_value = "Mit {} beginnen",
-    .asking = "Was hätte sie finden können? …",
-    .place_in_order = "Nummer {} in der gefundenen Reihenfolge.",
-    .pick = "Klicken Sie auf eine Operation, um zu sehen, was sie hätte finden können.",
+    .tip_back = "Die Historie schließen",
+    .judging = "Linearisierbarkeit wird geprüft …",
+    .not_read = "Diese Historie lässt sich nicht prüfen",
+    .fits = "Linearisierbar",
+    .fits_not = "Nicht linearisierbar",
+    .unknown = "Unentschieden",
+    .first_value = "Anfangswert {} verwenden",
+    .asking = "Mögliche Ergebnisse werden berechnet …",
+    .place_in_order = "Position {} in der Linearisierung.",
+    .pick = "Klicken Sie auf eine Operation, um ihre möglichen Ergebnisse zu sehen.",
     .next = "Nächste",
     .previous = "Vorige",
-    .misfits_one = "1 Operation passt nicht",
-    .misfits_many = "{} Operationen passen nicht",
-    .ordered = "passt",
-    .misfit = "passt nicht",
+    .misfits_one = "1 nicht linearisierbar",
+    .misfits_many = "{} nicht linearisierbar",
+    .ordered = "linearisiert",
+    .misfit = "nicht linearisierbar",
     .open = "Ausgang unbekannt",
-    .failed = "gescheitert, nie geschehen",
-    .left_over = "nicht betrachtet",
-    .fault = "vom Test gestört",
-    .left_out = "{} Operationen davor und danach sind nicht gezeichnet.",
+    .failed = "gescheitert, ohne Wirkung",
+    .left_over = "nicht geprüft",
+    .fault = "injizierter Fehler",
+    .left_out = "{} frühere und spätere Operationen werden nicht gezeigt.",
 };
 
 }  // namespace netsplit::ui

@@ -7,35 +7,37 @@ namespace netsplit::ui {
 
 inline constexpr OwnLessonStrings own_lesson_in_german{
     .about =
-        "Eine eigene Lektion. Bis zu einem Moment abspielen, anhalten und dort schreiben, was man "
-        "sehen soll. Sie geht im Link und in der Datei mit.",
+        "Schreiben Sie eine eigene Lektion: Halten Sie den Lauf an und fügen Sie einen Schritt "
+        "ein, der die Stelle erklärt. Links und gespeicherte Dateien enthalten die Lektion.",
     .add_step = "Hier einen Schritt einfügen, bei {}",
     .title_hint = "Was geschieht",
     .text_hint = "Warum, in ein, zwei Sätzen",
-    .points_at = "Zeigt auf",
+    .points_at = "Hebt hervor",
     .points_at_hint = "Knoten: a, b",
     .ask = "Eine Frage stellen",
     .question_hint = "Wer führt als Nächster?",
     .usual_question = "Was zeigt {} dann unter „{}“?",
-    .node = "Antwort bei",
-    .field = "In seinem Feld",
-    .told_at = "Gelesen bei",
+    .node = "Antwortknoten",
+    .field = "Antwortfeld",
+    .told_at = "Auflösung bei",
     .says_nothing = "{} hat bei {} kein solches Feld.",
     .right_answer = "Richtig",
     .answer = "Falsch",
     .another_answer = "noch eine Antwort",
-    .none_right = "Keine Antwort ist richtig: Der Lauf sagt {}.",
+    .none_right = "Keine Antwort ist richtig: Der Wert im Lauf ist {}.",
     .take_it = "Als Antwort übernehmen",
     .stop_asking = "Frage entfernen",
     .something_else = "etwas anderes",
-    .needs_title = "Erwartet werden ein paar Wörter: der Titel des Schritts.",
+    .needs_title = "Der Schritt braucht einen Titel.",
     .too_long = "Erwartet werden höchstens {} Zeichen.",
-    .two_answers = "Erwartet wird eine andere Antwort: Eine Frage braucht mindestens zwei.",
-    .same_answer = "Erwartet wird eine andere Antwort: Diese steht schon da.",
-    .same_moment = "Der nächste Schritt beginnt im selben Moment: Diesen bekommt niemand zu sehen.",
-    .too_far = "Der Lauf ist zu lang, um so weit vorauszusehen: Erwartet wird ein früherer Moment.",
-    .other_run = "Der Lauf wurde geändert, seit das hier geschrieben wurde.",
-    .keep = "Es stimmt auch für diesen Lauf",
+    .two_answers = "Eine Frage braucht mindestens zwei Antworten.",
+    .same_answer = "Diese Antwort steht schon in der Liste.",
+    .same_moment = "Dieser Schritt wird nie gezeigt, weil der nächste zur selben Zeit beginnt.",
+    .too_far =
+        "So weit vorauszusimulieren braucht zu viele Schritte. Wählen Sie einen früheren "
+        "Zeitpunkt.",
+    .other_run = "Der Lauf wurde geändert, seit diese Lektion geschrieben wurde.",
+    .keep = "Die Lektion gilt weiterhin",
 };
 
 }  // namespace netsplit::ui

@@ -12,48 +12,48 @@ inline constexpr PageStrings page_in_german{
     .loaded = "{} kB",
     .try_again = "Noch einmal versuchen",
     .from_file =
-        "Browser laden kein Programm aus einer Datei: Diese Seite muss von einem Webserver "
-        "kommen.",
-    .from_file_remedy = "Im Ordner des Projekts startet ./dev run einen.",
-    .no_wasm = "Netsplit ist ein WebAssembly-Programm, und dieser Browser führt keine aus.",
+        "Netsplit kann nicht aus einer lokalen Datei starten. Diese Seite muss von einem "
+        "Webserver kommen.",
+    .from_file_remedy = "Führen Sie dazu ./dev run im Projektordner aus.",
+    .no_wasm = "Netsplit braucht WebAssembly, das dieser Browser nicht unterstützt.",
     .no_wasm_remedy =
-        "Jeder aktuelle Firefox, Chrome, Edge oder Safari kann es; manche schalten es in "
-        "einem abgesicherten Modus ab.",
-    .no_webgl = "Netsplit zeichnet mit WebGL2, und dieser Browser bietet es nicht.",
+        "Verwenden Sie einen aktuellen Firefox, Chrome, Edge oder Safari. Manche Sicherheitsmodi "
+        "schalten WebAssembly ab.",
+    .no_webgl = "Netsplit braucht WebGL2, das dieser Browser nicht unterstützt.",
     .no_webgl_remedy =
-        "Jeder aktuelle Firefox, Chrome, Edge oder Safari kann es, wenn die "
-        "Grafikbeschleunigung in den Einstellungen an ist.",
+        "Verwenden Sie einen aktuellen Firefox, Chrome, Edge oder Safari mit eingeschalteter "
+        "Grafikbeschleunigung.",
     .not_loaded = "Das Programm konnte nicht geladen werden: {}.",
-    .not_loaded_remedy = "Meist ist das gleich vorbei.",
+    .not_loaded_remedy = "Das Problem ist vermutlich vorübergehend.",
     .connection_lost = "Die Verbindung ist abgebrochen",
-    .server_answered = "Der Server antwortete {}",
-    .part_missing = "Ein Teil davon fehlt auf dem Server",
-    .stopped = "Netsplit ist wegen eines eigenen Fehlers stehen geblieben.",
-    .stopped_remedy = "Ein neuer Versuch öffnet den Lauf, der in der Adresse steht.",
-    .stopped_fault = "Der Fehler: {}.",
+    .server_answered = "Der Server antwortete mit {}",
+    .part_missing = "Eine Datei fehlt auf dem Server",
+    .stopped = "Netsplit wurde wegen eines internen Fehlers beendet.",
+    .stopped_remedy = "Ein neuer Versuch öffnet den Lauf aus der Adresszeile.",
+    .stopped_fault = "Fehler: {}.",
     .open_other = "Stattdessen das erste Experiment öffnen",
     .froze = "Netsplit hat nicht mehr reagiert, bevor diese Seite neu geladen wurde.",
 
     .title = "{} – Netsplit",
     .picture =
-        "Netz und Zeitlinie. Die Leertaste spielt ab, Pfeiltasten gehen Schritt für Schritt. "
-        "Escape, dann Tab führt zum Gleichen als Text.",
+        "Netz und Zeitachse. Die Leertaste spielt ab, Pfeiltasten gehen Schritt für Schritt. "
+        "Escape, dann Tab führt zur Textansicht.",
     .drop_here = "Ein Szenario oder eine aufgezeichnete Historie hier ablegen, um sie zu öffnen",
     .too_large =
-        "„{}“ ist zu groß für eine Seite: Die Datei hat {} kB, und höchstens {} kB lassen sich "
-        "öffnen. „netsplit“ auf der Kommandozeile nimmt mehr.",
-    .pasted = "das Eingefügte",
+        "„{}“ ist zu groß für den Browser: Die Datei hat {} kB, das Limit ist {} kB. Der Befehl "
+        "„netsplit“ kann größere Dateien öffnen.",
+    .pasted = "eingefügter Text",
     .graphics_lost =
-        "Der Browser hat die Grafik entzogen; das Bild kommt wieder, wenn er sie "
-        "zurückgibt.",
-    .no_copy = "Der Browser lässt die Seite nichts kopieren. Hier ist der Link:",
+        "Der Grafikkontext ging verloren. Das Bild kommt wieder, sobald der Browser ihn "
+        "wiederherstellt.",
+    .no_copy = "Der Browser blockiert die Zwischenablage. Kopieren Sie den Link von hier:",
     .link = "Link",
     .close = "Schließen",
-    .no_worker = "Das Programm lässt sich in diesem Browser keinem Worker übergeben.",
-    .no_memory = "Die Arbeit brauchte mehr Speicher, als der Browser ihr gibt.",
-    .work_fault = "Die Arbeit ist wegen eines Fehlers stehen geblieben: {}.",
+    .no_worker = "Dieser Browser kann Netsplit nicht in einem Web Worker ausführen.",
+    .no_memory = "Die Prüfung brauchte mehr Speicher, als der Browser erlaubt.",
+    .work_fault = "Die Prüfung wurde wegen eines Fehlers beendet: {}.",
 
-    .as_text = "Das Gleiche als Text",
+    .as_text = "Textansicht",
     .controls = "Bedienung",
     .play = "Abspielen",
     .pause = "Anhalten",
@@ -64,21 +64,21 @@ inline constexpr PageStrings page_in_german{
     .heal_all = "Alle Verbindungen heilen",
     .copy_run = "Link zu diesem Lauf kopieren",
     .back_to_picture = "Zurück zum Bild",
-    .how_it_runs = "Wie er läuft",
+    .how_it_runs = "Einstellungen des Laufs",
     .speed = "Tempo",
     .seed = "Seed",
     .branch = "Zweig",
-    .must_hold = "Was gelten muss",
-    .every_run = "Jeder Lauf statt dieses einen",
+    .must_hold = "Eigenschaften",
+    .every_run = "Model Checker und weitere Prüfungen",
     .checks = "Prüfungen",
     .check = "Prüfung",
-    .explore = "Jede Reihenfolge erkunden",
+    .explore = "Alle Abläufe prüfen",
     .sweep = "Viele Seeds durchgehen",
     .shrink = "Diesen Lauf kürzen",
-    .judge = "Die Historie der Clients beurteilen",
+    .judge = "Linearisierbarkeit prüfen",
     .start = "Beginnen",
     .cancel = "Abbrechen",
-    .back_to_run = "Zurück zum Lauf, von dem Sie kamen",
+    .back_to_run = "Zurück zum vorigen Lauf",
     .nodes = "Knoten",
     .links = "Verbindungen",
     .parameters = "Parameter",
@@ -87,10 +87,10 @@ inline constexpr PageStrings page_in_german{
     .experiment = "Experiment",
     .open = "Öffnen",
     .open_a_file = "Datei öffnen",
-    .drawn = "Was gezeichnet ist",
+    .drawn = "Legende",
     .lesson = "Lektion",
     .show_me = "Vormachen",
-    .operations = "Was die Clients wollten",
+    .operations = "Operationen der Clients",
     .data = "Daten",
     .previous_step = "Voriger Schritt",
     .next_step = "Nächster Schritt",
@@ -98,26 +98,26 @@ inline constexpr PageStrings page_in_german{
 
     .playing_at = "Läuft, {}, Ereignis {} von {}, Seed {}",
     .stands_at = "Bei {}, Ereignis {} von {}, Seed {}",
-    .undecided = "Noch nicht entschieden",
+    .undecided = "Unentschieden",
     .holds = "Gilt",
     .violated = "Verletzt",
-    .guess_first = "Erst raten",
-    .always = "immer",
-    .finally = "am Ende",
-    .sometimes = "mindestens einmal",
+    .guess_first = "Erst vorhersagen",
+    .always = "Safety",
+    .finally = "Liveness",
+    .sometimes = "Erreichbarkeit",
     .budget = "Budget",
     .why = "Warum: {}",
-    .breaks_later = "Sie wird später in diesem Lauf verletzt.",
+    .breaks_later = "Die Eigenschaft wird später in diesem Lauf verletzt.",
     .up = "läuft",
     .paused = "angehalten",
     .down = "abgestürzt",
-    .absent = "noch nicht da",
+    .absent = "nicht beigetreten",
     .pause_node = "{} anhalten",
     .resume_node = "{} weiterlaufen lassen",
     .crash_node = "{} abstürzen lassen",
     .restart_node = "{} neu starten",
     .between = "Zwischen {} und {}: {}",
-    .link_open = "offen",
+    .link_open = "verbunden",
     .link_cut = "durchtrennt",
     .link_one_way = "in einer Richtung durchtrennt",
     .cut = "Durchtrennen",
@@ -126,29 +126,28 @@ inline constexpr PageStrings page_in_german{
     .heal_between = "Verbindung zwischen {} und {} heilen",
     .branch_from = "{}, ab {}",
     .times_real = "{}-fache Echtzeit",
-    .working = "Arbeitet: {}, {}",
+    .working = "Läuft: {}, {}",
     .done_explore = "{} Zustände, Tiefe {}",
     .done_sweep = "{} von {} Seeds, {} mit Fehler",
     .done_shrink = "{} Läufe versucht",
     .done_judge = "{} Schritte gelaufen",
     .cancelled = "Abgebrochen",
     .open_found = "{} öffnen",
-    .show_moment = "Den Moment zeigen",
+    .show_moment = "Zum Ereignis",
     .copy_found = "Link zu {} kopieren",
     .lesson_step = "Schritt {} von {}",
     .your_turn = "Sie sind dran: {}",
     .task_done = "Erledigt: {}",
-    .guessed_right = "Richtig geraten: {}",
-    .guessed_wrong = "Sie haben geraten: {}. Der Lauf sagt: {}",
+    .guessed_right = "Richtig: {}",
+    .guessed_wrong = "Ihre Antwort: {}. Die richtige Antwort: {}",
     .outcome_ok = "OK",
     .outcome_failed = "gescheitert",
     .outcome_unknown = "unbekannt",
-    .outcome_pending = "wartet",
+    .outcome_pending = "offen",
     .code_editor = "Der Quelltext des Protokolls",
-    .code_carried =
-        "Dieser Lauf bringt Code seines Verfassers mit. Der kann rechnen und sonst nichts.",
+    .code_carried = "Dieser Lauf enthält Code seines Verfassers, der in einer Sandbox läuft.",
     .code_show = "Quelltext zeigen",
-    .code_not_loaded = "Was Protokolle in JavaScript ausführt, ließ sich nicht laden: {}.",
+    .code_not_loaded = "Der JavaScript-Interpreter ließ sich nicht laden: {}.",
     .code_begin = "Beginnen mit …",
     .code_new = "Neues Protokoll",
     .code_lesson = "Ihr erstes Protokoll schreiben",
@@ -156,55 +155,55 @@ inline constexpr PageStrings page_in_german{
     .code_lease_lock = "Lease-Sperre",
     .code_raft = "Raft",
     .code_two_phase_commit = "Zwei-Phasen-Commit",
-    .code_kept = "Von Ihnen",
+    .code_kept = "Ihr Entwurf",
     .code_download = "Speichern",
-    .code_hint = "Der Lauf folgt dem Text. Ein Klick zeigt Aufrufe.",
-    .code_keys = "Strg Enter spielt ab. Escape, dann Tab, führt hinaus.",
+    .code_hint = "Der Lauf folgt dem Code. Ein Klick zeigt Aufrufe.",
+    .code_keys = "Strg+Enter spielt ab. Escape, dann Tab, verlässt den Editor.",
     .code_search =
         "Suchen|Ersetzen|weiter|zurück|alle|groß und klein|Muster|ganzes Wort|ersetzen|alle "
         "ersetzen",
     .code_place = "Zeile {}, Spalte {}:",
-    .code_last_good = "Der Lauf ist der der letzten Fassung, die ging.",
-    .code_own_scenario = "Dieser Lauf passt nicht mehr. Das Szenario aus dem Quelltext nehmen.",
-    .code_no_result = "Bis das behoben ist, sagt das Ergebnis nichts über das Protokoll.",
+    .code_last_good = "Der Lauf nutzt noch die letzte funktionierende Fassung.",
+    .code_own_scenario = "Dieser Lauf passt nicht mehr zum Code. Szenario aus dem Code verwenden.",
+    .code_no_result = "Das Ergebnis ist erst aussagekräftig, wenn dieser Fehler behoben ist.",
     .code_thrown = "Zum Ereignis bei {}",
-    .code_no_event = "{} war bisher bei keinem Ereignis der Handler.",
+    .code_no_event = "{} lief noch nicht.",
     .code_one_event = "{} lief einmal:",
     .code_events = "{} lief {}-mal:",
     .first_1 =
         "Zwei Knoten, eine Nachricht\n"
-        "Eine Klasse ist eine Rolle. Eine groß geschriebene Methode behandelt die Nachricht dieses "
+        "Jede Klasse ist eine Rolle. Eine großgeschriebene Methode behandelt die Nachricht dieses "
         "Namens. Spielen Sie ab: alice soll eins addieren.\n"
-        "Ihre Nachricht kam an, und Write lief: Es ist im Quelltext markiert. Der Zähler steht auf "
-        "1.",
+        "Ihre Nachricht kam an, und der Handler Write lief, wie im Quelltext markiert. Der Zähler "
+        "steht auf 1.",
     .first_2 =
         "Ein zweiter Client\n"
-        "Ergänzen Sie im Szenario am Ende bob bei nodes und eine Zeile bei script. Das Bild folgt "
-        "beim Tippen.\n"
-        "Bob ist da, und der Zähler endet wieder bei 1: Beide schreiben 1, egal was er enthielt.",
+        "Ergänzen Sie im Szenario am Ende bob bei „nodes“ und seine Anfrage bei „script“. Das "
+        "Bild folgt beim Tippen.\n"
+        "Bob ist da, aber der Zähler endet wieder bei 1: Jeder Client schreibt 1, unabhängig vom "
+        "aktuellen Wert.",
     .first_3 =
-        "Erst fragen\n"
-        "Ein Client soll den Wert lesen und dann eins mehr schreiben. Geben Sie dem Zähler eine "
-        "Methode, ersetzen Sie add, und spielen Sie bis zum Ende.\n"
-        "Er zählt 2. Es scheint zu gehen.",
+        "Erst lesen, dann schreiben\n"
+        "Ein Client soll den Wert lesen und um eins erhöht zurückschreiben. Geben Sie dem Zähler "
+        "den Handler Read, ersetzen Sie add und spielen Sie bis zum Ende.\n"
+        "Der Zähler steht auf 2. Das Protokoll scheint zu funktionieren.",
     .first_4 =
-        "Sagen, was gelten muss\n"
-        "Eine Eigenschaft sieht alle Knoten und gibt einen Satz zurück, wenn etwas falsch ist. "
-        "Fügen Sie diese am Ende an.\n"
-        "Sie gilt, in diesem Lauf. Aber hier beginnt bob erst, als alice fertig ist.",
+        "Eine Eigenschaft hinzufügen\n"
+        "Eine Eigenschaft sieht alle Knoten und gibt eine Meldung zurück, wenn sie verletzt ist. "
+        "Fügen Sie diese Liveness-Eigenschaft am Ende an.\n"
+        "Die Eigenschaft gilt in diesem Lauf, aber hier beginnt bob erst, als alice fertig ist.",
     .first_5 =
-        "Jede Reihenfolge versuchen\n"
-        "Gilt sie, wie lange jede Nachricht auch braucht? Raten Sie, dann starten Sie die "
-        "Prüfung.\n"
-        "Nein. Beide lesen 0, beide schreiben 1, und eine Änderung geht verloren. Öffnen Sie den "
-        "gefundenen Lauf und gehen Sie ihn durch.",
+        "Den Model Checker starten\n"
+        "Gilt die Eigenschaft bei jeder Reihenfolge der Nachrichten? Raten Sie, dann starten Sie "
+        "die Prüfung.\n"
+        "Nein. Beide Clients lesen 0 und schreiben 1, sodass eine Änderung verloren geht. Öffnen "
+        "Sie das Gegenbeispiel und gehen Sie es durch.",
     .first_6 =
-        "Reparieren\n"
-        "Zwischen die Zeilen einer Methode kommt nichts. Lassen Sie den Zähler selbst addieren, "
-        "und prüfen Sie erneut.\n"
-        "Sie gilt in jeder Reihenfolge, solange nichts verloren geht oder doppelt kommt und "
-        "niemand abstürzt. Erlauben Sie der Prüfung ein Duplikat, und Sie haben das nächste "
-        "Problem. Teilen gibt einen Link mit Ihrem Quelltext.",
+        "Das Lost Update beheben\n"
+        "Ein Handler läuft atomar. Lassen Sie den Zähler selbst addieren, und prüfen Sie erneut.\n"
+        "Die Eigenschaft gilt in jeder Reihenfolge, solange keine Nachricht verloren geht oder "
+        "dupliziert wird und kein Knoten abstürzt. Erlauben Sie der Prüfung ein Duplikat, um den "
+        "nächsten Fehler zu finden. Teilen erzeugt einen Link mit Ihrem Quelltext.",
     .first_next = "Weiter",
     .first_skip = "Überspringen",
     .first_end = "Lektion beenden",
