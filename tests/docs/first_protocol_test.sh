@@ -1,5 +1,5 @@
-# The first protocol of docs/protocols.md, in a project of its own as docs/own-repository.md has it, runs the page's
-# scenario. It is built against the build that PROGRAM is of, installed and then moved.
+# The first protocol of docs/protocols-cpp.md, in a project of its own as docs/own-repository.md has it, runs the
+# page's scenario. It is built against the build that PROGRAM is of, installed and then moved.
 #   first_protocol_test.sh PROGRAM
 ours=$1
 build=$(dirname "$ours")
@@ -24,8 +24,8 @@ block() { awk -v first='```'"$1" '/^```/ { if (inside) exit; inside = $0 == firs
 must() { "$@" >"$work/out" 2>&1 || { echo "FAILED: $*"; tail -40 "$work/out"; exit 1; }; }
 cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
 
-block cpp docs/protocols.md >"$work/echo.h"
-block json docs/protocols.md >"$work/echo-lost.json"
+block cpp docs/protocols-cpp.md >"$work/echo.h"
+block json docs/protocols-cpp.md >"$work/echo-lost.json"
 block cmake docs/own-repository.md >"$work/CMakeLists.txt"
 must cmake --install "$build" --component netsplit-dev --prefix "$work/installed"
 mv "$work/installed" "$work/moved here"
