@@ -60,7 +60,7 @@ Result<std::vector<Variant>> variants_of(const CompareWords& words) {
   }
   if (variants.size() < 2) {
     return Error{"\"" + words.what[0].substr(0, 80) + "\"" +
-                 " names nothing to compare it with; expected a second scenario, or --set "
+                 " has no default scenario to compare with; give a second scenario, or --set "
                  "key=value"};
   }
   return variants;
@@ -82,6 +82,25 @@ void print_table(const std::vector<std::vector<std::string>>& rows) {
   }
 }
 
+// The table omits these rows.
+bool is_all_zero(const MeterRow& row) {
+  return std::all_of(row.values.begin(), row.values.end(),
+                     [](const auto& value) { return value.value_or(0) == 0; });
+}
+
+std::string comparison_result(const ComparisonTable& table) {
+  std::vector<std::string> properties;
+  for (const VerdictRow& row : table.verdicts) {
+    if (row.differs) properties.emplace_back(row.name);
+  }
+  std::size_t metrics = 0;
+  for (const MeterRow& row : table.meters) metrics += row.differs && !is_all_zero(row) ? 1 : 0;
+  const std::string verdicts = properties.empty() ? "the runs have the same verdicts"
+                                                  : "the verdicts differ for " + listed(properties);
+  if (metrics == 0) return verdicts + "; no metric differs";
+  return verdicts + "; " + counted(metrics, "metric differs", "metrics differ");
+}
+
 std::vector<std::vector<std::string>> rows_of(const ComparisonTable& table) {
   std::vector<std::vector<std::string>> rows;
   rows.push_back({""});
@@ -93,9 +112,7 @@ std::vector<std::vector<std::string>> rows_of(const ComparisonTable& table) {
     rows.push_back(std::move(line));
   }
   for (const MeterRow& row : table.meters) {
-    const bool silent = std::all_of(row.values.begin(), row.values.end(),
-                                    [](const auto& value) { return value.value_or(0) == 0; });
-    if (silent) continue;
+    if (is_all_zero(row)) continue;
     std::vector<std::string> line{std::string(row.differs ? "* " : "  ") + words(row.name)};
     for (const auto& value : row.values)
       line.push_back(value ? format_reading(row.unit, *value) : "-");
@@ -123,8 +140,12 @@ int compare(const CompareWords& words) {
     print(comparison_json(table, runs));
     return as_expected;
   }
-  print("Seed " + std::to_string(runs[0].session->setup().seed) + ". What differs has a star.\n\n");
+  std::string heading;
+  for (const std::string& name : table.names) heading += (heading.empty() ? "" : " vs ") + name;
+  print(heading + "  (seed " + std::to_string(runs[0].session->setup().seed) + ")\n");
+  print("Result: " + comparison_result(table) + "\n\n");
   print_table(rows_of(table));
+  print("\nA * marks each verdict or metric that differs.\n");
   return as_expected;
 }
 

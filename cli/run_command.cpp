@@ -13,6 +13,7 @@
 #include "cli/script_warnings.h"
 #include "cli/story.h"
 #include "core/base/hash.h"
+#include "core/base/names.h"
 #include "core/library/share_link_check.h"
 #include "core/report/run_verdict.h"
 #include "core/scenario/lesson_reader.h"
@@ -81,9 +82,9 @@ class RunProgress {
     const steady_clock::time_point now = steady_clock::now();
     if (now - shown_ < std::chrono::seconds(1)) return;
     shown_ = now;
-    const std::string line = "At " + format_time_for_people(session.now_us()) + " of " +
+    const std::string line = "Simulated " + format_time_for_people(session.now_us()) + " of " +
                              format_time_for_people(session.setup().until_us) + ", " +
-                             std::to_string(session.events()) + " events";
+                             with_commas(static_cast<std::uint64_t>(session.events())) + " events";
     std::fprintf(stderr, "\r%s", pad_right(line, width_).c_str());
     std::fflush(stderr);
     width_ = std::max(width_, columns_of(line));
@@ -110,6 +111,14 @@ std::string heading(const Scenario& scenario) {
   text += scenario.title.empty() ? scenario.setup.protocol : scenario.title;
   return text + "  (" + scenario.setup.protocol + ", seed " + std::to_string(scenario.setup.seed) +
          ")\n";
+}
+
+// Leads with whatever fails the command, so that the line agrees with the exit status.
+std::string result_line(const HeadlessRun& run, bool reproduced, bool fails_strict) {
+  std::string text = "Result: ";
+  if (!reproduced) text += "this run differs from the run recorded in the share link; ";
+  if (fails_strict) text += "the script has warnings, which --strict treats as a failure; ";
+  return text + run_result(run) + "\n";
 }
 
 }  // namespace
@@ -158,22 +167,25 @@ int run(const RunOptions& options) {
   const std::optional<Comparison> compared = comparison(source.value(), options, session);
 
   const std::vector<std::string> warnings = warning_lines(options.what.front(), scenario.setup);
+  const bool is_cut_off = session.ending() == Ending::too_many_steps;
+  const bool reproduced = !compared || compared->outcome == Reproduction::reproduced ||
+                          (is_cut_off && compared->outcome == Reproduction::so_far);
   if (options.json) {
     print(json_with_warnings(report_json(scenario, ran.value(), text ? text.value() : "", compared),
                              warnings, options.strict));
   } else if (options.trace != "-") {
     const StoryStyle style{wants_colour()};
-    print(heading(scenario) + "\n");
+    print(heading(scenario));
+    print(result_line(ran.value(), reproduced, options.strict && !warnings.empty()) + "\n");
+    const std::string verdicts = verdicts_of(ran.value(), style);
+    if (!verdicts.empty()) print(verdicts + "\n", style.colour);
     if (!options.quiet) print(story_of(ran.value(), style) + "\n", style.colour);
-    print(verdicts_of(ran.value(), style), style.colour);
+    print(cost_and_end(ran.value()));
     if (flaws) print(lesson_report(*flaws, style), style.colour);
     print("Trace  " + format_hash(session.trace_hash()) + "\n");
     if (compared) print("Link   " + compared->sentence + "\n");
     print(text ? "Link   " + text.value() + "\n" : "Link   none: " + text.error() + "\n");
   }
-  const bool is_cut_off = session.ending() == Ending::too_many_steps;
-  const bool reproduced = !compared || compared->outcome == Reproduction::reproduced ||
-                          (is_cut_off && compared->outcome == Reproduction::so_far);
   const int status =
       reproduced ? exit_status_of(verdict_on(ran.value().properties)) : not_as_expected;
   return with_warnings(status, warnings, options.strict);

@@ -14,12 +14,14 @@
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
 #include "cli/script_warnings.h"
+#include "cli/story.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/base/time.h"
 #include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/report/run_verdict.h"
+#include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
 #include "core/threads/threads.h"
@@ -71,23 +73,21 @@ Result<std::vector<Case>> cases_of(const RunOptions& options) {
   return cases;
 }
 
+// The properties that do not simply hold, grouped by status: "a, b: violated, as expected".
 std::string verdicts_text(const HeadlessRun& run) {
-  std::string expected;
-  std::string unexpected;
-  std::string open;
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;
   for (const JudgedProperty& property : run.properties) {
-    const PropertyStatus standing = property.state.standing;
-    if (standing != PropertyStatus::violated && property.as_expected) continue;
-    std::string& names = property.as_expected               ? expected
-                         : standing == PropertyStatus::open ? open
-                                                            : unexpected;
-    names += (names.empty() ? "" : ", ") + std::string(property.state.name);
+    if (property.state.standing == PropertyStatus::holds && property.as_expected) continue;
+    const std::string status = property_status_text(property);
+    auto group = std::find_if(groups.begin(), groups.end(),
+                              [&](const auto& one) { return one.first == status; });
+    if (group == groups.end()) group = groups.insert(group, {status, {}});
+    group->second.emplace_back(property.state.name);
   }
   std::string text;
-  if (!expected.empty()) text += "; " + expected + " violated";
-  if (!unexpected.empty()) text += "; not as expected: " + unexpected;
-  if (!open.empty()) text += "; undecided: " + open;
-  return text.empty() ? "all hold" : text.substr(2);
+  for (const auto& [status, names] : groups)
+    text += (text.empty() ? "" : "; ") + listed(names) + ": " + status;
+  return text.empty() ? "all hold" : text;
 }
 
 // Each property that is not as expected, with its witness, and how to see it.
@@ -96,20 +96,18 @@ void explain(const Scenario& scenario, const HeadlessRun& run, const std::string
   for (const JudgedProperty& property : run.properties) {
     if (property.as_expected) continue;
     const PropertyState& state = property.state;
-    const std::string line =
-        std::string(state.name) + ": " +
-        (state.standing == PropertyStatus::violated ? "violated"
-         : state.standing == PropertyStatus::open   ? "undecided"
-                                                    : "holds, and was expected not to") +
-        (state.witness.why.empty() ? "" : ": " + state.witness.why);
-    if (test.message.empty()) test.message = line;
+    const std::string line = std::string(state.name) + " (" + kind_phrase(state.kind).english() +
+                             "): " + property_status_text(property);
+    const std::string& why = state.witness.why;
+    if (test.message.empty()) test.message = line + (why.empty() ? "" : ": " + why);
     test.details += line + "\n  " + std::string(state.sentence) + "\n";
+    if (!why.empty()) test.details += "  Why: " + why + "\n";
   }
-  test.details += "\n" + command + "\n";
+  test.details += "\nTo reproduce:\n" + command + "\n";
   ShareLink link;
   link.scenario = scenario;
   const Result<std::string> text = encode_share_link(link);
-  if (text) test.details += text.value() + "\n";
+  if (text) test.details += "Share link:\n" + text.value() + "\n";
 }
 
 // The command that repeats this one run.
@@ -163,13 +161,14 @@ Line line_of(const Case& one, const RunOptions& options) {
   std::optional<Comparison> compared = link ? replay_link(*link, UINT64_MAX) : std::nullopt;
   const bool differs = compared && compared->outcome == Reproduction::differs;
   const bool is_links_run = is_unchanged(options);
-  if (differs && !is_links_run) note("the link no longer reproduces. " + compared->sentence);
+  if (differs && !is_links_run)
+    note("the share link no longer reproduces its run. " + compared->sentence);
   if (!is_links_run) compared.reset();
   if (options.json) line.json = report_json(scenario, run, "", compared);
   RunVerdict verdict = verdict_on(run.properties);
   if (differs && is_links_run) {
     verdict = RunVerdict::not_as_expected;
-    line.cells[verdicts_column] += "; the link no longer reproduces";
+    line.cells[verdicts_column] += "; the share link no longer reproduces its run";
     line.test.message = compared->sentence;
     line.test.details = compared->sentence + "\n";
   }
@@ -194,7 +193,7 @@ void add_warnings(const Case& one, const RunOptions& options, Line& line) {
   line.test.outcome = TestCase::Outcome::failed;
   line.test.message = warnings.front();
   for (const std::string& warning : warnings) line.test.details += warning + "\n";
-  line.test.details += "\n" + replay_command(one, options) + " --strict\n";
+  line.test.details += "\nTo reproduce:\n" + replay_command(one, options) + " --strict\n";
 }
 
 std::vector<Line> run_all_cases(const std::vector<Case>& cases, const RunOptions& options) {
@@ -215,7 +214,7 @@ std::vector<Line> run_all_cases(const std::vector<Case>& cases, const RunOptions
 }
 
 std::string table_of(const std::vector<Line>& lines) {
-  const std::vector<std::string> heads = {"", "messages", "bytes", "until", "verdicts"};
+  const std::vector<std::string> heads = {"", "messages", "bytes", "end", "properties"};
   std::vector<std::size_t> widths;
   for (std::size_t i = 0; i < heads.size(); ++i) {
     std::size_t width = columns_of(heads[i]);
@@ -244,19 +243,25 @@ std::string table_of(const std::vector<Line>& lines) {
   return text;
 }
 
-// "130 scenarios, all as expected"
-std::string total_of(const std::vector<Line>& lines) {
+// "Result: all 130 scenarios ran as expected"
+std::string total_of(const std::vector<Line>& lines, std::size_t unreadable) {
   const auto with = [&](ExitStatus status) {
-    return std::count_if(lines.begin(), lines.end(),
-                         [&](const Line& line) { return line.status == status; });
+    return static_cast<std::size_t>(std::count_if(
+        lines.begin(), lines.end(), [&](const Line& line) { return line.status == status; }));
   };
-  std::string text = counted(lines.size(), "scenario", "scenarios");
-  if (with(as_expected) == std::ssize(lines)) return text + ", all as expected\n";
-  if (with(not_as_expected) > 0)
-    text += ", " + std::to_string(with(not_as_expected)) + " not as expected";
-  if (with(undecided) > 0) text += ", " + std::to_string(with(undecided)) + " undecided";
-  if (with(bad_input) > 0) text += ", " + std::to_string(with(bad_input)) + " cannot be run";
-  return text + "\n";
+  const std::size_t total = lines.size() + unreadable;
+  const std::string scenarios = counted(total, "scenario", "scenarios");
+  if (with(as_expected) == total)
+    return (total == 1 ? "Result: " : "Result: all ") + scenarios + " ran as expected\n";
+  std::vector<std::string> parts;
+  const auto add = [&](std::size_t count, const char* outcome) {
+    if (count > 0)
+      parts.push_back(with_commas(count) + (parts.empty() ? " of " + scenarios : "") + outcome);
+  };
+  add(with(bad_input) + unreadable, " could not be run");
+  add(with(not_as_expected), " did not run as expected");
+  add(with(undecided), " ended undecided");
+  return "Result: " + listed(parts) + "\n";
 }
 
 // Bad input is worse than a verdict that nobody expected, and that than none.
@@ -272,8 +277,7 @@ int status_of(const std::vector<Line>& lines) {
 }  // namespace
 
 int run_many(const RunOptions& options) {
-  if (!options.trace.empty())
-    return refuse("--trace: expected one scenario, whose events are written");
+  if (!options.trace.empty()) return refuse("--trace works with a single scenario only");
   const Status limited = limit_steps_to(options.steps);
   if (!limited) return refuse(limited.error());
   const Result<std::vector<Case>> cases = cases_of(options);
@@ -281,7 +285,7 @@ int run_many(const RunOptions& options) {
   OutputFile junit;
   if (options.junit.ends_with(".js") || options.junit.ends_with(".json"))
     return refuse("--junit " + options.junit +
-                  ": expected the report's name, such as verdicts.xml");
+                  ": expected the name of the XML report to write, such as results.xml");
   if (!options.junit.empty()) {
     Result<OutputFile> file = OutputFile::open("--junit", options.junit);
     if (!file) return refuse(file.error());
@@ -296,7 +300,7 @@ int run_many(const RunOptions& options) {
     for (const Line& line : lines) json += (json.empty() ? "" : ",\n") + line.json;
     print("[" + json + "]\n");
   } else {
-    print(table_of(lines) + "\n" + total_of(lines));
+    print(total_of(lines, options.all ? library_errors().size() : 0) + "\n" + table_of(lines));
   }
   if (junit.is_open()) {
     std::vector<TestCase> tests;

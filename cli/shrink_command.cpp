@@ -7,6 +7,7 @@
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "core/base/hash.h"
+#include "core/base/names.h"
 #include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/report/shrink_report.h"
@@ -24,8 +25,9 @@ check::OnShrink progress_line() {
   return [shown](std::int64_t runs, const Setup& smallest) mutable {
     if (Clock::now() - shown < std::chrono::milliseconds(100)) return true;
     shown = Clock::now();
-    std::fprintf(stderr, "\r%lld runs, %zu inputs left ", static_cast<long long>(runs),
-                 smallest.script.size());
+    std::fprintf(stderr, "\rShrinking: %s tried, %s left  ",
+                 counted(static_cast<std::uint64_t>(runs), "run", "runs").c_str(),
+                 counted(smallest.script.size(), "input", "inputs").c_str());
     std::fflush(stderr);
     return true;
   };
@@ -55,7 +57,7 @@ int shrink(const ShrinkWords& words) {
   }
   const Result<check::Shrunk> shrunk =
       check::shrink(scenario.setup, property, make_session, {}, progress_line());
-  if (shows_progress()) std::fprintf(stderr, "\r%40s\r", "");
+  if (shows_progress()) std::fprintf(stderr, "\r%60s\r", "");
   if (!shrunk) return refuse(shrunk.error());
   const Result<FoundScenario> found =
       found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, property));

@@ -5,6 +5,8 @@
 
 #include "cli/common.h"
 #include "core/base/names.h"
+#include "core/run/faulty_property.h"
+#include "core/run/property_text.h"
 #include "core/scenario/meters.h"
 
 namespace netsplit::cli {
@@ -166,69 +168,102 @@ std::string output_of(const Trace& trace, EventIndex event, const Columns& colum
   return text;
 }
 
-const char* kind_text(PropertyKind kind) {
-  switch (kind) {
-    case PropertyKind::always:
-      return "always";
-    case PropertyKind::finally:
-      return "finally";
-    case PropertyKind::sometimes:
-      return "sometimes";
-    case PropertyKind::budget:
-      return "budget";
-  }
-  return "";
+// A reachability property that this run did not reach. Another run may reach it.
+bool is_unreached(const PropertyState& state) {
+  return state.kind == PropertyKind::sometimes && state.standing == PropertyStatus::violated &&
+         !is_faulty(state.witness);
 }
 
-std::string standing_text(const JudgedProperty& property) {
-  std::string text = property.state.standing == PropertyStatus::holds      ? "holds"
-                     : property.state.standing == PropertyStatus::violated ? "violated"
-                                                                           : "undecided";
-  if (property.expected == PropertyStatus::open) return text;
-  if (property.state.standing == PropertyStatus::open) {
-    if (!property.expected) return text;
-    return text +
-           "; expected: " + (*property.expected == PropertyStatus::holds ? "holds" : "violated");
+std::string property_count(std::size_t count) { return counted(count, "property", "properties"); }
+
+// How many properties have each outcome.
+struct OutcomeCounts {
+  std::size_t holding = 0;
+  std::size_t expected_violations = 0;
+  std::size_t allowed_violations = 0;  // the scenario neither expects nor forbids them
+  std::size_t unexpected_violations = 0;
+  std::size_t missing_violations = 0;  // expected, but the property holds
+  std::size_t undecided = 0;
+};
+
+OutcomeCounts count_outcomes(const std::vector<JudgedProperty>& properties) {
+  OutcomeCounts counts;
+  for (const JudgedProperty& property : properties) {
+    const PropertyStatus status = property.state.standing;
+    if (status == PropertyStatus::holds) {
+      ++(property.as_expected ? counts.holding : counts.missing_violations);
+    } else if (status == PropertyStatus::open) {
+      if (!property.as_expected) ++counts.undecided;
+    } else if (!property.as_expected) {
+      ++counts.unexpected_violations;
+    } else if (property.expected == PropertyStatus::violated) {
+      ++counts.expected_violations;
+    } else if (!is_unreached(property.state)) {
+      ++counts.allowed_violations;
+    }
   }
-  if (property.expected && property.as_expected) return text + ", as expected";
-  if (property.expected) {
-    return text + ", but expected: " +
-           (*property.expected == PropertyStatus::holds ? "holds" : "violated");
+  return counts;
+}
+
+std::string failed_result(const OutcomeCounts& counts) {
+  std::string text;
+  if (counts.unexpected_violations > 0)
+    text = property_count(counts.unexpected_violations) + " unexpectedly violated in this run";
+  if (counts.missing_violations > 0) {
+    text += (text.empty() ? "" : "; ") +
+            counted(counts.missing_violations, "expected violation", "expected violations") +
+            " did not occur in this run";
   }
-  return property.as_expected ? text : text + ", which was not expected";
+  if (counts.undecided > 0) text += "; " + property_count(counts.undecided) + " undecided";
+  return text;
+}
+
+std::string passed_result(const OutcomeCounts& counts, std::size_t total) {
+  const std::size_t violations = counts.expected_violations + counts.allowed_violations;
+  if (violations > 0) {
+    const std::string text = property_count(violations) + " violated in this run";
+    if (counts.allowed_violations == 0) return text + ", as expected";
+    if (counts.expected_violations == 0) return text + ", which the scenario allows";
+    return text + "; the scenario expects " + with_commas(counts.expected_violations) +
+           " and allows " + with_commas(counts.allowed_violations);
+  }
+  if (total == 0) return "the protocol has no properties to check";
+  if (counts.holding < total) {
+    return "no violation in this run; " + with_commas(counts.holding) + " of " +
+           property_count(total) + (counts.holding == 1 ? " holds" : " hold");
+  }
+  if (total == 1) return "the only property holds in this run";
+  return "all " + property_count(total) + " hold in this run";
 }
 
 std::string verdict_of(const HeadlessRun& run, const JudgedProperty& property,
                        const StoryStyle& style) {
   const PropertyState& state = property.state;
-  const bool holds = state.standing == PropertyStatus::holds;
   const bool violated = state.standing == PropertyStatus::violated;
-  const Ink how = holds ? Ink::good : violated ? Ink::bad : Ink::notable;
-  std::string text = ink(style, how,
-                         holds      ? "✓ "
-                         : violated ? "✗ "
-                                    : "? ") +
-                     ink(style, Ink::bold, std::string(state.name)) + " (" + kind_text(state.kind) +
-                     "): " + ink(style, how, standing_text(property)) + "\n";
+  const bool is_failure = !property.as_expected && state.standing != PropertyStatus::open;
+  const bool is_marked = is_failure || (violated && !is_unreached(state));
+  const Ink how = is_marked ? Ink::bad : Ink::notable;
+  std::string text = ink(style, how, is_marked ? "✗ " : "? ") +
+                     ink(style, Ink::bold, std::string(state.name)) + " (" +
+                     kind_phrase(state.kind).english() +
+                     "): " + ink(style, how, property_status_text(property)) + "\n";
   text += "    " + std::string(state.sentence) + "\n";
   if (!state.witness.why.empty()) text += "    Why: " + state.witness.why + "\n";
+  if (!violated || state.first_event == no_event || is_unreached(state)) return text;
+  // Only a safety property is violated by one particular step.
+  text += state.kind == PropertyKind::always ? "    Violating event: #" : "    Detected after: #";
   const EventIndex bad = first_bad_event(run, state);
-  if (bad != no_event) {
-    const Event& event = run.trace[bad];
-    text += "    First bad event: #" + std::to_string(event.index) + " at " +
-            clock_time(event.at_us) + ": " + sentence_of(*run.session, event) + "\n";
-  } else if (violated && state.first_event != no_event) {
-    text += "    First bad event: #" + std::to_string(state.first_event) + " at " +
-            clock_time(state.first_us) + "\n";
-  }
-  return text;
+  if (bad == no_event)
+    return text + std::to_string(state.first_event) + " at " + clock_time(state.first_us) + "\n";
+  const Event& event = run.trace[bad];
+  return text + std::to_string(event.index) + " at " + clock_time(event.at_us) + ": " +
+         sentence_of(*run.session, event) + "\n";
 }
 
 std::string price_of(const Counters& counters) {
   std::string text = counted(counters.sent, "message", "messages") + " sent, " +
-                     std::to_string(counters.delivered) + " delivered, " +
-                     std::to_string(counters.lost) + " lost, " +
-                     std::to_string(counters.duplicated) + " duplicated; " +
+                     with_commas(counters.delivered) + " delivered, " + with_commas(counters.lost) +
+                     " lost, " + with_commas(counters.duplicated) + " duplicated; " +
                      counted(counters.bytes, "byte", "bytes");
   if (counters.nanocents != 0) {
     constexpr std::uint64_t nano = 1'000'000'000;
@@ -244,7 +279,7 @@ std::string story_of(const HeadlessRun& run, const StoryStyle& style) {
   const Columns columns = columns_for(run);
   std::set<EventIndex> bad;
   for (const JudgedProperty& property : run.properties) {
-    bad.insert(first_bad_event(run, property.state));
+    if (!is_unreached(property.state)) bad.insert(first_bad_event(run, property.state));
   }
   std::string text;
   EventIndex next = 0;
@@ -252,7 +287,7 @@ std::string story_of(const HeadlessRun& run, const StoryStyle& style) {
     if (until <= next) return;
     text += pad_left("…", columns.number) + "  " +
             counted(static_cast<std::uint64_t>(until - next), "event", "events") +
-            " left out; --trace writes them all\n";
+            " omitted; --trace FILE writes every event\n";
   };
   for (const auto& [begin, end] : told(run)) {
     tell_gap(begin);
@@ -263,13 +298,48 @@ std::string story_of(const HeadlessRun& run, const StoryStyle& style) {
   return text;
 }
 
+std::string run_result(const HeadlessRun& run) {
+  const OutcomeCounts counts = count_outcomes(run.properties);
+  if (counts.unexpected_violations + counts.missing_violations > 0) return failed_result(counts);
+  if (counts.undecided == 0) return passed_result(counts, run.properties.size());
+  if (run.session->ending() != Ending::too_many_steps)
+    return "undecided: " + property_count(counts.undecided) + " could not be decided in this run";
+  return "undecided: the step limit stopped this run with " + property_count(counts.undecided) +
+         " still open";
+}
+
+std::string property_status_text(const JudgedProperty& property) {
+  const PropertyState& state = property.state;
+  if (state.standing == PropertyStatus::holds)
+    return property.as_expected ? "holds" : "holds, but a violation was expected";
+  if (state.standing == PropertyStatus::open) {
+    if (property.expected == PropertyStatus::holds) return "undecided; expected to hold";
+    if (property.expected == PropertyStatus::violated) return "undecided; expected to be violated";
+    return "undecided";
+  }
+  const std::string text = is_unreached(state) ? "not reached" : "violated";
+  if (!property.as_expected) return text + ", which was not expected";
+  if (property.expected == PropertyStatus::violated) return text + ", as expected";
+  return text + (is_unreached(state) ? " in this run" : ", which the scenario allows");
+}
+
 std::string verdicts_of(const HeadlessRun& run, const StoryStyle& style) {
   std::string text;
+  std::vector<std::string> holding;
   for (const JudgedProperty& property : run.properties) {
-    text += verdict_of(run, property, style);
+    if (property.state.standing == PropertyStatus::holds && property.as_expected) {
+      holding.emplace_back(property.state.name);
+    } else {
+      text += verdict_of(run, property, style);
+    }
   }
+  if (holding.empty()) return text;
+  return text + ink(style, Ink::good, "✓ Hold:") + " " + listed(holding) + "\n";
+}
+
+std::string cost_and_end(const HeadlessRun& run) {
   const Session& session = *run.session;
-  text += "\nPrice  " + price_of(session.counters()) + "\n";
+  std::string text = "Cost   " + price_of(session.counters()) + "\n";
   const std::vector<MeterInfo>& meters = session.protocol().meters;
   for (std::int64_t i = 0; i < std::ssize(meters); ++i) {
     const MeterInfo& meter = meters[static_cast<std::size_t>(i)];
@@ -277,24 +347,24 @@ std::string verdicts_of(const HeadlessRun& run, const StoryStyle& style) {
     const std::int64_t value = session.meter(i);
     if (value == 0 && fault.empty()) continue;
     text += "       " + std::string(meter.name) +
-            (fault.empty() ? ": " + format_reading(meter.unit, value) : " fails: " + fault) + "\n";
+            (fault.empty() ? ": " + format_reading(meter.unit, value) : ": error: " + fault) + "\n";
   }
   text += "End    at " + clock_time(session.now_us()) + " after " +
           counted(session.steps(), "step", "steps") + " and " +
           counted(static_cast<std::uint64_t>(session.events()), "event", "events");
-  if (session.ending() == Ending::quiet) text += "; nothing was left to happen";
+  if (session.ending() == Ending::quiet) text += "; no events were pending";
   if (session.ending() != Ending::too_many_steps) return text + "\n";
-  return text + "; stopped there by the limit of steps\nLimit  " + limit_advice(session) + "\n";
+  return text + "; the step limit stopped the run\nLimit  " + limit_advice(session) + "\n";
 }
 
 std::string limit_advice(const Session& session) {
-  return "--steps " + std::to_string(2 * session.steps()) + " takes the run further than the " +
-         std::to_string(session.steps()) + " steps that it may have";
+  return "the limit is " + counted(session.steps(), "step", "steps") + "; use --steps " +
+         std::to_string(2 * session.steps()) + " to double it";
 }
 
 std::string lesson_report(const std::vector<std::string>& flaws, const StoryStyle& style) {
-  if (flaws.empty()) return "Lesson borne out by this run\n";
-  std::string text = "Lesson not borne out by this run:\n";
+  if (flaws.empty()) return "Lesson matches this run\n";
+  std::string text = "Lesson does not match this run:\n";
   for (const std::string& flaw : flaws)
     text += "    " + ink(style, Ink::bad, "✗") + " " + flaw + "\n";
   return text;

@@ -16,8 +16,17 @@ struct StoryStyle {
 // violation; what is left out is counted.
 std::string story_of(const HeadlessRun& run, const StoryStyle& style);
 
-// Each property with its witness, then the price.
+// The run's verdict in one sentence, for the "Result:" line.
+std::string run_result(const HeadlessRun& run);
+
+// "violated, as expected", "holds, but a violation was expected".
+std::string property_status_text(const JudgedProperty& property);
+
+// The details of each property that needs attention, then one line for those that hold.
 std::string verdicts_of(const HeadlessRun& run, const StoryStyle& style);
+
+// The "Cost" and "End" lines, and "Limit" when the step limit stopped the run.
+std::string cost_and_end(const HeadlessRun& run);
 
 // How a run that stopped at its limit of steps goes on.
 std::string limit_advice(const Session& session);

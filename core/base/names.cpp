@@ -11,7 +11,7 @@ std::string with_commas(std::uint64_t number) {
 }
 
 std::string counted(std::uint64_t count, std::string_view one, std::string_view many) {
-  return std::to_string(count) + " " + std::string(count == 1 ? one : many);
+  return with_commas(count) + " " + std::string(count == 1 ? one : many);
 }
 
 std::string listed(std::span<const std::string> names) {

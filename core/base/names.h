@@ -131,7 +131,7 @@ inline std::string words(std::string_view name) {
 // "154,183".
 std::string with_commas(std::uint64_t number);
 
-// "1 seed", "2 seeds".
+// "1 seed", "2,000 seeds".
 std::string counted(std::uint64_t count, std::string_view one, std::string_view many);
 
 // "drop, crash", or "none".

@@ -131,13 +131,13 @@ ComparisonTable compare_runs(const std::vector<Compared>& runs) {
 }
 
 std::string verdict_text(const PropertyState& state) {
-  std::string text = state.standing == PropertyStatus::open    ? "not decided"
-                     : state.standing == PropertyStatus::holds ? "holds"
-                                                               : "violated";
-  if (state.kind == PropertyKind::budget && state.standing != PropertyStatus::open)
-    text += ", " + std::to_string(state.witness.measured);
-  if (state.kind == PropertyKind::always && state.standing == PropertyStatus::violated)
-    text += ", " + format_time_for_people(state.first_us);
+  if (state.standing == PropertyStatus::open) return "undecided";
+  const bool holds = state.standing == PropertyStatus::holds;
+  std::string text = holds ? "holds" : "violated";
+  if (state.kind == PropertyKind::budget)
+    text += " (measured " + std::to_string(state.witness.measured) + ")";
+  if (state.kind == PropertyKind::always && !holds)
+    text += " at " + format_time_for_people(state.first_us);
   return text;
 }
 

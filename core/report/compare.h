@@ -57,7 +57,7 @@ struct ComparisonTable {
 // Rows in the order of the first run, then what only the others have. Points into the sessions.
 ComparisonTable compare_runs(const std::vector<Compared>& runs);
 
-// "holds", "violated", "not decided"; of a budget, what was measured too.
+// "holds", "violated", "undecided"; of a budget, what was measured too.
 std::string verdict_text(const PropertyState& state);
 
 // The table as one JSON document. docs/formats.md.

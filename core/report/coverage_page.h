@@ -1,5 +1,5 @@
 // The page of what is covered (docs/coverage.md): every claim with its experiments, how each run
-// ends, what it costs, and the link that opens it.
+// ends, what it costs, and a link to its file.
 #pragma once
 
 #include <string>

@@ -38,7 +38,7 @@ Result<std::string> first_violated(const Scenario& scenario) {
         property.state.kind != PropertyKind::sometimes)
       return std::string(property.state.name);
   }
-  return Error{"no property is violated in this run; expected one that is"};
+  return Error{"this run violates no property, so there is nothing to shrink"};
 }
 
 Result<std::string> link_to(const Scenario& scenario) {

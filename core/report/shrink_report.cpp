@@ -4,59 +4,178 @@
 
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/phrase.h"
+#include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
+#include "core/scenario/node_names.h"
+#include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 
 namespace netsplit {
 namespace {
 
-std::int64_t nodes_of(const Setup& setup) {
-  std::int64_t count = 0;
-  for (const NodeGroup& group : setup.nodes) count += group.count;
+std::uint64_t nodes_of(const Setup& setup) {
+  std::uint64_t count = 0;
+  for (const NodeGroup& group : setup.nodes) count += static_cast<std::uint64_t>(group.count);
   return count;
 }
 
-std::string change(std::int64_t before, std::int64_t after) {
-  return std::to_string(before) +
-         (before == after ? ", as before" : " before, " + std::to_string(after) + " now");
+Phrase change(const Phrase& before, const Phrase& after) {
+  return before == after ? phrase("{} (unchanged)", {after})
+                         : phrase("{} (was {})", {after, before});
 }
 
-std::int64_t size_of(const std::vector<Input>& script) {
-  return static_cast<std::int64_t>(script.size());
+// "2.5%" for 25,000 parts per million.
+std::string ppm_as_percent(std::int64_t ppm) {
+  std::string decimals = std::to_string(10'000 + ppm % 10'000).substr(1);
+  while (!decimals.empty() && decimals.back() == '0') decimals.pop_back();
+  return std::to_string(ppm / 10'000) + (decimals.empty() ? "" : ".") + decimals + "%";
+}
+
+std::string describe_latency(const Latency& latency) {
+  const std::string base = format_duration(latency.base_us);
+  if (latency.model == LatencyModel::fixed || latency.spread_us == 0) return base;
+  if (latency.model == LatencyModel::uniform)
+    return base + " to " + format_duration(latency.base_us + latency.spread_us) + " (uniform)";
+  const char* delay = latency.model == LatencyModel::exponential
+                          ? " plus an exponential delay with mean "
+                          : " plus a long-tailed delay with median ";
+  return base + delay + format_duration(latency.spread_us);
+}
+
+std::string describe_link(const LinkSpec& link) {
+  std::string text = "latency " + describe_latency(link.latency);
+  text += link.loss_ppm == 0 ? ", no loss" : ", loss " + ppm_as_percent(link.loss_ppm);
+  if (link.duplicate_ppm != 0) text += ", duplication " + ppm_as_percent(link.duplicate_ppm);
+  if (link.tamper_ppm != 0) text += ", tampering " + ppm_as_percent(link.tamper_ppm);
+  if (link.fifo) text += ", FIFO";
+  if (link.bytes_per_second != 0) {
+    text += ", bandwidth " + with_commas(static_cast<std::uint64_t>(link.bytes_per_second)) +
+            " bytes/s";
+  }
+  if (link.nanocents_per_byte != 0)
+    text += ", cost " + std::to_string(link.nanocents_per_byte) + " nanocents/byte";
+  return text;
+}
+
+std::string describe_clock(const ClockSpec& clock) {
+  std::vector<std::string> parts;
+  if (clock.drift_ppm != 0) parts.push_back("drift " + std::to_string(clock.drift_ppm) + " ppm");
+  if (clock.offset_us != 0) parts.push_back("offset " + format_duration(clock.offset_us));
+  if (clock.ntp) {
+    parts.push_back("NTP every " + format_duration(clock.ntp_interval_us) + " with an error of " +
+                    "up to " + format_duration(clock.ntp_error_us));
+  }
+  return parts.empty() ? "" : listed(parts);
+}
+
+// "client", or "server1..server3".
+std::string group_names(const NodeGroup& group) {
+  if (group.count == 1) return group.name;
+  return group.name + "1.." + group.name + std::to_string(group.count);
+}
+
+std::string describe_parameters(const Setup& setup) {
+  const Result<ProtocolEntry> protocol = protocol_of(setup);
+  NETSPLIT_ASSERT(protocol);  // the setup has run
+  std::vector<std::string> parts;
+  for (const ParameterInfo& info : protocol.value().info->parameters) {
+    for (const auto& [name, value] : setup.parameters) {
+      if (name != info.name || value == info.usual) continue;
+      parts.push_back(name + "=" + format_parameter(info, value) + " (default " +
+                      format_parameter(info, info.usual) + ")");
+    }
+  }
+  return parts.empty() ? "all at their defaults" : listed(parts);
+}
+
+// One row for each value, with the label on the first.
+std::string setup_rows(std::string label, const std::vector<std::string>& values) {
+  constexpr std::size_t label_columns = 12;
+  std::string text;
+  for (const std::string& value : values) {
+    label.resize(label_columns, ' ');
+    text += label + value + "\n";
+    label.clear();
+  }
+  return text;
+}
+
+// Everything that the run depends on, except a script's source.
+std::string describe_setup(const Setup& setup) {
+  std::vector<std::string> nodes;
+  std::vector<std::string> clocks;
+  for (const NodeGroup& group : setup.nodes) {
+    nodes.push_back(group_names(group) + " (" + group.role +
+                    (group.joins_later ? ", joins later)" : ")"));
+    const std::string clock = describe_clock(group.clock);
+    if (!clock.empty()) clocks.push_back(group_names(group) + ": " + clock);
+  }
+  if (clocks.empty()) clocks.emplace_back("no drift or offset");
+
+  std::vector<std::string> network = {describe_link(setup.network.link)};
+  if (setup.network.on_cut == OnCut::hold)
+    network.emplace_back("a cut link holds its messages until it is healed");
+  const NodeIndex names(setup.nodes);
+  for (const LinkException& link : setup.links) {
+    network.push_back(names.name(link.from) + (link.both_ways ? " ↔ " : " → ") +
+                      names.name(link.to) + ": " + describe_link(link.link));
+  }
+  if (setup.manual)
+    network.emplace_back("manual mode: only the schedule delivers messages and fires timers");
+
+  const std::string text =
+      setup_rows("Protocol", {setup.protocol}) + setup_rows("Nodes", {listed(nodes)}) +
+      setup_rows("Parameters", {describe_parameters(setup)}) + setup_rows("Network", network) +
+      setup_rows("Clocks", clocks) + setup_rows("Seed", {std::to_string(setup.seed)}) +
+      setup_rows("End", {format_duration(setup.until_us)});
+  if (setup.script.empty()) return text + setup_rows("Schedule", {"empty"});
+  return text + setup_rows("Schedule", {counted(setup.script.size(), "input", "inputs")}) +
+         write_script(setup.script, setup);
+}
+
+std::string describe_violation(const PropertyState& state) {
+  std::string text =
+      "✗ " + std::string(state.name) + " (" + kind_phrase(state.kind).english() + "): violated";
+  if (state.kind == PropertyKind::always) text += " at " + format_time_for_people(state.first_us);
+  text += "\n    " + std::string(state.sentence) + "\n";
+  return state.witness.why.empty() ? text : text + "    Why: " + state.witness.why + "\n";
 }
 
 }  // namespace
 
 std::string shrunk_title(const Scenario& original, const std::string& property) {
   const std::string name = original.id.empty() ? original.setup.protocol : original.id;
-  return "A smallest run of " + name + " that violates " + words(property);
+  return "Shrunk run of " + name + " that violates " + property;
 }
 
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
   return {
-      {"inputs", change(size_of(before.script), size_of(after.script))},
-      {"nodes", change(nodes_of(before), nodes_of(after))},
-      {"parameters that differ", change(static_cast<std::int64_t>(before.parameters.size()),
-                                        static_cast<std::int64_t>(after.parameters.size()))},
-      {"end",
-       format_duration(before.until_us) + " before, " + format_duration(after.until_us) + " now"},
-      {"seed", std::to_string(before.seed) + " before, " + std::to_string(after.seed) + " now"}};
+      {phrase("Scheduled inputs"), change(before.script.size(), after.script.size())},
+      {phrase("Nodes"), change(nodes_of(before), nodes_of(after))},
+      {phrase("Non-default parameters"), change(before.parameters.size(), after.parameters.size())},
+      {phrase("End time"),
+       change(format_duration(before.until_us), format_duration(after.until_us))},
+      {phrase("Seed"), change(before.seed, after.seed)}};
 }
 
 std::string shrink_text(const Scenario& original, const std::string& property,
                         const check::Shrunk& shrunk, const FoundScenario& found) {
-  std::string text =
-      property + " is still violated, after " + std::to_string(shrunk.runs) + " runs\n";
-  if (!shrunk.finished) text += "    Not finished: a smaller one may follow.\n";
+  std::string text = original.id.empty() ? std::string() : original.id + ": ";
+  text += original.title.empty() ? original.setup.protocol : original.title;
+  text += "\nResult: " + property + " is still violated with " +
+          counted(shrunk.setup.script.size(), "scheduled input", "scheduled inputs") + " and " +
+          counted(nodes_of(shrunk.setup), "node", "nodes");
+  text += shrunk.finished ? "\n\n" : "; shrinking stopped early, so a smaller run may exist\n\n";
   for (const PropertyState& state : found.properties) {
-    if (state.name == property && !state.witness.why.empty())
-      text += "    Why: " + state.witness.why + "\n";
+    if (state.name == property) text += describe_violation(state);
   }
+  text += "\n" + describe_setup(shrunk.setup) + "\nShrinking tried " +
+          counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") + ":\n";
   for (const CoverageLine& line : shrink_changes(original.setup, shrunk.setup))
-    text += "    " + line.label + ": " + line.text + "\n";
-  text += "\n" + write_script(shrunk.setup.script, shrunk.setup) + "\n";
-  return text + (found.link.empty() ? "Link   none: " + found.no_link + "\n"
-                                    : "Link   " + found.link + "\n");
+    text += "    " + line.label.english() + ": " + line.text.english() + "\n";
+  return text + (found.link.empty() ? "\nLink   none: " + found.no_link + "\n"
+                                    : "\nLink   " + found.link + "\n");
 }
 
 std::string shrink_json(const Scenario& original, const std::string& property,

@@ -12,7 +12,7 @@ namespace netsplit {
 
 std::string shrunk_title(const Scenario& original, const std::string& property);
 
-// What got smaller: "inputs", then "12 before, 3 now".
+// What got smaller: "inputs", then "3 (was 12)".
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after);
 
 std::string shrink_text(const Scenario& original, const std::string& property,

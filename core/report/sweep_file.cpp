@@ -49,10 +49,10 @@ std::uint64_t read_run_hash(const JsonCursor& at) {
   std::uint64_t hash = 0;
   for (const char c : text) {
     const std::size_t digit = std::string_view("0123456789abcdef").find(c);
-    if (digit == std::string_view::npos) at.fail("expected sixteen digits from 0 to f");
+    if (digit == std::string_view::npos) at.fail("expected 16 lower-case hexadecimal digits");
     hash = hash << 4 | (digit & 15);
   }
-  if (text.size() != 16) at.fail("expected sixteen digits from 0 to f");
+  if (text.size() != 16) at.fail("expected 16 lower-case hexadecimal digits");
   return hash;
 }
 
@@ -62,7 +62,7 @@ void read_header(const JsonCursor& root, SweepHeader& header) {
       "judged",         "faults",   "vary_script", "first_seed", "last_seed",  "seeds_per_block",
       "shard",          "shards",   "fault_model", "modelled",   "unclaimed"};
   if (!root.json().is_object() || !root.json().contains("netsplit_sweep"))
-    return root.fail("this is no file of a sweep: expected a header with \"netsplit_sweep\"");
+    return root.fail("this is not a sweep file: expected a header with \"netsplit_sweep\"");
   root.only_keys(keys);
   root.require("netsplit_sweep")->integer(1, 1);
   if (const auto at = root.require("scenario")) header.scenario = at->text(200);
@@ -128,11 +128,12 @@ void read_block(const JsonCursor& root, const SweepHeader& header, check::SweptB
   block.violated_outside = block.violated;
   if (root.failed()) return;
   if (block.index >= header.seeds.blocks()) {
-    return root.fail("block: " + std::to_string(block.index) + " of a sweep of " +
-                     std::to_string(header.seeds.blocks()) + "; they count from 0");
+    return root.fail("block: " + std::to_string(block.index) + " is out of range; expected 0 to " +
+                     std::to_string(header.seeds.blocks() - 1));
   }
   if (!header.shard.has(block.index))
-    return root.fail("block: " + std::to_string(block.index) + " is not of this file's shard");
+    return root.fail("block: " + std::to_string(block.index) +
+                     " does not belong to this file's shard");
   block.runs = header.seeds.runs_of(block.index);
   if (const auto at = root.require("runs")) {
     const auto runs = static_cast<std::int64_t>(block.runs);
@@ -162,8 +163,8 @@ void read_block(const JsonCursor& root, const SweepHeader& header, check::SweptB
     const std::uint64_t seed = block.failing[i].seed;
     const bool in_order = i == 0 || seed > block.failing[i - 1].seed;
     if (seed < first || seed - first >= block.runs || !in_order) {
-      return root.fail("the failing seeds above it: found " + std::to_string(seed) +
-                       "; expected those of the block, in order");
+      return root.fail("failing seed " + std::to_string(seed) +
+                       ", listed above this block, is outside the block or out of order");
     }
   }
 }
@@ -176,12 +177,12 @@ bool same_sweep(const SweepHeader& a, SweepHeader b) {
 
 // What two files of different sweeps differ in, for one sentence.
 std::string difference(const SweepHeader& a, const SweepHeader& b) {
-  if (a.scenario != b.scenario || a.run_hash != b.run_hash) return "another scenario";
-  if (a.faults != b.faults || a.vary_script != b.vary_script) return "other faults";
-  if (a.fault_model != b.fault_model) return "another fault model";
+  if (a.scenario != b.scenario || a.run_hash != b.run_hash) return "the scenarios differ";
+  if (a.faults != b.faults || a.vary_script != b.vary_script) return "the faults differ";
+  if (a.fault_model != b.fault_model) return "the fault models differ";
   if (a.judged != b.judged || a.unclaimed != b.unclaimed || a.properties != b.properties ||
       a.sometimes != b.sometimes)
-    return "other properties";
+    return "the properties differ";
   return "seeds " + std::to_string(b.seeds.first) + ".." + std::to_string(b.seeds.last) +
          " instead of " + std::to_string(a.seeds.first) + ".." + std::to_string(a.seeds.last);
 }
@@ -326,7 +327,7 @@ Result<SweepFile> parse_sweep_file(std::string_view text, std::string_view where
     if (root.failed()) return Error{fault.message};
   }
   if (file.sound_bytes == 0)
-    return Error{file.where + ": there is no header; expected the file of a sweep"};
+    return Error{file.where + ": this is not a sweep file: it has no header"};
   return file;
 }
 
@@ -341,17 +342,17 @@ Result<SweepFile> merge_sweep_files(const std::vector<SweepFile>& files) {
   std::map<std::uint64_t, const check::SweptBlock*> blocks;
   for (std::size_t i = 0; i < files.size(); ++i) {
     if (!same_sweep(files.front().header, files[i].header)) {
-      return Error{files[i].where + ": is of another sweep than " + files.front().where + ": " +
-                   difference(files.front().header, files[i].header)};
+      return Error{
+          files[i].where + " and " + files.front().where +
+          " belong to different sweeps: " + difference(files.front().header, files[i].header)};
     }
     if (!files[i].header.behaviour) {
       merged.header.behaviour.reset();
     } else if (telling == nullptr) {
       telling = &files[i];
     } else if (telling->header.behaviour != files[i].header.behaviour) {
-      return Error{files[i].where +
-                   ": the protocol behaved otherwise when this was made than for " +
-                   telling->where + "; expected files of one version: sweep the older again"};
+      return Error{files[i].where + " and " + telling->where +
+                   " were written with different versions of the protocol; repeat the older sweep"};
     }
     for (const check::SweptBlock& block : files[i].blocks) {
       const auto known = blocks.try_emplace(block.index, &block);
@@ -360,16 +361,16 @@ Result<SweepFile> merge_sweep_files(const std::vector<SweepFile>& files) {
       } else if (*known.first->second != block) {
         const check::SeedRange& seeds = merged.header.seeds;
         const std::uint64_t first = seeds.first_of(block.index);
-        return Error{files[i].where + ": says something else of the seeds " +
-                     std::to_string(first) + ".." + std::to_string(first + block.runs - 1) +
-                     " than " + files[from[block.index]].where +
-                     "; expected the same: was one made by another version?"};
+        return Error{files[i].where + " and " + files[from[block.index]].where +
+                     " have different results for seeds " + std::to_string(first) + ".." +
+                     std::to_string(first + block.runs - 1) +
+                     "; they may come from different versions of Netsplit"};
       }
     }
   }
   const std::string missing = gaps(merged.header, from);
   if (!missing.empty()) {
-    return Error{"no file has the seeds " + missing + "; expected all of " +
+    return Error{"seeds " + missing + " are missing; the files together must cover " +
                  std::to_string(merged.header.seeds.first) + ".." +
                  std::to_string(merged.header.seeds.last)};
   }
@@ -388,8 +389,7 @@ Result<check::FaultSet> parse_faults(std::string_view text) {
     const auto found = std::find(known.begin(), known.end(), name);
     if (found == known.end()) {
       known.insert(known.end(), {"all", "none"});
-      return Error{"there is no kind of fault " + in_quotes(name) + "; " +
-                   expected_names(name, known)};
+      return Error{"unknown fault kind " + in_quotes(name) + "; " + expected_names(name, known)};
     }
     faults |= check::FaultSet{1} << (found - known.begin());
     if (comma == std::string_view::npos) return faults;

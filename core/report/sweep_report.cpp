@@ -4,6 +4,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 
 namespace netsplit {
@@ -22,14 +23,92 @@ std::string violations_text(const SweepHeader& header, const check::FailingSeed&
   for (const check::Violation& one : failing.violations) {
     text += text.empty() ? "" : ", ";
     text += header.properties[static_cast<std::size_t>(one.property)] + " is violated at " +
-            format_time_for_people(one.at_us) + " (step " + std::to_string(one.step) + ")";
+            format_time_for_people(one.at_us) + " (step " + with_commas(one.step) + ")";
   }
   return text;
 }
 
 std::string faults_text(const std::vector<std::string>& kinds, const SweepHeader& header) {
   if (!header.vary_script) return listed(kinds);
-  return (kinds.empty() ? "" : listed(kinds) + ", and ") + "the script's own, varied";
+  return (kinds.empty() ? "" : listed(kinds) + ", and ") + "variations of the scheduled faults";
+}
+
+Phrase share_of_seeds(std::uint64_t count, std::uint64_t total) {
+  if (total == 1) return phrase("{} of 1 seed", {count});
+  return phrase("{} of {} seeds", {count_phrase(count), count_phrase(total)});
+}
+
+// Null when the property is not in the list.
+const JudgedProperty* find_described(const std::vector<JudgedProperty>& described,
+                                     const std::string& name) {
+  const auto found =
+      std::find_if(described.begin(), described.end(),
+                   [&](const JudgedProperty& one) { return one.state.name == name; });
+  return found == described.end() ? nullptr : &*found;
+}
+
+bool is_expected_violation(const JudgedProperty* property) {
+  return property != nullptr && property->expected == PropertyStatus::violated;
+}
+
+// The number of seeds that fail because of this property.
+std::uint64_t failures_of(const SweepHeader& header, const SweepTotals& totals, std::size_t index) {
+  const std::string& name = header.properties[index];
+  if (!is_among(header.judged, name)) return 0;
+  const bool needs_model = is_among(header.modelled, name);
+  return totals.violated[index] - (needs_model ? totals.violated_outside[index] : 0);
+}
+
+std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
+                         const std::vector<JudgedProperty>& described) {
+  const std::string undecided = why_undecided(header, totals).english();
+  std::vector<std::string> failed;
+  bool is_violated_outside = false;
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    if (failures_of(header, totals, i) > 0) failed.push_back(header.properties[i]);
+    if (totals.violated_outside[i] > 0 && is_among(header.modelled, header.properties[i]))
+      is_violated_outside = true;
+  }
+  if (totals.failing > 0) {
+    return "violation in " + share_of_seeds(totals.failing, totals.runs).english() + ": " +
+           listed(failed) + (totals.undecided > 0 ? "; " + undecided : "");
+  }
+  if (!undecided.empty()) return "undecided: " + undecided;
+
+  const std::string scope =
+      is_violated_outside ? " in the " + counted(totals.runs - totals.outside, "seed", "seeds") +
+                                " inside the fault model"
+                          : " in " + counted(totals.runs, "seed", "seeds");
+  const std::vector<std::string> others = unjudged_violated(header, totals);
+  if (others.empty()) return "no violation" + scope;
+  const bool all_expected = std::all_of(others.begin(), others.end(), [&](const std::string& name) {
+    return is_expected_violation(find_described(described, name));
+  });
+  if (all_expected) {
+    return "no unexpected violation" + scope + "; " +
+           counted(others.size(), "property", "properties") + " violated, as expected";
+  }
+  return "no violation of a required property" + scope + "; " +
+         counted(others.size(), "other property", "other properties") + " violated";
+}
+
+// For a property that some seed violates, or a reachability property that no seed reaches.
+std::string swept_property_text(const SweepHeader& header, const SweepTotals& totals,
+                                std::size_t index, const JudgedProperty* described) {
+  const std::string& name = header.properties[index];
+  const bool is_reachability = is_among(header.sometimes, name);
+  std::string text = (is_reachability ? "? " : "✗ ") + name;
+  if (described != nullptr) text += " (" + kind_phrase(described->state.kind).english() + ")";
+  text += ": " + property_total_text(header, totals, index).english();
+  if (!is_reachability && !is_among(header.judged, name)) {
+    if (is_expected_violation(described)) {
+      text += ", as expected";
+    } else {
+      text += is_among(header.unclaimed, name) ? " (not claimed)" : " (not required)";
+    }
+  }
+  if (described != nullptr) text += "\n    " + std::string(described->state.sentence);
+  return text + "\n";
 }
 
 }  // namespace
@@ -45,12 +124,12 @@ void SweepTotals::add(const check::SweptBlock& block) {
     violated_outside[i] += block.violated_outside[i];
 }
 
-std::string why_undecided(const SweepHeader& header, const SweepTotals& totals) {
-  if (totals.runs == 0) return "this shard has none of the seeds";
+Phrase why_undecided(const SweepHeader& header, const SweepTotals& totals) {
+  if (totals.runs == 0) return phrase("no seeds were run");
   if (totals.undecided > 0)
-    return "the step limit cut off " + counted(totals.undecided, "seed", "seeds");
+    return phrase("the step limit cut off {}", {share_of_seeds(totals.undecided, totals.runs)});
   if (totals.outside == totals.runs && !header.modelled.empty())
-    return "no seed is inside the fault model";
+    return phrase("every seed exceeds the fault model");
   bool any_judged = false;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
@@ -59,11 +138,11 @@ std::string why_undecided(const SweepHeader& header, const SweepTotals& totals) 
       any_judged = any_judged || is_among(header.judged, name) || totals.violated[i] > 0;
     } else if (!header.unclaimed.empty()) {
       // The scenario lists its claims, and this is one of them.
-      if (totals.violated[i] == totals.runs) return "no seed showed " + name;
+      if (totals.violated[i] == totals.runs) return phrase("no seed reached {}", {supplied(name)});
       any_judged = true;
     }
   }
-  return any_judged ? "" : "no property was judged";
+  return any_judged ? Phrase() : phrase("no property is required to hold");
 }
 
 RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals) {
@@ -71,15 +150,18 @@ RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals) {
   return why_undecided(header, totals).empty() ? RunVerdict::as_expected : RunVerdict::undecided;
 }
 
-std::string property_total_text(const SweepHeader& header, const SweepTotals& totals,
-                                std::size_t property) {
+Phrase property_total_text(const SweepHeader& header, const SweepTotals& totals,
+                           std::size_t property) {
   const std::string& name = header.properties[property];
   const std::uint64_t all = totals.violated[property];
-  if (is_among(header.sometimes, name)) return "seen in " + std::to_string(totals.runs - all);
+  if (is_among(header.sometimes, name))
+    return phrase("reached in {}", {share_of_seeds(totals.runs - all, totals.runs)});
   const std::uint64_t outside = totals.violated_outside[property];
-  if (outside == 0 || !is_among(header.modelled, name)) return "violated in " + std::to_string(all);
-  return "violated in " + std::to_string(all - outside) + " inside the fault model, and in " +
-         std::to_string(outside) + " outside";
+  if (outside == 0 || !is_among(header.modelled, name))
+    return phrase("violated in {}", {share_of_seeds(all, totals.runs)});
+  return phrase("violated in {} inside the fault model, and in {} outside it",
+                {share_of_seeds(all - outside, totals.runs - totals.outside),
+                 share_of_seeds(outside, totals.outside)});
 }
 
 FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
@@ -108,9 +190,7 @@ std::string header_for_people(const SweepHeader& header) {
     text += ", shard " + std::to_string(header.shard.index) + " of " +
             std::to_string(header.shard.count);
   }
-  return text + "\nJudged  " + listed(header.judged) + "\nFaults  " +
-         faults_text(header.faults, header) +
-         (header.fault_model.empty() ? "" : "\nModel   " + header.fault_model) + "\n\n";
+  return text + "\n";
 }
 
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
@@ -118,8 +198,8 @@ std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
                      violations_text(header, found.failing) + "\n";
   text += "    Faults: " + faults_text(found.faults, header) + "\n";
   if (!found.why.empty()) text += "    Why: " + found.why + "\n";
-  text += "    " + found.command + "\n";
-  if (found.link.empty()) return text + "    It is too long for a link.\n";
+  text += "    To reproduce:\n    " + found.command + "\n";
+  if (found.link.empty()) return text + "    This run is too long for a share link.\n";
   return text + "    netsplit run '" + found.link + "'\n";
 }
 
@@ -134,33 +214,41 @@ std::vector<std::string> unjudged_violated(const SweepHeader& header, const Swee
   return names;
 }
 
-std::string totals_text(const SweepHeader& header, const SweepTotals& totals) {
-  const std::vector<std::string> unjudged = unjudged_violated(header, totals);
-  std::string besides;
-  for (std::size_t i = 0; i < header.properties.size(); ++i) {
-    if (!is_among(unjudged, header.properties[i])) continue;
-    besides += counted(totals.violated[i], "violates ", "violate ") + header.properties[i] + ", ";
-  }
-  const std::string none = besides.empty() ? "none fails" : besides + "none fails otherwise";
-  const std::string undecided = why_undecided(header, totals);
-  if (totals.runs == 0) return "0 seeds: undecided, because " + undecided + "\n";
-  std::string outcome = totals.failing == 0 ? none : counted(totals.failing, "fails", "fail");
-  if (totals.failing == 0 && !undecided.empty()) outcome = "undecided: " + besides + undecided;
-  if (totals.failing > 0 && totals.undecided > 0) outcome += "; " + undecided;
-  std::string text = counted(totals.runs, "seed", "seeds") + ", " +
-                     counted(totals.steps, "step", "steps") + ": " + outcome + "\n";
-  if (!header.fault_model.empty()) {
-    text += "    " + std::to_string(totals.runs - totals.outside) + " inside the fault model, " +
-            std::to_string(totals.outside) + " outside (--ignore-model judges those too)\n";
-  }
+std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
+                        const std::vector<JudgedProperty>& described, const std::string& preface) {
+  std::string text = "Result: " + preface + sweep_result(header, totals, described) + "\n";
+  if (totals.runs == 0) return text;
+  text += "\n";
+  std::vector<std::string> holding;
+  std::vector<std::string> reached;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
-    text += "    " + name + ": " + property_total_text(header, totals, i);
-    if (!is_among(header.judged, name) && !is_among(header.sometimes, name))
-      text += is_among(header.unclaimed, name) ? " (not claimed)" : " (not judged)";
-    text += "\n";
+    if (is_among(header.sometimes, name) && totals.violated[i] < totals.runs) {
+      reached.push_back(name + " (" + counted(totals.runs - totals.violated[i], "seed", "seeds") +
+                        ")");
+    } else if (totals.violated[i] == 0) {
+      holding.push_back(name);
+    } else {
+      text += swept_property_text(header, totals, i, find_described(described, name));
+    }
   }
+  if (!holding.empty())
+    text +=
+        (totals.undecided == 0 ? "✓ Hold: " : "? No violation found: ") + listed(holding) + "\n";
+  if (!reached.empty()) text += "✓ Reached: " + listed(reached) + "\n";
   return text;
+}
+
+std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& totals) {
+  std::string text = "Required  " + listed(header.judged) + "\nFaults    " +
+                     faults_text(header.faults, header) + "\n";
+  if (!header.fault_model.empty()) {
+    text += "Model     " + header.fault_model + "\n          " +
+            counted(totals.runs - totals.outside, "seed", "seeds") + " inside the fault model, " +
+            with_commas(totals.outside) + " outside (--ignore-model counts those violations too)\n";
+  }
+  return text + "Total     " + counted(totals.runs, "seed", "seeds") + ", " +
+         counted(totals.steps, "step", "steps") + "\n";
 }
 
 std::string failing_seeds_text(const SweepFile& file) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/report/found_scenario.h"
 #include "core/report/run_verdict.h"
 #include "core/report/sweep_file.h"
@@ -30,11 +31,11 @@ struct SweepTotals {
 
 // Why a sweep without failing seeds is no pass: it left seeds or properties untested. Empty when
 // it is one.
-std::string why_undecided(const SweepHeader& header, const SweepTotals& totals);
+Phrase why_undecided(const SweepHeader& header, const SweepTotals& totals);
 RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals);
-// "violated in 0; outside the fault model in 12", "seen in 7".
-std::string property_total_text(const SweepHeader& header, const SweepTotals& totals,
-                                std::size_t property);
+// "violated in 12 of 200 seeds", "reached in 7 of 200 seeds".
+Phrase property_total_text(const SweepHeader& header, const SweepTotals& totals,
+                           std::size_t property);
 
 // One that failed, with all that one needs to see it.
 struct FoundSeed {
@@ -50,10 +51,17 @@ struct FoundSeed {
 FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
                      const check::FailingSeed& failing, const std::string& command);
 
-// Several lines each, with a line break at the end.
+// The parts of a report, in order. Each ends with a line break.
 std::string header_for_people(const SweepHeader& header);
+// The "Result:" line, then the properties. `described` supplies their kinds, descriptions and
+// expectations, which a sweep file does not record. `preface` goes before the verdict.
+std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
+                        const std::vector<JudgedProperty>& described = {},
+                        const std::string& preface = {});
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found);
-std::string totals_text(const SweepHeader& header, const SweepTotals& totals);
+// Labelled lines: which properties fail a seed, the faults, the fault model, and the work done.
+std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& totals);
+
 // The properties that are not judged and that some seed violates.
 std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals);
 std::string failing_seeds_text(const SweepFile& file);  // the first ones

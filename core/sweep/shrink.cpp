@@ -119,13 +119,14 @@ Status Shrinker::begin(const Setup& setup) {
   kind_ = find_property(*original_, property_)->kind;
   if (kind_ == PropertyKind::sometimes) {
     return Error{"\"" + property_ +
-                 "\" is a property that must be seen at some time; expected one that a single run "
-                 "can violate"};
+                 "\" is a reachability property, which a single run cannot violate; choose a "
+                 "safety, liveness or budget property"};
   }
   original_->run_unrecorded(std::make_shared<const Setup>(setup));
   best_ = setup;
   if (!violates(setup)) {
-    return Error{"\"" + property_ + "\" is not violated in this run; expected one where it is"};
+    return Error{"\"" + property_ +
+                 "\" is not violated in this run, so there is nothing to shrink"};
   }
   return Done{};
 }

@@ -24,8 +24,8 @@ Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& stat
     const bool named = std::find(judged.begin(), judged.end(), state.name) != judged.end();
     if (named && !is_judged_in_each_run(state.kind)) {
       return Error{"\"" + std::string(state.name) +
-                   "\" is a property that must be seen at some time; expected one that a single "
-                   "run can violate"};
+                   "\" is a reachability property, which a single run cannot violate; choose a "
+                   "safety, liveness or budget property"};
     }
     properties.push_back({state.name, state.kind, named, properties.size()});
     known.emplace_back(state.name);
@@ -44,8 +44,8 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
                           const std::optional<FaultModel>& model) {
   if (setup.manual) {
     return Error{
-        "manual: in a manual run nothing happens by itself; expected one that runs in "
-        "time"};
+        "a scenario in manual mode cannot be swept, because only its schedule delivers messages "
+        "and fires timers"};
   }
   Result<std::unique_ptr<Session>> made = make_session(setup);
   if (!made) return Error{made.error()};

@@ -1,0 +1,161 @@
+#include "cli/sweep_output.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <optional>
+
+#include "cli/set_aside.h"
+#include "core/run/code_identity.h"
+
+namespace netsplit::cli {
+namespace {
+
+// A file of any length.
+Result<std::string> read_long_file(const std::string& path) {
+  const auto failure = [&] { return Error{path + ": cannot be read: " + std::strerror(errno)}; };
+  std::error_code fault;
+  if (std::filesystem::is_directory(path, fault))
+    return Error{path + ": this is a folder; expected a file"};
+  const auto close = [](std::FILE* file) { std::fclose(file); };
+  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
+  if (!file) return failure();
+  std::string text;
+  std::vector<char> part(256 << 10);
+  for (std::size_t count; (count = std::fread(part.data(), 1, part.size(), file.get())) > 0;)
+    text.append(part.data(), count);
+  if (std::ferror(file.get()) != 0) return failure();
+  return text;
+}
+
+// Whether the protocol comes to something else than when the file was made. One that does not say
+// how it behaved then is held against what its first and its last block come to today.
+bool is_outdated(const SweepFile& before, const SweepHeader& header, const check::Sweep& sweep) {
+  const SweepHeader& then = before.header;
+  if (then.properties != header.properties || then.sometimes != header.sometimes) return true;
+  if (then.behaviour) return then.behaviour != header.behaviour;
+  if (before.blocks.empty()) return false;
+  const auto differs = [&](const check::SweptBlock& block) {
+    return sweep.run_block(header.seeds, block.index) != block;
+  };
+  return differs(before.blocks.front()) || differs(before.blocks.back());
+}
+
+// The header of the same sweep when the protocol had the properties of `then` alone, and files did
+// not say how it behaved.
+SweepHeader before_others(SweepHeader header, const SweepHeader& then) {
+  const auto is_new = [&](const std::string& name) {
+    return std::find(then.properties.begin(), then.properties.end(), name) == then.properties.end();
+  };
+  header.properties = then.properties;
+  std::erase_if(header.sometimes, is_new);
+  std::erase_if(header.judged, is_new);
+  header.behaviour.reset();
+  return header;
+}
+
+// The beginning of a header, and nothing else: whoever wrote it was killed at once.
+bool is_torn_header(const std::string& text) {
+  const std::string_view beginning = R"({"netsplit_sweep":)";
+  return text.find('\n') == std::string::npos && !text.ends_with('}') &&
+         (text.starts_with(beginning) || beginning.starts_with(text));
+}
+
+}  // namespace
+
+Result<SweepFile> open_sweep_file(const std::string& path) {
+  const Result<std::string> text = read_long_file(path);
+  if (!text) return Error{text.error()};
+  return parse_sweep_file(text.value(), path);
+}
+
+Status SweepOutput::cut(std::uint64_t bytes) {
+  std::error_code fault;
+  std::filesystem::resize_file(path_, bytes, fault);
+  if (fault) return Error{"--out " + path_ + ": cannot be truncated: " + fault.message()};
+  return std::fseek(lock_.file(), 0, SEEK_END) == 0 ? Status(Done{}) : failure();
+}
+
+Result<bool> SweepOutput::begin_anew() {
+  const Result<std::string> name = set_aside("--out", path_);
+  if (!name) return Error{name.error()};
+  note("--out " + path_ + ": the protocol has changed since this file was written; " +
+       "the file was renamed to " + name.value() + ", and the sweep starts over");
+  Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
+  if (!anew) return Error{anew.error()};
+  lock_ = std::move(anew).value();
+  restarted_ = true;
+  return false;
+}
+
+Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
+                                std::vector<check::SweptBlock>& done) {
+  const Result<std::string> text = read_long_file(path_);
+  if (!text) return Error{text.error()};
+  // Killed before even the header was whole: there is nothing to lose.
+  if (is_torn_header(text.value())) return false;
+  Result<SweepFile> before = parse_sweep_file(text.value(), path_);
+  if (!before) return Error{before.error()};
+  const SweepHeader& then = before.value().header;
+  const bool is_other_run = then.scenario == header.scenario && then.run_hash != header.run_hash;
+  if (is_other_run && was_corrected(sweep.setup_of(1).code)) return begin_anew();
+  if (is_other_run)
+    return Error{path_ + " was written with different parameters or a different version of " +
+                 "this scenario; use the same ones, or a new file"};
+  SweepHeader own = header;
+  std::optional<check::Sweep> older;
+  if (!then.behaviour) older = sweep.told_by(then.properties, then.judged);
+  if (older) own = before_others(header, then);
+  const bool same_judged = then.judged == own.judged || then.properties != own.properties;
+  if (!of_same_runs(then, header) || !same_judged)
+    return Error{path_ +
+                 " belongs to a different sweep or shard; resume with the original options"};
+  if (is_outdated(before.value(), own, older ? *older : sweep)) return begin_anew();
+  done = std::move(before.value().blocks);
+  const Status cut_off = cut(before.value().sound_bytes);
+  if (!cut_off) return Error{cut_off.error()};
+  // Who moved the file about may have left out its last line's end.
+  const Status ended = before.value().ends_in_line ? Status(Done{}) : write("\n");
+  if (!ended) return Error{ended.error()};
+  header = own;
+  if (older) sweep = *older;
+  return true;
+}
+
+Status SweepOutput::open(const SweepWords& words, SweepHeader& header, check::Sweep& sweep,
+                         std::vector<check::SweptBlock>& done) {
+  path_ = words.out;
+  if (words.out.empty()) {
+    return words.resume ? Status(Error{"--resume needs --out FILE, the sweep file to resume"})
+                        : Done{};
+  }
+  if (words.out == "-") {
+    if (words.resume) return Error{"--resume cannot be used with --out - (standard output)"};
+    return write(header_text(header));
+  }
+  std::error_code fault;
+  const bool is_device = std::filesystem::exists(words.out, fault) &&
+                         !std::filesystem::is_regular_file(words.out, fault) &&
+                         !std::filesystem::is_directory(words.out, fault);
+  if (is_device) {
+    lock_ = FileLock::of(std::fopen(words.out.c_str(), "wb"));
+    return lock_.file() == nullptr ? failure() : write(header_text(header));
+  }
+  const auto second = words.resume ? FileLock::Second::waits : FileLock::Second::refused;
+  Result<FileLock> lock = FileLock::take("--out " + words.out, words.out, second);
+  if (!lock) return Error{lock.error()};
+  lock_ = std::move(lock).value();
+  const bool begun = std::filesystem::file_size(words.out, fault) > 0;
+  if (begun && !words.resume) {
+    return Error{"--out " + words.out +
+                 ": the file already exists; choose a new file, or add --resume to continue it"};
+  }
+  if (begun) {
+    const Result<bool> goes_on = go_on(header, sweep, done);
+    if (!goes_on) return Error{goes_on.error()};
+    if (goes_on.value()) return Done{};
+  }
+  return start(header);
+}
+
+}  // namespace netsplit::cli
