@@ -41,32 +41,38 @@ struct Protocol {
   static constexpr std::string_view name = "anti_entropy";
   static constexpr std::string_view title = "Anti-entropy";
   static constexpr std::string_view sentence =
-      "Replicas compare hash trees in the background, and ship the ranges of keys that differ.";
+      "Replicas compare Merkle trees in the background and transfer only the key ranges that "
+      "differ.";
 
   static constexpr ObjectKind history = ObjectKind::key_value;
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        count_parameter<&Params::keys>("keys", 1, 4'096, "How many keys each replica stores."),
-        count_parameter<&Params::hint_tries>(
-            "hint_tries", 0, 1'000,
-            "Hinted handoff: how often a replica tries again to hand a write over."),
+        count_parameter<&Params::keys>("keys", 1, 4'096,
+                                       "Number of keys that each replica stores."),
+        count_parameter<&Params::hint_tries>("hint_tries", 0, 1'000,
+                                             "Hinted handoff: how many times a replica resends an "
+                                             "unacknowledged write before it drops the hint."),
         flag_parameter<&Params::read_repair>(
-            "read_repair", "Who answers a read tells the others what it has, and is told."),
+            "read_repair",
+            "After a replica serves a read, it exchanges that key with the other replicas, and "
+            "stale copies are updated."),
         choice_parameter<&Params::exchange>(
             "exchange",
-            "What two replicas do in the background: nothing; send all that they have; or compare "
-            "hash trees."),
+            "How two replicas synchronize in the background: not at all, by sending all their "
+            "data, or by comparing Merkle trees (hash trees)."),
         count_parameter<&Params::depth>("depth", 0, 12,
-                                        "Steps from a tree's root to its leaves: each more halves "
-                                        "the ranges of keys."),
-        count_parameter<&Params::hash_bits>("hash_bits", 1, 64, "How wide a hash is, in bits."),
-        time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "How often a replica turns to another."),
+                                        "Depth of the Merkle tree. Each additional level halves "
+                                        "the key range that a leaf covers."),
+        count_parameter<&Params::hash_bits>("hash_bits", 1, 64, "Size of each hash, in bits."),
+        time_parameter<&Params::period_us>(
+            "period", milliseconds(1), hours(1),
+            "Interval at which a replica runs anti-entropy with a random peer."),
         time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long a write is handed over again."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+                                          "Interval between hinted handoff attempts."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -90,19 +96,22 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"keys_apart", MeterUnit::count, "In how many keys two replicas differ at the most.",
-         keys_apart<Protocol>},
-        {"cells_shipped", MeterUnit::count, "Keys with their values that anti-entropy sent.",
+        {"keys_apart", MeterUnit::count,
+         "Largest number of keys on which two replicas currently differ.", keys_apart<Protocol>},
+        {"cells_shipped", MeterUnit::count, "Key-value pairs that anti-entropy transferred.",
          total<Protocol, &Replica::Disk::cells_shipped>},
-        {"hashes_sent", MeterUnit::count, "Hashes that anti-entropy sent.",
+        {"hashes_sent", MeterUnit::count, "Hashes that anti-entropy transferred.",
          total<Protocol, &Replica::Disk::hashes_sent>},
-        {"stale_reads", MeterUnit::count, "Reads that missed a write that was over.",
+        {"stale_reads", MeterUnit::count,
+         "Stale reads: reads that missed a write that had completed before they began.",
          stale_reads<Protocol>},
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return {
-        {"behind", "How long replicas lacked a newer version that another had.", behind<Protocol>}};
+        {"behind",
+         "Time during which a replica lacked the newest version of some key, summed over replicas.",
+         behind<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

@@ -35,7 +35,8 @@ struct Protocol {
   static constexpr std::string_view name = "clocks";
   static constexpr std::string_view title = "Clocks";
   static constexpr std::string_view sentence =
-      "Processes work, tell each other, and stamp what happens with four kinds of clocks.";
+      "Processes exchange messages and timestamp each event with a Lamport clock, a vector clock, "
+      "a hybrid logical clock and a wall clock.";
   static constexpr bool needs_trace = true;
   static constexpr std::int32_t nodes_max = 256;  // each process keeps a count for every other
 
@@ -43,20 +44,21 @@ struct Protocol {
     return {
         time_parameter<&Params::pace_us>(
             "pace", milliseconds(1), hours(1),
-            "How long a process works between two events, on average."),
-        count_parameter<&Params::events>("events", 1, 200,
-                                         "How often each process works before it rests; after a "
-                                         "crash it begins again."),
-        ppm_parameter<&Params::tell_ppm>("tell_ppm",
-                                         "How often work ends in a message to another process."),
+            "Mean interval between the events that a process generates."),
+        count_parameter<&Params::events>(
+            "events", 1, 200,
+            "Number of events that each process generates. The count restarts after a crash."),
+        ppm_parameter<&Params::tell_ppm>(
+            "tell_ppm", "Probability that a generated event sends a message to another process."),
         flag_parameter<&Params::merge_on_receipt>(
             "merge_on_receipt",
-            "A receiver goes beyond the clock in the message. Off breaks both logical clocks."),
-        flag_parameter<&Params::durable>(
-            "durable",
-            "The counts are on disk. Off, a process that crashed can give numbers out twice."),
+            "A receiver advances its logical clocks past the timestamps in the message. If off, "
+            "the clocks no longer respect happens-before."),
+        flag_parameter<&Params::durable>("durable",
+                                         "Processes persist their logical clocks. If off, a "
+                                         "process can reuse timestamps after a crash."),
         time_parameter<&Params::skew_limit_us>("skew_limit", 0, hours(1),
-                                               "How far two wall clocks may differ."),
+                                               "Maximum clock skew that the properties allow."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -98,12 +100,14 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"skew", MeterUnit::time_us, "How far apart two wall clocks are at most.",
+        {"skew", MeterUnit::time_us,
+         "Clock skew: the largest current difference between two wall clocks.",
          [](const View<Protocol>& view) { return skew(view).measured; }},
-        {"clock_error", MeterUnit::time_us, "How far a wall clock is from true time at most.",
+        {"clock_error", MeterUnit::time_us,
+         "Largest current difference between a wall clock and true time.",
          [](const View<Protocol>& view) { return clock_error(view).measured; }},
         {"hybrid_ahead", MeterUnit::time_us,
-         "How far the latest hybrid times are ahead of their wall clocks at most.",
+         "Largest amount by which a process's latest hybrid timestamp was ahead of its wall clock.",
          hybrid_ahead_us<Protocol>},
     };
   }

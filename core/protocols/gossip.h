@@ -43,19 +43,21 @@ struct Protocol {
   static constexpr std::string_view name = "gossip";
   static constexpr std::string_view title = "Gossip";
   static constexpr std::string_view sentence =
-      "News spreads from node to node at random, until all have it.";
+      "An update spreads like an epidemic: in each round, nodes contact peers chosen at random.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::way>(
             "way",
-            "How news travels: one letter to everybody; told at random until it bores; told at "
-            "random for ever; asked for at random; or both at each meeting."),
+            "How an update spreads: direct mail sends it once to every node, rumor mongering "
+            "pushes it until the sender loses interest, and push, pull and push-pull contact a "
+            "random peer in every round."),
         time_parameter<&Params::period_us>("period", milliseconds(10), hours(1),
-                                           "How long a round takes."),
-        count_parameter<&Params::interest>("interest", 1, 100,
-                                           "Of a rumor: how many who knew already a node tells it "
-                                           "to, on average, before it stops."),
+                                           "Duration of one round."),
+        count_parameter<&Params::interest>(
+            "interest", 1, 100,
+            "The k of rumor mongering: a node stops spreading an update with probability 1/k each "
+            "time it contacts a peer that already has it."),
     };
   }
   // Whether all know is asked at the end alone: to look at a million nodes takes a while.
@@ -75,7 +77,7 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {
         {"informed", MeterUnit::count, "Nodes that have the newest version.", informed<Protocol>},
-        {"useless_contacts", MeterUnit::count, "Contacts that told nobody anything new.",
+        {"useless_contacts", MeterUnit::count, "Contacts that gave neither node a newer version.",
          useless_contacts<Protocol>},
     };
   }

@@ -6,7 +6,7 @@
 // The twin of gossip.h: under every scenario both give the same run, event by event.
 
 export const title = "Gossip";
-export const sentence = "News spreads from node to node at random, until all have it.";
+export const sentence = "An update spreads like an epidemic: in each round, nodes contact peers chosen at random.";
 
 /** @typedef {{ version: Counted, source: NetworkNode | null, age: number }} Known  its age is in rounds */
 
@@ -145,16 +145,17 @@ export const sentences = {
   published: "Every version that a node holds was published by the node named as its source.",
   inFewRounds: "No node receives an update later than round 3 log2(n) + 3, where n is the number of nodes.",
   informed: "Nodes that have the newest version.",
-  uselessContacts: "Contacts that told nobody anything new.",
+  uselessContacts: "Contacts that gave neither node a newer version.",
 };
 
 export const parameters = {
   way: { usual: "push_pull", of: ["direct_mail", "rumor", "push", "pull", "push_pull"],
-    sentence: "How news travels: one letter to everybody; told at random until it bores; told at random for ever; " +
-      "asked for at random; or both at each meeting." },
-  period: { usual: "1s", from: "10ms", to: "1h", sentence: "How long a round takes." },
+    sentence: "How an update spreads: direct mail sends it once to every node, rumor mongering pushes it until " +
+      "the sender loses interest, and push, pull and push-pull contact a random peer in every round." },
+  period: { usual: "1s", from: "10ms", to: "1h", sentence: "Duration of one round." },
   interest: { usual: 1, from: 1, to: 100,
-    sentence: "Of a rumor: how many who knew already a node tells it to, on average, before it stops." },
+    sentence: "The k of rumor mongering: a node stops spreading an update with probability 1/k each time it " +
+      "contacts a peer that already has it." },
 };
 export const scenario = {
   nodes: { n: [Peer, 12] },

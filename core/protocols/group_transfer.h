@@ -35,20 +35,23 @@ struct Protocol {
   static constexpr std::string_view name = "group_transfer";
   static constexpr std::string_view title = "Transfers between groups";
   static constexpr std::string_view sentence =
-      "Two groups of replicas, each of which agrees by itself, and transfers between "
-      "them.";
+      "Two replica groups each replicate one account, and clients transfer money from one group to "
+      "the other.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         flag_parameter<&Params::commit>(
             "commit",
-            "The groups do two-phase commit. Off, a client changes one account, then the other."),
+            "The groups run two-phase commit for each transfer. If off, the client debits one "
+            "account and then credits the other, which is not atomic."),
         time_parameter<&Params::sync_us>("sync", 0, seconds(10),
-                                         "How long a replica waits for its disk."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long without an answer a node asks again."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+                                         "Time a replica needs to sync a write to disk."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a node waits for a response before it resends a request."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -70,7 +73,8 @@ struct Protocol {
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {{"locked", "How long accounts were locked, by group.", locked<Protocol>}};
+    return {{"locked", "Time during which an account was locked, summed over both groups.",
+             locked<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord& record, NodeNames) {

@@ -291,22 +291,27 @@ struct Protocol {
   static constexpr std::string_view name = "heartbeats";
   static constexpr std::string_view title = "Heartbeats";
   static constexpr std::string_view sentence =
-      "Each node tells the others that it is there, and suspects whom it has not heard of.";
+      "A failure detector: each node sends heartbeats to the others and suspects any node whose "
+      "heartbeats stop arriving.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "How often a node says that it is there."),
-        time_parameter<&Params::timeout_us>("timeout", milliseconds(1), hours(1),
-                                            "After how long a silence it is suspected."),
-        flag_parameter<&Params::pass_on>(
-            "pass_on", "A heartbeat also tells what its sender has heard of others."),
+                                           "Interval between a node's heartbeats."),
+        time_parameter<&Params::timeout_us>(
+            "timeout", milliseconds(1), hours(1),
+            "How long a node waits for a peer's next heartbeat before it suspects that peer."),
+        flag_parameter<&Params::pass_on>("pass_on",
+                                         "Heartbeats also gossip the latest heartbeat counters of "
+                                         "other nodes, so a node can be heard indirectly."),
         flag_parameter<&Params::both_ways>(
             "both_ways",
-            "A heartbeat also tells whom its sender hears; who is left out suspects the sender."),
+            "Each heartbeat lists the nodes that its sender can hear. A receiver that is not "
+            "listed suspects the sender, which detects one-way partitions."),
         flag_parameter<&Params::forgive>(
             "forgive",
-            "Whoever is heard of again is trusted again. Off, a suspicion stays for ever."),
+            "A node stops suspecting a peer when a new heartbeat arrives. If off, a peer that has "
+            "timed out stays suspected."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -328,7 +333,10 @@ struct Protocol {
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {{"wrong", "How long nodes were wrong about who is up.", is_wrong<Protocol>}};
+    return {{"wrong",
+             "Time during which a node suspected a live peer or trusted a crashed one, summed over "
+             "nodes.",
+             is_wrong<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };

@@ -39,36 +39,44 @@ struct Protocol {
   static constexpr std::string_view name = "idempotency";
   static constexpr std::string_view title = "Idempotency";
   static constexpr std::string_view sentence =
-      "Clients place orders with a shop, which has a payment provider charge them; answers get "
-      "lost.";
+      "Clients place orders with a shop, which charges them through a payment provider. Responses "
+      "can be lost.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::method>(
-            "method", "POST makes something new each time; PUT makes the order that it names."),
+        choice_parameter<&Params::method>("method",
+                                          "HTTP method of an order. POST creates a new order each "
+                                          "time; PUT names the order, so it is idempotent."),
         choice_parameter<&Params::key>(
             "key",
-            "What the client makes a new key for: nothing, each attempt, each order, or "
-            "only once in its life."),
+            "When a client generates a new idempotency key for POST: never (no key), for each "
+            "attempt, for each order (intent), or once per client."),
         choice_parameter<&Params::store>(
             "store",
-            "What is done with keys: nothing; look up, charge, store; the same with a "
-            "lock in the shop's memory; charge and key recorded in one step."),
+            "How idempotency keys are stored: not at all; by the shop, which checks, charges and "
+            "then stores the key; the same under an in-memory lock; or by the payment provider, "
+            "atomically with the charge."),
         flag_parameter<&Params::check_payload>(
-            "check_payload", "A known key with another amount is refused, not answered."),
+            "check_payload",
+            "A request that reuses a key with a different amount is rejected. If off, it receives "
+            "the stored result."),
         time_parameter<&Params::key_expiry_us>(
             "key_expiry", 0, hours(1000),
-            "After how long the payment provider forgets a key; usually 24h. 0: never."),
+            "How long the payment provider retains an idempotency key; 24 hours is typical in "
+            "practice. 0 means forever."),
         choice_parameter<&Params::retry>("retry",
-                                         "Whether a client asks again, and how it spaces that."),
-        time_parameter<&Params::retry_after_us>("retry_after", milliseconds(10), hours(1000),
-                                                "How long a client waits before it asks again."),
+                                         "Client retry policy: no retries, a fixed interval, or "
+                                         "exponential backoff with jitter."),
+        time_parameter<&Params::retry_after_us>(
+            "retry_after", milliseconds(10), hours(1000),
+            "How long a client waits for a response before it retries. With exponential backoff, "
+            "this is the base delay."),
         count_parameter<&Params::attempts>(
-            "attempts", 0, 1000, "How often a client asks at most. 0: any number of times."),
+            "attempts", 0, 1000, "Maximum number of attempts per order. 0 means unlimited."),
         time_parameter<&Params::retry_window_us>(
             "retry_window", 0, hours(1000),
-            "How long after the order a client may still ask again; it must be well below "
-            "key_expiry. 0: for ever."),
+            "How long after placing an order a client may still retry it. Keep this well below "
+            "key_expiry. 0 means unlimited."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -88,10 +96,11 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"requests", MeterUnit::count, "How often clients have asked, with all attempts.",
+        {"requests", MeterUnit::count, "Requests that clients sent, including retries.",
          requests<Protocol>},
-        {"keys_kept", MeterUnit::count, "Keys on disk, to be compared with.", keys_kept<Protocol>},
-        {"charged_too_much", MeterUnit::count, "What was charged beyond what was ordered.",
+        {"keys_kept", MeterUnit::count, "Idempotency keys currently stored on disk.",
+         keys_kept<Protocol>},
+        {"charged_too_much", MeterUnit::count, "Total amount of duplicate charges.",
          charged_too_much<Protocol>},
     };
   }

@@ -183,18 +183,22 @@ struct Protocol {
   static constexpr std::string_view name = "lamport_mutex";
   static constexpr std::string_view title = "Lamport's mutual exclusion";
   static constexpr std::string_view sentence =
-      "Processes enter one at a time, in the order of their Lamport clocks, without a server.";
+      "Processes enter a critical section one at a time, in Lamport timestamp order, without a "
+      "central server.";
   static constexpr std::int32_t nodes_max = 64;  // every request is sent to all
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::mistake>(
             "mistake",
-            "What is left out: nothing, the order of equal stamps, waiting for the others' "
-            "answers, going beyond the clock of a message, or keeping all of this on disk."),
-        time_parameter<&Params::stay_us>("stay", 0, hours(1), "How long a process stays inside."),
-        time_parameter<&Params::repeat_us>("repeat", milliseconds(10), hours(1),
-                                           "When a request that waits is sent again."),
+            "The bug to introduce: none, no tie-break for equal timestamps, entering without "
+            "waiting for replies, not advancing the clock past a received timestamp, or losing all "
+            "state in a crash."),
+        time_parameter<&Params::stay_us>("stay", 0, hours(1),
+                                         "How long a process stays in the critical section."),
+        time_parameter<&Params::repeat_us>(
+            "repeat", milliseconds(10), hours(1),
+            "Interval at which a waiting process resends its request."),
     };
   }
   static std::vector<Property<Protocol>> properties() {

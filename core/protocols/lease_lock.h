@@ -39,36 +39,39 @@ struct Protocol {
   static constexpr std::string_view name = "lease_lock";
   static constexpr std::string_view title = "Lease lock";
   static constexpr std::string_view sentence =
-      "Clients take turns at a lock that is lent for a while, and write to a shared storage.";
+      "Clients acquire a lock as a time-limited lease and then write to shared storage.";
   static constexpr bool argument_is_node = true;  // of an operation: a client writes its name
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::fencing>("fencing",
-                                           "What storage checks before it takes a write: nothing, "
-                                           "the fencing token, the version, or the epoch that "
-                                           "the latest holder announced."),
-        time_parameter<&Params::lease_us>("lease", milliseconds(10), hours(1),
-                                          "For how long the lock is lent; usually seconds."),
+        choice_parameter<&Params::fencing>(
+            "fencing",
+            "What storage checks before it accepts a write: nothing, the fencing token, the "
+            "version that the client read (conditional write), or the epoch that the latest lock "
+            "holder announced."),
+        time_parameter<&Params::lease_us>(
+            "lease", milliseconds(10), hours(1),
+            "Duration of a lease; a few seconds is typical in practice."),
         choice_parameter<&Params::lease_clock>(
-            "lease_clock", "The clock by which the lock service decides that a lease is over."),
+            "lease_clock",
+            "The clock that the lock service uses to decide that a lease has expired."),
         flag_parameter<&Params::check_lease>("check_lease",
-                                             "A client looks at its own clock before it writes, "
-                                             "and gives up when its lease is over."),
+                                             "A client checks its own clock just before it writes, "
+                                             "and abandons the write if its lease has expired."),
         time_parameter<&Params::retry_us>(
             "retry", milliseconds(10), hours(1),
-            "After how long without an answer a client asks for the lock again."),
+            "How long a client waits for the lock before it resends its request."),
         time_parameter<&Params::give_up_us>(
             "give_up", milliseconds(10), hours(10),
-            "After how long with the lock a client gives up, if it has no answer by then."),
+            "How long after acquiring the lock a client gives up if its write has not completed."),
         flag_parameter<&Params::read_first>(
             "read_first",
-            "A client reads storage before it works, and its write builds on that; with versions "
-            "and epochs it always does."),
+            "Read-modify-write: a client reads storage before it computes its write. Conditional "
+            "writes and epochs always read first."),
         flag_parameter<&Params::knows_copies>(
             "knows_copies",
-            "Storage that compares tokens or versions knows a second copy of a write that it has "
-            "taken, and answers it like the first."),
+            "When fencing is enabled, storage recognizes a duplicate of a write that it has "
+            "accepted and acknowledges it again."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -92,8 +95,8 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"leases", MeterUnit::count, "How often the lock was lent.", leases<Protocol>},
-        {"writes", MeterUnit::count, "Writes that storage took.", writes<Protocol>},
+        {"leases", MeterUnit::count, "Leases that the lock service granted.", leases<Protocol>},
+        {"writes", MeterUnit::count, "Writes that storage accepted.", writes<Protocol>},
     };
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }

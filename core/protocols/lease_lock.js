@@ -3,7 +3,7 @@
 
 export const title = "Lease lock";
 export const sentence =
-  "Clients take turns at a lock that is lent for a while, and write to a shared storage.";
+  "Clients acquire a lock as a time-limited lease and then write to shared storage.";
 
 /** @typedef {{ _request: number, _clockUs: number }} Asked  which request it is, and when by its client's clock */
 
@@ -259,29 +259,29 @@ export const sentences = {
   allAnswered: "Every write request eventually completes, possibly with an unknown outcome.",
   noLostUpdate: "No lost updates: a client that reads and then writes overwrites only the value that it read.",
   answersTrue: "Storage never applies a write that is reported to its client as failed.",
-  leases: "How often the lock was lent.",
-  writes: "Writes that storage took.",
+  leases: "Leases that the lock service granted.",
+  writes: "Writes that storage accepted.",
 };
 
 export const parameters = {
   fencing: { usual: "off", of: ["off", "token", "conditional_write", "epoch"],
-    sentence: "What storage checks before it takes a write: nothing, the fencing token, the version, or the epoch " +
-      "that the latest holder announced." },
-  lease: { usual: "5s", from: "10ms", to: "1h", sentence: "For how long the lock is lent; usually seconds." },
+    sentence: "What storage checks before it accepts a write: nothing, the fencing token, the version that the " +
+      "client read (conditional write), or the epoch that the latest lock holder announced." },
+  lease: { usual: "5s", from: "10ms", to: "1h", sentence: "Duration of a lease; a few seconds is typical in practice." },
   leaseClock: { usual: "monotonic", of: ["monotonic", "wall"],
-    sentence: "The clock by which the lock service decides that a lease is over." },
+    sentence: "The clock that the lock service uses to decide that a lease has expired." },
   checkLease: { usual: false,
-    sentence: "A client looks at its own clock before it writes, and gives up when its lease is over." },
+    sentence: "A client checks its own clock just before it writes, and abandons the write if its lease has expired." },
   retry: { usual: "10s", from: "10ms", to: "1h",
-    sentence: "After how long without an answer a client asks for the lock again." },
+    sentence: "How long a client waits for the lock before it resends its request." },
   giveUp: { usual: "20s", from: "10ms", to: "10h",
-    sentence: "After how long with the lock a client gives up, if it has no answer by then." },
+    sentence: "How long after acquiring the lock a client gives up if its write has not completed." },
   readFirst: { usual: false,
-    sentence: "A client reads storage before it works, and its write builds on that; with versions and epochs it " +
-      "always does." },
+    sentence: "Read-modify-write: a client reads storage before it computes its write. Conditional writes and " +
+      "epochs always read first." },
   knowsCopies: { usual: true,
-    sentence: "Storage that compares tokens or versions knows a second copy of a write that it has taken, and " +
-      "answers it like the first." },
+    sentence: "When fencing is enabled, storage recognizes a duplicate of a write that it has accepted and " +
+      "acknowledges it again." },
 };
 export const linked = [[Client, LockService], [Client, Storage]];
 /** @type {Operations} */

@@ -35,39 +35,46 @@ struct Protocol {
   static constexpr std::string_view name = "multi_paxos";
   static constexpr std::string_view title = "Multi-Paxos";
   static constexpr std::string_view sentence =
-      "A log of Paxos instances, with one first phase for all of them.";
+      "Servers replicate a log of Paxos instances, and the leader runs phase 1 once for all "
+      "instances.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        flag_parameter<&Params::keep_ballot>(
-            "keep_ballot", "A leader asks for promises once. Off, it asks again for each command."),
+        flag_parameter<&Params::keep_ballot>("keep_ballot",
+                                             "A leader runs phase 1 once and reuses its ballot. If "
+                                             "off, it repeats phase 1 for every command."),
         flag_parameter<&Params::fill_gaps>(
             "fill_gaps",
-            "A new leader fills gaps with empty commands. Off, nothing behind one is executed."),
+            "A new leader fills gaps in the log with no-op commands. If off, commands after a gap "
+            "cannot be executed."),
         flag_parameter<&Params::adopt>(
             "adopt",
-            "A new leader proposes again what it is told was accepted. Off, it may overwrite what "
-            "is chosen (a broken twin)."),
-        flag_parameter<&Params::step_down>("step_down",
-                                           "A leader that no majority answers for silence_high "
-                                           "stops leading. Off, it goes on, and "
-                                           "who hears it never takes over."),
+            "A new leader re-proposes the accepted commands reported in phase 1. If off, it can "
+            "overwrite a chosen command, which is unsafe."),
+        flag_parameter<&Params::step_down>(
+            "step_down",
+            "A leader steps down if no majority responds within silence_high. If off, it stays "
+            "leader, and servers that receive its heartbeats never take over."),
         time_parameter<&Params::sync_us>("sync", 0, seconds(10),
-                                         "How long a server waits for its disk."),
+                                         "Time a server needs to sync a write to disk."),
         time_parameter<&Params::silence_low_us>(
             "silence_low", milliseconds(1), hours(1),
-            "How long a server hears of no leader before it begins to lead, at least …"),
-        time_parameter<&Params::silence_high_us>(
-            "silence_high", milliseconds(1), hours(1),
-            "… and at most; the time is drawn anew each time."),
+            "Minimum leader timeout: how long a server waits without hearing from a leader before "
+            "it starts phase 1."),
+        time_parameter<&Params::silence_high_us>("silence_high", milliseconds(1), hours(1),
+                                                 "Maximum leader timeout. Each timeout is chosen "
+                                                 "at random between silence_low and this value."),
         time_parameter<&Params::heartbeat_us>("heartbeat", milliseconds(1), hours(1),
-                                              "How often a leader is heard of."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long a client asks the next server."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
-        time_parameter<&Params::answer_limit_us>("answer_limit", milliseconds(1), hours(10),
-                                                 "How long an answer may take to count as prompt."),
+                                              "Interval between the leader's heartbeats."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a client waits for a response before it retries at the next server."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
+        time_parameter<&Params::answer_limit_us>(
+            "answer_limit", milliseconds(1), hours(10),
+            "Maximum request latency that the prompt property allows."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -90,7 +97,7 @@ struct Protocol {
     };
   }
   static std::vector<Meter<Protocol>> meters() {
-    return {{"first_phases", MeterUnit::count, "How often a server asked for promises.",
+    return {{"first_phases", MeterUnit::count, "Number of times a server started phase 1.",
              first_phases<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }

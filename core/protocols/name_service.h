@@ -39,28 +39,34 @@ struct Protocol {
   static constexpr std::string_view name = "name_service";
   static constexpr std::string_view title = "Name service";
   static constexpr std::string_view sentence =
-      "Clients look for the instances of a service, which come, move, go and die.";
+      "Service discovery: clients look up and cache the addresses of service instances, which "
+      "join, retire and crash.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         time_parameter<&Params::ttl_us>(
             "ttl", 0, hours(24),
-            "How long after it asked a client may use the answer. 0: for ever."),
-        count_parameter<&Params::margin>(
-            "margin", 0, 1'000,
-            "How much longer than the time to live an instance that is given up serves on, in "
-            "percent: clocks differ."),
+            "Time to live (TTL): how long a client may cache addresses, counted from when it sent "
+            "the lookup. 0 means forever."),
+        count_parameter<&Params::margin>("margin", 0, 1'000,
+                                         "Extra time that a retiring instance keeps serving to "
+                                         "allow for clock drift, as a percentage of the TTL."),
         flag_parameter<&Params::re_resolve>("re_resolve",
-                                            "A client asks again after a call that failed."),
-        flag_parameter<&Params::health_checks>(
-            "health_checks", "An instance that is not heard for three beats is named no more."),
-        count_parameter<&Params::calls>("calls", 0, 10'000, "Calls that each client makes."),
+                                            "After a failed call, a client discards its cached "
+                                            "addresses and resolves the name again."),
+        flag_parameter<&Params::health_checks>("health_checks",
+                                               "The name service stops listing an instance after "
+                                               "three health checks without a heartbeat."),
+        count_parameter<&Params::calls>("calls", 0, 10'000,
+                                        "Number of calls that each client makes."),
         time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "Time between two calls of a client."),
-        time_parameter<&Params::timeout_us>("timeout", milliseconds(1), hours(1),
-                                            "When a call without an answer has failed."),
+                                           "Interval between a client's calls."),
+        time_parameter<&Params::timeout_us>(
+            "timeout", milliseconds(1), hours(1),
+            "How long a client waits for a response before the call counts as failed."),
         time_parameter<&Params::beat_us>("beat", milliseconds(1), hours(1),
-                                         "How often an instance shows itself."),
+                                         "Interval between an instance's heartbeats to the name "
+                                         "service, and between health checks."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -76,7 +82,7 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"errors", MeterUnit::count, "Calls that failed.", errors<Protocol>},
+        {"errors", MeterUnit::count, "Calls that timed out.", errors<Protocol>},
     };
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }

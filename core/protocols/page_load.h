@@ -167,26 +167,28 @@ struct Protocol {
   using Node = std::variant<Client, Server>;
   using Params = page_load::Params;
   static constexpr std::string_view name = "page_load";
-  static constexpr std::string_view title = "Loading a page";
+  static constexpr std::string_view title = "Page load";
   static constexpr std::string_view sentence =
-      "A client needs many records from a server: one call after the other, all at once, or all "
-      "in one.";
+      "A client fetches many records from a server with sequential, pipelined or batched calls.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        count_parameter<&Params::batch>("batch", 1, 1'000, "Records that one call asks for."),
+        count_parameter<&Params::batch>(
+            "batch", 1, 1'000, "Batch size: the number of records that one call requests."),
         count_parameter<&Params::window>(
             "window", 1, 1'000,
-            "Calls that may wait for their answers at once; 1 is one after the other."),
+            "Pipeline depth: the maximum number of calls in flight. 1 means sequential calls."),
         time_parameter<&Params::work_us>("work", 0, seconds(1),
-                                         "How long a server works for each record."),
-        time_parameter<&Params::timeout_us>(
-            "timeout", milliseconds(1), hours(1),
-            "How long a client waits for any answer before it asks again."),
+                                         "Server processing time per record."),
+        time_parameter<&Params::timeout_us>("timeout", milliseconds(1), hours(1),
+                                            "How long a client waits without any response before "
+                                            "it resends its outstanding calls."),
         count_parameter<&Params::attempts>(
-            "attempts", 1, 100, "How often in a row it waits in vain before the page fails."),
+            "attempts", 1, 100, "Number of consecutive timeouts after which the page load fails."),
         flag_parameter<&Params::match_answers>(
-            "match_answers", "An answer counts for the call it names; off: whatever comes counts."),
+            "match_answers",
+            "A client matches each response to an outstanding call. If off, it also accepts "
+            "duplicated and stale responses."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -201,7 +203,7 @@ struct Protocol {
     };
   }
   static std::vector<Meter<Protocol>> meters() {
-    return {{"page_time", MeterUnit::time_us, "How long the slowest page took.", page_time}};
+    return {{"page_time", MeterUnit::time_us, "Load time of the slowest page.", page_time}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }

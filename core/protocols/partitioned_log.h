@@ -40,29 +40,38 @@ struct Protocol {
   static constexpr std::string_view name = "partitioned_log";
   static constexpr std::string_view title = "Partitioned log";
   static constexpr std::string_view sentence =
-      "Producers append events to partitions; the consumers of a group share them out.";
+      "Producers append events to partitions, and the members of a consumer group divide the "
+      "partitions among themselves.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::partition_by>(
-            "partition_by", "What decides an event's partition: its key, or whose turn it is."),
+            "partition_by",
+            "How a producer chooses an event's partition: by the event's key, or round-robin."),
         choice_parameter<&Params::latest_by>(
-            "latest_by", "Which event gives the status: the last in the log, or by its timestamp."),
+            "latest_by",
+            "Which event determines a parcel's status: the last one applied, in offset order, or "
+            "the one with the latest timestamp."),
         choice_parameter<&Params::commit>(
             "commit",
-            "When the group's offset moves on: when events are handed out; when they are done; or "
-            "with each effect, in one transaction."),
-        flag_parameter<&Params::dedupe>(
-            "dedupe", "Events that took effect are remembered with it, and not done again."),
+            "When the consumer group commits its offset: on delivery (at most once), after "
+            "processing (at least once), or in one transaction with each event's effect (exactly "
+            "once)."),
+        flag_parameter<&Params::dedupe>("dedupe",
+                                        "Idempotent consumer: each event's ID is stored atomically "
+                                        "with its effect, and duplicates are skipped."),
         count_parameter<&Params::batch>("batch", 1, 1000,
-                                        "How many events are handed out at once."),
-        time_parameter<&Params::poll_us>("poll", milliseconds(1), minutes(1),
-                                         "How soon a consumer asks again when nothing is new."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), minutes(10),
-                                          "How long anybody waits for an answer."),
+                                        "Maximum number of events that one fetch returns."),
+        time_parameter<&Params::poll_us>(
+            "poll", milliseconds(1), minutes(1),
+            "How long a consumer waits after an empty fetch before it polls again."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), minutes(10),
+            "How long a producer or consumer waits for a response before it retries."),
         time_parameter<&Params::session_us>(
             "session", milliseconds(4), hours(1),
-            "After how long without a heartbeat a consumer's partitions go to others."),
+            "Session timeout: how long the coordinator waits for a consumer's heartbeat before it "
+            "reassigns that consumer's partitions."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -80,9 +89,11 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"repeats", MeterUnit::count, "Events that came to the effect once more.", repeats},
-        {"names_kept", MeterUnit::count, "Names of events kept, to be compared with.", names_kept},
-        {"fullest_partition", MeterUnit::count, "Events in the fullest partition.",
+        {"repeats", MeterUnit::count,
+         "Redeliveries of events that had already been applied, whether or not they were skipped.",
+         repeats},
+        {"names_kept", MeterUnit::count, "Event IDs stored for deduplication.", names_kept},
+        {"fullest_partition", MeterUnit::count, "Number of events in the largest partition.",
          fullest_partition},
     };
   }

@@ -37,40 +37,39 @@ struct Protocol {
   static constexpr std::string_view name = "paxos";
   static constexpr std::string_view title = "Paxos";
   static constexpr std::string_view sentence =
-      "Proposers get one value decided by a majority of acceptors, in two phases.";
+      "Single-decree Paxos: proposers use two phases to get one value chosen by a majority of "
+      "acceptors.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::backoff>(
             "backoff",
-            "What a proposer does when it is refused: try at once, or after a random "
-            "wait that grows with the rounds."),
+            "When a proposer retries after a rejection: immediately, or after a random backoff "
+            "that grows with each round."),
         flag_parameter<&Params::save>(
             "save",
-            "Acceptors save what they promised and accepted before they answer; without "
-            "it a crash makes them forget (a broken twin)."),
+            "Acceptors persist their promises and accepted values before they respond. If off, a "
+            "crash erases both, which is unsafe."),
         flag_parameter<&Params::save_ballot>(
             "save_ballot",
-            "Proposers save the ballots they use; without it one that crashed may use a ballot "
-            "again, for another value (a broken twin)."),
+            "Proposers persist their highest ballot number. If off, a proposer can reuse a ballot "
+            "for a different value after a crash, which is unsafe."),
         flag_parameter<&Params::adopt>(
             "adopt",
-            "A proposer takes over the value accepted in the highest ballot it is told "
-            "of; without it it insists on its own (a broken twin)."),
-        time_parameter<&Params::sync_us>(
-            "sync", 0, seconds(10),
-            "How long a proposer that has its promises still waits until its ballot is on disk, "
-            "before it asks to accept."),
-        time_parameter<&Params::patience_us>(
-            "patience", milliseconds(1), hours(1),
-            "After how long without a majority for one of its two phases a proposer begins another "
-            "round."),
+            "A proposer adopts the value of the highest-numbered accepted proposal reported in "
+            "phase 1. If off, it always proposes its own value, which is unsafe."),
+        time_parameter<&Params::sync_us>("sync", 0, seconds(10),
+                                         "How long a proposer waits between phase 1 and phase 2 "
+                                         "for its ballot number to reach the disk."),
+        time_parameter<&Params::patience_us>("patience", milliseconds(1), hours(1),
+                                             "How long a proposer waits for a majority in either "
+                                             "phase before it starts a new round."),
         time_parameter<&Params::backoff_us>(
             "backoff_time", milliseconds(1), hours(1),
-            "The longest wait after the first refusal; it grows by as much with each round up "
-            "to the 16th."),
-        count_parameter<&Params::rounds_max>("rounds", 1, 1000,
-                                             "After how many rounds a proposer gives up."),
+            "Maximum backoff after a rejection in round 1. The maximum grows linearly with the "
+            "round number, up to round 16."),
+        count_parameter<&Params::rounds_max>(
+            "rounds", 1, 1000, "Maximum number of rounds before a proposer gives up."),
     };
   }
   static std::vector<Property<Protocol>> properties() {

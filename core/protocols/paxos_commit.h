@@ -37,26 +37,30 @@ struct Protocol {
   static constexpr std::string_view name = "paxos_commit";
   static constexpr std::string_view title = "Paxos commit";
   static constexpr std::string_view sentence =
-      "Each shard's vote is agreed on by acceptors, so that no single crash blocks the commit.";
+      "Each shard's vote is chosen by a Paxos instance, so a coordinator crash does not block the "
+      "transaction.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         flag_parameter<&Params::learn_first>(
             "learn_first",
-            "A new leader first learns what a majority has accepted. Off, it "
-            "proposes to abort at once, which breaks atomicity."),
+            "A new leader runs phase 1 to learn which votes have been accepted. If off, it "
+            "proposes abort immediately, which can violate atomicity."),
         time_parameter<&Params::patience_us>(
             "patience", milliseconds(1), hours(1),
-            "How long an acceptor waits for the decision before it leads, up to twice as long; "
-            "below two round trips leaders overtake each other."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long in doubt a shard sends its vote again."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+            "An acceptor waits for the decision for a random time between this value and twice "
+            "this value, then takes over as leader. Below two round trips, leaders preempt each "
+            "other."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a prepared shard waits for the decision before it resends its vote."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
         time_parameter<&Params::log_us>("log", 0, seconds(10),
-                                        "How long it takes to write a record to the log."),
+                                        "Time needed to write one record to the write-ahead log."),
         time_parameter<&Params::send_us>("send", 0, seconds(10),
-                                         "How long a node works on each of several messages."),
+                                         "Time a node needs to send each message of a broadcast."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -64,7 +68,8 @@ struct Protocol {
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return atomic_commit::commit_stopwatches<Protocol, Shard>(
-        "How long shards held their locks after they had asked in vain for a decision.");
+        "Time spent blocked in doubt, holding a lock after a timeout or a restart, summed over "
+        "shards.");
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

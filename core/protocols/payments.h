@@ -38,23 +38,29 @@ struct Protocol {
   static constexpr std::string_view name = "payments";
   static constexpr std::string_view title = "Payments";
   static constexpr std::string_view sentence =
-      "Branches of a bank pay alone and reconcile later, or only with a majority.";
+      "Bank branches either accept payments locally and reconcile later, or commit each payment on "
+      "a majority.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::mode>(
             "mode",
-            "A branch pays alone and the later total of an account wins; it pays alone and "
-            "payments are merged; or a majority must have stored a payment."),
-        time_parameter<&Params::exchange_us>("exchange", milliseconds(1), hours(1),
-                                             "How often branches send each other what they have."),
+            "How payments are replicated: branches pay locally and the last written balance wins "
+            "(totals), branches pay locally and merge their payments (entries), or a majority must "
+            "store each payment."),
+        time_parameter<&Params::exchange_us>(
+            "exchange", milliseconds(1), hours(1),
+            "Interval at which branches replicate their state to each other."),
         time_parameter<&Params::patience_us>(
             "patience", milliseconds(1), hours(1),
-            "With a majority: how long a branch that hears of none still takes payments."),
+            "In majority mode, how long a branch keeps accepting payments after it last heard from "
+            "the primary (or, for the primary, from a majority)."),
         time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a branch waits no more for an answer."),
-        flag_parameter<&Params::save>(
-            "save", "A payment is on disk before anybody is told of it. Off, a crash loses it."),
+                                            "How long a branch waits for a payment to commit "
+                                            "before it reports an unknown outcome."),
+        flag_parameter<&Params::save>("save",
+                                      "A branch persists each payment before it acknowledges it. "
+                                      "If off, a crash loses the branch's payments."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -78,7 +84,7 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {{"money_wrong", MeterUnit::count,
-             "Money that is too much, or too little, or spent without being there.",
+             "Money created or lost, plus overdrafts, at the branch with the largest error.",
              money_wrong<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }

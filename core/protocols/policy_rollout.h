@@ -37,27 +37,34 @@ struct Protocol {
   using Node = std::variant<Team, Site, Client>;
   using Params = policy_rollout::Params;
   static constexpr std::string_view name = "policy_rollout";
-  static constexpr std::string_view title = "Policy roll-out";
+  static constexpr std::string_view title = "Policy rollout";
   static constexpr std::string_view sentence =
-      "Two teams change what the sites do, and clients call through the sites all the time.";
+      "Two teams roll out firewall and proxy policy changes to sites while clients keep calling "
+      "those sites.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        flag_parameter<&Params::check>(
-            "check", "A site applies no policy that does not fit what its clients do."),
-        flag_parameter<&Params::staged>(
-            "staged", "A change goes to one site first, and back when calls fail there."),
+        flag_parameter<&Params::check>("check",
+                                       "A site validates each change and rejects it if the "
+                                       "resulting policy is incompatible with its clients."),
+        flag_parameter<&Params::staged>("staged",
+                                        "Staged rollout: a change goes to one canary site first, "
+                                        "and is rolled back if calls fail there."),
         flag_parameter<&Params::confirm>(
-            "confirm", "A team tells a site its change until the site has confirmed it."),
-        time_parameter<&Params::client_idle_us>(
-            "client_idle", 0, hours(1), "How long a client keeps a connection that is idle."),
-        time_parameter<&Params::timeout_us>("timeout", milliseconds(1), milliseconds(250),
-                                            "When a call without an answer has failed."),
-        count_parameter<&Params::calls>("calls", 0, 10'000, "Calls that each client makes."),
-        time_parameter<&Params::watch_us>("watch", milliseconds(1), hours(1),
-                                          "How long a team watches the first site."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "When a change that is not confirmed is told again."),
+            "confirm", "A team resends a change to each site until that site acknowledges it."),
+        time_parameter<&Params::client_idle_us>("client_idle", 0, hours(1),
+                                                "How long a client keeps an idle connection open."),
+        time_parameter<&Params::timeout_us>(
+            "timeout", milliseconds(1), milliseconds(250),
+            "How long a client waits for a response before the call counts as failed."),
+        count_parameter<&Params::calls>("calls", 0, 10'000,
+                                        "Number of calls that each client makes."),
+        time_parameter<&Params::watch_us>(
+            "watch", milliseconds(1), hours(1),
+            "How long a team monitors the canary site before it continues a staged rollout."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a team waits for an acknowledgement before it resends a change."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -70,8 +77,7 @@ struct Protocol {
     };
   }
   static std::vector<Meter<Protocol>> meters() {
-    return {
-        {"failed_calls", MeterUnit::count, "Calls that had no answer.", failed_calls<Protocol>}};
+    return {{"failed_calls", MeterUnit::count, "Calls that timed out.", failed_calls<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

@@ -48,38 +48,45 @@ struct Protocol {
   static constexpr std::string_view name = "quorum_register";
   static constexpr std::string_view title = "Quorum register";
   static constexpr std::string_view sentence =
-      "Values on N replicas: W of them take a write, R of them answer a read.";
+      "Each value is stored on N replicas. A write waits for W acknowledgements, and a read waits "
+      "for R responses.";
   static constexpr ObjectKind history = ObjectKind::key_value;
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        count_parameter<&Params::copies>("copies", 1, 13,
-                                         "N: on how many replicas a value is at home."),
-        count_parameter<&Params::read_quorum>("read_quorum", 1, 13,
-                                              "R: how many answers a read waits for."),
-        count_parameter<&Params::write_quorum>("write_quorum", 1, 13,
-                                               "W: how many receipts a write waits for."),
+        count_parameter<&Params::copies>(
+            "copies", 1, 13,
+            "N, the replication factor: the number of replicas that store each value."),
+        count_parameter<&Params::read_quorum>(
+            "read_quorum", 1, 13,
+            "R, the read quorum: the number of responses that a read waits for."),
+        count_parameter<&Params::write_quorum>(
+            "write_quorum", 1, 13,
+            "W, the write quorum: the number of acknowledgements that a write waits for."),
         choice_parameter<&Params::after_read>(
             "after_read",
-            "What a reader does with replicas that are behind: nothing; it mends them after its "
-            "answer; or it writes back to W replicas before it."),
+            "What a reader does about stale replicas: nothing, read repair without waiting for it, "
+            "or a write-back to W replicas before the read returns (ABD)."),
         flag_parameter<&Params::ask_version>(
             "ask_version",
-            "A writer first asks for the highest version. Off, only one client may write."),
+            "A writer first queries a read quorum for the highest version. If off, the register is "
+            "correct only with a single writer."),
         flag_parameter<&Params::handoff>(
             "handoff",
-            "A spare replica keeps a write for a home that does not answer; its receipt counts "
-            "too."),
+            "Sloppy quorum with hinted handoff: a spare replica stores a write for an unresponsive "
+            "replica, and its acknowledgement counts toward W."),
         flag_parameter<&Params::save>(
             "save",
-            "Values, and the versions that a writer has given, are on disk before anybody is told. "
-            "Off, a crash loses them."),
+            "Replicas persist values before they acknowledge them, and writers persist their "
+            "version numbers. If off, a crash loses both."),
         time_parameter<&Params::sync_us>("sync", 0, seconds(10),
-                                         "How long a replica waits for its disk."),
+                                         "Time a replica needs to sync a write to disk."),
         time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long is asked again who has not answered."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+                                          "How long a node waits before it resends a request to "
+                                          "replicas that have not responded."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -104,7 +111,8 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"stale_reads", MeterUnit::count, "Reads that missed a write that was over.",
+        {"stale_reads", MeterUnit::count,
+         "Stale reads: reads that missed a write that had completed before they began.",
          stale_reads<Protocol>},
     };
   }

@@ -59,73 +59,87 @@ struct Protocol {
   static constexpr std::string_view name = "raft";
   static constexpr std::string_view title = "Raft";
   static constexpr std::string_view sentence =
-      "Servers elect a leader, copy its log and apply what a majority has stored.";
+      "Servers elect a leader, replicate its log, and apply committed entries to a state machine.";
   static constexpr ObjectKind history = ObjectKind::reg;
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         time_parameter<&Params::election_low_us>(
             "election_low", milliseconds(1), hours(1),
-            "How long a server hears of no leader before it stands for election, at least …"),
+            "Minimum election timeout: how long a follower waits without hearing from a leader "
+            "before it starts an election."),
         time_parameter<&Params::election_high_us>(
             "election_high", milliseconds(1), hours(1),
-            "… and at most; drawn anew each time. Below election_low it counts as that."),
+            "Maximum election timeout. Each timeout is chosen at random between election_low and "
+            "this value. A lower value is treated as election_low."),
         time_parameter<&Params::heartbeat_us>("heartbeat", milliseconds(1), hours(1),
-                                              "How often a leader is heard of."),
+                                              "Interval between the leader's heartbeats."),
         time_parameter<&Params::sync_us>("sync", 0, seconds(10),
-                                         "How long a server waits for its disk."),
-        flag_parameter<&Params::save_vote>(
-            "save_vote", "A server saves whom it voted for. Off, it may vote twice in a term."),
+                                         "Time a server needs to sync a write to disk."),
+        flag_parameter<&Params::save_vote>("save_vote",
+                                           "A server persists its vote (votedFor). If off, it can "
+                                           "vote twice in one term after a crash."),
         flag_parameter<&Params::own_term_only>(
             "own_term_only",
-            "A leader counts copies only of entries of its own term. Off, it takes for committed "
-            "what can still be overwritten."),
+            "A leader commits by counting replicas only for entries from its current term. If off, "
+            "a committed entry can be overwritten (Figure 8 of the Raft paper)."),
         flag_parameter<&Params::sessions>(
             "sessions",
-            "The state machine remembers each client's last command. Off, one that is sent again "
-            "is done again."),
-        choice_parameter<&Params::reads>("reads",
-                                         "Reads go through the log, or a leader answers them: at "
-                                         "once, after a round of heartbeats, or during its lease."),
+            "Client sessions: the state machine remembers each client's latest command and ignores "
+            "duplicates. If off, a retried command can execute twice."),
+        choice_parameter<&Params::reads>(
+            "reads",
+            "How the leader serves reads: through the log, immediately from local state (possibly "
+            "stale), after a round of heartbeats (ReadIndex), or locally while it holds a lease."),
         flag_parameter<&Params::pre_vote>(
             "pre_vote",
-            "Before it begins a term a server asks whether it would be elected. Whoever "
-            "has heard a leader within election_low says no."),
+            "Pre-Vote: before it increments its term, a server checks that a majority would vote "
+            "for it. Servers that have heard from a leader within election_low refuse."),
         flag_parameter<&Params::step_down>(
             "step_down",
-            "A leader that no majority answers for election_high steps down. Off, it leads on in "
-            "vain."),
-        count_parameter<&Params::batch>("batch", 1, 10'000,
-                                        "How many entries one message carries at most."),
+            "A leader steps down if no majority responds within election_high (CheckQuorum). If "
+            "off, it stays leader although it cannot commit."),
+        count_parameter<&Params::batch>(
+            "batch", 1, 10'000, "Maximum number of log entries in one AppendEntries message."),
         count_parameter<&Params::snapshot_after>(
             "snapshot_after", 0, 1'000'000,
-            "After how many committed entries a server replaces them by a snapshot; 0 is never."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long a client asks the next server."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
-        count_parameter<&Params::terms_limit>("terms_limit", 1, 1'000'000,
-                                              "How many terms are taken for few."),
-        count_parameter<&Params::log_limit>("log_limit", 1, 1'000'000,
-                                            "How many entries are taken for a short log."),
+            "Log compaction: the number of committed entries at which a server replaces them with "
+            "a snapshot. 0 means never."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a client waits for a response before it retries at the next server."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
+        count_parameter<&Params::terms_limit>(
+            "terms_limit", 1, 1'000'000,
+            "Maximum number of terms that the few_terms property allows."),
+        count_parameter<&Params::log_limit>(
+            "log_limit", 1, 1'000'000,
+            "Maximum number of log entries that the short_log property allows."),
         time_parameter<&Params::answer_limit_us>(
             "answer_limit", 0, hours(10),
-            "How long an answer may take to count as prompt; 0 is any time."),
+            "Maximum request latency that the prompt property allows. 0 means no limit."),
         time_parameter<&Params::lease_us>(
             "lease", 0, hours(1),
-            "How long a leader reads alone after a heartbeat; 0 is half of election_low. It must "
-            "end before election_low does on the fastest clock."),
+            "Duration of the leader's read lease, counted from sending a heartbeat. It must expire "
+            "before election_low elapses on the fastest clock. 0 means half of election_low."),
         membership_parameter<&Membership::spares>(count_parameter<&Membership::spares>(
             "spares", 0, 1'000,
-            "So many servers, the last ones, have no vote until they are added.")),
+            "Number of servers that start outside the cluster configuration and cannot vote until "
+            "they are added. The last servers are the spares.")),
         membership_parameter<&Membership::changes>(choice_parameter<&Membership::changes>(
             "changes",
-            "A server comes or goes by joint consensus, or by a single entry: after the leader has "
-            "committed one of its term, or at once.")),
+            "How membership changes are made: by joint consensus, by a single-server change after "
+            "the leader has committed an entry in its term, or by a single-server change without "
+            "that wait (unsafe).")),
         membership_parameter<&Membership::catch_up>(flag_parameter<&Membership::catch_up>(
-            "catch_up", "A new server gets the log first, and then its vote.")),
+            "catch_up",
+            "A new server catches up as a non-voting learner before it becomes a voter.")),
         membership_parameter<&Membership::hand_over>(flag_parameter<&Membership::hand_over>(
-            "hand_over", "A leader that resigns has a successor stand for election at once.")),
+            "hand_over",
+            "Leadership transfer: a resigning leader brings a successor up to date and tells it to "
+            "start an election immediately.")),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -161,15 +175,17 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"terms", MeterUnit::count, "The highest term that was begun.", highest_term<Protocol>},
-        {"log_entries", MeterUnit::count, "Entries in the longest log.", longest_log<Protocol>},
+        {"terms", MeterUnit::count, "Highest term on any server.", highest_term<Protocol>},
+        {"log_entries", MeterUnit::count, "Number of entries in the longest log.",
+         longest_log<Protocol>},
         {"learners_abandoned", MeterUnit::count,
-         "Times a leader gave up adding a server because it did not catch up.",
+         "Number of times a leader gave up adding a server because the server did not catch up.",
          abandoned_learners<Protocol>},
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {{"leaderless", "How long servers knew of no leader, added up.", leaderless<Protocol>}};
+    return {{"leaderless", "Time without a known leader, summed over live voting servers.",
+             leaderless<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

@@ -8,7 +8,7 @@
 // The twin of raft.h: under every scenario both give the same run, event by event.
 
 export const title = "Raft";
-export const sentence = "Servers elect a leader, copy its log and apply what a majority has stored.";
+export const sentence = "Servers elect a leader, replicate its log, and apply committed entries to a state machine.";
 export const history = "register";
 
 /**
@@ -789,49 +789,65 @@ export const sentences = {
   fewTerms: "The number of terms does not exceed terms_limit.",
   shortLog: "At the end of the run, no log has more than log_limit entries.",
   prompt: "Latency: no completed request took longer than answer_limit, if that limit is set.",
-  terms: "The highest term that was begun.",
-  logEntries: "Entries in the longest log.",
-  learnersAbandoned: "Times a leader gave up adding a server because it did not catch up.",
-  leaderless: "How long servers knew of no leader, added up.",
+  terms: "Highest term on any server.",
+  logEntries: "Number of entries in the longest log.",
+  learnersAbandoned: "Number of times a leader gave up adding a server because the server did not catch up.",
+  leaderless: "Time without a known leader, summed over live voting servers.",
 };
 
 export const parameters = {
   electionLow: { usual: "300ms", from: "1ms", to: "1h",
-    sentence: "How long a server hears of no leader before it stands for election, at least …" },
+    sentence: "Minimum election timeout: how long a follower waits without hearing from a leader before it starts " +
+      "an election." },
   electionHigh: { usual: "600ms", from: "1ms", to: "1h",
-    sentence: "… and at most; drawn anew each time. Below election_low it counts as that." },
-  heartbeat: { usual: "100ms", from: "1ms", to: "1h", sentence: "How often a leader is heard of." },
-  sync: { usual: "2ms", from: "0s", to: "10s", sentence: "How long a server waits for its disk." },
-  saveVote: { usual: true, sentence: "A server saves whom it voted for. Off, it may vote twice in a term." },
+    sentence: "Maximum election timeout. Each timeout is chosen at random between election_low and this value. A " +
+      "lower value is treated as election_low." },
+  heartbeat: { usual: "100ms", from: "1ms", to: "1h", sentence: "Interval between the leader's heartbeats." },
+  sync: { usual: "2ms", from: "0s", to: "10s", sentence: "Time a server needs to sync a write to disk." },
+  saveVote: { usual: true,
+    sentence: "A server persists its vote (votedFor). If off, it can vote twice in one term after a crash." },
   ownTermOnly: { usual: true,
-    sentence: "A leader counts copies only of entries of its own term. Off, it takes for committed what can still be " +
-      "overwritten." },
+    sentence: "A leader commits by counting replicas only for entries from its current term. If off, a committed " +
+      "entry can be overwritten (Figure 8 of the Raft paper)." },
   sessions: { usual: true,
-    sentence: "The state machine remembers each client's last command. Off, one that is sent again is done again." },
+    sentence: "Client sessions: the state machine remembers each client's latest command and ignores duplicates. " +
+      "If off, a retried command can execute twice." },
   reads: { usual: "through_log", of: ["through_log", "at_once", "read_index", "lease"],
-    sentence: "Reads go through the log, or a leader answers them: at once, after a round of heartbeats, or during its lease." },
+    sentence: "How the leader serves reads: through the log, immediately from local state (possibly stale), after " +
+      "a round of heartbeats (ReadIndex), or locally while it holds a lease." },
   preVote: { usual: false,
-    sentence: "Before it begins a term a server asks whether it would be elected. Whoever has heard a leader within " +
-      "election_low says no." },
+    sentence: "Pre-Vote: before it increments its term, a server checks that a majority would vote for it. " +
+      "Servers that have heard from a leader within election_low refuse." },
   stepDown: { usual: true,
-    sentence: "A leader that no majority answers for election_high steps down. Off, it leads on in vain." },
-  batch: { usual: 100, from: 1, to: 10_000, sentence: "How many entries one message carries at most." },
+    sentence: "A leader steps down if no majority responds within election_high (CheckQuorum). If off, it stays " +
+      "leader although it cannot commit." },
+  batch: { usual: 100, from: 1, to: 10_000, sentence: "Maximum number of log entries in one AppendEntries message." },
   snapshotAfter: { usual: 0, from: 0, to: 1_000_000,
-    sentence: "After how many committed entries a server replaces them by a snapshot; 0 is never." },
-  retry: { usual: "500ms", from: "1ms", to: "1h", sentence: "After how long a client asks the next server." },
-  giveUp: { usual: "5s", from: "1ms", to: "10h", sentence: "After how long a client stops waiting." },
-  termsLimit: { usual: 1_000, from: 1, to: 1_000_000, sentence: "How many terms are taken for few." },
-  logLimit: { usual: 1_000_000, from: 1, to: 1_000_000, sentence: "How many entries are taken for a short log." },
-  answerLimit: { usual: "0s", from: "0s", to: "10h", sentence: "How long an answer may take to count as prompt; 0 is any time." },
+    sentence: "Log compaction: the number of committed entries at which a server replaces them with a snapshot. 0 " +
+      "means never." },
+  retry: { usual: "500ms", from: "1ms", to: "1h",
+    sentence: "How long a client waits for a response before it retries at the next server." },
+  giveUp: { usual: "5s", from: "1ms", to: "10h",
+    sentence: "How long a client waits for an operation to complete before it gives up." },
+  termsLimit: { usual: 1_000, from: 1, to: 1_000_000,
+    sentence: "Maximum number of terms that the few_terms property allows." },
+  logLimit: { usual: 1_000_000, from: 1, to: 1_000_000,
+    sentence: "Maximum number of log entries that the short_log property allows." },
+  answerLimit: { usual: "0s", from: "0s", to: "10h",
+    sentence: "Maximum request latency that the prompt property allows. 0 means no limit." },
   lease: { usual: "0s", from: "0s", to: "1h",
-    sentence: "How long a leader reads alone after a heartbeat; 0 is half of election_low. " +
-      "It must end before election_low does on the fastest clock." },
-  spares: { usual: 0, from: 0, to: 1_000, sentence: "So many servers, the last ones, have no vote until they are added." },
+    sentence: "Duration of the leader's read lease, counted from sending a heartbeat. It must expire before " +
+      "election_low elapses on the fastest clock. 0 means half of election_low." },
+  spares: { usual: 0, from: 0, to: 1_000,
+    sentence: "Number of servers that start outside the cluster configuration and cannot vote until they are " +
+      "added. The last servers are the spares." },
   changes: { usual: "joint", of: ["joint", "single", "single_at_once"],
-    sentence: "A server comes or goes by joint consensus, or by a single entry: after the leader has committed one of its " +
-      "term, or at once." },
-  catchUp: { usual: true, sentence: "A new server gets the log first, and then its vote." },
-  handOver: { usual: true, sentence: "A leader that resigns has a successor stand for election at once." },
+    sentence: "How membership changes are made: by joint consensus, by a single-server change after the leader " +
+      "has committed an entry in its term, or by a single-server change without that wait (unsafe)." },
+  catchUp: { usual: true, sentence: "A new server catches up as a non-voting learner before it becomes a voter." },
+  handOver: { usual: true,
+    sentence: "Leadership transfer: a resigning leader brings a successor up to date and tells it to start an " +
+      "election immediately." },
 };
 export const linked = [[Client, Server], [Server, Server]];
 /** @type {Operations} */

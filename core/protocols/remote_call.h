@@ -201,27 +201,31 @@ struct Protocol {
   static constexpr std::string_view name = "remote_call";
   static constexpr std::string_view title = "Remote calls";
   static constexpr std::string_view sentence =
-      "Clients call servers through a router, and calls and answers get lost.";
+      "Clients call servers through a router, over a network that can lose requests and responses.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::retry>(
-            "retry",
-            "What a client does when no answer comes: wait on; ask again after the timeout; ask "
-            "again after waits that double and differ at random."),
-        time_parameter<&Params::timeout_us>("timeout", milliseconds(1), hours(1),
-                                            "How long a client waits before it asks again; calls "
-                                            "that wait together share one timeout."),
-        count_parameter<&Params::attempts>("attempts", 1, 100,
-                                           "How often a client asks before it gives up."),
-        flag_parameter<&Params::idempotent>(
-            "idempotent", "A server knows an order that it has carried out by its number."),
-        count_parameter<&Params::orders>("orders", 0, 1'000, "Orders that each client places."),
+        choice_parameter<&Params::retry>("retry",
+                                         "Client retry policy: wait forever, retry after a fixed "
+                                         "timeout, or retry with exponential backoff and jitter."),
+        time_parameter<&Params::timeout_us>(
+            "timeout", milliseconds(1), hours(1),
+            "How long a client waits for a response before it retries; the base delay for "
+            "exponential backoff. A client's outstanding calls share one timer."),
+        count_parameter<&Params::attempts>(
+            "attempts", 1, 100, "Maximum number of attempts per call, including the first."),
+        flag_parameter<&Params::idempotent>("idempotent",
+                                            "A server deduplicates requests by order number and "
+                                            "returns the original result for a duplicate."),
+        count_parameter<&Params::orders>("orders", 0, 1'000,
+                                         "Number of orders that each client places automatically."),
         time_parameter<&Params::period_us>(
             "period", milliseconds(1), hours(1),
-            "The longest time between two orders of one client; the shortest is half."),
-        time_parameter<&Params::longest_wait_us>("longest_wait", 0, hours(100),
-                                                 "Waits double up to this. 0: up to 128 timeouts."),
+            "Maximum interval between a client's orders. Each interval is chosen at random between "
+            "half this value and this value."),
+        time_parameter<&Params::longest_wait_us>(
+            "longest_wait", 0, hours(100),
+            "Cap on the exponential backoff delay. 0 means 128 times the timeout."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -234,7 +238,7 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"sent_again", MeterUnit::count, "Calls beyond the first of each request.", sent_again},
+        {"sent_again", MeterUnit::count, "Retries that clients sent.", sent_again},
     };
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }

@@ -40,23 +40,29 @@ struct Protocol {
   static constexpr std::string_view name = "replica_fanout";
   static constexpr std::string_view title = "Replica fan-out";
   static constexpr std::string_view sentence =
-      "A stream of updates goes to replicas in several zones, and between zones each byte costs.";
+      "An origin streams updates to replicas in several zones, and every byte sent between zones "
+      "costs money.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         flag_parameter<&Params::relay>("relay",
-                                       "One copy goes to each zone and is passed on inside."),
-        count_parameter<&Params::batch>("batch", 1, 1'000, "Updates in one message."),
+                                       "The origin sends each update to one relay per zone, which "
+                                       "forwards it to the other replicas in that zone."),
+        count_parameter<&Params::batch>("batch", 1, 1'000,
+                                        "Number of updates batched into one message."),
         choice_parameter<&Params::compress>(
             "compress",
-            "Whether an update is told as its difference to the one before: never; within its "
-            "message; or also to the last of the message before."),
-        count_parameter<&Params::zones>("zones", 1, 64, "Zones with as many replicas each."),
-        count_parameter<&Params::updates>("updates", 0, 10'000, "Updates in all."),
+            "Delta compression of each update against the previous one: none, within each message, "
+            "or across messages (which breaks if a message is lost)."),
+        count_parameter<&Params::zones>(
+            "zones", 1, 64, "Number of zones. The replicas are divided evenly among them."),
+        count_parameter<&Params::updates>("updates", 0, 10'000,
+                                          "Total number of updates that the origin produces."),
         time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "Time between two updates."),
+                                           "Interval between updates."),
         time_parameter<&Params::resend_us>(
-            "resend", 0, hours(1), "When what was not acknowledged is sent again. 0: never."),
+            "resend", 0, hours(1),
+            "Interval at which unacknowledged updates are resent. 0 means never."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -73,9 +79,8 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {
         {"cost_per_hour", MeterUnit::nanocents,
-         "What an hour like this costs: the links' owners and the processors.",
-         cost_per_hour<Protocol>},
-        {"cpu", MeterUnit::time_us, "Processor time for sending and receiving.",
+         "Cost of data transfer and CPU time, extrapolated to one hour.", cost_per_hour<Protocol>},
+        {"cpu", MeterUnit::time_us, "CPU time spent sending and receiving updates.",
          cpu_time<Protocol>},
     };
   }

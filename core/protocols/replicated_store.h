@@ -38,22 +38,24 @@ struct Protocol {
   static constexpr std::string_view name = "replicated_store";
   static constexpr std::string_view title = "Replicated store";
   static constexpr std::string_view sentence =
-      "Any replica takes any change; what two of them changed at once is reconciled later.";
+      "Every replica accepts writes, and concurrent writes are reconciled later.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::reconcile>(
             "reconcile",
-            "What becomes of two values: the later wall clock's stays; both, for a client to "
-            "merge; or types that merge by construction."),
-        time_parameter<&Params::exchange_us>("exchange", milliseconds(1), hours(1),
-                                             "How often replicas send each other what they have."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+            "How conflicts are resolved: last write wins by wall clock, siblings that a client "
+            "merges, or CRDTs that merge by construction."),
+        time_parameter<&Params::exchange_us>(
+            "exchange", milliseconds(1), hours(1),
+            "Interval at which each replica sends its state to the other replicas."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
         flag_parameter<&Params::save>(
             "save",
-            "A replica has a change, and its number, on disk before it answers. Off, a crash loses "
-            "them, and numbers are given out twice."),
+            "A replica persists each update and its sequence number before it responds. If off, a "
+            "crash loses updates, and sequence numbers are reused."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -76,15 +78,18 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"stale_looks", MeterUnit::count, "Looks that missed a post stored before.",
+        {"stale_looks", MeterUnit::count,
+         "Stale reads: lookups that missed a post that had been acknowledged and not deleted.",
          stale_looks<Protocol>},
-        {"siblings", MeterUnit::count, "The most versions that a replica now holds side by side.",
+        {"siblings", MeterUnit::count,
+         "Largest number of sibling versions that any replica currently holds.",
          siblings<Protocol>},
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {
-        {"behind", "How long replicas lacked a post that was stored elsewhere.", behind<Protocol>}};
+    return {{"behind",
+             "Time during which a replica lacked an acknowledged post, summed over replicas.",
+             behind<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

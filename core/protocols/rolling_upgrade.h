@@ -43,23 +43,25 @@ struct Protocol {
   static constexpr std::string_view name = "rolling_upgrade";
   static constexpr std::string_view title = "Rolling upgrade";
   static constexpr std::string_view sentence =
-      "Orders go through a chain of services, which are upgraded one by one.";
+      "Orders pass through a chain of services that are upgraded one at a time, so old and new "
+      "versions must interoperate.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::encoding>(
-            "encoding",
-            "Fields by position, in the byte order of the writer's machine; or each with a tag, in "
-            "one byte order."),
-        flag_parameter<&Params::keep_unknown>(
-            "keep_unknown", "A service writes on the tagged fields that it does not know."),
-        flag_parameter<&Params::negotiate>("negotiate",
-                                           "Services say their versions: an old one is written to "
-                                           "in its terms, and nothing new is "
-                                           "used before the last one can read it."),
-        count_parameter<&Params::orders>("orders", 0, 1'000, "Orders that the first one places."),
+        choice_parameter<&Params::encoding>("encoding",
+                                            "Wire format: positional fields in the sender's native "
+                                            "byte order, or tagged fields in a fixed byte order."),
+        flag_parameter<&Params::keep_unknown>("keep_unknown",
+                                              "A service preserves tagged fields that it does not "
+                                              "recognize when it forwards an order."),
+        flag_parameter<&Params::negotiate>(
+            "negotiate",
+            "Version negotiation: a sender adds the fields that an old receiver needs, and new "
+            "features stay off until the last service in the chain supports them."),
+        count_parameter<&Params::orders>("orders", 0, 1'000,
+                                         "Number of orders that the first service places."),
         time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "Time between two orders."),
+                                           "Interval between orders."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -68,7 +70,8 @@ struct Protocol {
              PropertyKind::always, read_as_written}};
   }
   static std::vector<Meter<Protocol>> meters() {
-    return {{"misread", MeterUnit::count, "Orders that a service has read wrongly.", misread}};
+    return {{"misread", MeterUnit::count, "Number of times a service decoded an order incorrectly.",
+             misread}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
 };

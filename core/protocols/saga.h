@@ -39,25 +39,31 @@ struct Protocol {
   static constexpr std::string_view name = "saga";
   static constexpr std::string_view title = "Saga";
   static constexpr std::string_view sentence =
-      "Step by step without locks; when a step fails, those before it are compensated.";
+      "A saga runs a sequence of local transactions without holding locks. If a step fails, the "
+      "earlier steps are compensated.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::style>(
-            "style", "Whether an orchestrator leads, or each service passes the saga on."),
-        flag_parameter<&Params::idempotent>(
-            "idempotent", "A compensation that is asked for twice happens once. Off breaks it."),
-        flag_parameter<&Params::pending>(
-            "pending", "A step is shown to nobody until all steps of its saga are done."),
+        choice_parameter<&Params::style>("style",
+                                         "How the saga is coordinated: an orchestrator calls each "
+                                         "service, or each service calls the next (choreography)."),
+        flag_parameter<&Params::idempotent>("idempotent",
+                                            "Compensations are idempotent. If off, a retried or "
+                                            "duplicated compensation is applied twice."),
+        flag_parameter<&Params::pending>("pending",
+                                         "Semantic lock: each step stays pending, hidden from "
+                                         "readers, until all steps of its saga have succeeded."),
         count_parameter<&Params::tries>(
             "tries", 1, 100,
-            "How often a step is asked for without an answer before the orchestrator turns back."),
-        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
-                                          "After how long without an answer it is asked again."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+            "Number of unanswered attempts at a step before the orchestrator starts compensating."),
+        time_parameter<&Params::retry_us>(
+            "retry", milliseconds(1), hours(1),
+            "How long a node waits for a response before it resends a request."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
         time_parameter<&Params::log_us>("log", 0, seconds(10),
-                                        "How long it takes to write a record to the log."),
+                                        "Time needed to write one record to the write-ahead log."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -76,7 +82,10 @@ struct Protocol {
     };
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
-    return {{"half_done", "How long a saga could be seen half done.", half_done<Protocol>}};
+    return {{"half_done",
+             "Time during which a saga's step was visible at one service but not at all services, "
+             "summed over services.",
+             half_done<Protocol>}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) { return a != b || a == "Service"; }

@@ -41,20 +41,25 @@ struct Protocol {
   static constexpr std::string_view name = "secure_channel";
   static constexpr std::string_view title = "Secure channel";
   static constexpr std::string_view sentence =
-      "Clients send transfers to a bank, through an attacker who is the network.";
+      "Clients send transfers to a bank over a network that an attacker controls.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        flag_parameter<&Params::encryption>("encryption",
-                                            "Transfers are sealed: the bank alone can open them."),
+        flag_parameter<&Params::encryption>(
+            "encryption", "Transfers are encrypted so that only the bank can read them."),
         flag_parameter<&Params::authentication>(
             "authentication",
-            "Transfers and answers carry a tag, made with their writer's key over all their text."),
+            "Transfers and responses carry a message authentication code (MAC), computed over "
+            "their contents with the sender's key."),
         flag_parameter<&Params::authorisation>(
-            "authorisation", "The bank takes money only from the account of the sender."),
-        flag_parameter<&Params::nonce>("nonce", "The bank takes each transfer's number once."),
+            "authorisation",
+            "The bank rejects a transfer unless its stated sender owns the debited account."),
+        flag_parameter<&Params::nonce>("nonce",
+                                       "Replay protection: the bank accepts each nonce only once."),
         count_parameter<&Params::attacks>(
-            "attacks", 0, 100, "Attacks that the attacker makes on her own, drawn at random."),
+            "attacks", 0, 100,
+            "Maximum number of random attacks (altering, replaying or forging a transfer) that the "
+            "attacker makes automatically."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -76,10 +81,10 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"secrets_learned", MeterUnit::count, "Secrets that the attacker knows.",
+        {"secrets_learned", MeterUnit::count, "Secrets that the attacker has learned.",
          secrets_learned<Protocol>},
-        {"stolen", MeterUnit::count, "Money that went to the attacker.", stolen<Protocol>},
-        {"carried_out", MeterUnit::count, "Transfers that the bank carried out.",
+        {"stolen", MeterUnit::count, "Money transferred to the attacker.", stolen<Protocol>},
+        {"carried_out", MeterUnit::count, "Transfers that the bank executed.",
          carried_out<Protocol>},
     };
   }

@@ -36,24 +36,30 @@ struct Protocol {
   static constexpr std::string_view name = "state_sync";
   static constexpr std::string_view title = "State synchronisation";
   static constexpr std::string_view sentence =
-      "A source's records change all the time, and a copy is kept up to date over a thin line.";
+      "A source replicates constantly changing records to a copy over a low-bandwidth link.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        choice_parameter<&Params::what>("what",
-                                        "What an update holds: everything; what has changed since "
-                                        "the last one; or since what the copy said it has."),
-        flag_parameter<&Params::backpressure>(
-            "backpressure", "The next update is sent when the copy has said that the last came."),
-        count_parameter<&Params::page>("page", 1, 10'000, "The most records in one delta."),
-        count_parameter<&Params::records>("records", 1, 10'000, "Records of the state."),
-        count_parameter<&Params::changes>("changes", 0, 1'000, "Changes in each round."),
-        count_parameter<&Params::rounds>("rounds", 0, 1'000, "Rounds of changes."),
+        choice_parameter<&Params::what>(
+            "what",
+            "What each update contains: the full state, a delta since the last update sent, or a "
+            "delta since the last update acknowledged."),
+        flag_parameter<&Params::backpressure>("backpressure",
+                                              "The source sends the next update only after the "
+                                              "previous one is acknowledged or times out."),
+        count_parameter<&Params::page>("page", 1, 10'000,
+                                       "Maximum number of records in one delta."),
+        count_parameter<&Params::records>("records", 1, 10'000,
+                                          "Number of records in the source's state."),
+        count_parameter<&Params::changes>("changes", 0, 1'000,
+                                          "Number of record changes per round."),
+        count_parameter<&Params::rounds>("rounds", 0, 1'000,
+                                         "Number of rounds in which records change."),
         time_parameter<&Params::period_us>("period", milliseconds(1), hours(1),
-                                           "How long a round takes."),
-        time_parameter<&Params::retry_us>(
-            "retry", milliseconds(1), hours(1),
-            "How long the source waits for the copy before it sends an update again."),
+                                           "Duration of one round."),
+        time_parameter<&Params::retry_us>("retry", milliseconds(1), hours(1),
+                                          "With backpressure, how long the source waits for an "
+                                          "acknowledgement before it sends an update again."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -66,9 +72,11 @@ struct Protocol {
   }
   static std::vector<Meter<Protocol>> meters() {
     return {
-        {"staleness", MeterUnit::time_us, "How old what the copy has is, in whole rounds.",
+        {"staleness", MeterUnit::time_us,
+         "Replication lag: the number of rounds that the copy is behind, times the duration of a "
+         "round.",
          staleness<Protocol>},
-        {"queued", MeterUnit::bytes, "Bytes that were sent and have not arrived.",
+        {"queued", MeterUnit::bytes, "Bytes of updates that are queued or in flight.",
          queued<Protocol>},
     };
   }

@@ -73,29 +73,33 @@ struct Protocol {
   static constexpr std::string_view name = "three_phase_commit";
   static constexpr std::string_view title = "Three-phase commit";
   static constexpr std::string_view sentence =
-      "A round between votes and decision lets the shards finish without the coordinator.";
+      "A pre-commit phase between the votes and the decision lets the shards finish a transaction "
+      "without the coordinator.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
         choice_parameter<&Params::on_silence>(
             "on_silence",
-            "What a shard does when the coordinator is silent: ask the other shards, "
-            "or decide by what it knows itself, which breaks atomicity."),
-        time_parameter<&Params::bound_us>(
-            "bound", milliseconds(1), hours(1),
-            "The longest that a message and its answer can take. It must be true."),
+            "What a shard does when the coordinator times out: run the termination protocol with "
+            "the other shards, or decide from its own state, which can violate atomicity."),
+        time_parameter<&Params::bound_us>("bound", milliseconds(1), hours(1),
+                                          "Assumed upper bound on the round-trip time. The "
+                                          "protocol is safe only if the network meets this bound."),
         time_parameter<&Params::vote_timeout_us>(
             "vote_timeout", milliseconds(1), hours(1),
-            "After how long without all votes the coordinator aborts."),
-        time_parameter<&Params::patience_us>("patience", milliseconds(1), hours(1),
-                                             "After how long a shard calls the coordinator silent; "
-                                             "above vote_timeout and bound together."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+            "How long the coordinator waits for all votes before it aborts."),
+        time_parameter<&Params::patience_us>(
+            "patience", milliseconds(1), hours(1),
+            "How long the first shard waits for the coordinator before it presumes a crash; later "
+            "shards wait longer. This must exceed vote_timeout plus bound."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
         time_parameter<&Params::log_us>("log", 0, seconds(10),
-                                        "How long it takes to write a record to the log."),
+                                        "Time needed to write one record to the write-ahead log."),
         time_parameter<&Params::send_us>("send", 0, seconds(10),
-                                         "How long the coordinator works on each message."),
+                                         "Time the coordinator needs to send each message of a "
+                                         "broadcast. A crash can interrupt the broadcast."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -108,8 +112,8 @@ struct Protocol {
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return atomic_commit::commit_stopwatches<Protocol, Shard>(
-        "How long shards held their locks after they had called the coordinator silent, or "
-        "crashed.");
+        "Time spent holding a lock while leading the termination protocol or recovering from a "
+        "crash, summed over shards.");
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

@@ -38,27 +38,34 @@ struct Protocol {
   static constexpr std::string_view name = "two_phase_commit";
   static constexpr std::string_view title = "Two-phase commit";
   static constexpr std::string_view sentence =
-      "A coordinator asks every shard to prepare, and decides to commit when all have voted yes.";
+      "A coordinator asks every shard to prepare, and commits the transaction only if all shards "
+      "vote yes.";
 
   static std::vector<Parameter<Params>> parameters() {
     return {
-        flag_parameter<&Params::log_first>("log_first",
-                                           "The coordinator writes its decision to the log before "
-                                           "it tells anyone. Off breaks atomicity."),
-        flag_parameter<&Params::cooperative>("cooperative",
-                                             "A shard in doubt also asks the other shards."),
+        flag_parameter<&Params::log_first>(
+            "log_first",
+            "The coordinator logs its commit decision before it announces it. If off, a "
+            "coordinator crash can violate atomicity."),
+        flag_parameter<&Params::cooperative>(
+            "cooperative",
+            "Cooperative termination: an in-doubt shard asks the other shards for the decision as "
+            "well as the coordinator."),
         time_parameter<&Params::vote_timeout_us>(
             "vote_timeout", milliseconds(1), hours(1),
-            "After how long without all votes the coordinator aborts."),
+            "How long the coordinator waits for all votes before it aborts."),
         time_parameter<&Params::retry_us>(
             "retry", milliseconds(1), hours(1),
-            "After how long without an answer a shard asks, and the coordinator tells, again."),
-        time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
-                                            "After how long a client stops waiting."),
+            "Interval at which a prepared shard asks for the decision, and at which the "
+            "coordinator resends an unacknowledged commit."),
+        time_parameter<&Params::give_up_us>(
+            "give_up", milliseconds(1), hours(10),
+            "How long a client waits for an operation to complete before it gives up."),
         time_parameter<&Params::log_us>("log", 0, seconds(10),
-                                        "How long it takes to write a record to the log."),
+                                        "Time needed to write one record to the write-ahead log."),
         time_parameter<&Params::send_us>("send", 0, seconds(10),
-                                         "How long the coordinator works on each message."),
+                                         "Time the coordinator needs to send each message of a "
+                                         "broadcast. A crash can interrupt the broadcast."),
     };
   }
   static std::vector<Property<Protocol>> properties() {
@@ -66,7 +73,8 @@ struct Protocol {
   }
   static std::vector<Stopwatch<Protocol>> stopwatches() {
     return atomic_commit::commit_stopwatches<Protocol, Shard>(
-        "How long shards held their locks after they had asked in vain for a decision.");
+        "Time spent blocked in doubt, holding a lock after a timeout or a restart, summed over "
+        "shards.");
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static bool linked(std::string_view a, std::string_view b) {

@@ -7,7 +7,8 @@
 // The twin of two_phase_commit.h: under every scenario both give the same run, event by event.
 
 export const title = "Two-phase commit";
-export const sentence = "A coordinator asks every shard to prepare, and decides to commit when all have voted yes.";
+export const sentence =
+  "A coordinator asks every shard to prepare, and commits the transaction only if all shards vote yes.";
 
 /** @typedef {{ transaction: number }} About  what every message and timer holds */
 /** @typedef {"begun" | "prepared" | "committed" | "aborted" | "ended"} Written */
@@ -282,22 +283,31 @@ export const sentences = {
   locksReleased:
     "Termination: every prepared shard, even a crashed one, eventually commits or aborts and releases its lock.",
   allAnswered: "Every client eventually receives a response or times out.",
-  lockHeld: "How long rows were locked.",
-  blocked: "How long shards held their locks after they had asked in vain for a decision.",
-  halfDone: "How long a transaction could be seen half done.",
+  lockHeld: "Time spent holding a row lock, summed over shards.",
+  blocked: "Time spent blocked in doubt, holding a lock after a timeout or a restart, summed over shards.",
+  halfDone:
+    "Time during which a shard had committed a transaction while another shard still exposed its old value, summed " +
+    "over shards.",
 };
 
 export const parameters = {
   logFirst: { usual: true,
-    sentence: "The coordinator writes its decision to the log before it tells anyone. Off breaks atomicity." },
-  cooperative: { usual: false, sentence: "A shard in doubt also asks the other shards." },
+    sentence: "The coordinator logs its commit decision before it announces it. If off, a coordinator crash can " +
+      "violate atomicity." },
+  cooperative: { usual: false,
+    sentence: "Cooperative termination: an in-doubt shard asks the other shards for the decision as well as the " +
+      "coordinator." },
   voteTimeout: { usual: "500ms", from: "1ms", to: "1h",
-    sentence: "After how long without all votes the coordinator aborts." },
+    sentence: "How long the coordinator waits for all votes before it aborts." },
   retry: { usual: "500ms", from: "1ms", to: "1h",
-    sentence: "After how long without an answer a shard asks, and the coordinator tells, again." },
-  giveUp: { usual: "2s", from: "1ms", to: "10h", sentence: "After how long a client stops waiting." },
-  log: { usual: "5ms", from: "0s", to: "10s", sentence: "How long it takes to write a record to the log." },
-  send: { usual: "1ms", from: "0s", to: "10s", sentence: "How long the coordinator works on each message." },
+    sentence: "Interval at which a prepared shard asks for the decision, and at which the coordinator resends an " +
+      "unacknowledged commit." },
+  giveUp: { usual: "2s", from: "1ms", to: "10h",
+    sentence: "How long a client waits for an operation to complete before it gives up." },
+  log: { usual: "5ms", from: "0s", to: "10s", sentence: "Time needed to write one record to the write-ahead log." },
+  send: { usual: "1ms", from: "0s", to: "10s",
+    sentence: "Time the coordinator needs to send each message of a broadcast. A crash can interrupt the " +
+      "broadcast." },
 };
 export const linked = [[Client, Coordinator], [Coordinator, Shard], [Shard, Shard]];
 /** @type {Operations} */

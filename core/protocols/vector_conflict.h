@@ -173,12 +173,15 @@ struct Protocol {
   static constexpr std::string_view name = "vector_conflict";
   static constexpr std::string_view title = "Concurrent writes";
   static constexpr std::string_view sentence =
-      "Regions take writes on their own, send each other copies, and decide which one is newer.";
+      "Regions accept writes independently, replicate them to each other, and use timestamps to "
+      "decide which version is newer.";
   static constexpr std::int32_t nodes_max = 64;
 
   static std::vector<Parameter<Params>> parameters() {
-    return {choice_parameter<&Params::compare>(
-        "compare", "By what a region decides which of two versions is newer.")};
+    return {
+        choice_parameter<&Params::compare>("compare",
+                                           "The clock that a region uses to order two versions. "
+                                           "Only vector clocks detect concurrent writes.")};
   }
   static std::vector<Property<Protocol>> properties() {
     return {
@@ -194,7 +197,8 @@ struct Protocol {
     };
   }
   static std::vector<Meter<Protocol>> meters() {
-    return {{"conflicts", MeterUnit::count, "How often a region found a conflict.", conflicts}};
+    return {{"conflicts", MeterUnit::count, "Number of times a region detected a conflict.",
+             conflicts}};
   }
   static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
   static std::string describe(const OperationRecord& record, NodeNames) {

@@ -7,25 +7,26 @@ namespace {
 
 constexpr MeterInfo own_meters[] = {
     {"sent", MeterUnit::count, "Messages sent."},
-    {"delivered", MeterUnit::count, "Messages that arrived."},
-    {"lost", MeterUnit::count, "Messages that did not arrive."},
-    {"duplicated", MeterUnit::count, "Messages that the network doubled."},
-    {"bytes", MeterUnit::bytes, "What all messages sent weigh."},
-    {"nanocents", MeterUnit::nanocents, "What the links' owners charge."},
-    {"operations_ok", MeterUnit::count, "Operations that clients were told are done."},
-    {"operations_failed", MeterUnit::count, "Operations that clients were told have failed."},
+    {"delivered", MeterUnit::count, "Messages delivered."},
+    {"lost", MeterUnit::count, "Messages lost."},
+    {"duplicated", MeterUnit::count, "Messages that the network duplicated."},
+    {"bytes", MeterUnit::bytes, "Total size of all messages sent."},
+    {"nanocents", MeterUnit::nanocents, "Total cost of data transfer over network links."},
+    {"operations_ok", MeterUnit::count, "Client operations that succeeded."},
+    {"operations_failed", MeterUnit::count, "Client operations that were reported as failed."},
     {"operations_unknown", MeterUnit::count,
-     "Operations of which their client cannot know whether they happened."},
-    {"operations_pending", MeterUnit::count, "Operations that wait for an answer."},
-    {"latency_mean", MeterUnit::time_us, "How long an operation took that went well, on average."},
-    {"latency_max", MeterUnit::time_us, "How long the slowest operation took that went well."},
+     "Client operations with an unknown outcome: they may or may not have taken effect."},
+    {"operations_pending", MeterUnit::count,
+     "Client operations that are still waiting for a response."},
+    {"latency_mean", MeterUnit::time_us, "Mean latency of successful operations."},
+    {"latency_max", MeterUnit::time_us, "Maximum latency of successful operations."},
     {"message_delays", MeterUnit::count,
-     "How many messages, one after the other, the operation that went well and needed most had to "
-     "wait for; two are a round trip."},
+     "Largest number of sequential message delays in any successful operation. A round trip is two "
+     "message delays."},
     {"unavailable", MeterUnit::time_us,
-     "For how long some client waited for an operation that failed, whose fate nobody knows, or "
-     "that has no answer yet."},
-    {"violations", MeterUnit::count, "Properties that are violated."},
+     "Time during which at least one client was waiting for an operation that failed, had an "
+     "unknown outcome, or is still pending."},
+    {"violations", MeterUnit::count, "Number of violated properties."},
 };
 
 // What the clients' operations came to.

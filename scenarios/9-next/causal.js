@@ -5,7 +5,7 @@
 // so nothing conflicts.
 
 export const title = "Causal consistency";
-export const sentence = "Each site shows a conversation, and copies its user's posts to the others.";
+export const sentence = "Each site shows a conversation and replicates its user's posts to the other sites.";
 export const parameters = { dependencies: false, resend: { usual: "4s", from: "500ms", to: "10s" } };
 
 /** @typedef {{ kind: string, _id: string, _answers: string | null, after: string[] }} Post */
@@ -95,11 +95,11 @@ export const eventually = {
 /** @type {Stopwatches} */
 export const stopwatches = { heldBack: (world, node) => node instanceof Site && node.disk.heldBack.length > 0 };
 export const sentences = {
-  dependencies: "A post names what its author had seen, and is shown only after that.",
-  resend: "After this time without a confirmation it is sent again.",
+  dependencies: "Each post lists its causal dependencies, and a site buffers the post until it has them all.",
+  resend: "How long a node waits for an acknowledgement before it resends a message.",
   questionFirst: "Causal consistency: no site shows an answer without its question.",
   allShown: "Convergence: every site eventually shows every post.",
-  heldBack: "How long sites had a post and did not show it.",
+  heldBack: "Time spent buffering posts with missing dependencies, summed over sites.",
 };
 
 /** @type {Views} */

@@ -7,7 +7,7 @@
 // Simplified: nobody pays in; shares begin equal; a branch asks every other for all that it lacks.
 
 export const title = "Escrow";
-export const sentence = "Branches pay from one account, and tell each other later.";
+export const sentence = "Branches make payments from one shared account and synchronize afterwards.";
 export const parameters = {
   escrow: false,
   openingBalance: { usual: 100, from: 0, to: 1000 },
@@ -122,11 +122,11 @@ export const meters = {
 /** @type {Operations} */
 export const operations = { describe: ({ value }) => `paying ${value}` };
 export const sentences = {
-  escrow: "A branch spends only its own share of the balance.",
-  openingBalance: "What the account holds at first.",
-  syncEvery: "How often each tells the others what it has.",
+  escrow: "A branch spends only its own share of the balance, and asks the other branches when it needs more.",
+  openingBalance: "Initial balance of the account.",
+  syncEvery: "Interval at which each replica sends its state to the other replicas.",
   neverOverdrawn: "No overdraft: the branches never pay out more in total than the account held.",
-  refusedThoughCovered: "Payments that were refused although the account had the money.",
+  refusedThoughCovered: "Payments that were rejected although the balance covered them.",
 };
 
 /** @type {Views} */

@@ -7,7 +7,7 @@
 // that the commander signed, which no lieutenant's code alters.
 
 export const title = "Byzantine generals";
-export const sentence = "Generals agree whether to attack, while one of them lies.";
+export const sentence = "Generals must agree to attack or retreat, although one of them may be a traitor.";
 export const parameters = { traitor: ["lieutenant", "commander", "nobody"], signatures: false, timeouts: true };
 
 const longestDelay = 800_000; // of a message, in microseconds
@@ -142,9 +142,9 @@ export const meters = {
     (world.parameters.signatures ? world.all(Lieutenant).reduce((sum, { disk }) => sum + disk.heard.size, 0) : 0),
 };
 export const sentences = {
-  traitor: "Who says what it likes: the last lieutenant, the commander, or nobody.",
-  signatures: "The commander signs each order, and nobody can forge that.",
-  timeouts: "Each round times out, and a missing value counts as retreat. Off, one silent general blocks the others.",
+  traitor: "Which general is the traitor and sends arbitrary orders: the last lieutenant, the commander, or nobody.",
+  signatures: "Orders carry the commander's unforgeable signature, as in SM(1). If off, messages are oral, as in OM(1).",
+  timeouts: "Each round times out, and a missing value counts as retreat. If off, a silent general blocks the others.",
   loyalAgree: "Agreement: all loyal lieutenants make the same decision.",
   orderObeyed: "Validity: if the commander is loyal, every loyal lieutenant obeys the order.",
   loyalDecide: "The loyal lieutenants come to a decision.",

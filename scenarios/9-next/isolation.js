@@ -6,7 +6,7 @@
 // read, which is simpler than PostgreSQL's serializable snapshot isolation.
 
 export const title = "Snapshot isolation";
-export const sentence = "A doctor goes off call if the roster shows that another one stays.";
+export const sentence = "A doctor's transaction goes off call if its snapshot shows another doctor on call.";
 export const parameters = { isolation: ["snapshot", "serializable"] };
 
 export class Roster {
@@ -106,9 +106,9 @@ export const meters = { aborts: (world) => world.all(Doctor).reduce((sum, { disk
 export const operations = { describe: () => "going off call" };
 export const linked = [[Doctor, Roster]];
 export const sentences = {
-  isolation: "What must be unchanged at a commit: the rows that it writes, or also those that it read.",
+  isolation: "Isolation level: at commit, snapshot checks the write set for conflicts; serializable also checks the read set.",
   somebodyOnCall: "At least one doctor is on call.",
-  aborts: "Transactions that had to begin again.",
+  aborts: "Transactions that were aborted and retried.",
 };
 
 /** @type {Views} */

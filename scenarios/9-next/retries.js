@@ -5,7 +5,7 @@
 // Simplified: users come at a steady pace, every query costs the same, and the queue has no limit.
 
 export const title = "Retries under load";
-export const sentence = "An application asks a database for its users, and again when no answer comes.";
+export const sentence = "An application queries a database for each user request, and retries once on timeout.";
 export const parameters = {
   userEvery: { usual: "400ms", from: "100ms", to: "5s" },
   queryTakes: { usual: "250ms", from: "10ms", to: "1s" },
@@ -149,19 +149,19 @@ export const meters = {
 export const operations = { describe: ({ number }) => `call ${number}` };
 export const linked = [[Application, Database]];
 export const sentences = {
-  userEvery: "The time from one user's request to the next.",
-  queryTakes: "How long the database works on one query.",
-  timeout: "How long the application waits for an answer.",
-  retryBudget: "After a retry, the next one has to be earned by ten answers.",
-  deadlines: "The database drops a query that has spent half of the timeout in its queue.",
-  breaker: "After three timeouts in a row the application stops asking for a while.",
-  breakerRest: "How long the breaker stays open.",
+  userEvery: "Interval between user requests.",
+  queryTakes: "Time the database needs to execute one query.",
+  timeout: "How long the application waits for a response to a query.",
+  retryBudget: "After a retry, the application needs ten successful responses before it may retry again.",
+  deadlines: "Load shedding: the database drops a query that has been queued for more than half the timeout.",
+  breaker: "Circuit breaker: after three consecutive timeouts, the application stops sending queries for a while.",
+  breakerRest: "How long the circuit breaker stays open.",
   fewRetries: "Retry budget: after the first retry, at most one more is sent per ten responses.",
   recovers: "Recovery: the service eventually answers its users again.",
-  retriesSent: "Queries that were sent a second time.",
-  retriesWithheld: "Requests that failed without a second try.",
-  wastedQueries: "Queries that were carried out, and whose answer served nobody.",
-  shedQueries: "Queries that the database dropped for their deadline.",
+  retriesSent: "Queries that were retried.",
+  retriesWithheld: "Requests that failed without a retry because of the retry budget or the circuit breaker.",
+  wastedQueries: "Queries that the database executed but whose response was lost or arrived too late.",
+  shedQueries: "Queries that the database dropped because their deadline had passed.",
 };
 
 /** @type {Views} */

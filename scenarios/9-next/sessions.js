@@ -8,7 +8,7 @@
 // the version out where it equals the number before it.
 
 export const title = "Session guarantees";
-export const sentence = "Clients read and write a document at whichever server is near.";
+export const sentence = "Clients read and write a document at any of several weakly consistent servers.";
 export const parameters = {
   writeVector: false,
   readVector: false,
@@ -197,12 +197,12 @@ export const always = {
 export const meters = { detours: (world) => world.all(Client).reduce((sum, { disk }) => sum + disk._detours, 0) };
 export const linked = [[Client, Server], [Server, Server]];
 export const sentences = {
-  writeVector: "A client reads only from a server that has all that the client wrote.",
-  readVector: "A client reads only from a server that has all that the client read.",
-  syncEvery: "How often each tells the others what it has.",
+  writeVector: "Read your writes: a client reads only from a server that has all of that client's writes.",
+  readVector: "Monotonic reads: a client reads only from a server that has every write the client has seen.",
+  syncEvery: "Interval at which each replica sends its state to the other replicas.",
   readYourWrites: "Read your writes: no client reads a version older than its own last write.",
   monotonicReads: "Monotonic reads: no client reads a version older than one it has already read.",
-  detours: "Reads that a server turned down because it was behind.",
+  detours: "Reads that a server rejected because its copy was too stale for the session.",
 };
 
 /** @type {Views} */

@@ -6,7 +6,7 @@
 // marker can overtake money, unless the banks restore the order by sequence numbers. A run has one audit.
 
 export const title = "Global snapshot";
-export const sentence = "Banks send each other money, and the first of them adds up how much there is.";
+export const sentence = "Banks transfer money to each other while the first bank totals it from a snapshot.";
 export const parameters = { markers: false, restoreOrder: false };
 
 const openingBalance = 100;
@@ -124,11 +124,11 @@ export const sometimes = {
 /** @type {Stopwatches} */
 export const stopwatches = { channelsRecorded: (world, node) => node instanceof Bank && node.disk.recording.size > 0 };
 export const sentences = {
-  markers: "Markers go down every channel, and what is on its way is recorded too.",
-  restoreOrder: "Receivers make each channel FIFO by sequence numbers. Off, the snapshot relies on a FIFO network.",
+  markers: "Chandy-Lamport: banks send a marker on every channel and also record the money in flight.",
+  restoreOrder: "Receivers use sequence numbers to make each channel FIFO. If off, the snapshot needs a FIFO network.",
   auditAddsUp: "Consistent snapshot: an audit's total equals the money in the system.",
   auditEnds: "The audit comes to a total.",
-  channelsRecorded: "How long banks noted what arrived while they waited for markers.",
+  channelsRecorded: "Time spent recording incoming channels while waiting for markers, summed over banks.",
 };
 
 /** @type {Views} */
@@ -148,7 +148,7 @@ export const views = (world) => {
   const rows = banks.slice(0, 50).map(({ node, disk }) =>
     ({ node, cells: [`$${disk.balance}`, disk.recorded === null ? unknown : `$${disk.recorded}`] }));
   rows.push(
-    { label: "in channels", cells: [`$${money - balances}`, markers ? `$${inChannels}` : { text: "not recorded", status: "warning" }] },
+    { label: "in channels", cells: [`$${money - balances}`, markers ? `$${inChannels}` : { text: "not recorded", status: "muted" }] },
     { label: "total", total: true, cells: [`$${money}`, complete ? { text: `$${recorded}`, status: recorded === money ? "good" : "bad" } : unknown] },
   );
   /** @type {ProtocolView} */
@@ -159,7 +159,7 @@ export const views = (world) => {
     const step = steps.find(({ state }) => state.node === node && state.disk.recorded !== null);
     return step && steps.length < 200 ? [{ event: step.event, clock: `records $${step.state.disk.recorded}` }] : [];
   });
-  if (!markers) return [table, { stamps }];
+  if (!markers) return [table, { stamps, cut: true }];
   /** @type {ViewRow[]} */
   const channels = banks.slice(0, 50).filter(({ disk }) => disk.recorded !== null).map(({ node, disk }) => {
     const awaited = [...disk.recording].slice(0, 3).map(({ name }) => name).join(", ");

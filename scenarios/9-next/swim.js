@@ -8,7 +8,7 @@
 // As in the paper, nobody pings a dead member, so the sides of a long partition stay apart after it heals.
 
 export const title = "SWIM";
-export const sentence = "Members ping each other in turn, and pass on who has failed.";
+export const sentence = "Members detect failures by pinging each other, and piggyback membership updates on the pings.";
 export const parameters = {
   helpers: { usual: 0, from: 0, to: 3 },
   suspicion: { usual: "0s", from: "0s", to: "20s" },
@@ -165,15 +165,15 @@ export const meters = { expelledAlive: (world) => world.all(Member).reduce((sum,
 /** @type {Stopwatches} */
 export const stopwatches = { crashUnnoticed: (world, node) => node instanceof Member && missedBy(world, node) !== undefined };
 export const sentences = {
-  helpers: "How many others are asked to ping a member that does not answer.",
-  suspicion: "How long a silent member is only suspected; with 0 it is declared dead at once.",
-  period: "How often a member pings another.",
+  helpers: "Number of members asked to probe a target indirectly (ping-req) when a direct ping times out.",
+  suspicion: "How long an unresponsive member is suspected before it is declared dead. 0 disables suspicion.",
+  period: "Protocol period: the interval at which each member pings one other member.",
   noFalseDeath: "Accuracy: only a crashed member is declared dead.",
   crashNoticed: "Completeness: every running member eventually detects every crashed member.",
   rejoins: "Running members eventually stop considering each other dead.",
   fewFalseAlarms: "At most one running member is wrongly suspected or declared dead.",
-  expelledAlive: "Times a member heard of its own death and had to join again.",
-  crashUnnoticed: "How long a crash went unnoticed, added up over all members.",
+  expelledAlive: "Number of times a live member learned that it had been declared dead and had to rejoin.",
+  crashUnnoticed: "Time during which a live member had not yet detected a crash, summed over members.",
 };
 
 /** @type {Views} */

@@ -90,12 +90,12 @@ export const meters = {
   tombstonesKept: (world) => world.all(Replica).reduce((sum, { disk }) => sum + disk.tombstones.size, 0),
 };
 export const sentences = {
-  tombstones: "What is deleted leaves a note that says so.",
-  discardAfter: "The age at which a tombstone is discarded; 0 is never.",
-  syncEvery: "How often a replica compares with another.",
+  tombstones: "A delete leaves a tombstone, which keeps anti-entropy from restoring the item.",
+  discardAfter: "Age at which a tombstone is garbage-collected. 0 means never.",
+  syncEvery: "Interval at which a replica runs anti-entropy with a random peer.",
   staysDeleted: "A deleted photo never reappears on a replica.",
   goneEverywhere: "A deleted photo eventually disappears from every replica.",
-  tombstonesKept: "Tombstones that the replicas hold.",
+  tombstonesKept: "Tombstones currently stored, summed over replicas.",
 };
 
 /** @type {Views} */

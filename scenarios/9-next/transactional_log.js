@@ -7,7 +7,7 @@
 // `output` is what a read_committed consumer sees.
 
 export const title = "Transactions in a log";
-export const sentence = "A worker turns each record of one log into a record of another.";
+export const sentence = "A worker reads each record of an input log and writes a result to an output log.";
 export const parameters = {
   transactions: false,
   fencing: false,
@@ -161,14 +161,14 @@ export const meters = { resultsAborted: (world) => world.first(Broker)?.disk._ab
 export const stopwatches = { resultsHidden: (world, node) => node instanceof Broker && node.disk.uncommitted.length > 0 };
 export const linked = [[Worker, Broker]];
 export const sentences = {
-  transactions: "A result counts only once its offset is committed.",
-  fencing: "The broker refuses a worker whose epoch is not the newest.",
-  records: "How many records the input has.",
-  resend: "After this time without a confirmation it is sent again.",
+  transactions: "A worker commits each result and its input offset in one transaction.",
+  fencing: "Zombie fencing: the broker rejects requests from a worker with an old epoch.",
+  records: "Number of records in the input log.",
+  resend: "How long a node waits for an acknowledgement before it resends a message.",
   noResultTwice: "No duplicates: each record's result appears in the output at most once.",
   noResultMissing: "Once work has begun, every record's result ends up in the output.",
-  resultsAborted: "Results that were written and thrown away.",
-  resultsHidden: "How long results were written and not yet readable.",
+  resultsAborted: "Results that were discarded because their transaction was aborted.",
+  resultsHidden: "Time during which the broker held uncommitted results, which consumers cannot read.",
 };
 
 /** @type {Views} */

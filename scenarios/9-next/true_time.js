@@ -7,7 +7,7 @@
 // uncertainty is constant, and about a hundred times the paper's.
 
 export const title = "Commit wait";
-export const sentence = "Shards stamp transactions by clocks that are only roughly right.";
+export const sentence = "Shards assign commit timestamps from clocks with bounded uncertainty, as in Spanner.";
 export const parameters = { commitWait: false, uncertainty: { usual: "500ms", from: "0s", to: "2s" } };
 
 /** @param {Context} ctx */
@@ -101,10 +101,10 @@ export const stopwatches = { waitedOut: (world, node) => node instanceof Shard &
 export const operations = { describe: ({ name }) => name, describeAnswer: ({ result }) => inWords(result) };
 export const linked = [[Client, Shard]];
 export const sentences = {
-  commitWait: "A shard answers only when the stamp has surely passed.",
-  uncertainty: "By how much a shard believes that its clock can be wrong.",
+  commitWait: "A shard acknowledges a commit only when the commit timestamp is certain to be in the past.",
+  uncertainty: "Maximum clock error that a shard assumes (TrueTime's epsilon).",
   externalConsistency: "External consistency: a transaction that begins after another has committed gets a higher timestamp.",
-  waitedOut: "How long shards waited for their stamps to pass.",
+  waitedOut: "Time spent in commit wait, summed over shards.",
 };
 
 /** @type {Views} */

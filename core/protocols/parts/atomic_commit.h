@@ -280,9 +280,12 @@ std::vector<Property<P>> commit_properties() {
 template <class P, class Shard>
 std::vector<Stopwatch<P>> commit_stopwatches(std::string_view blocked_sentence) {
   return {
-      {"lock_held", "How long rows were locked.", lock_held<Shard, P>},
+      {"lock_held", "Time spent holding a row lock, summed over shards.", lock_held<Shard, P>},
       {"blocked", blocked_sentence, blocked<Shard, P>},
-      {"half_done", "How long a transaction could be seen half done.", half_done<Shard, P>},
+      {"half_done",
+       "Time during which a shard had committed a transaction while another shard still exposed "
+       "its old value, summed over shards.",
+       half_done<Shard, P>},
   };
 }
 
