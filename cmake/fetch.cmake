@@ -1,8 +1,11 @@
 # netsplit_fetch(NAME probe): sets NAME_SOURCE to a folder that holds NAME's sources (and the file `probe`).
 #
 # Looked for in this order: a folder the builder names (NETSPLIT_<NAME>_DIR, as a CMake or environment variable);
-# the project's cache .cache/deps; the pinned upstream commit by git; Debian's source package. The last two are
-# exactly pinned, by commit and by checksum.
+# the project's cache .cache/deps; the pinned upstream commit by git; Debian's source package.
+#
+# Only git is always pinned. Debian's package is checked against its pinned checksum while the suite still has that version;
+# after that, debian_source.sh prints a notice and takes the current version, verified only by apt's signatures. A named
+# folder and the cache are used as they are.
 
 set(NETSPLIT_CACHE ${PROJECT_SOURCE_DIR}/.cache/deps CACHE PATH "Where fetched sources are kept")
 
