@@ -79,8 +79,8 @@ Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& q
   if (judged && judged.value().ruling == check::Ruling::linearizable &&
       session.ending() == Ending::too_many_steps) {
     return Error{source +
-                 ": the run was stopped at its limit of steps, so its history is undecided; "
-                 "netsplit run --steps takes it further"};
+                 ": the run reached its step limit, so its history is undecided; use netsplit run "
+                 "--steps to raise the limit"};
   }
   return judged;
 }
@@ -97,7 +97,7 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
     if (!text) return Error{text.error()};
     const std::string where = what == "-" ? "standard input" : what;
     if (text.value().size() > history_bytes_max)
-      return Error{where + ": this is larger than 256 MiB; expected a smaller history"};
+      return Error{where + ": the history exceeds the limit of 256 MiB"};
     if (!looks_like_scenario(text.value()))
       return judge_file(std::move(text).value(), where, question);
     const Result<Scenario> scenario = parse_scenario(text.value(), where);
@@ -111,10 +111,11 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
 
 Result<std::string> picture_of(const JudgedHistory& judged) {
   if (!judged.history)
-    return Error{"--picture: only histories of one object are drawn, and this is one of " +
+    return Error{"--picture supports only linearizability checks; this history's model is " +
                  judged.model};
   if (judged.judgement.parts.empty())
-    return Error{"--picture: nothing is known to have happened, so there is nothing to draw"};
+    return Error{
+        "--picture: no operation is known to have taken effect, so there is nothing to draw"};
   ui::HistoryPictureOptions options;
   options.title = judged.source;
   options.faults = check::fault_bands(judged.faults);

@@ -97,7 +97,7 @@ Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::str
     if (!empty && cells.size() > columns.size()) {
       return fault_at(where, line,
                       "this row has " + counted(cells.size(), "cell", "cells") +
-                          ", the header names " + counted(columns.size(), "column", "columns"));
+                          ", but the header has " + counted(columns.size(), "column", "columns"));
     }
     if (!empty) {
       edn += "{";

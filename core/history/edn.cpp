@@ -198,15 +198,14 @@ Result<std::string_view> EdnReader::datum_text() {
     }
     if (c == '}' || c == ']' || c == ')') {
       if (open.empty() || open.back().closing != c) {
-        return fault(std::string("\"") + c + "\" stands where " +
-                     (open.empty() ? "a value" : std::string("\"") + open.back().closing + "\"") +
-                     " was expected");
+        return fault(std::string("unexpected \"") + c + "\"; expected " +
+                     (open.empty() ? "a value" : std::string("\"") + open.back().closing + "\""));
       }
       take();
       open.pop_back();
     } else if (c == '"') {
       const std::int64_t line = line_;
-      if (!take_quoted()) return fault(line, "a text is never closed; expected '\"'");
+      if (!take_quoted()) return fault(line, "unterminated string; expected '\"'");
     } else {
       take_atom();
     }
@@ -282,7 +281,7 @@ Result<Datum> EdnReader::quoted(Datum made) {
     }
     made.text += c;
   }
-  if (rest_.empty()) return fault(made.line, "a text is never closed; expected '\"'");
+  if (rest_.empty()) return fault(made.line, "unterminated string; expected '\"'");
   take();
   return made;
 }
@@ -290,7 +289,7 @@ Result<Datum> EdnReader::quoted(Datum made) {
 Result<Datum> EdnReader::atom(Datum made) {
   const std::string_view word = take_atom();
   if (word.empty())
-    return fault(std::string("\"") + rest_.front() + "\" stands where a value was expected");
+    return fault(std::string("unexpected \"") + rest_.front() + "\"; expected a value");
   if (word == "nil" || word == "null") return made;
   if (word == "true" || word == "false") {
     made.kind = Datum::Kind::boolean;

@@ -104,15 +104,15 @@ Error unknown_kind(std::string_view text, std::string_view where) {
       1 + std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(first), '\n');
   if (text.starts_with("JEPSEN")) {
     return fault_at(where, 1,
-                    "this is Jepsen's binary file; history.edn, history.txt or jepsen.log "
-                    "beside it can be read");
+                    "Jepsen's binary format is not supported; use history.edn, history.txt or "
+                    "jepsen.log from the same directory");
   }
   if (text.find('\0') != std::string_view::npos)
-    return fault_at(where, 1, "this is no text; expected a recorded history");
+    return fault_at(where, 1, "this is a binary file; expected a recorded history");
   const std::string found(text.substr(
       first, std::min<std::size_t>(std::min(text.find('\n', first), text.size()) - first, 60)));
   return fault_at(where, line,
-                  "no line from here on is an operation, found \"" + found +
+                  "unrecognized history format, starting at \"" + found +
                       "\"; expected lines such as {:process 0, :type :invoke, :f "
                       ":write, :value 3} or 0 :invoke :write 3, or a table with the "
                       "columns process, type, f and value");

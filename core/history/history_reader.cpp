@@ -117,19 +117,20 @@ Status Recorder::add(const RecordedLine& event) {
   const std::int32_t client = client_number(event.process);
   if (event.type == "invoke") return begin(event, client);
   if (is_type(event.type)) return end(event, client);
-  return fault(event.line, "\":" + std::string(event.type) +
-                               "\" is no type; expected :invoke, :ok, :fail or :info");
+  return fault(event.line, "unknown :type \":" + std::string(event.type) +
+                               "\"; expected :invoke, :ok, :fail or :info");
 }
 
 Status Recorder::begin(const RecordedLine& event, std::int32_t client) {
   if (history_.operations.size() >= operations_max)
-    return fault(event.line, "more than " + std::to_string(operations_max) + " operations");
+    return fault(event.line,
+                 "the history has more than " + std::to_string(operations_max) + " operations");
   Client& who = clients_[static_cast<std::size_t>(client)];
   if (who.pending >= 0) {
     const RecordedOperation& last = history_.operations[static_cast<std::size_t>(who.pending)];
     return fault(event.line, history_.clients[static_cast<std::size_t>(client)] +
-                                 " begins an operation before its last one (line " +
-                                 std::to_string(last.line) + ") has ended");
+                                 " invokes an operation before its previous one (line " +
+                                 std::to_string(last.line) + ") has completed");
   }
   who.pending = static_cast<std::int64_t>(history_.operations.size());
   who.begins = true;
@@ -166,10 +167,11 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
   if (who.pending < 0) {
     if (who.begins) {
       return fault(event.line, history_.clients[static_cast<std::size_t>(client)] +
-                                   " ends an operation that it never began");
+                                   " completes an operation that it never invoked");
     }
     if (history_.operations.size() >= operations_max)
-      return fault(event.line, "more than " + std::to_string(operations_max) + " operations");
+      return fault(event.line,
+                   "the history has more than " + std::to_string(operations_max) + " operations");
     begin_unseen(event, client);
   }
   RecordedOperation& operation = history_.operations[static_cast<std::size_t>(who.pending)];
@@ -234,7 +236,7 @@ Status Recorder::read_map(EdnReader& reader) {
   }
   const bool named = event.process.starts_with(':') || event.process.starts_with('"');
   if (!named && !whole_number(event.process))
-    return fault(event.line, "expected a :process with a whole number");
+    return fault(event.line, "expected an integer :process");
   if (event.type.empty())
     return fault(event.line, "this operation has no :type; expected :invoke, :ok, :fail or :info");
   return add(event);
@@ -344,9 +346,9 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
   history.where = std::move(where);
   const std::string neighbour = neighbour_of_history(history.text);
   if (!neighbour.empty()) {
-    return history.fault(1, "these are the " + neighbour +
-                                " of a test; expected its history, which is history.edn, "
-                                "history.txt or jepsen.log beside it");
+    return history.fault(1, "this file holds a test's " + neighbour +
+                                ", not its history; use history.edn, history.txt or jepsen.log "
+                                "from the same directory");
   }
   std::optional<Beginning> begins = beginning_of(history.text);
   if (!begins) {
@@ -384,10 +386,9 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
   if (!read) return Error{read.error()};
   if (history.operations.empty()) return history.fault(1, "there is no operation in this file");
   if (const RecordedOperation* bare = first_lacking_values(history)) {
-    return history.fault(
-        bare->line,
-        "this :" + history.function_of(*bare) +
-            " has no value, nor has any other operation; expected a key or a column named value");
+    return history.fault(bare->line, "this :" + history.function_of(*bare) +
+                                         " has no value, and neither does any other operation; "
+                                         "expected a :value key or a column named value");
   }
   const auto unseen = [](const RecordedOperation& one) { return one.begins_unseen; };
   if (std::any_of(history.operations.begin(), history.operations.end(), unseen)) {

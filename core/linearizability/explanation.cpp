@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/names.h"
+#include "core/history/history_phrases.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
 
@@ -24,7 +25,7 @@ class Explainer {
   }
 
   std::vector<std::int64_t> possible_values() const;
-  std::vector<std::string> explain() const;
+  std::vector<Phrase> explain() const;
 
  private:
   const HistoryOperation& operation(std::int32_t i) const {
@@ -37,9 +38,8 @@ class Explainer {
     return happened(one) && one.completed < other.invoked;
   }
   std::string value(std::int64_t number) const { return value_name(history_, number); }
-  std::string place(std::int32_t i) const {
-    return (history_.of_run ? "operation " : "line ") + std::to_string(operation(i).line);
-  }
+  Phrase named(std::int32_t i) const { return named_by_line(history_, i); }
+  Phrase client(std::int32_t number) const { return client_phrase(client_name(history_, number)); }
   bool writes(const HistoryOperation& one, std::int64_t what) const {
     return (one.verb == Verb::write || one.verb == Verb::cas) && one.argument == what &&
            !(happened(one) && one.verb == Verb::cas && one.result == 0);
@@ -48,12 +48,12 @@ class Explainer {
     return std::any_of(members_.begin(), members_.end(),
                        [&](std::int32_t i) { return operation(i).verb == Verb::append; });
   }
-  std::string why_not(std::int64_t wanted) const;
-  std::string why_no_such_text(const std::string& wanted) const;
-  std::string why_no_lock() const;
-  std::string why_no_element() const;
-  std::string why_not_dequeued() const;
-  std::string why_not_at_once() const;
+  Phrase why_not(std::int64_t wanted) const;
+  Phrase why_no_such_text(const std::string& wanted) const;
+  Phrase why_no_lock() const;
+  Phrase why_no_element() const;
+  Phrase why_not_dequeued() const;
+  Phrase why_not_at_once() const;
 
   const History& history_;
   const PartRuling& part_;
@@ -116,7 +116,7 @@ std::vector<std::int64_t> Explainer::possible_values() const {
 }
 
 // Why a register did not hold the value: nobody wrote it, or somebody replaced it.
-std::string Explainer::why_not(std::int64_t wanted) const {
+Phrase Explainer::why_not(std::int64_t wanted) const {
   const HistoryOperation& asked = misfit();
   std::vector<std::int32_t> writers;
   std::int32_t failed = -1;
@@ -135,15 +135,15 @@ std::string Explainer::why_not(std::int64_t wanted) const {
   const bool was_first = wanted == history_.initial_of(part_.key);
   const std::string what = value(wanted);
   if (writers.empty() && !was_first) {
-    if (failed >= 0) {
-      return what + " was written by an operation that said it failed: " +
-             named_by_line(history_, failed) + ".";
+    if (failed >= 0)
+      return phrase("{} was written by an operation that failed: {}.", {what, named(failed)});
+    if (later >= 0) {
+      return phrase("{} was not written until after this operation completed: {}.",
+                    {what, named(later)});
     }
-    if (later >= 0)
-      return what + " was written only later: " + named_by_line(history_, later) + ".";
     if (is_appended_to() && static_cast<std::size_t>(wanted) < history_.texts.size())
       return why_no_such_text(history_.texts[static_cast<std::size_t>(wanted)]);
-    return "Nobody ever wrote " + what + ".";
+    return phrase("No operation wrote {}.", {what});
   }
   // The write of another value that began when all writes of this one were over.
   std::int64_t over = INT64_MIN;
@@ -158,24 +158,24 @@ std::string Explainer::why_not(std::int64_t wanted) const {
     if (one.verb == Verb::write && one.argument != wanted) replaced_by = i;
     if (one.verb == Verb::read && one.result != wanted && one.result != unsaid) seen_by = i;
   }
-  const std::string since = writers.empty()
-                                ? what + " was there at first. "
-                                : what + " was written in " + place(writers.back()) + ". ";
+  if (replaced_by < 0 && seen_by < 0) return {};
+  const Phrase origin =
+      writers.empty() ? phrase("{} was the initial value.", {what})
+      : history_.of_run
+          ? phrase("{} was written by operation {}.", {what, operation(writers.back()).line})
+          : phrase("{} was written on line {}.", {what, operation(writers.back()).line});
   if (replaced_by >= 0) {
-    return since + "After that came another write, which was over before this began: " +
-           named_by_line(history_, replaced_by) + ".";
+    return origin + " " +
+           phrase("A later write overwrote it before this operation was invoked: {}.",
+                  {named(replaced_by)});
   }
-  if (seen_by >= 0) {
-    return since +
-           "After that it had been replaced, as another read shows that was over before "
-           "this began: " +
-           named_by_line(history_, seen_by) + ".";
-  }
-  return {};
+  return origin + " " +
+         phrase("A later read returned a different value before this operation was invoked: {}.",
+                {named(seen_by)});
 }
 
 // What a text held that is appended to, by the order of all that was over before.
-std::string Explainer::why_no_such_text(const std::string& wanted) const {
+Phrase Explainer::why_no_such_text(const std::string& wanted) const {
   std::size_t over = 0;
   for (std::size_t i = 0; i < part_.order.size(); ++i) {
     if (precedes(operation(part_.order[i]), misfit())) over = i + 1;
@@ -192,19 +192,22 @@ std::string Explainer::why_no_such_text(const std::string& wanted) const {
     missing = is_missing ? part_.order[i] : one.verb == Verb::append ? missing : -1;
   }
   if (missing >= 0)
-    return "What was there before is missing: " + named_by_line(history_, missing) + ".";
+    return phrase("The value lacks the text of a write that had already completed: {}.",
+                  {named(missing)});
   constexpr std::size_t shown_max = 60;
   std::size_t from = held.size() > shown_max ? held.size() - shown_max : 0;
   while (from < held.size() && (static_cast<unsigned char>(held[from]) & 0xc0) == 0x80) ++from;
-  return "By the order of all others it held \"" + std::string(from > 0 ? "… " : "") +
-         held.substr(from) + "\".";
+  const std::string shown = (from > 0 ? "\"… " : "\"") + held.substr(from) + "\"";
+  return phrase("In the linearization of the other operations, the value at this point is {}.",
+                {shown});
 }
 
-std::string Explainer::why_no_lock() const {
+Phrase Explainer::why_no_lock() const {
   const HistoryOperation& asked = misfit();
-  if (history_.ownerless) return asked.verb == Verb::release ? "Nobody held the lock." : "";
+  if (history_.ownerless)
+    return asked.verb == Verb::release ? phrase("The lock was not held.") : Phrase();
   if (asked.verb == Verb::release)
-    return "The lock was not held by " + client_name(history_, asked.client) + ".";
+    return phrase("The lock was not held by {}.", {client(asked.client)});
   for (auto at = members_.rbegin(); at != members_.rend(); ++at) {
     const HistoryOperation& taken = operation(*at);
     if (taken.verb != Verb::acquire || *at == misfit_ || !precedes(taken, asked)) continue;
@@ -215,14 +218,14 @@ std::string Explainer::why_no_lock() const {
              one.invoked <= asked.completed;
     });
     if (!given_back) {
-      return client_name(history_, taken.client) + " held the lock since " + place(*at) +
-             " and had not begun to release it.";
+      return phrase("The lock was still held by {}, which had acquired it and not released it: {}.",
+                    {client(taken.client), named(*at)});
     }
   }
   return {};
 }
 
-std::string Explainer::why_no_element() const {
+Phrase Explainer::why_no_element() const {
   const HistoryOperation& asked = misfit();
   const Verb needed = asked.result != 0 ? Verb::add : Verb::remove;
   std::int32_t failed = -1;
@@ -233,13 +236,17 @@ std::string Explainer::why_no_element() const {
     failed = i;
   }
   const std::string element = value(asked.argument);
-  if (failed >= 0)
-    return "That it did said an operation that failed: " + named_by_line(history_, failed) + ".";
-  return asked.result != 0 ? "Nobody had added " + element + "."
-                           : element + " had been added, and nobody had removed it.";
+  if (failed >= 0) {
+    return asked.result != 0
+               ? phrase("The attempt to add {} had failed: {}.", {element, named(failed)})
+               : phrase("The attempt to remove {} had failed: {}.", {element, named(failed)});
+  }
+  return asked.result != 0
+             ? phrase("No operation had added {}.", {element})
+             : phrase("{} had been added, and no operation had removed it.", {element});
 }
 
-std::string Explainer::why_not_dequeued() const {
+Phrase Explainer::why_not_dequeued() const {
   const HistoryOperation& asked = misfit();
   std::int32_t put = -1;
   std::int32_t taken = -1;
@@ -261,18 +268,18 @@ std::string Explainer::why_not_dequeued() const {
         return two.verb == Verb::dequeue && two.outcome != Outcome::failed &&
                (!happened(two) || two.result == one.argument);
       });
-      if (!gone)
-        return "The queue was not empty: nobody had taken " + named_by_line(history_, i) + ".";
+      if (!gone) {
+        return phrase("The queue was not empty, because {} was enqueued and never dequeued: {}.",
+                      {value(one.argument), named(i)});
+      }
     }
     return {};
   }
   const std::string what = value(asked.result);
-  if (put < 0) return "Nobody had put " + what + " into the queue.";
+  if (put < 0) return phrase("No operation had enqueued {}.", {what});
   if (operation(put).outcome == Outcome::failed)
-    return what +
-           " was put there by an operation that said it failed: " + named_by_line(history_, put) +
-           ".";
-  if (taken >= 0) return what + " had been taken before: " + named_by_line(history_, taken) + ".";
+    return phrase("{} was enqueued by an operation that failed: {}.", {what, named(put)});
+  if (taken >= 0) return phrase("{} had already been dequeued: {}.", {what, named(taken)});
   for (const std::int32_t i : members_) {
     const HistoryOperation& one = operation(i);
     if (one.verb != Verb::enqueue || !precedes(one, operation(put))) continue;
@@ -284,12 +291,13 @@ std::string Explainer::why_not_dequeued() const {
     if (!gone) before = i;
   }
   if (before < 0) return {};
-  return value(operation(before).argument) +
-         " stood before it and had not been taken: " + named_by_line(history_, before) + ".";
+  return phrase(
+      "This violates FIFO order, because {} was enqueued earlier and was still queued: {}.",
+      {value(operation(before).argument), named(before)});
 }
 
 // Of a transaction on several registers.
-std::string Explainer::why_not_at_once() const {
+Phrase Explainer::why_not_at_once() const {
   const auto steps_of = [&](const HistoryOperation& one) -> const std::vector<RegisterStep>& {
     return history_.transactions[static_cast<std::size_t>(one.argument)];
   };
@@ -304,17 +312,18 @@ std::string Explainer::why_not_at_once() const {
              });
     });
     if (!written) {
-      return "Nobody ever wrote " + value(read.value) + " to " +
-             history_.keys[static_cast<std::size_t>(read.key)] + ".";
+      return phrase("No operation wrote {} to {}.",
+                    {value(read.value), history_.keys[static_cast<std::size_t>(read.key)]});
     }
   }
-  return "By all answers until then, the registers never held all that at once.";
+  return phrase(
+      "Given the history so far, the registers could not have held all these values at once.");
 }
 
-std::vector<std::string> Explainer::explain() const {
-  std::vector<std::string> sentences;
+std::vector<Phrase> Explainer::explain() const {
+  std::vector<Phrase> sentences;
   const HistoryOperation& asked = misfit();
-  const auto add = [&](std::string sentence) {
+  const auto add = [&](Phrase sentence) {
     if (!sentence.empty()) sentences.push_back(std::move(sentence));
   };
   if (history_.object == ObjectKind::lock) add(why_no_lock());
@@ -325,15 +334,7 @@ std::vector<std::string> Explainer::explain() const {
   const bool refused = asked.verb == Verb::cas && asked.result == 0;
   if (asked.verb == Verb::read) add(why_not(asked.result));
   if (asked.verb == Verb::cas && !refused) add(why_not(asked.expected));
-  const std::vector<std::int64_t> possible = possible_values();
-  if (possible.empty()) return sentences;
-  std::vector<std::string> names;
-  names.reserve(possible.size());
-  for (const std::int64_t one : possible) names.push_back(value(one));
-  std::string text = names.front();
-  for (std::size_t i = 1; i < names.size(); ++i)
-    text += (i + 1 == names.size() ? " or " : ", ") + names[i];
-  add("By all answers until then it could only have held " + text + ".");
+  add(possible_values_sentence(history_, part_, misfit_));
   return sentences;
 }
 
@@ -368,25 +369,26 @@ std::string first_values_that_fit(const History& history, const JudgeLimits& lim
 
 }  // namespace
 
-std::string named_by_line(const History& history, std::int32_t i) {
+Phrase named_by_line(const History& history, std::int32_t i) {
   const HistoryOperation& operation = history.operations[static_cast<std::size_t>(i)];
-  std::string text = (history.of_run ? "operation " : "line ") + std::to_string(operation.line) +
-                     ", " + client_name(history, operation.client) + ": " +
-                     describe(history, operation);
-  // A text may hold anything, also what a terminal takes for a command.
-  for (char& c : text) {
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = ' ';
-  }
-  return text;
+  const std::string client = client_name(history, operation.client);
+  const std::string text = describe(history, operation);
+  if (!history.of_run) return operation_on_line(operation.line, client, text);
+  return phrase("operation {}, {}: {}", {operation.line, client, supplied(text)});
 }
 
-std::vector<std::int64_t> possible_values(const History& history, const PartRuling& part,
-                                          std::int32_t operation) {
-  return Explainer(history, part, operation).possible_values();
+Phrase possible_values_sentence(const History& history, const PartRuling& part,
+                                std::int32_t operation) {
+  std::vector<std::string> names;
+  for (const std::int64_t value : Explainer(history, part, operation).possible_values())
+    names.push_back(value_name(history, value));
+  if (names.empty()) return {};
+  return names.size() == 1
+             ? phrase("Given the history so far, the only possible value was {}.", {names.front()})
+             : phrase("Given the history so far, the possible values were {}.", {listed(names)});
 }
 
-std::vector<std::string> explain(const History& history, const PartRuling& part,
-                                 std::int32_t misfit) {
+std::vector<Phrase> explain(const History& history, const PartRuling& part, std::int32_t misfit) {
   return Explainer(history, part, misfit).explain();
 }
 

@@ -6,23 +6,22 @@
 #include <string>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/linearizability/linearizability.h"
 
 namespace netsplit::check {
 
-// "line 7, process 2: read 3"; of a run "operation 7, alice: read 3". Control characters are
-// blanks.
-std::string named_by_line(const History& history, std::int32_t i);
+// "line 7, process 2: read 3"; of a run "operation 7, alice: read 3".
+Phrase named_by_line(const History& history, std::int32_t i);
 
-// What the object could have answered at that moment, by everything that was answered before: of a
-// read, a compare-and-set and a transaction's only read the values of the register. Empty when the
-// operation is none of these, or when there is too much to try.
-std::vector<std::int64_t> possible_values(const History& history, const PartRuling& part,
-                                          std::int32_t operation);
+// A sentence that lists the values which a read or a compare-and-set could have found in the
+// register, given the history up to its completion. Empty for any other operation, and when there
+// are too many values to try.
+Phrase possible_values_sentence(const History& history, const PartRuling& part,
+                                std::int32_t operation);
 
 // Requires: the operation is one of the part's misfits.
-std::vector<std::string> explain(const History& history, const PartRuling& part,
-                                 std::int32_t misfit);
+std::vector<Phrase> explain(const History& history, const PartRuling& part, std::int32_t misfit);
 
 // A first value with which the whole history would be linearizable, as the file would write it;
 // empty when there is none, or when it is known to be another one.

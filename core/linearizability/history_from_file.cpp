@@ -121,9 +121,8 @@ Status Interpreter::choose_object() {
       const Result<Datum> value = recorded_.value(operation.asked, operation.line);
       const std::string foreign = value.ok() ? foreign_to_transactions(value.value()) : "";
       if (!foreign.empty()) {
-        return recorded_.fault(operation.line, "\"" + foreign +
-                                                   "\" is nothing that a transaction does; "
-                                                   "expected r, w or append");
+        return recorded_.fault(operation.line, "unknown micro-operation \"" + foreign +
+                                                   "\" in a transaction; expected r, w or append");
       }
       if (!value.ok() || !is_transaction(unwrapped_transaction(value.value())) || meaning_.object)
         return Error{verb.error()};
@@ -165,7 +164,7 @@ Result<Interpreter::Asked> Interpreter::asked(const RecordedOperation& operation
   const bool is_list = made.value.kind == Datum::Kind::list;
   if (!is_list || items.size() < 2 || items.size() > 3) {
     return recorded_.fault(operation.line,
-                           "an operation on a store needs a :key, this one has none");
+                           "this operation has no :key, which the key-value model requires");
   }
   made.key = key_number(items[0]);
   if (items.size() == 3) {
@@ -245,7 +244,8 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
   for (const Datum& part : transaction.items) {
     const std::string& function = part.items[0].text;
     if (function == "append")
-      return recorded_.fault(operation.line, "\"append\" is nothing that registers can do");
+      return recorded_.fault(operation.line,
+                             "a multi-register does not support the operation \"append\"");
     RegisterStep step;
     step.writes = function.starts_with('w');
     step.key = key_number(part.items[1]);
@@ -355,7 +355,7 @@ Status Interpreter::set_initial() {
       is_register(history_.object) || history_.object == ObjectKind::registers;
   if (!has_first_value) {
     return Error{"--initial: a " + name_of_object(history_.object) +
-                 " is empty at first; expected a history of registers"};
+                 " has no initial value; expected a history of registers"};
   }
   if (!by_key) {
     const Result<std::int64_t> first = value(given, 1);

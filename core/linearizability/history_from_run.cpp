@@ -52,7 +52,7 @@ Result<History> history_of_run(const std::vector<OperationRecord>& records,
     }
     if (!found) {
       return Error{"the run's operation \"" + std::string(record.operation.name) +
-                   "\" belongs to no object that can be judged; " + expected_names("", known)};
+                   "\" is not supported by any model; " + expected_names("", known)};
     }
     made.client = record.client.value;
     made.key = record.operation.key;

@@ -25,9 +25,8 @@ Verdict judge_clients(ObjectKind object, const std::vector<OperationRecord>& rec
   if (judgement.ruling == Ruling::linearizable) return holds();
   if (judgement.ruling == Ruling::unknown) {
     Verdict verdict = undecided(
-        "Too many operations overlap: the search for an order was given up "
-        "after " +
-        std::to_string(judgement.configurations) + " tries.");
+        "Too many operations are concurrent: the search for a linearization stopped after " +
+        std::to_string(judgement.configurations) + " configurations.");
     return verdict;
   }
   std::vector<std::int32_t> misfits;

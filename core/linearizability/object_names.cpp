@@ -72,8 +72,8 @@ const HistoryOperation* first_foreign(const History& history) {
 }
 
 std::string foreign_sentence(const History& history, const HistoryOperation& operation) {
-  return "\"" + std::string(enumerator_name_of(operation.verb)) + "\" is nothing that a " +
-         object_in_words(history) + " can do";
+  return "a " + object_in_words(history) + " does not support the operation \"" +
+         std::string(enumerator_name_of(operation.verb)) + "\"";
 }
 
 }  // namespace netsplit::check

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/history/history_phrases.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
@@ -130,8 +131,8 @@ void mark_misfits(HistoryView& view) {
 }
 
 // What the operation could have been answered, in sentences.
-std::string object_answer(const History& history, const std::vector<std::int32_t>& misfits,
-                          std::int32_t number) {
+Phrase object_answer(const History& history, const std::vector<std::int32_t>& misfits,
+                     std::int32_t number) {
   const HistoryOperation& asked = history.operations[static_cast<std::size_t>(number)];
   PartRuling part;
   part.key = part_of(history, asked);
@@ -140,28 +141,23 @@ std::string object_answer(const History& history, const std::vector<std::int32_t
     if (known && part_of(history, history.operations[static_cast<std::size_t>(i)]) == part.key)
       part.misfits.push_back(i);
   }
-  std::string text = check::named_by_line(history, number) + ".";
+  Phrase text = check::named_by_line(history, number) + ".";
   if (std::find(part.misfits.begin(), part.misfits.end(), number) != part.misfits.end()) {
-    for (const std::string& sentence : check::explain(history, part, number))
-      text += " " + sentence;
+    for (const Phrase& sentence : check::explain(history, part, number)) text += " " + sentence;
     return text;
   }
   if (asked.outcome != Outcome::ok) return text;
-  std::vector<std::string> names;
-  for (const std::int64_t value : check::possible_values(history, part, number))
-    names.push_back(check::value_name(history, value));
-  if (!names.empty())
-    text += " By all answers until then it could have found: " + listed(names) + ".";
-  return text;
+  const Phrase values = check::possible_values_sentence(history, part, number);
+  return values.empty() ? text : text + " " + values;
 }
 
-std::string recorded_answer(const JudgedHistory& judged, std::size_t number) {
+Phrase recorded_answer(const JudgedHistory& judged, std::size_t number) {
   const check::RecordedOperation& asked = judged.recorded.operations[number];
-  std::string text = check::named(judged.recorded, asked) + ".";
+  Phrase text = check::named(judged.recorded, asked) + ".";
   for (const check::HistoryFinding& finding : judged.findings) {
     if (!shows(finding, asked.line)) continue;
     text += "\n" + finding.name + ": " + finding.sentence;
-    for (const std::string& step : finding.steps) text += "\n  " + step;
+    for (const Phrase& step : finding.steps) text += "\n  " + step;
   }
   return text;
 }
@@ -195,7 +191,7 @@ Result<HistoryView> whole_view(HistoryRequest request) {
   HistoryView view;
   view.model = judged.value().model;
   view.ruling = judged.value().ruling;
-  view.text = judged_text(judged.value(), false);
+  view.text = judged_phrase(judged.value());
   view.first_value = judged.value().first_value;
   view.faults = check::fault_bands(judged.value().faults);
   if (judged.value().history)
@@ -210,7 +206,10 @@ Json json_of(const HistoryView& view) {
   Json json = Json::object();
   json["model"] = view.model;
   json["ruling"] = enumerator_name_of(view.ruling);
-  json["text"] = safe(view.text);
+  // An encoded phrase contains byte counts, so invalid UTF-8 must be replaced before encoding.
+  const Phrase text = check::with_filtered_texts(view.text, safe);
+  json["text"] = text.english();
+  json["phrase"] = encode_phrase(text);
   json["lanes"] = view.lanes;
   json["parts"] = view.parts;
   json["first"] = view.first;
@@ -264,7 +263,7 @@ std::string run_history_job(std::string_view request) {
   const Json asked = Json::parse(request.substr(0, end), nullptr, false);
   Json answer = Json::object();
   if (!asked.is_object()) {
-    answer["error"] = "this is no request for a history";
+    answer["error"] = "malformed history request";
     return answer.dump();
   }
   const auto text = [&](const char* key) {
@@ -299,9 +298,10 @@ std::string run_history_job(std::string_view request) {
 }
 
 Result<HistoryView> parse_history_view(std::string_view answer) {
-  if (answer.size() > answer_bytes_max) return Error{"the answer is too long"};
+  if (answer.size() > answer_bytes_max)
+    return Error{"the result of the history check is too large"};
   const Json json = Json::parse(answer, nullptr, false);
-  const Error broken{"this is no answer about a history"};
+  const Error broken{"malformed result of a history check"};
   if (!json.is_object()) return broken;
   if (json.contains("error") && json["error"].is_string())
     return Error{json["error"].get<std::string>()};
@@ -320,11 +320,13 @@ Result<HistoryView> parse_history_view(std::string_view answer) {
     return made;
   };
   HistoryView view;
-  if (!from.contains("model") || !from["model"].is_string() || !from.contains("text") ||
-      !from["text"].is_string())
+  if (!from.contains("model") || !from["model"].is_string() || !from.contains("phrase") ||
+      !from["phrase"].is_string())
     return broken;
   view.model = from["model"].get<std::string>();
-  view.text = from["text"].get<std::string>();
+  Result<Phrase> text = decode_phrase(from["phrase"].get<std::string>());
+  if (!text) return broken;
+  view.text = std::move(text).value();
   const auto names = enumerator_names<check::Ruling>();
   const auto ruling =
       std::find(names.begin(), names.end(),

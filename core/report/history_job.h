@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/history/fault_bands.h"
 #include "core/report/judged_history.h"
@@ -42,7 +43,7 @@ struct HistoryBar {
 struct HistoryView {
   std::string model;
   check::Ruling ruling{};
-  std::string text;  // the verdict and its reasons, in sentences
+  Phrase text;  // the verdict and its reasons, in sentences
   std::vector<std::string> lanes;
   std::vector<std::string> parts;  // "key :x"; one for a history that does not fall apart
   std::vector<HistoryBar> bars;    // by their beginnings; at most bars_max, around the first misfit

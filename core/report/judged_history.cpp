@@ -32,7 +32,7 @@ bool is_in(const std::vector<std::string>& names, const std::string& name) {
 Result<std::string> unpacked(std::string bytes, const std::string& source) {
   if (!bytes.starts_with("\x1f\x8b")) return bytes;
   z_stream stream{};
-  if (inflateInit2(&stream, 15 + 16) != Z_OK) return Error{source + ": cannot be unpacked"};
+  if (inflateInit2(&stream, 15 + 16) != Z_OK) return Error{source + ": cannot be decompressed"};
   stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
   stream.avail_in = static_cast<uInt>(bytes.size());
   std::string text;
@@ -48,9 +48,8 @@ Result<std::string> unpacked(std::string bytes, const std::string& source) {
   }
   inflateEnd(&stream);
   if (text.size() > unpacked_bytes_max)
-    return Error{source + ": this holds more than 256 MiB; expected a smaller history"};
-  if (status != Z_STREAM_END)
-    return Error{source + ": this is packed with gzip and damaged; expected the whole file"};
+    return Error{source + ": the decompressed history exceeds the limit of 256 MiB"};
+  if (status != Z_STREAM_END) return Error{source + ": the gzip file is truncated or corrupt"};
   return text;
 }
 
@@ -66,7 +65,7 @@ Status check_consistency(const std::string& consistency, bool transactions, bool
   if (delays) known = {"linearizable"};
   if (is_in(known, consistency)) return Done{};
   if (known.empty())
-    return Error{"--consistency is for transactions, sets and counters; this history has none"};
+    return Error{"--consistency applies only to histories of transactions, sets and counters"};
   return Error{"--consistency " + consistency + ": " + expected_names(consistency, known)};
 }
 
@@ -106,8 +105,6 @@ Result<check::TransactionHistory> transactions_after(const std::string& initial,
   extended.operations.insert(extended.operations.begin(), first);
   return check::transactions_of(extended);
 }
-
-constexpr const char* no_success = "no operation succeeded";
 
 template <class Operations>
 bool nothing_succeeded(const Operations& operations) {
@@ -174,7 +171,7 @@ JudgedHistory judge_object(check::History history, const std::string& source,
   left.bytes_max -= static_cast<std::int64_t>(history.operations.size() *
                                               (sizeof(check::HistoryOperation) + sizeof(int)));
   judged.judgement = check::judge(history, left);
-  if (nothing_succeeded(history.operations)) judged.untested = no_success;
+  if (nothing_succeeded(history.operations)) judged.untested = phrase("no operation succeeded");
   if (!judged.untested.empty()) judged.judgement.ruling = Ruling::unknown;
   judged.ruling = judged.judgement.ruling;
   if (judged.ruling == Ruling::not_linearizable)
@@ -213,7 +210,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
   if (!level) return Error{level.error()};
   if (file.workload != Workload::object) {
     if (question.initial.empty() || file.workload == Workload::list_append) return file;
-    return Error{"--initial is for registers and lists; this is a history of " +
+    return Error{"--initial applies only to registers and lists; this history's model is " +
                  check::name_of_workload(file.workload)};
   }
   check::FileMeaning meaning;
@@ -258,7 +255,8 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
                           ? judge_levels(judged, file.recorded, question.initial)
                           : judge_by_findings(judged, file.recorded, file.workload);
   if (!done) return Error{done.error()};
-  if (nothing_succeeded(file.recorded.operations)) judged.untested = no_success;
+  if (nothing_succeeded(file.recorded.operations))
+    judged.untested = phrase("no operation succeeded");
   if (!judged.untested.empty()) judged.ruling = Ruling::unknown;
   judged.faults = file.recorded.faults;
   judged.recorded = std::move(file.recorded);

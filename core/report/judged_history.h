@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/history/finding.h"
 #include "core/history/history_reader.h"
@@ -30,7 +31,7 @@ struct JudgedHistory {
   std::string model;
   std::size_t operations = 0;
   check::Ruling ruling{};
-  std::string untested;  // why the history shows nothing; the ruling is then unknown
+  Phrase untested;  // why the history shows nothing; the ruling is then unknown
   // Things that the test broke meanwhile.
   std::vector<check::RecordedFault> faults;
   // Of an object that clients share.
@@ -41,7 +42,7 @@ struct JudgedHistory {
   check::RecordedHistory recorded;
   std::vector<check::HistoryFinding> findings;
   std::vector<check::HistoryFinding> delays;  // that the asked level allows
-  std::vector<std::string> notes;
+  std::vector<Phrase> notes;
   std::string consistency;            // the level that decided
   std::vector<std::string> excluded;  // isolation levels
 };
@@ -74,6 +75,8 @@ JudgedHistory judge_object(check::History history, const std::string& source,
 
 // In sentences. `with_order`: also the order that was found, and what the search took.
 std::string judged_text(const JudgedHistory& judged, bool with_order);
+// The same report for the window, without the name of the file.
+Phrase judged_phrase(const JudgedHistory& judged);
 // As one JSON document.
 std::string judged_json(const JudgedHistory& judged);
 

@@ -1,10 +1,11 @@
 // What was found about a history, in sentences and as JSON.
 #include <algorithm>
-#include <array>
 #include <map>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/base/names.h"
+#include "core/history/history_phrases.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
@@ -24,82 +25,96 @@ constexpr std::size_t lines_max = 20;
 constexpr std::size_t explained_max = 3;  // parts whose first misfit is explained
 
 // What stands in a text may come from a file; a terminal must not take it for a command.
-std::string harmless(std::string text) {
+std::string harmless(const std::string& given) {
+  std::string text = given;
   for (char& c : text) {
     if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = ' ';
   }
   return text;
 }
 
-std::string part_in_words(const check::History& history, const PartRuling& part) {
+// Collects the lines of a report, and replaces their control characters with spaces.
+class HistoryReportLines {
+ public:
+  void line(const Phrase& text, std::size_t indent = 0) {
+    text_ += std::string(indent, ' ');
+    text_ += check::with_filtered_texts(text, harmless);
+    text_ += "\n";
+  }
+  // A line that follows an empty line.
+  void paragraph(const Phrase& text) {
+    text_ += "\n";
+    line(text);
+  }
+  Phrase take() { return std::move(text_); }
+
+ private:
+  Phrase text_;
+};
+
+// " for key :x"; empty if the history has only one part.
+Phrase part_suffix(const check::History& history, const PartRuling& part) {
   if (history.object == ObjectKind::set)
-    return "element " + harmless(check::value_name(history, part.key));
+    return " " + phrase("for element {}", {check::value_name(history, part.key)});
   const auto key = static_cast<std::size_t>(part.key);
   if (check::has_keys(history) && key < history.keys.size())
-    return "key " + harmless(history.keys[key]);
-  return "the history";
+    return " " + phrase("for key {}", {history.keys[key]});
+  return {};
 }
 
-std::string order_text(const check::History& history, const PartRuling& part,
-                       const std::string& about) {
-  std::string text = "\nAn order of " + (part.misfits.empty() ? about : "all others of " + about) +
-                     " (" + counted(part.order.size(), "operation", "operations") + "):\n";
+// Only the command line prints this.
+void add_linearization(HistoryReportLines& report, const check::History& history,
+                       const PartRuling& part) {
+  report.paragraph((part.stopped_at >= 0 ? "Partial linearization" : "Linearization") +
+                   std::string(part.misfits.empty() ? "" : " of the remaining operations") +
+                   part_suffix(history, part) + " (" +
+                   counted(part.order.size(), "operation", "operations") + "):");
   const std::size_t from = part.order.size() > lines_max ? part.order.size() - lines_max : 0;
-  if (from > 0) text += "  … (" + std::to_string(from) + " before)\n";
+  if (from > 0) report.line("… (" + std::to_string(from) + " earlier)", 2);
   for (std::size_t i = from; i < part.order.size(); ++i) {
-    std::string number = std::to_string(i + 1);
-    number.insert(0, number.size() < 6 ? 6 - number.size() : 0, ' ');
-    text += number + "  " + check::named_by_line(history, part.order[i]) + "\n";
+    const std::string number = std::to_string(i + 1);
+    report.line(number + "  " + check::named_by_line(history, part.order[i]),
+                number.size() < 6 ? 6 - number.size() : 0);
   }
-  return text;
 }
 
-std::string part_text(const check::History& history, const PartRuling& part, bool explained,
-                      bool with_order) {
-  std::string text;
-  const std::string about = part_in_words(history, part);
+void add_part_details(HistoryReportLines& report, const check::History& history,
+                      const PartRuling& part, bool explained) {
+  const Phrase suffix = part_suffix(history, part);
   if (!part.misfits.empty()) {
-    text += "\nOf " + about + " no order explains:\n";
+    report.paragraph(plural(part.misfits.size(), "{} non-linearizable operation",
+                            "{} non-linearizable operations") +
+                     suffix + ":");
     for (std::size_t i = 0; i < std::min(part.misfits.size(), lines_max); ++i) {
-      text += "  " + check::named_by_line(history, part.misfits[i]) + "\n";
+      report.line(check::named_by_line(history, part.misfits[i]), 2);
       if (i > 0 || !explained) continue;
-      for (const std::string& sentence : check::explain(history, part, part.misfits[i]))
-        text += "    " + harmless(sentence) + "\n";
+      for (const Phrase& sentence : check::explain(history, part, part.misfits[i]))
+        report.line(sentence, 4);
     }
     if (part.misfits.size() > lines_max)
-      text += "  and " + std::to_string(part.misfits.size() - lines_max) + " more\n";
+      report.line(phrase("and {} more", {part.misfits.size() - lines_max}), 2);
   }
   if (part.stopped_at >= 0) {
-    text += "\nOf " + about + " it is not known what follows the first " +
-            counted(part.order.size(), "operation", "operations") +
-            ": a limit stopped the search before the answer of\n  " +
-            check::named_by_line(history, part.stopped_at) + "\n";
+    report.paragraph(phrase("The search{} linearized {} and then reached its limit at:",
+                            {suffix, plural(part.order.size(), "{} operation", "{} operations")}));
+    report.line(check::named_by_line(history, part.stopped_at), 2);
   }
-  if (with_order) text += order_text(history, part, about);
-  return text;
 }
 
-std::string object_text(const JudgedHistory& judged, bool with_order) {
+void add_object_details(HistoryReportLines& report, const JudgedHistory& judged, bool with_order) {
   const check::History& history = *judged.history;
-  std::map<Ruling, std::size_t> parts;
-  for (const PartRuling& part : judged.judgement.parts) ++parts[part.ruling];
-  constexpr std::array<const char*, 3> words{
-      "Linearizable", "Not linearizable",
-      "Unknown: --states or --memory stopped the search before there was an answer"};
-  std::string text = words[static_cast<std::size_t>(judged.ruling)];
   if (judged.judgement.parts.size() > 1) {
-    text += history.object == ObjectKind::set ? " (elements: " : " (keys: ";
-    text += std::to_string(parts[Ruling::linearizable]) + " linearizable, " +
-            std::to_string(parts[Ruling::not_linearizable]) + " not, " +
-            std::to_string(parts[Ruling::unknown]) + " unknown)";
+    std::map<Ruling, std::size_t> parts;
+    for (const PartRuling& part : judged.judgement.parts) ++parts[part.ruling];
+    report.line(phrase(
+        "{}: {} linearizable, {} not linearizable, {} unknown.",
+        {history.object == ObjectKind::set ? phrase("Elements") : phrase("Keys"),
+         parts[Ruling::linearizable], parts[Ruling::not_linearizable], parts[Ruling::unknown]}));
   }
-  text += ".";
   if (with_order) {
-    text += " " +
-            counted(judged.judgement.configurations, "configuration was", "configurations were") +
-            " tried.";
+    report.line("The search explored " +
+                counted(judged.judgement.configurations, "configuration", "configurations") + ".");
   }
-  text += "\n";
   const auto looks = [](const check::HistoryOperation& operation) {
     using check::Verb;
     return operation.verb != Verb::write && operation.verb != Verb::append &&
@@ -107,51 +122,81 @@ std::string object_text(const JudgedHistory& judged, bool with_order) {
            operation.verb != Verb::enqueue;
   };
   if (std::none_of(history.operations.begin(), history.operations.end(), looks))
-    text += "No operation looks at the object, so any order would do.\n";
+    report.line(phrase("No operation reads the object, so the history is trivially linearizable."));
   std::size_t explained = 0;
-  for (const PartRuling& part : judged.judgement.parts)
-    text +=
-        part_text(history, part, !part.misfits.empty() && explained++ < explained_max, with_order);
+  for (const PartRuling& part : judged.judgement.parts) {
+    add_part_details(report, history, part, !part.misfits.empty() && explained++ < explained_max);
+    if (with_order) add_linearization(report, history, part);
+  }
   if (!judged.first_value.empty()) {
-    text += "\nIt would be linearizable if this had been there at first: --initial " +
-            shell_quoted(harmless(judged.first_value)) + "\n";
+    report.paragraph(
+        phrase("The history is linearizable with a different initial value: --initial {}",
+               {shell_quoted(harmless(judged.first_value))}));
   }
-  if (history.object == ObjectKind::queue && judged.ruling == Ruling::not_linearizable)
-    text += "\nA queue that promises no order is judged by --model total-queue.\n";
-  if (history.object == ObjectKind::lock && !history.ownerless &&
-      judged.ruling == Ruling::not_linearizable)
-    text += "\nA lock that any process may release, as in Knossos, is judged by --model mutex.\n";
-  return text;
+  if (judged.ruling != Ruling::not_linearizable) return;
+  if (history.object == ObjectKind::queue) {
+    report.paragraph(phrase(
+        "If the queue does not guarantee FIFO order, use netsplit judge --model total-queue."));
+  }
+  if (history.object == ObjectKind::lock && !history.ownerless) {
+    report.paragraph(phrase(
+        "If any process may release the lock, as in Knossos, use netsplit judge --model mutex."));
+  }
 }
 
-std::string finding_text(const check::HistoryFinding& finding) {
-  std::string text = "\n" + finding.name +
-                     (finding.count > 1 ? " (" + std::to_string(finding.count) + " times)" : "") +
-                     ": " + harmless(finding.sentence) + "\n";
-  for (const std::string& step : finding.steps) text += "  " + harmless(step) + "\n";
-  return text;
+void add_anomaly(HistoryReportLines& report, const check::HistoryFinding& finding) {
+  const Phrase cases =
+      finding.count > 1 ? " " + phrase("({} cases, one shown)", {finding.count}) : Phrase();
+  report.paragraph(finding.name + cases + ": " + finding.sentence);
+  for (const Phrase& step : finding.steps) report.line(step, 2);
 }
 
-std::string findings_text(const JudgedHistory& judged) {
-  std::string text;
-  const bool holds = judged.ruling == Ruling::linearizable;
-  if (!judged.excluded.empty() || judged.model == "list-append" || judged.model == "rw-register") {
-    text = (holds ? "Nothing speaks against " : "Not ") + judged.consistency + ".\n";
-    if (!judged.excluded.empty()) {
-      text += "Excluded: " + listed(check::weakest_levels(judged.excluded)) +
-              ", and all that is stronger.\n";
-    }
-  } else {
-    text = holds ? "Nothing is wrong.\n" : "Wrong.\n";
+void add_anomaly_details(HistoryReportLines& report, const JudgedHistory& judged) {
+  std::vector<std::string> names;
+  for (const check::HistoryFinding& finding : judged.findings) names.push_back(finding.name);
+  if (!names.empty()) report.line(phrase("Anomalies found: {}.", {listed(names)}));
+  if (!judged.excluded.empty()) {
+    report.line(phrase("Consistency models ruled out: {}, and every stronger model.",
+                       {listed(check::weakest_levels(judged.excluded))}));
   }
-  for (const std::string& note : judged.notes) text += harmless(note) + "\n";
-  for (const check::HistoryFinding& finding : judged.findings) text += finding_text(finding);
-  if (!judged.delays.empty()) {
-    text +=
-        "\nAllowed, unless a read must see at once what is there (--consistency linearizable):\n";
-    for (const check::HistoryFinding& finding : judged.delays) text += finding_text(finding);
+  for (const Phrase& note : judged.notes) report.line(note);
+  for (const check::HistoryFinding& finding : judged.findings) add_anomaly(report, finding);
+  if (judged.delays.empty()) return;
+  report.paragraph(phrase(
+      "These stale reads are allowed; with --consistency linearizable they are violations:"));
+  for (const check::HistoryFinding& finding : judged.delays) add_anomaly(report, finding);
+}
+
+Phrase history_verdict(const JudgedHistory& judged) {
+  if (!judged.untested.empty())
+    return phrase("Unknown: {}, so there is nothing to check.", {judged.untested});
+  if (judged.ruling == Ruling::unknown)
+    return phrase("Unknown: the search reached its limit (--states or --memory).");
+  const bool valid = judged.ruling == Ruling::linearizable;
+  if (judged.history) return valid ? phrase("Linearizable.") : phrase("Not linearizable.");
+  if (judged.model == "list-append" || judged.model == "rw-register") {
+    return valid ? phrase("Valid: no violation of the {} consistency model was found.",
+                          {judged.consistency})
+                 : phrase("Invalid: the history violates the {} consistency model.",
+                          {judged.consistency});
   }
-  return text;
+  return valid ? phrase("Valid: no violation was found.")
+               : phrase("Invalid: the history contains anomalies.");
+}
+
+// The verdict, a line about what was checked that begins with `prefix`, and the details.
+Phrase history_report(const JudgedHistory& judged, const std::string& prefix, bool with_order) {
+  HistoryReportLines report;
+  report.line(history_verdict(judged));
+  report.line(prefix +
+              phrase("{}, checked against the {} model.",
+                     {plural(judged.operations, "{} operation", "{} operations"), judged.model}));
+  if (!judged.untested.empty()) return report.take();
+  if (judged.history)
+    add_object_details(report, judged, with_order);
+  else
+    add_anomaly_details(report, judged);
+  return report.take();
 }
 
 Json clean(const std::string& text) {
@@ -163,10 +208,10 @@ Json json_of(const std::vector<check::HistoryFinding>& findings) {
   Json list = Json::array();
   for (const check::HistoryFinding& finding : findings) {
     Json steps = Json::array();
-    for (const std::string& step : finding.steps) steps.push_back(clean(step));
+    for (const Phrase& step : finding.steps) steps.push_back(clean(step.english()));
     list.push_back({{"name", finding.name},
                     {"count", finding.count},
-                    {"sentence", clean(finding.sentence)},
+                    {"sentence", clean(finding.sentence.english())},
                     {"steps", steps},
                     {"lines", finding.lines}});
   }
@@ -176,15 +221,10 @@ Json json_of(const std::vector<check::HistoryFinding>& findings) {
 }  // namespace
 
 std::string judged_text(const JudgedHistory& judged, bool with_order) {
-  return judged.source + ": " + counted(judged.operations, "operation", "operations") +
-         (judged.history ? " on a " + check::object_in_words(*judged.history)
-                         : ", judged as " + judged.model) +
-         "\n\n" +
-         (!judged.untested.empty()
-              ? "Unknown: " + judged.untested + ", so the history shows nothing.\n"
-          : judged.history ? object_text(judged, with_order)
-                           : findings_text(judged));
+  return history_report(judged, judged.source + ": ", with_order).english();
 }
+
+Phrase judged_phrase(const JudgedHistory& judged) { return history_report(judged, {}, false); }
 
 std::string judged_json(const JudgedHistory& judged) {
   if (judged.history) {
@@ -204,7 +244,7 @@ std::string judged_json(const JudgedHistory& judged) {
   json["findings"] = json_of(judged.findings);
   json["delays"] = json_of(judged.delays);
   json["notes"] = Json::array();
-  for (const std::string& note : judged.notes) json["notes"].push_back(clean(note));
+  for (const Phrase& note : judged.notes) json["notes"].push_back(clean(note.english()));
   return json.dump(2) + "\n";
 }
 

@@ -9,6 +9,23 @@
 namespace netsplit::check {
 namespace {
 
+Phrase internal_inconsistency(const std::string& key) {
+  return phrase("A transaction's read of key {} contradicts its own earlier reads or writes.",
+                {key});
+}
+
+Phrase aborted_read(const std::string& value, const std::string& key) {
+  return phrase(
+      "A transaction read {} from key {}, but the writer of that value aborted (aborted read).",
+      {value, key});
+}
+
+Phrase intermediate_read(const std::string& key) {
+  return phrase(
+      "A transaction read key {} between two writes of another transaction (intermediate read).",
+      {key});
+}
+
 class ReadJudge {
  public:
   ReadJudge(const TransactionHistory& history, const WriteTable& writes)
@@ -17,7 +34,7 @@ class ReadJudge {
   ReadAnomalies run();
 
  private:
-  void found(const char* name, const std::string& sentence, const std::vector<std::int32_t>& of);
+  void found(const char* name, const Phrase& sentence, const std::vector<std::int32_t>& of);
   void look_into_transactions();
   void look_into_lists();
   void look_at_read(std::int32_t reader, std::int32_t part, std::int32_t longest,
@@ -32,7 +49,7 @@ class ReadJudge {
 };
 
 // One finding for each name; the first case is shown.
-void ReadJudge::found(const char* name, const std::string& sentence,
+void ReadJudge::found(const char* name, const Phrase& sentence,
                       const std::vector<std::int32_t>& of) {
   for (HistoryFinding& known : anomalies_.findings) {
     if (known.name != name) continue;
@@ -74,10 +91,7 @@ void ReadJudge::look_into_transactions() {
         const bool differs = !since.empty() ? since.back() != read->value
                                             : last != nullptr && last->value != read->value;
         if (differs) {
-          found("internal",
-                "A transaction did not see what it had itself written to, or read from, key " +
-                    history_.key_name(read->key) + ".",
-                {i});
+          found("internal", internal_inconsistency(history_.key_name(read->key)), {i});
         }
         continue;
       }
@@ -89,15 +103,13 @@ void ReadJudge::look_into_transactions() {
           last == nullptr || (read->count == last->count + own &&
                               std::equal(seen, seen + last->count, history_.list(*last)));
       if (!ends || !begins) {
-        found("internal",
-              "A transaction did not see what it had itself appended to, or read from, key " +
-                  history_.key_name(read->key) + ".",
-              {i});
+        found("internal", internal_inconsistency(history_.key_name(read->key)), {i});
       }
       for (const TransactionPart* later = read + 1; later != history_.end_of(one); ++later) {
         if (!later->writes || later->key != read->key) continue;
         if (std::find(seen, seen + read->count, later->value) == seen + read->count) continue;
-        found("future-read", "A transaction read what it appended only afterwards.", {i});
+        found("future-read",
+              phrase("A transaction read an element before appending that element itself."), {i});
       }
     }
   }
@@ -112,9 +124,9 @@ void ReadJudge::look_at_read(std::int32_t reader, std::int32_t part_number,
       std::equal(history_.list(read), history_.list(read) + read.count, history_.list(longest));
   if (!fits) {
     found("incompatible-order",
-          "Two transactions read key " + key +
-              " as lists of which neither begins with the other: there was no one order of "
-              "appends.",
+          phrase("Two reads of key {} disagree on the version order: neither list is a prefix of "
+                 "the other.",
+                 {key}),
           {reader, writes_.transaction_of(longest_part)});
   }
   for (std::uint32_t i = fits ? first_failed : 0; i < read.count; ++i) {
@@ -122,10 +134,7 @@ void ReadJudge::look_at_read(std::int32_t reader, std::int32_t part_number,
     if (writer < 0) continue;
     const std::int32_t by = writes_.transaction_of(writer);
     if (!history_.failed(by)) continue;
-    found("G1a",
-          "A transaction read " + history_.name_of(history_.list(read)[i]) + " from key " + key +
-              ", which was appended by one that failed (an aborted read).",
-          {reader, by});
+    found("G1a", aborted_read(history_.name_of(history_.list(read)[i]), key), {reader, by});
     break;
   }
   const std::int32_t last = writes_.find(read.key, history_.list(read)[read.count - 1]);
@@ -134,10 +143,7 @@ void ReadJudge::look_at_read(std::int32_t reader, std::int32_t part_number,
   const TransactionPart* const end = history_.end_of(history_.transaction(by));
   for (const TransactionPart* at = &history_.part(last) + 1; at != end; ++at) {
     if (!at->writes || at->key != read.key) continue;
-    found("G1b",
-          "A transaction read key " + key +
-              " as it was in the middle of another one (an intermediate read).",
-          {reader, by});
+    found("G1b", intermediate_read(key), {reader, by});
     break;
   }
 }
@@ -155,8 +161,8 @@ void ReadJudge::look_into_lists() {
     const auto twice = std::adjacent_find(sorted.begin(), sorted.end());
     if (twice != sorted.end()) {
       found("duplicate-elements",
-            history_.name_of(*twice) + " stands more than once in key " + history_.key_name(key) +
-                ", and was appended once.",
+            phrase("A read of key {} contains {} more than once.",
+                   {history_.key_name(key), history_.name_of(*twice)}),
             {reader});
     }
     std::int32_t aborted = -1;
@@ -164,8 +170,8 @@ void ReadJudge::look_into_lists() {
       const std::int32_t writer = writes_.find(key, history_.list(read)[i]);
       if (writer < 0) {
         found("garbage-read",
-              "A transaction read " + history_.name_of(history_.list(read)[i]) + " from key " +
-                  history_.key_name(key) + ", which nobody appended.",
+              phrase("A transaction read {} from key {}, but no transaction appended that value.",
+                     {history_.name_of(history_.list(read)[i]), history_.key_name(key)}),
               {reader});
         continue;
       }
@@ -176,8 +182,9 @@ void ReadJudge::look_into_lists() {
         first = std::min(first, i);
       } else if (aborted >= 0 && history_.happened(by)) {
         found("dirty-update",
-              "A transaction appended to key " + history_.key_name(key) +
-                  " after one that failed, whose append stayed.",
+              phrase("A committed transaction appended to key {} on top of an aborted "
+                     "transaction's append.",
+                     {history_.key_name(key)}),
               {aborted, by});
         aborted = -1;
       }
@@ -201,19 +208,16 @@ void ReadJudge::look_into_registers() {
     const std::int32_t writer = writes_.find(read.key, read.value);
     if (writer < 0) {
       if (anomalies_.notes.empty()) {
-        anomalies_.notes.push_back(history_.name_of(read.value) + " was read from key " +
-                                   history_.key_name(read.key) + " (line " +
-                                   std::to_string(history_.transaction(reader).line) +
-                                   ") and never written: it may have been there at first.");
+        anomalies_.notes.push_back(phrase(
+            "Line {} read {} from key {}. No transaction wrote it, so it may be the initial value.",
+            {history_.transaction(reader).line, history_.name_of(read.value),
+             history_.key_name(read.key)}));
       }
       continue;
     }
     const std::int32_t by = writes_.transaction_of(writer);
     if (history_.failed(by)) {
-      found("G1a",
-            "A transaction read " + history_.name_of(read.value) + " from key " +
-                history_.key_name(read.key) +
-                ", which was written by one that failed (an aborted read).",
+      found("G1a", aborted_read(history_.name_of(read.value), history_.key_name(read.key)),
             {reader, by});
     }
     const TransactionPart* const end = history_.end_of(history_.transaction(by));
@@ -221,10 +225,7 @@ void ReadJudge::look_into_registers() {
         &history_.part(writer) + 1, end,
         [&](const TransactionPart& later) { return later.writes && later.key == read.key; });
     if (replaced && by != reader) {
-      found("G1b",
-            "A transaction read key " + history_.key_name(read.key) +
-                " as it was in the middle of another one (an intermediate read).",
-            {reader, by});
+      found("G1b", intermediate_read(history_.key_name(read.key)), {reader, by});
     }
   }
 }
@@ -260,12 +261,15 @@ void ReadJudge::look_for_lost_updates() {
   for (std::size_t i = 0; i + 1 < updates.size(); ++i) {
     if (version(updates[i]) != version(updates[i + 1])) continue;
     if (i > 0 && version(updates[i]) == version(updates[i - 1])) continue;
-    found("lost-update",
-          "Two transactions read key " + history_.key_name(updates[i].key) + " as " +
-              history_.name_of(updates[i].version) +
-              (history_.lists && updates[i].version != nothing ? " had been appended" : "") +
-              ", and both changed it: one did not see the other.",
-          {updates[i].by, updates[i + 1].by});
+    const std::string value = history_.name_of(updates[i].version);
+    const bool is_element = history_.lists && updates[i].version != nothing;
+    found(
+        "lost-update",
+        phrase(
+            "Two transactions read the same version of key {} ({}), and both then updated the key.",
+            {history_.key_name(updates[i].key),
+             is_element ? phrase("the list ending in {}", {value}) : Phrase(value)}),
+        {updates[i].by, updates[i + 1].by});
   }
 }
 

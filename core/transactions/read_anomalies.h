@@ -2,7 +2,6 @@
 // written, of the middle of another transaction, and updates that were lost.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "core/history/finding.h"
@@ -13,7 +12,7 @@ namespace netsplit::check {
 
 struct ReadAnomalies {
   std::vector<HistoryFinding> findings;  // one for each name, with its first case
-  std::vector<std::string> notes;        // what is odd and no anomaly
+  std::vector<Phrase> notes;             // what is odd and no anomaly
 };
 
 ReadAnomalies anomalies_of_reads(const TransactionHistory& history, const WriteTable& writes);

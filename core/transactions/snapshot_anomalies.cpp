@@ -11,8 +11,8 @@
 namespace netsplit::check {
 namespace {
 
-HistoryFinding finding_about(const TransactionHistory& history, const char* name,
-                             std::string sentence, const std::vector<std::int32_t>& transactions) {
+HistoryFinding finding_about(const TransactionHistory& history, const char* name, Phrase sentence,
+                             const std::vector<std::int32_t>& transactions) {
   HistoryFinding finding{name, std::move(sentence), {}, {}, 1};
   for (const std::int32_t i : transactions) {
     const std::int64_t line = history.transaction(i).line;
@@ -106,11 +106,12 @@ std::optional<HistoryFinding> find_fractured_read(const TransactionHistory& hist
         missed_read(history, history.transaction(reader), history.transaction(writer));
     // On one key this is an intermediate or a non-repeatable read, which have their own names.
     if (missed == nullptr || missed->key == history.part(i).key) continue;
-    return finding_about(history, "fractured-read",
-                         "A transaction saw another one's write to key " +
-                             history.key_name(history.part(i).key) + " but not its write to key " +
-                             history.key_name(missed->key) + ".",
-                         {reader, writer});
+    return finding_about(
+        history, "fractured-read",
+        phrase("A transaction observed another transaction's write to key {} but not its write to "
+               "key {}.",
+               {history.key_name(history.part(i).key), history.key_name(missed->key)}),
+        {reader, writer});
   }
   return std::nullopt;
 }
@@ -140,10 +141,10 @@ std::optional<HistoryFinding> find_version_conflict(const TransactionHistory& hi
       if (other != nullptr && ended(span) < began(*other)) {
         return finding_about(
             history, "cyclic-versions-realtime",
-            "By real time, each of the values " +
-                history.name_of(history.part(other->write).value) + " and " +
-                history.name_of(history.part(span.write).value) + " of key " +
-                history.key_name(key) + " replaced the other.",
+            phrase(
+                "For key {}, real-time order requires that {} overwrote {} and also the reverse.",
+                {history.key_name(key), history.name_of(history.part(other->write).value),
+                 history.name_of(history.part(span.write).value)}),
             {other->ended_first, span.began_last, span.ended_first, other->began_last});
       }
       latest.push_back(latest.empty() || began(span) > began(*latest.back()) ? &span

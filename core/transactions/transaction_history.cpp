@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/history/history_phrases.h"
 #include "core/history/workload.h"
 
 namespace netsplit::check {
@@ -84,8 +85,8 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   TransactionPart part;
   part.writes = name == "append" || name == "w" || name == "write";
   if (!part.writes && name != "r" && name != "read") {
-    return reader.fault("\"" + std::string(name) +
-                        "\" is nothing that a transaction does; expected r, w or append");
+    return reader.fault("unknown micro-operation \"" + std::string(name) +
+                        "\" in a transaction; expected r, w or append");
   }
   history_.lists = history_.lists || name == "append";
   sets_ = sets_ || (part.writes && name != "append");
@@ -157,7 +158,7 @@ Result<TransactionHistory> TransactionReader::translate() {
     if (!added) return Error{added.error()};
     if (history_.lists && sets_) {
       return recorded_.fault(operation.line,
-                             "some transactions append and others write; expected one of the two");
+                             "the history mixes appends and writes; expected only one of the two");
     }
   }
   history_.lists = history_.lists || (reads_lists_ && !sets_);
@@ -195,10 +196,9 @@ std::string TransactionHistory::describe(const Transaction& transaction) const {
   return text.empty() ? "nothing" : text;
 }
 
-std::string TransactionHistory::named(std::int32_t transaction) const {
+Phrase TransactionHistory::named(std::int32_t transaction) const {
   const Transaction& one = this->transaction(transaction);
-  return "line " + std::to_string(one.line) + ", " + clients[static_cast<std::size_t>(one.client)] +
-         ": " + describe(one);
+  return operation_on_line(one.line, clients[static_cast<std::size_t>(one.client)], describe(one));
 }
 
 }  // namespace netsplit::check

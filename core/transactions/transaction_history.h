@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/history/history_reader.h"
 
@@ -61,7 +62,7 @@ struct TransactionHistory {
   // "append 1 to x, read y [1 2]"
   std::string describe(const Transaction& transaction) const;
   // "line 7, process 2: append 1 to x"
-  std::string named(std::int32_t transaction) const;
+  Phrase named(std::int32_t transaction) const;
 };
 
 // Of a transaction that was not answered with :ok only what it writes is known. Errors: what is no

@@ -4,7 +4,6 @@
 #include <array>
 #include <utility>
 
-#include "core/base/names.h"
 #include "core/transactions/dependencies.h"
 #include "core/transactions/isolation_level.h"
 #include "core/transactions/read_anomalies.h"
@@ -27,37 +26,50 @@ class CycleJudge {
  private:
   void report_cycle(const char* name, const char* suffix, const std::vector<DependencyEdge>& cycle,
                     std::uint64_t count);
-  std::string reason(const DependencyEdge& edge, std::int32_t last_part, std::int32_t from,
-                     std::int32_t to, const std::vector<std::string>& names) const;
+  Phrase reason(const DependencyEdge& edge, std::int32_t last_part, std::int32_t from,
+                std::int32_t to, const std::vector<std::string>& names) const;
 
   const TransactionHistory& history_;
   const DependencyGraph& graph_;
   TransactionJudgement& judgement_;
 };
 
-std::string CycleJudge::reason(const DependencyEdge& edge, std::int32_t last_part,
-                               std::int32_t from, std::int32_t to,
-                               const std::vector<std::string>& names) const {
+Phrase CycleJudge::reason(const DependencyEdge& edge, std::int32_t last_part, std::int32_t from,
+                          std::int32_t to, const std::vector<std::string>& names) const {
   const std::string& a = names[static_cast<std::size_t>(from)];
   const std::string& b = names[static_cast<std::size_t>(to)];
   const auto value = [&](std::int32_t i) { return history_.name_of(history_.part(i).value); };
   const auto key = [&](std::int32_t i) { return history_.key_name(history_.part(i).key); };
+  const auto precedes = [&](Phrase dependency, Phrase evidence) {
+    return phrase("{} precedes {} ({}): {}", {a, b, std::move(dependency), std::move(evidence)});
+  };
   switch (edge.kind) {
     case write_write:
-      return b + " appended " + value(last_part) + " to key " + key(last_part) + " after what " +
-             a + " had appended";
+      return precedes(phrase("write-write dependency"),
+                      phrase("{} appended {} to key {} after {}'s append.",
+                             {b, value(last_part), key(last_part), a}));
     case write_read:
-      return b + " read from key " + key(edge.part) + " what " + a + " had " +
-             (history_.lists ? "appended last" : "written");
+      return precedes(phrase("write-read dependency"),
+                      history_.lists
+                          ? phrase("{} observed {}'s append to key {}.", {b, a, key(edge.part)})
+                          : phrase("{} observed {}'s write to key {}.", {b, a, key(edge.part)}));
     case read_write:
-    case read_write_late:
-      return a + " read key " + key(edge.part) + " without " + b + "'s " +
-             (history_.lists ? "append of " : "write of ") + value(last_part) +
-             (edge.kind == read_write_late ? ", which came later than what it read" : "");
+    case read_write_late: {
+      const std::vector<Phrase> arguments{a, key(edge.part), b, value(last_part)};
+      Phrase evidence =
+          history_.lists
+              ? phrase("{} read key {} and did not observe {}'s append of {}.", arguments)
+              : phrase("{} read key {} and did not observe {}'s write of {}.", arguments);
+      if (edge.kind == read_write_late)
+        evidence += " " + phrase("In real time, that write follows the version that {} read.", {a});
+      return precedes(phrase("read-write anti-dependency"), std::move(evidence));
+    }
     case same_process:
-      return a + " and " + b + " are of the same client, in this order";
+      return precedes(phrase("process order"),
+                      phrase("the same process executed {} before {}.", {a, b}));
     default:
-      return a + " was over before " + b + " began";
+      return precedes(phrase("real-time order"),
+                      phrase("{} completed before {} was invoked.", {a, b}));
   }
 }
 
@@ -83,17 +95,14 @@ void CycleJudge::report_cycle(const char* name, const char* suffix,
   std::vector<std::string> names;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     names.push_back("T" + std::to_string(i + 1));
-    made.steps.push_back(names.back() + " is " + history_.named(steps[i].edge.from));
+    made.steps.push_back(names.back() + " = " + history_.named(steps[i].edge.from));
     made.lines.push_back(history_.transaction(steps[i].edge.from).line);
   }
   for (std::size_t i = 0; i < steps.size(); ++i) {
     made.steps.push_back(reason(steps[i].edge, steps[i].last_part, static_cast<std::int32_t>(i),
-                                static_cast<std::int32_t>((i + 1) % steps.size()), names) +
-                         ",");
+                                static_cast<std::int32_t>((i + 1) % steps.size()), names));
   }
-  made.steps.back().back() = '.';
-  made.sentence = counted(steps.size(), "transaction", "transactions") +
-                  " would each have to come before the next, and the last before the first.";
+  made.sentence = phrase("These transactions form a dependency cycle: each must precede the next.");
   judgement_.anomalies.push_back(std::move(made));
 }
 
@@ -155,8 +164,8 @@ void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
     if (count > 0) report_cycle(kind.name, suffix, shortest, count);
   }
   if (search.steps() > steps_max) {
-    judgement_.notes.push_back(
-        "There are so many cycles that not each was given its name: more levels may be excluded.");
+    judgement_.notes.push_back(phrase(
+        "There were too many cycles to classify them all, so more models may be ruled out."));
   }
 }
 
@@ -173,9 +182,9 @@ Result<TransactionJudgement> judge_transactions(const TransactionHistory& histor
     return fault_at(where, line(writes.repeated()),
                     history.name_of(part.value) + " is written to key " +
                         history.keys[static_cast<std::size_t>(part.key)] +
-                        " again (first in line " +
+                        " twice (first on line " +
                         std::to_string(line(writes.first_of_repeated())) +
-                        "); expected each value once, or --model multi-register");
+                        "); expected unique values, or --model multi-register");
   }
   ReadAnomalies reads = anomalies_of_reads(history, writes);
   TransactionJudgement judgement;

@@ -18,7 +18,7 @@ namespace netsplit::check {
 struct TransactionJudgement {
   std::vector<HistoryFinding> anomalies;  // the worst first
   std::vector<std::string> excluded;      // isolation levels, the weakest first
-  std::vector<std::string> notes;         // what is odd and excludes nothing
+  std::vector<Phrase> notes;              // what is odd and excludes nothing
 };
 
 // Errors: a value that is written twice to one key, with its line. `where` names the file.

@@ -18,10 +18,10 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
     const Datum& accounts = value.value();
     if (accounts.kind == Datum::Kind::nil) continue;
     if (accounts.kind != Datum::Kind::map) {
-      return history.fault(one.answer_line,
-                           "a read of a bank is answered with a map from accounts to balances, "
-                           "found " +
-                               shown(accounts));
+      return history.fault(
+          one.answer_line,
+          "expected a bank read to return a map from accounts to balances, found " +
+              shown(accounts));
     }
     std::int64_t sum = 0;
     for (std::size_t i = 0; i + 1 < accounts.items.size(); i += 2) {
@@ -30,15 +30,16 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
       if (balance.kind != Datum::Kind::integer || balance.integer > largest ||
           balance.integer < -largest) {
         add_case(judgement.violations, "no-balance",
-                 "Account " + written(accounts.items[i]) + " was read as " + shown(balance) + ".",
+                 phrase("A read returned {} for account {}, which is not a valid balance.",
+                        {shown(balance), written(accounts.items[i])}),
                  {named(history, one)}, {one.line});
         continue;
       }
       sum += balance.integer;
       if (balance.integer < 0) {
         add_case(judgement.violations, "negative-balance",
-                 "Account " + written(accounts.items[i]) + " was read with " +
-                     std::to_string(balance.integer) + ".",
+                 phrase("A read returned the negative balance {} for account {}.",
+                        {balance.integer, written(accounts.items[i])}),
                  {named(history, one)}, {one.line});
       }
     }
@@ -46,14 +47,15 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
       total = sum;
       first = &one;
     } else if (sum != *total) {
-      add_case(judgement.violations, "wrong-total",
-               "The accounts add up to " + std::to_string(sum) + " in one read, and to " +
-                   std::to_string(*total) + " in the first one.",
-               {named(history, *first), named(history, one)}, {first->line, one.line});
+      add_case(
+          judgement.violations, "wrong-total",
+          phrase("The balances total {} in one read, but {} in the first read.", {sum, *total}),
+          {named(history, *first), named(history, one)}, {first->line, one.line});
     }
   }
-  if (total) judgement.facts.push_back("The first read adds up to " + std::to_string(*total) + ".");
-  if (!total) judgement.untested = "no read succeeded";
+  if (total)
+    judgement.facts.push_back(phrase("The balances in the first read total {}.", {*total}));
+  if (!total) judgement.untested = phrase("no read succeeded");
   return judgement;
 }
 

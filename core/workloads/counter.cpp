@@ -69,8 +69,8 @@ Status CounterJudge::take_change(const RecordedOperation& one, int direction) {
   const bool by_one = asked.kind == Datum::Kind::nil && history_.function_of(one) != "add";
   const std::int64_t added = direction * (by_one ? 1 : asked.integer);
   if ((asked.kind != Datum::Kind::integer && !by_one) || added > largest || added < -largest) {
-    return history_.fault(one.line,
-                          "a counter adds whole numbers below 2^40, found " + shown(asked));
+    return history_.fault(
+        one.line, "expected an integer increment between -2^40 and 2^40, found " + shown(asked));
   }
   Count& count = counts_[value.value().key];
   count.changes.emplace_back(&one, added);
@@ -109,7 +109,7 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
   if (answer.kind == Datum::Kind::nil) return Done{};
   if (answer.kind != Datum::Kind::integer) {
     return history_.fault(read.answer_line,
-                          "a counter is read as a whole number, found " + shown(answer));
+                          "expected a counter read to return an integer, found " + shown(answer));
   }
   const Count& count = counts_[value.value().key];
   const std::int64_t least =
@@ -119,12 +119,13 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
   const bool within = answer.integer >= least && answer.integer <= most;
   if (within && is_possible_sum(count, read, answer.integer)) return Done{};
   const bool may_be_late = has_final_ && !read.final;
-  const std::string bounds =
-      least == most ? std::to_string(least)
-                    : "at least " + std::to_string(least) + " and at most " + std::to_string(most);
-  const std::string sentence = "A read was answered " + std::to_string(answer.integer) +
-                               (within ? ", which no combination of the additions gives."
-                                       : ", and the sum was " + bounds + ".");
+  const Phrase sentence =
+      within ? phrase("A read returned {}, but no combination of the increments has that sum.",
+                      {answer.integer})
+      : least == most
+          ? phrase("A read returned {}, but the counter was {}.", {answer.integer, least})
+          : phrase("A read returned {}, but the counter was between {} and {}.",
+                   {answer.integer, least, most});
   add_case(may_be_late ? judgement_.delays : judgement_.violations,
            may_be_late ? "stale" : "wrong-sum", sentence, {named(history_, read)}, {read.line});
   return Done{};
@@ -142,17 +143,19 @@ Result<WorkloadJudgement> CounterJudge::run() {
     for (Sums* sums : {&count.begun[0], &count.begun[1], &count.over[0], &count.over[1]})
       sums->seal();
   }
-  judgement_.untested = "no read succeeded";
+  judgement_.untested = phrase("no read succeeded");
   for (const RecordedOperation& one : history_.operations) {
     if (history_.function_of(one) != "read" || one.outcome != Outcome::ok) continue;
-    judgement_.untested.clear();
+    judgement_.untested = {};
     const Status looked = look_at_read(one);
     if (!looked) return Error{looked.error()};
   }
   if (!has_final_ && !judgement_.violations.empty()) {
-    judgement_.facts.emplace_back(
-        "No read is marked :final? true, so none may be stale. history.txt and logs lack these "
-        "marks; for an eventually consistent counter, judge history.edn.");
+    judgement_.facts.push_back(
+        phrase("No read is marked :final? true, so stale reads count as violations."));
+    judgement_.facts.push_back(
+        phrase("For an eventually consistent counter, use history.edn; history.txt and logs omit "
+               ":final?."));
   }
   return std::move(judgement_);
 }

@@ -1,5 +1,4 @@
 // Echoes: each answer is what was asked (Maelstrom's workload of this name).
-#include "core/base/names.h"
 #include "core/workloads/workload_judge.h"
 
 namespace netsplit::check {
@@ -18,10 +17,10 @@ Result<WorkloadJudgement> judge_echo(const RecordedHistory& history) {
     const std::string echo = written(inner != nullptr ? *inner : answer.value());
     if (one.begins_unseen || echo == written(asked.value())) continue;
     add_case(judgement.violations, "wrong-echo",
-             shown(asked.value()) + " was answered with something else.", {named(history, one)},
-             {one.line});
+             phrase("The response does not echo the request {}.", {shown(asked.value())}),
+             {named(history, one)}, {one.line});
   }
-  judgement.facts.push_back(counted(answered, "question was", "questions were") + " answered.");
+  judgement.facts.push_back(phrase("Echo requests completed: {}.", {answered}));
   return judgement;
 }
 

@@ -57,7 +57,7 @@ class LogJudge {
   void follow(const LogOperation& operation);
   void look_for_lost();
   void look_for_cycles();
-  void violated(const char* name, const std::string& sentence,
+  void violated(const char* name, const Phrase& sentence,
                 const std::vector<const RecordedOperation*>& by);
 
   const RecordedHistory& history_;
@@ -68,9 +68,9 @@ class LogJudge {
   WorkloadJudgement judgement_;
 };
 
-void LogJudge::violated(const char* name, const std::string& sentence,
+void LogJudge::violated(const char* name, const Phrase& sentence,
                         const std::vector<const RecordedOperation*>& by) {
-  std::vector<std::string> steps;
+  std::vector<Phrase> steps;
   std::vector<std::int64_t> lines;
   for (const RecordedOperation* one : by) {
     if (one == nullptr) continue;
@@ -93,8 +93,8 @@ void LogJudge::meet(const LogRecord& record, const LogOperation& by) {
   LoggedMessage& message = log[*record.offset];
   if (message.witness != nullptr && message.value != record.value) {
     violated("inconsistent-offset",
-             "offset " + std::to_string(*record.offset) + " of key " + record.key + " held both " +
-                 message.value + " and " + record.value + ".",
+             phrase("Offset {} of key {} holds two different messages, {} and {}.",
+                    {*record.offset, record.key, message.value, record.value}),
              {message.witness, by.recorded});
   }
   message = {record.value, by.recorded};
@@ -102,25 +102,35 @@ void LogJudge::meet(const LogRecord& record, const LogOperation& by) {
   if (!known) known = record.offset;
   if (*known == *record.offset) return;
   violated("duplicate",
-           record.value + " stands in key " + record.key + " at offsets " + std::to_string(*known) +
-               " and " + std::to_string(*record.offset) + ".",
+           phrase("Message {} appears twice in key {}, at offsets {} and {}.",
+                  {record.value, record.key, *known, *record.offset}),
            {log[*known].witness, by.recorded});
 }
 
 void LogJudge::check_sender(const LogRecord& polled, const LogOperation& by) {
   const LogOperation* sender = facts_of(polled).sender;
-  const std::string what = polled.value + " was polled from key " + polled.key;
   if (sender == nullptr) {
-    violated("unexpected", what + ", but nobody sent it.", {by.recorded});
+    violated(
+        "unexpected",
+        phrase("Message {} was polled from key {} but never sent.", {polled.value, polled.key}),
+        {by.recorded});
   } else if (sender->recorded->invoked > by.recorded->completed &&
              !sender->recorded->begins_unseen) {
-    violated("future-read", what + " before it was sent.", {by.recorded, sender->recorded});
+    violated(
+        "future-read",
+        phrase("Message {} was polled from key {} before it was sent.", {polled.value, polled.key}),
+        {by.recorded, sender->recorded});
   } else if (sender->recorded->outcome == Outcome::failed) {
-    violated("aborted-read", what + ", and its sending had failed.",
+    violated("aborted-read",
+             phrase("Message {} was polled from key {}, but its send had failed.",
+                    {polled.value, polled.key}),
              {sender->recorded, by.recorded});
   } else if (sender == &by) {
-    violated("precommitted-read", what + " before the transaction that sent it committed.",
-             {by.recorded});
+    violated(
+        "precommitted-read",
+        phrase("Message {} was polled from key {} before the transaction that sent it committed.",
+               {polled.value, polled.key}),
+        {by.recorded});
   }
 }
 
@@ -131,19 +141,20 @@ void LogJudge::follow_poll(Positions& positions, const LogRecord& polled, const 
   const std::int64_t last = std::exchange(at->second, offset);
   if (offset <= last) {
     violated("nonmonotonic-poll",
-             "A client polled offset " + std::to_string(offset) + " of key " + polled.key +
-                 " after " + std::to_string(last) + ".",
+             phrase("A client polled offset {} of key {} after it had already polled offset {}.",
+                    {offset, polled.key, last}),
              {by.recorded});
     return;
   }
   const Log& log = logs_[polled.key];
   const auto between = log.upper_bound(last);
   if (between == log.end() || between->first >= offset) return;
-  violated("poll-skip",
-           "A client went from offset " + std::to_string(last) + " of key " + polled.key + " to " +
-               std::to_string(offset) + " and left out " + between->second.value + " at " +
-               std::to_string(between->first) + ".",
-           {between->second.witness, by.recorded});
+  violated(
+      "poll-skip",
+      phrase(
+          "A client polled key {} at offset {} and then at {}, skipping message {} at offset {}.",
+          {polled.key, last, offset, between->second.value, between->first}),
+      {between->second.witness, by.recorded});
 }
 
 void LogJudge::follow_send(Positions& positions, const LogRecord& sent, const LogOperation& by) {
@@ -153,9 +164,9 @@ void LogJudge::follow_send(Positions& positions, const LogRecord& sent, const Lo
   const std::int64_t last = std::exchange(at->second, *offset);
   if (!fresh && *offset <= last) {
     violated("nonmonotonic-send",
-             "A client sent " + sent.value + " to key " + sent.key + " and got offset " +
-                 std::to_string(*offset) + ", after an earlier send got offset " +
-                 std::to_string(last) + ".",
+             phrase("A client sent {} to key {} and got offset {}, although its previous send got "
+                    "offset {}.",
+                    {sent.value, sent.key, *offset, last}),
              {logs_[sent.key][last].witness, by.recorded});
   }
 }
@@ -194,7 +205,7 @@ void LogJudge::look_for_lost() {
       by = operation.recorded;
     }
   }
-  if (highest.empty()) judgement_.untested = "no poll returned a message";
+  if (highest.empty()) judgement_.untested = phrase("no poll returned a message");
   for (const LogOperation& operation : operations_) {
     if (!committed(operation)) continue;
     for (const LogRecord& sent : operation.sends) {
@@ -203,16 +214,16 @@ void LogJudge::look_for_lost() {
       const auto last = highest.find(sent.key);
       if (facts.offset && last != highest.end() && *facts.offset < last->second.first) {
         violated("lost-write",
-                 sent.value + " was sent to key " + sent.key + " and got offset " +
-                     std::to_string(*facts.offset) + "; offset " +
-                     std::to_string(last->second.first) +
-                     " was polled, and nobody ever polled this one.",
+                 phrase("Message {} at offset {} of key {} was never polled, although the later "
+                        "offset {} was.",
+                        {sent.value, *facts.offset, sent.key, last->second.first}),
                  {operation.recorded, last->second.second});
       } else if (succeeded(operation)) {
-        violated("unseen",
-                 sent.value + " was sent to key " + sent.key +
-                     " and acknowledged, but no client ever polled it.",
-                 {operation.recorded});
+        violated(
+            "unseen",
+            phrase("Message {} was sent to key {} and acknowledged, but no client ever polled it.",
+                   {sent.value, sent.key}),
+            {operation.recorded});
       }
     }
   }
@@ -242,7 +253,9 @@ void LogJudge::look_for_cycles() {
     std::vector<const RecordedOperation*> cycle;
     for (const DependencyEdge& step : search.through(edge, write_read, false, components))
       cycle.push_back(operations_[static_cast<std::size_t>(step.from)].recorded);
-    violated("G1c", "These transactions polled each other's messages, so none committed first.",
+    violated("G1c",
+             phrase("These transactions form a write-read cycle: each polled a message that "
+                    "another one sent."),
              cycle);
   }
 }

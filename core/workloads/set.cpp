@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/names.h"
 #include "core/workloads/workload_judge.h"
 
 namespace netsplit::check {
@@ -49,8 +48,8 @@ class SetJudge {
   bool may_show(const Element& element, const RecordedOperation& read) const;
   bool may_miss(const Element& element, const RecordedOperation& read) const;
   void look_at_removed(Element& element, std::int32_t reader) const;
-  void judge(const std::string& name, const Element& element);
-  void judge_removed(const std::string& name, const Element& element);
+  void judge(const Phrase& name, const Element& element);
+  void judge_removed(const Phrase& name, const Element& element);
 
   const RecordedHistory& history_;
   bool keyed_;
@@ -92,7 +91,7 @@ Status SetJudge::look_at_read(std::int32_t reader) {
       seen.kind != Datum::Kind::nil) {
     return history_.fault(
         read.answer_line,
-        "a read of the whole set is answered with its elements, found " + shown(seen));
+        "expected a set read to return a list or set of elements, found " + shown(seen));
   }
   Elements& elements = sets_[answer.value().key];
   for (const Datum& item : seen.items) {
@@ -100,23 +99,25 @@ Status SetJudge::look_at_read(std::int32_t reader) {
     const auto at = elements.find(name);
     if (at == elements.end() || at->second.added < 0) {
       add_case(judgement_.violations, "unexpected",
-               name + " was read, and nobody had ever added it.", {named(history_, read)},
-               {read.line});
+               phrase("A read returned {}, which no operation added.", {name}),
+               {named(history_, read)}, {read.line});
       continue;
     }
     Element& element = at->second;
     const RecordedOperation& addition = operation(element.added);
     if (element.failed) {
       add_case(judgement_.violations, "failed-addition",
-               name + " was read, and whoever added it had been told that it failed.",
+               phrase("A read returned {}, but every attempt to add it failed.", {name}),
                {named(history_, addition), named(history_, read)}, {addition.line, read.line});
     } else if (addition.invoked > read.completed) {
-      add_case(judgement_.violations, "future-read", name + " was read before anybody added it.",
+      add_case(judgement_.violations, "future-read",
+               phrase("A read returned {} before its add was invoked.", {name}),
                {named(history_, read), named(history_, addition)}, {read.line, addition.line});
     }
     if (element.seen_in == reader) {
-      add_case(judgement_.violations, "duplicated", name + " stands in one read more than once.",
-               {named(history_, read)}, {read.line});
+      add_case(judgement_.violations, "duplicated",
+               phrase("A single read returned {} more than once.", {name}), {named(history_, read)},
+               {read.line});
     }
     element.seen_in = reader;
     element.known = std::min(element.known, read.completed);
@@ -169,28 +170,29 @@ void SetJudge::look_at_removed(Element& element, std::int32_t reader) const {
   element.last_shows_it = shows;
 }
 
-void SetJudge::judge_removed(const std::string& name, const Element& element) {
+void SetJudge::judge_removed(const Phrase& name, const Element& element) {
   if (element.first_wrong < 0 || element.additions.empty()) return;
   const std::int32_t change =
       element.last_is_wrong && element.last_shows_it ? element.removals.back() : element.added;
   const std::int32_t reader = element.last_is_wrong ? element.last_read : element.first_wrong;
-  const std::vector<std::string> steps{named(history_, operation(change)),
-                                       named(history_, operation(reader))};
+  const std::vector<Phrase> steps{named(history_, operation(change)),
+                                  named(history_, operation(reader))};
   const std::vector<std::int64_t> lines{operation(change).line, operation(reader).line};
   if (!element.last_is_wrong) {
     add_case(judgement_.delays, "stale",
-             "A read showed " + name + " as it had been before; later ones do not.", steps, lines);
+             phrase("A read missed a completed add or remove of {}. The last read is up to date.",
+                    {name}),
+             steps, lines);
   } else if (element.last_shows_it) {
     add_case(judgement_.violations, "not-removed",
-             name + " had been removed, and the last read that looked still shows it.", steps,
-             lines);
+             phrase("{} was removed, but the last read still contains it.", {name}), steps, lines);
   } else {
     add_case(judgement_.violations, "lost",
-             name + " was there, and the last read that looked does not show it.", steps, lines);
+             phrase("{} was added, but the last read does not contain it.", {name}), steps, lines);
   }
 }
 
-void SetJudge::judge(const std::string& name, const Element& element) {
+void SetJudge::judge(const Phrase& name, const Element& element) {
   if (!element.removals.empty()) return judge_removed(name, element);
   if (element.failed || element.known == INT64_MAX) return;
   const auto begun = [&](std::int32_t i) { return i < 0 ? -1 : operation(i).invoked; };
@@ -198,19 +200,20 @@ void SetJudge::judge(const std::string& name, const Element& element) {
   const bool missed = begun(element.last_absent) > element.known;
   if (missed && begun(element.last_absent) > begun(element.last_present)) {
     const RecordedOperation& last = operation(element.last_absent);
-    std::vector<std::string> steps{named(history_, addition)};
+    std::vector<Phrase> steps{named(history_, addition)};
     if (element.last_present >= 0)
       steps.push_back(named(history_, operation(element.last_present)));
     steps.push_back(named(history_, last));
     add_case(judgement_.violations, "lost",
-             name + " was there, and the last read that looked does not show it.", steps,
+             phrase("{} was added, but the last read does not contain it.", {name}), steps,
              {addition.line, last.line});
   } else if (missed) {
     const RecordedOperation& first = operation(element.first_absent);
-    add_case(
-        judgement_.delays, "stale",
-        "A read missed " + name + ", which was there before the read began; later ones show it.",
-        {named(history_, addition), named(history_, first)}, {addition.line, first.line});
+    add_case(judgement_.delays, "stale",
+             phrase("A read missed {}, which was added before the read was invoked. A later read "
+                    "contains it.",
+                    {name}),
+             {named(history_, addition), named(history_, first)}, {addition.line, first.line});
   } else if (element.last_present < 0) {
     ++never_read_;
   }
@@ -232,16 +235,16 @@ Result<WorkloadJudgement> SetJudge::run() {
     const Status looked = look_at_read(i);
     if (!looked) return Error{looked.error()};
   }
-  judgement_.untested = "no read came late enough to show an element";
+  judgement_.untested = phrase("no read returned any element");
   for (const auto& [key, elements] : sets_) {
     for (const auto& [name, element] : elements) {
-      judge(!key.empty() ? name + " (key " + key + ")" : name, element);
-      if (element.last_present >= 0 || element.last_read >= 0) judgement_.untested.clear();
+      judge(!key.empty() ? phrase("{} (key {})", {name, key}) : Phrase(name), element);
+      if (element.last_present >= 0 || element.last_read >= 0) judgement_.untested = {};
     }
   }
-  judgement_.facts.push_back(counted(added_, "element was", "elements were") + " added, " +
-                             counted(reads.size(), "read", "reads") + " looked; " +
-                             std::to_string(never_read_) + " never read.");
+  judgement_.facts.push_back(
+      phrase("Attempted adds: {}. Successful reads: {}. Elements added too late for any read: {}.",
+             {added_, reads.size(), never_read_}));
   return std::move(judgement_);
 }
 

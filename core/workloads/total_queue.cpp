@@ -2,7 +2,6 @@
 #include <map>
 #include <string>
 
-#include "core/base/names.h"
 #include "core/workloads/workload_judge.h"
 
 namespace netsplit::check {
@@ -34,8 +33,9 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
     Entry& element = elements[name];
     ++element.taken;
     if (element.attempts > 0) return;
-    add_case(judgement.violations, "unexpected", name + " came out, and nobody had put it in.",
-             {named(history, by)}, {by.line});
+    add_case(judgement.violations, "unexpected",
+             phrase("{} was dequeued but never enqueued.", {name}), {named(history, by)},
+             {by.line});
   };
   for (const RecordedOperation& one : history.operations) {
     const std::string& function = history.function_of(one);
@@ -55,14 +55,15 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
     if (element.attempts > 0 && element.taken > element.attempts) ++again;
     if (element.taken >= element.additions) continue;
     ++left;
-    add_case(judgement.violations, "lost", name + " was put in and never came out.",
+    add_case(judgement.violations, "lost", phrase("{} was enqueued but never dequeued.", {name}),
              {named(history, *element.enqueued)}, {element.enqueued->line});
   }
   if (!drained && left > 0)
-    judgement.facts.emplace_back(
-        "The history has no :drain, so elements still queued count as lost.");
+    judgement.facts.push_back(
+        phrase("The history has no :drain, so elements still queued count as lost."));
   if (again > 0)
-    judgement.facts.push_back(counted(again, "element", "elements") + " came out more than once.");
+    judgement.facts.push_back(
+        phrase("Elements dequeued more often than they were enqueued: {}.", {again}));
   return judgement;
 }
 

@@ -15,10 +15,11 @@ Result<WorkloadJudgement> judge_unique_ids(const RecordedHistory& history) {
     if (!value) return Error{value.error()};
     const auto [at, fresh] = given.try_emplace(written(value.value()), &one);
     if (fresh) continue;
-    add_case(judgement.violations, "duplicated", at->first + " was given more than once.",
+    add_case(judgement.violations, "duplicated",
+             phrase("The ID {} was generated more than once.", {at->first}),
              {named(history, *at->second), named(history, one)}, {at->second->line, one.line});
   }
-  judgement.facts.push_back(std::to_string(given.size()) + " different identifiers were given.");
+  judgement.facts.push_back(phrase("Unique IDs generated: {}.", {given.size()}));
   return judgement;
 }
 

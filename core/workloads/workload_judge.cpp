@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/history/history_phrases.h"
 
 namespace netsplit::check {
 namespace {
@@ -24,8 +25,7 @@ Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOpe
 }
 
 void add_case(std::vector<HistoryFinding>& findings, const std::string& name,
-              const std::string& sentence, std::vector<std::string> steps,
-              std::vector<std::int64_t> lines) {
+              const Phrase& sentence, std::vector<Phrase> steps, std::vector<std::int64_t> lines) {
   for (HistoryFinding& known : findings) {
     if (known.name != name) continue;
     ++known.count;
@@ -46,10 +46,10 @@ std::string worded(const RecordedHistory& history, const RecordedOperation& oper
          (operation.outcome == Outcome::failed ? " (failed)" : "");
 }
 
-std::string named(const RecordedHistory& history, const RecordedOperation& operation) {
-  return "line " + std::to_string(operation.line) + ", " +
-         history.clients[static_cast<std::size_t>(operation.client)] + ": " +
-         worded(history, operation);
+Phrase named(const RecordedHistory& history, const RecordedOperation& operation) {
+  return operation_on_line(operation.line,
+                           history.clients[static_cast<std::size_t>(operation.client)],
+                           worded(history, operation));
 }
 
 Result<WorkloadJudgement> judge_workload(const RecordedHistory& history, Workload workload) {

@@ -16,9 +16,9 @@ struct WorkloadJudgement {
   std::vector<HistoryFinding> violations;
   // What is allowed where nobody promised that it is seen at once: stale reads.
   std::vector<HistoryFinding> delays;
-  std::vector<std::string> facts;  // "12 elements were added, 3 were never read"
+  std::vector<Phrase> facts;  // "Unique IDs generated: 12."
   // Why the history could not have shown a violation; without one, the ruling is then unknown.
-  std::string untested;
+  Phrase untested;
 };
 
 // Requires: a workload that is neither an object's nor one of transactions. Errors: a value that is
@@ -45,12 +45,11 @@ Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOpe
 
 // Adds a case to the finding of this name, or the finding with its first case. `steps` are shown.
 void add_case(std::vector<HistoryFinding>& findings, const std::string& name,
-              const std::string& sentence, std::vector<std::string> steps,
-              std::vector<std::int64_t> lines);
+              const Phrase& sentence, std::vector<Phrase> steps, std::vector<std::int64_t> lines);
 
 // "read [1 2]", "add 3 (failed)"; of a long value the end.
 std::string worded(const RecordedHistory& history, const RecordedOperation& operation);
 // "line 7, process 2: read [1 2]"
-std::string named(const RecordedHistory& history, const RecordedOperation& operation);
+Phrase named(const RecordedHistory& history, const RecordedOperation& operation);
 
 }  // namespace netsplit::check

@@ -63,7 +63,7 @@ TEST_CASE("history: an operation without a key has no place in the history of a 
   for (const std::string& text : {keyless + keyed, keyed + keyless}) {
     const Result<History> history = read_history(text, "h");
     REQUIRE_FALSE(history.ok());
-    CHECK(history.error().find("needs a :key") != std::string::npos);
+    CHECK(history.error().find("has no :key") != std::string::npos);
   }
   CHECK(read_history(keyless, "h").ok());
   CHECK_FALSE(read_history(keyless, "h", {ObjectKind::key_value, {}, false}).ok());
@@ -88,28 +88,27 @@ TEST_CASE("history: a damaged file gets its line and what was expected") {
   CHECK(error_of("\n{:process 0, :type :invoke, :f :reed, :value nil}") ==
         "h.edn:2: there is no function \":reed\"; did you mean \"read\"?");
   CHECK(error_of("0 :invoke :read nil\n0 :ok :read 1\n0 :ok :read 1") ==
-        "h.edn:3: process 0 ends an operation that it never began");
+        "h.edn:3: process 0 completes an operation that it never invoked");
   CHECK(error_of("{:valid? true,\n :last-op {:process 1, :type :ok, :f :read, :value 1}}") ==
-        "h.edn:1: these are the results of a test; expected its history, which is history.edn, "
-        "history.txt or jepsen.log beside it");
+        "h.edn:1: this file holds a test's results, not its history; use history.edn, "
+        "history.txt or jepsen.log from the same directory");
   CHECK(error_of("{:nodes [n1], :generator ({:process 1,\n :type :ok, :f :read})}")
-            .find("these are the settings of a test") == 9);
+            .find("this file holds a test's settings") == 9);
   CHECK(error_of("{:process 0, :type :invoke, :f :write, :value 1}\n"
                  "{:process 0, :type :invoke, :f :write, :value 2}") ==
-        "h.edn:2: process 0 begins an operation before its last one (line 1) has ended");
+        "h.edn:2: process 0 invokes an operation before its previous one (line 1) has completed");
   CHECK(error_of("{:process 0, :type :invoke, :f :cas, :value 3}") ==
         "h.edn:1: a :cas needs the value [old new], found 3");
-  CHECK(error_of("{:type :invoke, :f :read}") ==
-        "h.edn:1: expected a :process with a whole number");
+  CHECK(error_of("{:type :invoke, :f :read}") == "h.edn:1: expected an integer :process");
   CHECK(error_of("x - 0 :invoke :c\x01s 3").find("there is no function \":c?s\"") == 9);
   CHECK(error_of("x - 0 :invoke :" + std::string(5'000, 'q') + " 3").size() < 500);
   CHECK(error_of("\nhello\nworld") ==
-        "h.edn:2: no line from here on is an operation, found \"hello\"; expected lines such as "
+        "h.edn:2: unrecognized history format, starting at \"hello\"; expected lines such as "
         "{:process 0, :type :invoke, :f :write, :value 3} or 0 :invoke :write 3, or a table with "
         "the columns process, type, f and value");
   CHECK(error_of("{:process 0, :type :invoke, :f :enqueue, :value 1}\n"
                  "{:process 1, :type :invoke, :f :acquire, :value nil}") ==
-        "h.edn:1: \"enqueue\" is nothing that a lock can do");
+        "h.edn:1: a lock does not support the operation \"enqueue\"");
 }
 
 TEST_CASE("history: no prefix of a file and no changed byte does any harm") {
@@ -185,7 +184,7 @@ TEST_CASE("history: what the clients of a run recorded is judged by what happene
   CHECK(judge(history_of_run(records, names).value()).ruling == Ruling::linearizable);
   CHECK(history_of_run({}, names).error() == "no client has invoked an operation in this run");
   CHECK(history_of_run(records, names, ObjectKind::lock).error() ==
-        "\"write\" is nothing that a lock can do");
+        "a lock does not support the operation \"write\"");
   records[0].operation.name = "vote";
   CHECK(history_of_run(records, names).error().find("the run's operation \"vote\"") == 0);
 }

@@ -143,7 +143,7 @@ TEST_CASE("linearizable: a search that is given up is not decided, and claims no
   const Verdict verdict = check::judge_clients(ObjectKind::cas_register, records,
                                                [](NodeId) { return std::string("client"); });
   CHECK_FALSE(verdict.decided);
-  CHECK(verdict.why.find("given up") != std::string::npos);
+  CHECK(verdict.why.find("the search for a linearization stopped") != std::string::npos);
 }
 
 }  // namespace netsplit::test::history_property_test

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "core/report/history_job.h"
+
 namespace netsplit::test::judged_history_test {
 
 using check::Ruling;
@@ -377,7 +379,12 @@ TEST_CASE("files: what an operation means is what its source says") {
     INFO(file.name);
     const Result<JudgedHistory> judged = judge(file.text);
     CHECK(verdict_of(judged) == std::string(file.model) + (file.holds ? ": yes" : ": no"));
-    if (judged.ok()) CHECK(judged_text(judged.value(), true).starts_with("file: "));
+    if (judged.ok()) {
+      const std::string report = judged_text(judged.value(), true);
+      const bool says_valid = report.starts_with("Linearizable.") || report.starts_with("Valid: ");
+      CHECK(says_valid == file.holds);
+      CHECK(report.find("\nfile: ") == report.find('\n'));
+    }
   }
 }
 
@@ -436,7 +443,7 @@ TEST_CASE("files: what is told outdoes what is guessed") {
   CHECK(verdict_of(judge(edn({"0 add 1", "1 read =#{}", "1 read =#{1}"}), question)) ==
         "set-full: no");
   CHECK(judge(late, question).error().find("--consistency linearizable: ") == 0);
-  CHECK(judge(stale, question).error().find("--consistency is for") == 0);
+  CHECK(judge(stale, question).error().find("--consistency applies only") == 0);
   question = {};
   question.model = "qeue";
   CHECK(judge(stale, question).error() ==
@@ -454,35 +461,49 @@ TEST_CASE("files: why an operation does not fit is said in sentences") {
       "{:process 0, :type :invoke, :f :write, :value 77}\n"
       "{:process 0, :type :fail, :f :write, :value 77}\n" +
           edn({"1 read =77"}),
-      "77 was written by an operation that said it failed: line 1, process 0: write 77.");
-  says(edn({"0 write 1", "1 read =2"}), "Nobody ever wrote 2.");
-  says(edn({"0 write 1", "1 read =2"}), "it could only have held 1.");
-  says(edn({"0 read =2", "1 write 2"}), "2 was written only later: line 3, process 1: write 2.");
+      "77 was written by an operation that failed: line 1, process 0: write 77.");
+  says(edn({"0 write 1", "1 read =2"}), "No operation wrote 2.");
+  says(edn({"0 write 1", "1 read =2"}), "the only possible value was 1.");
+  says(edn({"0 read =2", "1 write 2"}),
+       "2 was not written until after this operation completed: line 3, process 1: write 2.");
   says(edn({"0 write 1", "0 write 2", "1 read =1"}),
-       "After that came another write, which was over before this began: line 3");
+       "A later write overwrote it before this operation was invoked: line 3");
   says(edn({"0 append \"a\"", "0 append \"b\"", "1 read =\"ba\""}),
-       "By the order of all others it held \"ab\".");
+       "the value at this point is \"ab\".");
   says(edn({"0 append \"a\"", "0 append \"b\"", "1 read =\"a\""}),
-       "What was there before is missing: line 3, process 0: append \"b\".");
-  says(edn({"0 acquire nil", "1 acquire nil"}), "process 0 held the lock since line 1");
-  says(edn({"0 enqueue 1", "0 enqueue 2", "1 dequeue =2"}), "1 stood before it");
-  says(edn({"0 add 1", "0 contains 2"}), "Nobody had added 2.");
+       "a write that had already completed: line 3, process 0: append \"b\".");
+  says(edn({"0 acquire nil", "1 acquire nil"}),
+       "still held by process 0, which had acquired it and not released it: line 1");
+  says(edn({"0 enqueue 1", "0 enqueue 2", "1 dequeue =2"}), "1 was enqueued earlier");
+  says(edn({"0 add 1", "0 contains 2"}), "No operation had added 2.");
+}
+
+TEST_CASE("files: the window's report survives control characters and invalid UTF-8") {
+  const std::string text = edn({"0 write \"a\"", "1 read =\"b\x01\xff\""});
+  const Result<HistoryView> view =
+      parse_history_view(run_history_job(write_history_job({"file", {}, -1, text})));
+  REQUIRE_MESSAGE(view.ok(), (view.ok() ? "" : view.error()));
+  const std::string report = view.value().text.english();
+  CHECK(
+      report.starts_with("Not linearizable.\n2 operations, checked against the register model.\n"));
+  CHECK(report.find("No operation wrote \"b") != std::string::npos);
+  CHECK(report.find_first_of("\x01\xff") == std::string::npos);
 }
 
 TEST_CASE("files: a damaged one is refused with what was expected") {
   const std::string whole = packed(stale);
   CHECK(judge(whole.substr(0, whole.size() / 2)).error() ==
-        "file: this is packed with gzip and damaged; expected the whole file");
-  CHECK(judge("JEPSEN\x01\x02").error().find("Jepsen's binary file") != std::string::npos);
+        "file: the gzip file is truncated or corrupt");
+  CHECK(judge("JEPSEN\x01\x02").error().find("Jepsen's binary format") != std::string::npos);
   CHECK(judge(edn({"0 txn [[:append :x 1]]", "1 txn [[:append :x 1]]"})).error() ==
-        "file:3: 1 is written to key :x again (first in line 1); expected each value once, or "
+        "file:3: 1 is written to key :x twice (first on line 1); expected unique values, or "
         "--model multi-register");
   CHECK(judge(edn({"0 txn [[:inc :x 1]]"})).error() ==
-        "file:1: \"inc\" is nothing that a transaction does; expected r, w or append");
+        "file:1: unknown micro-operation \"inc\" in a transaction; expected r, w or append");
   CHECK(judge(edn({"0 txn [[:w :x 1]]", "0 txn [[:delete :x nil]]"})).error() ==
-        "file:3: \"delete\" is nothing that a transaction does; expected r, w or append");
+        "file:3: unknown micro-operation \"delete\" in a transaction; expected r, w or append");
   CHECK(judge(edn({"0 add 1", "1 read =#{1}", "1 read =3"})).error() ==
-        "file:6: a read of the whole set is answered with its elements, found 3");
+        "file:6: expected a set read to return a list or set of elements, found 3");
 }
 
 }  // namespace netsplit::test::judged_history_test

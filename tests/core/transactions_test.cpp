@@ -161,7 +161,7 @@ TEST_CASE("transactions: the example of Elle's paper") {
                                [](const auto& one) { return one.name == "G-single-process"; });
   REQUIRE(at != judgement.anomalies.end());
   CHECK(at->lines.size() >= 2);
-  CHECK(at->steps.back().find("same client") != std::string::npos);
+  CHECK(at->steps.back().english().find("same process") != std::string::npos);
 }
 
 namespace {

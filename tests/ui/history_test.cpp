@@ -61,7 +61,7 @@ TEST_CASE("history: a dropped file is judged and its misfit chosen; Back leads t
     CHECK(seen["ruling"] == "not_linearizable");
     CHECK(seen["misfits"] == 1);
     CHECK(seen["chosen"] == "read 1");
-    CHECK(seen["answer"].get<std::string>().find("could only have held 2") != std::string::npos);
+    CHECK(seen["answer"].get<std::string>().find("possible value was 2") != std::string::npos);
     CHECK(Harness::named(window.seen()["controls"], "play").is_null());
     CHECK(window.press("history.back"));
     window.frames(2);
@@ -106,8 +106,8 @@ TEST_CASE("history: each file is taken for what it is, and told when it is nothi
   Harness window = window_of(1280, 800);
   const Status refused = window.app->open_file("dear diary", "diary.txt");
   REQUIRE(!refused);
-  CHECK(window.app->open_file("[{\"at\": \"2s\"}]", "cut.json").error().find("is a script") == 9);
-  CHECK(refused.error().find("diary.txt is none of what Netsplit opens") == 0);
+  CHECK(window.app->open_file("[{\"at\": \"2s\"}]", "cut.json").error().find("is a schedule") == 9);
+  CHECK(refused.error().find("diary.txt has an unknown format") == 0);
   CHECK(window.seen()["history"].is_null());
 }
 

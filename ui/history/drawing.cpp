@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/history/history_phrases.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -61,8 +62,9 @@ void draw_history_rows(const HistoryDrawing& at, const HistoryChart& chart, Surf
     const float middle = y + at.row_height / 2;
     draw::line(surface, {plot.x, middle}, {plot.right(), middle}, p.line, px(1));
     if (lanes[row] < 0 || (row > 0 && lanes[row] == lanes[row - 1])) continue;
-    draw::text_in(surface, {left, y, at.names_width - px(6), at.row_height}, Type::caption, p.text,
-                  translated_judgement(chart.lanes[static_cast<std::size_t>(lanes[row])]));
+    draw::text_in(
+        surface, {left, y, at.names_width - px(6), at.row_height}, Type::caption, p.text,
+        translated(check::client_phrase(chart.lanes[static_cast<std::size_t>(lanes[row])])));
   }
   surface.unclip();
 }
@@ -77,7 +79,7 @@ void draw_bar_contents(const ChartBar& bar, const OperationStyle& style, Rect ro
   }
   room = {room.x + px(bar_padding_css), room.y, room.w - 2 * px(bar_padding_css), room.h};
   if (room.w < px(14) || bar.label.empty()) return;
-  const std::string label = translated_event(bar.label);
+  const std::string label = translated_operation(bar.label);
   const float badge = number_badge_width(bar);
   if (badge > 0 && badge + draw::text_width(Type::small, label) <= room.w) {
     const Rect pill{room.x, room.center().y - px(7.5f), badge - px(4), px(15)};
@@ -229,7 +231,7 @@ float lane_names_width(const HistoryChart& chart, float most) {
 
 float full_bar_width(const ChartBar& bar) {
   const float sign = style_of(bar.look).sign != Icon::none ? px(bar_sign_css) : 0;
-  return number_badge_width(bar) + draw::text_width(Type::small, translated_event(bar.label)) +
+  return number_badge_width(bar) + draw::text_width(Type::small, translated_operation(bar.label)) +
          sign + 2 * px(bar_padding_css) + px(4);
 }
 

@@ -98,7 +98,8 @@ void OpenHistory::follow(Jobs& jobs) {
     if (time.end > 2 * first_moments) time.show_range(0, first_moments);
     choose_next_misfit(jobs, false);
   }
-  if (auto told = answer_of(jobs, asking)) answer = *told ? told->value().text : told->error();
+  if (auto told = answer_of(jobs, asking))
+    answer = *told ? told->value().text : Phrase(told->error());
 }
 
 void OpenHistory::take_first_value(Jobs& jobs) {
@@ -107,14 +108,14 @@ void OpenHistory::take_first_value(Jobs& jobs) {
   cancel(jobs, asking);
   view.reset();
   chosen = -1;
-  answer.clear();
+  answer = {};
   begin(jobs, *this);
 }
 
 void OpenHistory::choose(Jobs& jobs, std::int64_t bar) {
   cancel(jobs, asking);
   chosen = bar;
-  answer.clear();
+  answer = {};
   if (bar < 0) return;
   const double from = chart.bars[static_cast<std::size_t>(bar)].from;
   const double to = chart.bars[static_cast<std::size_t>(bar)].to;

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/report/history_job.h"
 #include "ui/analysis/time_view.h"
@@ -31,7 +32,7 @@ struct OpenHistory {
   HistoryChart chart;        // of the view; its bars have the same indexes
   TimeView time;             // along the chart's axis
   std::int64_t chosen = -1;  // a bar
-  std::string answer;        // what is known of it
+  Phrase answer;             // what is known of it
 
   bool shown() const { return !request.source.empty(); }
   bool working() const { return job != 0 || asking != 0; }

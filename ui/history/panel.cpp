@@ -254,7 +254,7 @@ void HistoryPanel::act(Workspace& workspace) {
 void HistoryPanel::explain() const {
   if (drawing_.hovered < 0 || ImGui::IsMouseDown(0)) return;
   const HistoryBar& bar = history_.view->bars[static_cast<std::size_t>(drawing_.hovered)];
-  tip(translated_event(bar.label) + "\n" + std::string(style_of(look_of(bar.look)).word));
+  tip(translated_operation(bar.label) + "\n" + std::string(style_of(look_of(bar.look)).word));
 }
 
 // --- What was found --------------------------------------------------------------------------
@@ -269,7 +269,7 @@ void HistoryPanel::results(Workspace& workspace, const Rect& rect) {
   } else if (!history_.view) {
     column.paragraph(Type::title, palette().vermilion, t().history.not_read);
     column.skip(8);
-    sentences(column, translated_judgement(history_.error));
+    sentences(column, translated_refusal(history_.error));
   } else {
     verdict(workspace, column);
   }
@@ -289,11 +289,7 @@ void HistoryPanel::verdict(Workspace& workspace, Column& column) {
   column.skip(8);
   misfits(workspace, column);
   chosen(workspace, column);
-  // The head says whose history it is.
-  const std::string_view text = view.text;
-  const bool named = text.starts_with(history_.request.source + ": ");
-  sentences(column,
-            translated_judgement(text.substr(named ? history_.request.source.size() + 2 : 0)));
+  sentences(column, translated(view.text));
   const float h = px(workspace.places.form == Form::narrow ? 44 : 32);
   if (!view.first_value.empty()) {
     column.skip(8);
@@ -341,7 +337,7 @@ void HistoryPanel::chosen(Workspace& workspace, Column& column) {
   const HistoryBar& bar = history_.view->bars[static_cast<std::size_t>(history_.chosen)];
   const OperationStyle style = style_of(look_of(bar.look));
   column.begin_card(with_alpha(style.ink, 0.7f));
-  column.paragraph(Type::strong, palette().text, translated_event(bar.label));
+  column.paragraph(Type::strong, palette().text, translated_operation(bar.label));
   column.paragraph(Type::caption, style.ink, style.word);
   if (bar.number > 0) {
     column.paragraph(Type::caption, palette().muted,
@@ -351,7 +347,7 @@ void HistoryPanel::chosen(Workspace& workspace, Column& column) {
   if (history_.asking != 0) {
     column.paragraph(Type::body, palette().muted, words.asking);
   } else {
-    sentences(column, translated_judgement(history_.answer));
+    sentences(column, translated(history_.answer));
   }
   column.end_card();
 }
@@ -362,11 +358,11 @@ void HistoryPanel::write_state(JsonBuilder& out) const {
   out.key("working").flag(working()).key("error").text(history_.error);
   if (history_.view) {
     out.key("ruling").text(enumerator_name_of(history_.view->ruling));
-    out.key("text").text(history_.view->text);
+    out.key("text").text(history_.view->text.english());
     out.key("misfits").number(std::ssize(history_.view->misfits));
     if (history_.chosen >= 0)
       out.key("chosen").text(history_.view->bars[static_cast<std::size_t>(history_.chosen)].label);
-    out.key("answer").text(history_.answer);
+    out.key("answer").text(history_.answer.english());
   }
   out.close('}');
 }

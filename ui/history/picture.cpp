@@ -130,7 +130,7 @@ std::string verdict_caption(const check::History& history, const check::PartRuli
                             std::size_t left_out) {
   std::string text =
       part.ruling == check::Ruling::linearizable ? "Linearizable" : "Not linearizable";
-  if (part.ruling == check::Ruling::unknown) text = "Unknown: stopped by a limit";
+  if (part.ruling == check::Ruling::unknown) text = "Unknown: the search reached its limit";
   const auto key = static_cast<std::size_t>(part.key);
   if (check::has_keys(history) && key < history.keys.size()) text += ", key " + history.keys[key];
   if (history.object == ObjectKind::set)

@@ -1,0 +1,27 @@
+#include "core/history/history_phrases.h"
+
+#include <utility>
+#include <vector>
+
+namespace netsplit::check {
+
+Phrase client_phrase(std::string_view name) {
+  constexpr std::string_view prefix = "process ";
+  if (!name.starts_with(prefix)) return name;
+  return phrase("process {}", {name.substr(prefix.size())});
+}
+
+Phrase operation_on_line(std::int64_t line, std::string_view client, std::string_view operation) {
+  return phrase("line {}, {}: {}", {line, client_phrase(client), supplied(operation)});
+}
+
+Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(const std::string&)) {
+  std::vector<Phrase> arguments;
+  arguments.reserve(whole.arguments().size());
+  for (const Phrase& argument : whole.arguments())
+    arguments.push_back(with_filtered_texts(argument, filter));
+  const bool is_format = whole.kind() == Phrase::Kind::formatted;
+  return {whole.kind(), is_format ? whole.text() : filter(whole.text()), std::move(arguments)};
+}
+
+}  // namespace netsplit::check

@@ -1,0 +1,22 @@
+// Phrases that the reports of all history checkers share.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/base/phrase.h"
+
+namespace netsplit::check {
+
+// "process 2" can be translated; any other name is verbatim.
+Phrase client_phrase(std::string_view name);
+
+// "line 7, process 2: read 3"
+Phrase operation_on_line(std::int64_t line, std::string_view client, std::string_view operation);
+
+// A copy in which `filter` has been applied to every text except the format strings. Use it to
+// clean what came from a file.
+Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(const std::string&));
+
+}  // namespace netsplit::check
