@@ -1,5 +1,6 @@
 // Shell completion, made by walking the program's own commands and options.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/commands.h"
@@ -22,6 +23,12 @@ struct Command {
   bool takes_scenario = false;
 };
 
+// The first sentence of an option's help, without the default.
+std::string summary_of(const CLI::Option& option) {
+  const std::string& help = option.get_description();
+  return help.substr(0, std::min(help.find(". "), help.find(" [default:")));
+}
+
 std::vector<Command> commands_of(const CLI::App& app) {
   std::vector<Command> commands;
   for (const CLI::App* sub : app.get_subcommands([](const CLI::App*) { return true; })) {
@@ -29,7 +36,7 @@ std::vector<Command> commands_of(const CLI::App& app) {
     for (const CLI::Option* option : sub->get_options()) {
       for (const std::string& name : option->get_lnames()) {
         command.flags.push_back(
-            {"--" + name, option->get_description(), option->get_items_expected_max() > 0});
+            {"--" + name, summary_of(*option), option->get_items_expected_max() > 0});
       }
       if (option->get_positional() && option->get_name(true) == "scenario") {
         command.takes_scenario = true;

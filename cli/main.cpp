@@ -6,6 +6,7 @@
 
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/help.h"
 #include "cli/memory.h"
 #include "cli/options.h"
 #include "core/base/names.h"
@@ -55,9 +56,14 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   if (error.get_name() == "RequiredError") {
     for (const CLI::Option* option : command->get_options()) {
       if (option->get_required() && option->count() == 0) {
-        return owner + " needs a " + option->get_name() + ": " + option->get_description();
+        return owner + " needs " + usage_of(*option) + ": " + option->get_description();
       }
     }
+  }
+  if (error.get_name() == "ArgumentMismatch") {
+    const CLI::Option* last = command->get_option_no_throw(words.back());
+    if (last != nullptr && !last->get_positional() && last->get_items_expected_max() > 0)
+      return words.back() + " needs a value: " + usage_of(*last);
   }
   return owner + ": " + error.what();
 }
@@ -125,7 +131,7 @@ int main_of(int count, char** words) {
   script::serve_if_sandbox(count, words);
   script::run_scripts_with_sandbox();
 #endif
-  CLI::App app("Netsplit: a deterministic laboratory for distributed systems", "netsplit");
+  CLI::App app("Deterministic simulation and model checking for distributed protocols", "netsplit");
   Arguments arguments;
   describe(app, arguments);
   try {

@@ -1,255 +1,440 @@
 #include "cli/options.h"
 
+#include <utility>
+
+#include "cli/help.h"
 #include "cli/version.h"
 
 namespace netsplit::cli {
 namespace {
 
-const char* const scenario_help = "A scenario's id, a file (- is standard input), or a link";
-const char* const steps_help = "Stop the run after so many steps; usually 20000000";
-const char* const undecided_help = "Exit with 0 instead of 3 when the result is undecided";
-const char* const strict_help = "Exit with 1 if the protocol's JavaScript gets a warning";
+const char* const scenario_help =
+    "A built-in scenario's id, a JSON or JavaScript file (- for standard input), or a share link";
+const char* const set_help = "Set a protocol parameter; may be repeated";
+const char* const seed_help = "Seed of the random number generator [default: the scenario's]";
+const char* const steps_help = "Stop the run after N steps [default: 20000000]";
+const char* const threads_help = "Number of threads [default: the number of CPUs]";
+const char* const memory_help =
+    "Memory limit on Linux, such as 512MiB or 4GiB [default: the machine's memory]";
+const char* const search_memory_help =
+    "Stop when the search uses this much memory, such as 512MiB [default: 2GiB]";
+const char* const json_help = "Print the report as JSON";
+const char* const undecided_help = "Exit with 0 instead of 3 if the result is undecided";
+const char* const strict_help = "Exit with 1 if the protocol's JavaScript causes a warning";
 const char* const ignore_model_help = "Ignore the scenario's claims and its fault model";
 const char* const regression_help =
-    "Make the file of --out a regression test: it refers to the JavaScript file and fails until "
-    "that is fixed";
+    "Write the --out file as a regression test. The test refers to the protocol's JavaScript file "
+    "and fails until the bug is fixed";
+const char* const bad_input_help = "The input is invalid, or a file cannot be read or written";
 
-void describe_search(CLI::App& app, Arguments& arguments) {
-  SweepWords& words = arguments.sweep;
-  auto* sweep = app.add_subcommand("sweep", "Run a scenario under random faults, seed after seed");
-  sweep->add_option("scenario", words.what, scenario_help)->required();
-  sweep->add_option("--seeds", words.seeds, "The seeds, as first..last, such as 1..100000");
-  sweep->add_option("--count", words.count, "So many seeds from 1 on; usually 10000");
-  sweep
-      ->add_option("--property", words.property,
-                   "Judge this one; usually all that are not expected to be violated; may be "
-                   "repeated")
-      ->expected(1)
-      ->take_all();
-  sweep->add_option("--set", words.set, "A parameter, as key=value; may be repeated")
-      ->expected(1)
-      ->take_all();
-  sweep->add_option("--faults", words.faults,
-                    "The kinds to draw from, with commas: partition, one_way, isolate, cut, pause, "
-                    "crash, clock_step, clock_drift, loss, duplicate, reorder; usually all; or "
-                    "none");
-  sweep->add_flag("--vary-script", words.vary_script,
-                  "Move and repeat the faults of the scenario's own script too");
-  sweep->add_option("--shard", words.shard,
-                    "Do one part of several, as i/n from 1/n to n/n; usually what a Kubernetes "
-                    "Indexed Job or a Slurm array says");
-  sweep->add_option("--threads", words.threads, "Usually as many as the machine has");
-  sweep->add_option("--out", words.out,
-                    "Write what is found to this file as JSON lines (- is standard output)");
-  sweep->add_flag("--resume", words.resume, "Go on where the file of --out ends");
-  sweep->add_flag("--ignore-model", words.ignore_model, ignore_model_help);
-  sweep->add_flag("--strict", words.strict, strict_help);
-  sweep->add_flag("--allow-undecided", words.allow_undecided, undecided_help);
-  sweep->add_flag("--json", words.json, "Print the report as one JSON document");
+// Adds a subcommand. Every value gets a placeholder, such as DURATION, that names its type.
+class Subcommand {
+ public:
+  Subcommand(CLI::App& app, const char* name, const char* summary)
+      : app_(app.add_subcommand(name, summary)) {}
 
-  auto* merge = app.add_subcommand("merge", "Put the files of a sweep's shards together");
-  merge->add_option("files", arguments.merge.files, "Files that netsplit sweep --out wrote")
-      ->required();
-  merge->add_option("--out", arguments.merge.out,
-                    "Write to this file, and print a report; usually to standard output");
-  merge->add_flag("--allow-undecided", arguments.merge.allow_undecided, undecided_help);
+  template <class Value>
+  CLI::Option* option(const char* name, const char* placeholder, Value& value, const char* help) {
+    return app_->add_option(name, value, help)->type_name(placeholder);
+  }
+  CLI::Option* repeated(const char* name, const char* placeholder, std::vector<std::string>& values,
+                        const char* help) {
+    return option(name, placeholder, values, help)->expected(1)->take_all();
+  }
+  CLI::Option* flag(const char* name, bool& value, const char* help) {
+    return app_->add_flag(name, value, help);
+  }
+  void scenario(std::string& value) {
+    option("scenario", "SCENARIO", value, scenario_help)->required();
+  }
+  void help(HelpPage page) { set_help_page(*app_, std::move(page)); }
+  std::vector<CLI::Option*> options() { return app_->get_options(); }
 
-  auto* shrink =
-      app.add_subcommand("shrink", "Find the smallest run that still violates a property");
-  shrink->add_option("scenario", arguments.shrink.what, scenario_help)->required();
-  shrink->add_option("--property", arguments.shrink.property, "Usually the first that is violated");
-  shrink->add_option("--set", arguments.shrink.set, "A parameter, as key=value; may be repeated")
-      ->expected(1)
-      ->take_all();
-  shrink->add_option("--out", arguments.shrink.out,
-                     "Write the result to this scenario file (- is standard output)");
-  CLI::Option* regression =
-      shrink->add_flag("--regression", arguments.shrink.regression, regression_help);
-  shrink
-      ->add_option(
-          "--code", arguments.shrink.code,
-          "With --regression and a link: the JavaScript file that holds the link's protocol")
-      ->needs(regression);
-  shrink->add_flag("--json", arguments.shrink.json, "Print the report as one JSON document");
+ private:
+  CLI::App* app_;
+};
+
+void describe_list(CLI::App& app, Arguments& arguments) {
+  Subcommand command(app, "list", "List or search the built-in scenarios");
+  command.option("words", "WORD", arguments.list_words,
+                 "Search for a topic, a protocol or an author; the best match is listed first");
+  command.flag("--ids", arguments.ids_only, "Print only the ids, one per line");
+  command.flag("--coverage", arguments.coverage,
+               "Run every scenario and print its verdicts and costs as Markdown, grouped by claim "
+               "(docs/coverage.md)");
+  command.help({"",
+                {{"List every scenario by chapter", {"netsplit list"}},
+                 {"Search for a topic", {"netsplit list split brain"}}},
+                {{as_expected, "The list was printed"},
+                 {bad_input, "No scenario matches the search, or the input is invalid"}}});
 }
 
-// For commands that run something.
-void describe_memory(CLI::App& app, Arguments& arguments) {
-  for (const char* name : {"run", "compare", "sweep", "merge", "shrink", "draw", "link"}) {
-    app.get_subcommand(name)->add_option(
-        "--memory", arguments.memory,
-        "Use no more than this, such as 512MiB; usually what the machine has");
+void describe_show(CLI::App& app, Arguments& arguments) {
+  Subcommand command(app, "show", "Show a scenario's parameters, nodes, schedule and properties");
+  command.scenario(arguments.shown);
+  command.flag("--json", arguments.shown_as_json,
+               "Print a scenario file that you can edit and run");
+  command.help(
+      {"",
+       {{"See which parameters and properties a scenario has", {"netsplit show lock-gc-pause"}},
+        {"Save a copy to edit", {"netsplit show lock-gc-pause --json > lock.json"}}},
+       {{as_expected, "The scenario was printed"}, {bad_input, bad_input_help}}});
+}
+
+void describe_run(CLI::App& app, Arguments& arguments) {
+  RunOptions& options = arguments.run;
+  Subcommand command(app, "run", "Simulate one run of a scenario and check its properties");
+  command.option("scenario", "SCENARIO", options.what,
+                 "A built-in scenario's id, a JSON or JavaScript file (- for standard input), a "
+                 "share link, or a folder of scenario files");
+  CLI::Option* all = command.flag(
+      "--all", options.all,
+      "Run every built-in scenario. Combines only with --json, --junit, --strict and --memory");
+  command.option("--seed", "N", options.seed, seed_help);
+  command.option("--until", "DURATION", options.until,
+                 "End the run at this simulated time, such as 30s [default: the scenario's]");
+  command.option("--steps", "N", options.steps, steps_help);
+  command.repeated("--set", "KEY=VALUE", options.set, set_help);
+  command.repeated("--script", "FILE", options.scripts,
+                   "Replace the scenario's schedule with the one in FILE (- for standard input). "
+                   "Several files give one run each");
+  command.option("--trace", "FILE", options.trace,
+                 "Write every event to FILE as JSON lines (- for standard output)");
+  command.flag("--quiet", options.quiet, "Omit the events from the report");
+  for (CLI::Option* option : command.options()) {
+    if (option != all && option->get_name() != "--help") all->excludes(option);
   }
+  command.option("--junit", "FILE", options.junit, "Write the verdicts to FILE as JUnit XML");
+  command.flag("--json", options.json, json_help);
+  command.flag("--strict", options.strict, strict_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"The same scenario and seed always produce the same run. A scenario can state that a "
+       "property is expected to be violated, as the examples of broken designs do. Several "
+       "scenarios produce a table with one row per run.",
+       {{"Watch a paused client break a lock", {"netsplit run lock-gc-pause"}},
+        {"Change a parameter and the seed, and save the events",
+         {"netsplit run lock-fenced --set lease=3s --seed 7 --trace events.jsonl"}}},
+       {{as_expected, "Every verdict is the one that the scenario expects"},
+        {not_as_expected,
+         "A verdict is unexpected, a share link's run was not reproduced, or --strict found a "
+         "warning"},
+        {bad_input, bad_input_help},
+        {undecided, "A limit, such as --steps, left a property undecided"}}});
+}
+
+void describe_compare(CLI::App& app, Arguments& arguments) {
+  CompareWords& words = arguments.compare;
+  Subcommand command(app, "compare", "Compare the verdicts and costs of scenarios side by side");
+  command.option("scenario", "SCENARIO", words.what, scenario_help)->required();
+  command.repeated("--set", "KEY=VALUE", words.set,
+                   "Add a column for the first scenario with this parameter changed. Separate "
+                   "several parameters with commas; may be repeated");
+  command.option("--seed", "N", words.seed,
+                 "Seed of the random number generator [default: the first scenario's]");
+  command.flag("--json", words.json, "Print the table as JSON");
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"All runs use the same seed. A single scenario without --set is compared with the "
+       "scenario that its \"compare\" key names.",
+       {{"Compare a broken design with its fix", {"netsplit compare lock-gc-pause"}},
+        {"Compare two changes with the original",
+         {"netsplit compare lock-gc-pause --set lease=10s --set fencing=token"}}},
+       {{as_expected, "The table was printed, whatever the verdicts are"},
+        {bad_input, bad_input_help}}});
+}
+
+void describe_check(CLI::App& app, Arguments& arguments) {
+  CheckWords& words = arguments.check;
+  Subcommand command(app, "check", "Model-check a scenario: explore every order of its events");
+  command.scenario(words.what);
+  command.repeated("--set", "KEY=VALUE", words.set, set_help);
+  command.option("--drops", "N", words.drops,
+                 "Maximum number of lost messages [default: from the scenario]");
+  command.option("--duplicates", "N", words.duplicates,
+                 "Maximum number of duplicated messages [default: from the scenario]");
+  command.option("--crashes", "N", words.crashes,
+                 "Maximum number of crashes [default: from the scenario]");
+  command.option("--repeats", "N", words.repeats,
+                 "How often each timer of a node may fire, or \"unbounded\" [default: 2]");
+  command.option("--states", "N", words.states, "Stop after N states [default: no limit]");
+  command.option("--memory", "SIZE", words.memory, search_memory_help);
+  command.option("--depth", "N", words.depth,
+                 "Stop after N levels of the breadth-first search [default: no limit]");
+  command.option("--time", "DURATION", words.time,
+                 "Stop after this much wall-clock time, such as 30s [default: no limit]");
+  command.flag("--symmetry", words.symmetry,
+               "Use symmetry reduction. States that differ only by a permutation of "
+               "interchangeable nodes are explored once");
+  command.option("--threads", "N", words.threads, threads_help);
+  command.option("--save", "FILE", words.save, "Write a checkpoint to FILE, for --resume");
+  command.option("--save-every", "DURATION", words.save_every,
+                 "Time between checkpoints. One is also written when the search stops "
+                 "[default: 1min]");
+  command.flag("--resume", words.resume, "Resume from the --save checkpoint, if it exists");
+  command.option("--out", "FILE", words.out,
+                 "Write the counterexample to FILE as a scenario (- for standard output)");
+  command.flag("--regression", words.regression, regression_help);
+  command.flag("--ignore-model", words.ignore_model, ignore_model_help);
+  command.flag("--strict", words.strict, strict_help);
+  command.flag("--allow-undecided", words.allow_undecided, undecided_help);
+  command.flag("--json", words.json, json_help);
+  command.help(
+      {"The model checker searches the state space for violations of safety and liveness "
+       "properties, within bounds on faults and timers. By default it allows as many drops, "
+       "duplicates and crashes as the scenario's schedule contains, or more if the scenario's "
+       "network settings or fault model call for them.",
+       {{"Find a counterexample and replay it",
+         {"netsplit check lock-gc-pause --states 100000 --out found.json",
+          "netsplit run found.json"}},
+        {"Allow one crash, and search for at most 2 seconds",
+         {"netsplit check 2pc-commit --crashes 1 --time 2s"}}},
+       {{as_expected, "No unexpected violation was found within the bounds"},
+        {not_as_expected, "An unexpected violation was found, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided, "A limit, such as --time or --memory, left the result undecided"}}});
+}
+
+void describe_judge(CLI::App& app, Arguments& arguments) {
+  JudgeWords& words = arguments.judge;
+  Subcommand command(app, "judge", "Check a recorded history for linearizability or isolation");
+  command
+      .option("scenario", "HISTORY", words.what,
+              "A history file (- for standard input), the output folder of a Jepsen, Maelstrom or "
+              "etcd test, or a scenario, which is run to record a history")
+      ->required();
+  command.option("--model", "MODEL", words.model,
+                 "The data type or workload, such as register, queue or list-append. auto infers "
+                 "it from the operations [default: auto]");
+  command.option("--initial", "VALUE", words.initial,
+                 "Initial value of the registers, in the history's notation. For list-append, a "
+                 "map of lists such as {:x [1 2]} [default: nil]");
+  command.option("--consistency", "LEVEL", words.consistency,
+                 "The level to require. Sets and counters accept linearizable; transactions "
+                 "accept an isolation level, such as serializable [default: strict-serializable "
+                 "for transactions]");
+  command.flag(
+      "--trust-failed-cas", words.trust_failed_cas,
+      "Assume that a failed compare-and-set read a different value. By default such a failure "
+      "implies nothing about the value");
+  command.flag("--order", words.order,
+               "Also print the linearization that was found and the size of the search");
+  command.option("--states", "N", words.states,
+                 "Stop the search after N configurations [default: 50000000]");
+  command.option("--memory", "SIZE", words.memory, search_memory_help);
+  command.option("--picture", "FILE", words.picture,
+                 "Draw the history to FILE as SVG (- for standard output)");
+  command.flag("--json", words.json, json_help);
+  command.help(
+      {"A history lists the operations that clients invoked and the results that they received. "
+       "The report names the operations that violate the consistency model.",
+       {{"Check a history that Jepsen recorded", {"netsplit judge history.edn"}},
+        {"Check and draw the history of a simulated run",
+         {"netsplit judge quorum-not-linearizable --picture history.svg"}}},
+       {{as_expected, "The history satisfies the consistency model"},
+        {not_as_expected,
+         "The history violates the consistency model, or a limit left the result undecided"},
+        {bad_input, bad_input_help}}});
+}
+
+void describe_sweep(CLI::App& app, Arguments& arguments) {
+  SweepWords& words = arguments.sweep;
+  Subcommand command(app, "sweep", "Run a scenario with many seeds, injecting random faults");
+  command.scenario(words.what);
+  command.option("--seeds", "FIRST..LAST", words.seeds,
+                 "Run this range of seeds, such as 1..100000, instead of --count");
+  command.option("--count", "N", words.count, "Run the seeds 1 to N [default: 10000]");
+  command.repeated("--property", "NAME", words.property,
+                   "Fail only on this property; may be repeated [default: every claimed property "
+                   "that is expected to hold]");
+  command.repeated("--set", "KEY=VALUE", words.set, set_help);
+  command.option("--faults", "KIND,...", words.faults,
+                 "The kinds of fault to inject. Use all, none, or a list of partition, one_way, "
+                 "isolate, cut, pause, crash, clock_step, clock_drift, loss, duplicate and reorder "
+                 "[default: all]");
+  command.flag("--vary-script", words.vary_script,
+               "Also move and repeat the faults in the scenario's own schedule");
+  command.option("--shard", "I/N", words.shard,
+                 "Run only shard I of N, counting from 1 [default: the task's index in a "
+                 "Kubernetes Indexed Job or Slurm array, otherwise 1/1]");
+  command.option("--threads", "N", words.threads, threads_help);
+  command.option("--out", "FILE", words.out,
+                 "Write the results to FILE as JSON lines (- for standard output)");
+  command.flag("--resume", words.resume, "Resume the sweep that the --out file records");
+  command.flag("--ignore-model", words.ignore_model, ignore_model_help);
+  command.flag("--strict", words.strict, strict_help);
+  command.flag("--allow-undecided", words.allow_undecided, undecided_help);
+  command.flag("--json", words.json, json_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"The seed determines which faults are injected and when, so a failing seed can be replayed.",
+       {{"Try 1,000 seeds", {"netsplit sweep lock-fenced --count 1000"}},
+        {"Inject only pauses and message loss, and save the results",
+         {"netsplit sweep lock-fenced --faults pause,loss --out results.jsonl"}}},
+       {{as_expected, "No seed failed"},
+        {not_as_expected, "A seed failed, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided,
+         "No seed failed, but the result is undecided, for example because a run reached the "
+         "step limit or no seed was inside the fault model"}}});
+}
+
+void describe_merge(CLI::App& app, Arguments& arguments) {
+  MergeWords& words = arguments.merge;
+  Subcommand command(app, "merge", "Merge the result files of a sharded sweep");
+  command.option("files", "FILE", words.files, "A file written by netsplit sweep --out")
+      ->required();
+  command.option("--out", "FILE", words.out,
+                 "Write the merged results to FILE and print a report. Without this option the "
+                 "merged results go to standard output");
+  command.flag("--allow-undecided", words.allow_undecided, undecided_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help({"",
+                {{"Run a sweep as two shards and merge them",
+                  {"netsplit sweep lock-fenced --count 2000 --shard 1/2 --out shard1.jsonl",
+                   "netsplit sweep lock-fenced --count 2000 --shard 2/2 --out shard2.jsonl",
+                   "netsplit merge shard1.jsonl shard2.jsonl --out all.jsonl"}}},
+                {{as_expected, "No seed failed"},
+                 {not_as_expected, "A seed failed"},
+                 {bad_input, "The files do not belong together, or cannot be read or written"},
+                 {undecided, "No seed failed, but the result is undecided, as for sweep"}}});
+}
+
+void describe_shrink(CLI::App& app, Arguments& arguments) {
+  ShrinkWords& words = arguments.shrink;
+  Subcommand command(app, "shrink", "Reduce a failing run to a small one that still fails");
+  command.scenario(words.what);
+  command.option("--property", "NAME", words.property,
+                 "The property that must stay violated [default: the first violated property]");
+  command.repeated("--set", "KEY=VALUE", words.set, set_help);
+  command.option("--out", "FILE", words.out,
+                 "Write the shrunk scenario to FILE (- for standard output)");
+  CLI::Option* regression = command.flag("--regression", words.regression, regression_help);
+  command
+      .option("--code", "FILE", words.code,
+              "The JavaScript file that the test refers to, when --regression is used with a "
+              "share link")
+      ->needs(regression);
+  command.flag("--json", words.json, json_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"",
+       {{"Shrink a run and replay the result",
+         {"netsplit shrink lock-gc-pause --property no_stale_write --out small.json",
+          "netsplit run small.json"}}},
+       {{as_expected, "The run was shrunk"},
+        {bad_input,
+         "The run does not violate the property, the input is invalid, or a file cannot be read "
+         "or written"}}});
+}
+
+void describe_draw(CLI::App& app, Arguments& arguments) {
+  DrawWords& words = arguments.draw;
+  Subcommand command(app, "draw", "Draw the network and the space-time diagram of a run");
+  command.scenario(words.scenario);
+  command
+      .option("-o,--out", "FILE", words.out,
+              "Write to FILE, which ends in .svg or .png (- for SVG on standard output)")
+      ->required();
+  command.option("--at", "DURATION", words.at,
+                 "The simulated time to draw, such as 7.4s [default: the end of the run, or the "
+                 "time that a share link shows]");
+  command.option("--what", "VIEW", words.what, "Draw network, space-time or both [default: both]");
+  command.option("--theme", "THEME", words.theme, "Use light or dark colours [default: light]");
+  command.option("--size", "WIDTHxHEIGHT", words.size,
+                 "Size in pixels [default: 1200x800 for both views, 1200x600 for network, "
+                 "1200x420 for space-time; doubled for PNG]");
+  command.option("--steps", "N", words.steps, steps_help);
+  command.option("--frames", "N", words.frames,
+                 "Draw N frames of an animation, from the start of the run to --at. For out.png "
+                 "the files are out-0001.png, out-0002.png and so on");
+  command.repeated("--set", "KEY=VALUE", words.set, set_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help({"",
+                {{"Draw a whole run", {"netsplit draw lock-gc-pause -o run.svg"}},
+                 {"Draw only the network, 7.4 seconds into the run",
+                  {"netsplit draw lock-gc-pause --at 7.4s --what network -o network.png"}}},
+                {{as_expected, "The picture was written, whatever the verdicts are"},
+                 {bad_input,
+                  "The input is invalid, a file cannot be read or written, or the run reached the "
+                  "step limit before the time to draw"}}});
+}
+
+void describe_link(CLI::App& app, Arguments& arguments) {
+  LinkOptions& options = arguments.link;
+  Subcommand command(app, "link", "Encode a scenario as a share link");
+  command.scenario(options.what);
+  command.option("--page", "URL", options.page,
+                 "Prefix the link with the address at which the browser lab is served");
+  command.flag("--no-run", options.no_run, "Do not run the scenario, and omit the trace hash");
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"The link includes the run's trace hash, so that a replay can verify that it "
+       "reproduces the same run.",
+       {{"Make a link that opens in a locally served lab",
+         {"netsplit link lock-gc-pause --page http://127.0.0.1:8080/"}}},
+       {{as_expected, "The link was printed"},
+        {bad_input, "The input is invalid, or the scenario is too long for a link"}}});
+}
+
+void describe_unlink(CLI::App& app, Arguments& arguments) {
+  Subcommand command(app, "unlink", "Decode a share link and print its scenario as JSON");
+  command
+      .option("link", "LINK", arguments.link_text,
+              "A share link (#v1...), or a URL that ends in one. Quote it in the shell")
+      ->required();
+  command.help({"",
+                {{"Save a link's scenario as a file",
+                  {"netsplit unlink \"$(netsplit link lock-gc-pause)\" > lock.json"}}},
+                {{as_expected, "The scenario was printed"},
+                 {bad_input, "The link is invalid or incomplete"}}});
+}
+
+void describe_new(CLI::App& app, Arguments& arguments) {
+  Subcommand command(app, "new", "Create a JavaScript protocol from a template");
+  command.option("file", "FILE", arguments.new_file, "The file to create, such as mine.js")
+      ->required();
+  command.option("--from", "PROTOCOL", arguments.new_from,
+                 "Start from lease_lock, two_phase_commit, raft or gossip [default: a small "
+                 "client and server with a bug to find]");
+  command.help(
+      {"The command also writes netsplit.d.ts, the type declarations for editors, next to FILE.",
+       {{"Create a protocol and run it", {"netsplit new mine.js", "netsplit run mine.js"}},
+        {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},
+       {{as_expected, "The file was created"},
+        {bad_input, "FILE already exists or cannot be written, or the input is invalid"}}});
+}
+
+void describe_completion(CLI::App& app, Arguments& arguments) {
+  Subcommand command(app, "completion", "Print a shell completion script");
+  command.option("shell", "SHELL", arguments.shell, "bash, zsh or fish")->required();
+  command.help(
+      {"",
+       {{"Enable completion in the current bash", {"eval \"$(netsplit completion bash)\""}}},
+       {{as_expected, "The script was printed"}, {bad_input, "The shell is not supported"}}});
 }
 
 }  // namespace
 
 void describe(CLI::App& app, Arguments& arguments) {
   app.require_subcommand(1);
-  app.set_version_flag("--version", version());
-  app.footer(
-      "Exit status: 0 when every verdict is as expected, 1 when not, 2 for bad input, 3 when a "
-      "limit stopped a run before it was decided.");
-
-  auto* list = app.add_subcommand("list", "List the scenarios of the library by chapter");
-  list->add_option("words", arguments.list_words,
-                   "Only what is about this: a topic, a protocol, an author; the best first");
-  list->add_flag("--ids", arguments.ids_only, "Ids only, one a line");
-  list->add_flag("--coverage", arguments.coverage,
-                 "By claim, with verdicts and prices, as Markdown (docs/coverage.md)");
-
-  auto* show =
-      app.add_subcommand("show", "Show a scenario: protocol, parameters, script, properties");
-  show->add_option("scenario", arguments.shown, scenario_help)->required();
-  show->add_flag("--json", arguments.shown_as_json, "As a scenario file, to save and edit");
-
-  RunOptions& options = arguments.run;
-  auto* run = app.add_subcommand("run", "Run a scenario to its end, and judge it and its lesson");
-  auto* what =
-      run->add_option("scenario", options.what,
-                      std::string(scenario_help) + "; of several, or of a folder's files, a table");
-  auto* all = run->add_flag("--all", options.all, "Run the whole library, and print a table");
-  run->add_option("--seed", options.seed, "Another seed");
-  run->add_option("--until", options.until, "Another end, such as 30s");
-  run->add_option("--steps", options.steps, steps_help);
-  run->add_option("--set", options.set, "A parameter, as key=value; may be repeated")
-      ->expected(1)
-      ->take_all();
-  run->add_option(
-         "--script", options.scripts,
-         "A file whose script replaces the scenario's (- is standard input); of several, a "
-         "run each")
-      ->expected(1)
-      ->take_all();
-  run->add_option("--trace", options.trace,
-                  "Write every event to this file as JSON lines (- is standard output)");
-  run->add_option("--junit", options.junit, "Write the verdicts to this file, for CI servers");
-  run->add_flag("--json", options.json, "Print the judgement as one JSON document");
-  run->add_flag("--strict", options.strict, strict_help);
-  run->add_flag("--quiet", options.quiet, "Leave out the story");
-  for (CLI::Option* option : run->get_options()) {
-    const std::string name = option->get_name();
-    if (option != all && name != "--help" && name != "--json" && name != "--junit" &&
-        name != "--strict")
-      all->excludes(option);
-  }
-  what->required(false);
-
-  CompareWords& compared = arguments.compare;
-  auto* compare =
-      app.add_subcommand("compare", "Run variants under one seed and script, side by side");
-  compare
-      ->add_option("scenario", compared.what,
-                   "Scenarios as for run; one alone is compared with what it names as its remedy")
-      ->required();
-  compare
-      ->add_option("--set", compared.set,
-                   "Compare with the first scenario under key=value (several with commas); may be "
-                   "repeated")
-      ->expected(1)
-      ->take_all();
-  compare->add_option("--seed", compared.seed, "Another seed");
-  compare->add_flag("--json", compared.json, "Print the table as one JSON document");
-
-  CheckWords& words = arguments.check;
-  auto* check = app.add_subcommand("check", "Explore every run of a scenario, and judge them all");
-  check->add_option("scenario", words.what, scenario_help)->required();
-  check->add_option("--set", words.set, "A parameter, as key=value; may be repeated")
-      ->expected(1)
-      ->take_all();
-  check->add_option("--drops", words.drops,
-                    "How many messages may be lost; usually as many as the script drops");
-  check->add_option("--duplicates", words.duplicates,
-                    "How many messages may be doubled; usually as many as the script doubles");
-  check->add_option("--crashes", words.crashes,
-                    "How many crashes there may be; usually as many as in the script");
-  check->add_option("--repeats", words.repeats,
-                    "How often the same timer of a node may run out, or \"unbounded\"; usually 2");
-  check->add_option("--states", words.states, "Stop after so many states");
-  check->add_option("--memory", words.memory, "Stop when so much is used; usually 2GiB");
-  check->add_option("--depth", words.depth, "Stop after so many levels");
-  check->add_option("--time", words.time, "Stop after so long, such as 30s");
-  check->add_flag("--symmetry", words.symmetry,
-                  "Of states that differ only by the names of interchangeable nodes, explore one");
-  check->add_option("--threads", words.threads, "Usually as many as the machine has");
-  check->add_option("--save", words.save,
-                    "Keep in this file what was explored, to go on another time");
-  check->add_option("--save-every", words.save_every, "How often; usually 1min, and at the end");
-  check->add_flag("--resume", words.resume, "Go on with the file of --save, when it is there");
-  check->add_option("--out", words.out,
-                    "Write what was found to this file, as a scenario (- is standard output)");
-  check->add_flag("--regression", words.regression, regression_help);
-  check->add_flag("--ignore-model", words.ignore_model, ignore_model_help);
-  check->add_flag("--strict", words.strict, strict_help);
-  check->add_flag("--allow-undecided", words.allow_undecided, undecided_help);
-  check->add_flag("--json", words.json, "Print the report as one JSON document");
-
-  JudgeWords& judged = arguments.judge;
-  auto* judge = app.add_subcommand(
-      "judge", "Judge a recorded history: is it possible, and what does not fit?");
-  judge
-      ->add_option(
-          "scenario", judged.what,
-          "A history (- is standard input), the folder that a test left, or a scenario whose "
-          "clients' history is judged")
-      ->required();
-  judge->add_option("--model", judged.model,
-                    "What the history is about, such as register, queue or list-append; usually "
-                    "auto: by the operations");
-  judge->add_option("--initial", judged.initial,
-                    "What registers hold at first, as the history would write it; usually nil");
-  judge->add_option("--consistency", judged.consistency,
-                    "The level that decides, such as serializable; of transactions usually "
-                    "strict-serializable");
-  judge->add_flag("--trust-failed-cas", judged.trust_failed_cas,
-                  "A cas that failed found another value; usually it says nothing");
-  judge->add_flag("--order", judged.order,
-                  "Also print the order that was found, and how much was tried");
-  judge->add_option("--states", judged.states, "Stop after so many configurations");
-  judge->add_option("--memory", judged.memory, "Stop when so much is used; usually 2GiB");
-  judge->add_option("--picture", judged.picture,
-                    "Draw the history to this file, as SVG (- is standard output)");
-  judge->add_flag("--json", judged.json, "Print the judgement as one JSON document");
-
-  describe_search(app, arguments);
-
-  DrawWords& drawn = arguments.draw;
-  auto* draw = app.add_subcommand("draw", "Draw the network and the space-time diagram of a run");
-  draw->add_option("scenario", drawn.scenario, scenario_help)->required();
-  draw->add_option("-o,--out", drawn.out, "The file: .svg or .png (- is standard output, as SVG)")
-      ->required();
-  draw->add_option("--at", drawn.at,
-                   "The moment, such as 7.4s; usually the end, or where the link looked");
-  draw->add_option("--what", drawn.what, "network, space-time or both; usually both");
-  draw->add_option("--theme", drawn.theme, "light or dark; usually light");
-  draw->add_option("--size", drawn.size, "WIDTHxHEIGHT in pixels, such as 1600x1000");
-  draw->add_option("--steps", drawn.steps, steps_help);
-  draw->add_option(
-      "--frames", drawn.frames,
-      "So many pictures from the beginning to that moment, for a film: out.png is then "
-      "out-0001.png and so on");
-  draw->add_option("--set", drawn.set, "A parameter, as key=value; may be repeated")
-      ->expected(1)
-      ->take_all();
-
-  auto* link = app.add_subcommand("link", "Print a scenario as a link, with the hash of its trace");
-  link->add_option("scenario", arguments.link.what, scenario_help)->required();
-  link->add_option("--page", arguments.link.page, "The page's address, to put before the link");
-  link->add_flag("--no-run", arguments.link.no_run, "Do not run it; the link has no hash then");
-
-  auto* unlink = app.add_subcommand("unlink", "Print the scenario that a link carries as a file");
-  unlink->add_option("link", arguments.link_text, "A link, or a page's address that ends in one")
-      ->required();
-
-  auto* fresh = app.add_subcommand("new", "Write a protocol in JavaScript to begin with");
-  fresh->add_option("file", arguments.new_file, "The file that is made, such as mine.js")
-      ->required();
-  fresh->add_option("--from", arguments.new_from,
-                    "Begin with lease_lock, two_phase_commit, raft or gossip");
-
-  auto* completion = app.add_subcommand("completion", "Print a completion script for a shell");
-  completion->add_option("shell", arguments.shell, "bash, zsh or fish")->required();
-  describe_memory(app, arguments);
+  app.set_version_flag("--version", version())->description("Print the version");
+  set_help_page(
+      app,
+      {"A scenario consists of a protocol, its nodes, a network, and a schedule of requests "
+       "and faults. Run \"netsplit COMMAND --help\" for a command's options, examples and "
+       "exact exit statuses.",
+       {{"Simulate one run of a built-in scenario", {"netsplit run lock-gc-pause"}},
+        {"Look for a violation under random faults", {"netsplit sweep lock-fenced --count 1000"}}},
+       {{as_expected, "The command succeeded, and every verdict is as expected"},
+        {not_as_expected, "A verdict is not as expected"},
+        {bad_input, bad_input_help},
+        {undecided, "The result is undecided (judge exits with 1 instead)"}}});
+  for (const auto add :
+       {describe_list, describe_show, describe_run, describe_compare, describe_check,
+        describe_judge, describe_sweep, describe_merge, describe_shrink, describe_draw,
+        describe_link, describe_unlink, describe_new, describe_completion})
+    add(app, arguments);
 }
 
 }  // namespace netsplit::cli

@@ -2,7 +2,24 @@
 
 import { fileURLToPath } from 'node:url';
 
-export const serve_summary = '  serve [--port N]            Serve the laboratory on 127.0.0.1 (default port 8080)';
+export const serve_summary = '  serve [--port N]  Serve the browser lab on 127.0.0.1';
+
+const serve_help = `Serve the browser lab on 127.0.0.1
+
+Usage: netsplit serve [OPTIONS]
+
+The server runs until you press Ctrl-C.
+
+Options:
+  --port N    Listen on this port; 0 picks a free one [default: 8080]
+  -h, --help  Print this help
+
+Examples:
+  # Serve the lab at http://127.0.0.1:9000/
+  netsplit serve --port 9000
+
+Exit status:
+  2  An option is invalid, or the port cannot be used`;
 
 /**
  * Reports bad input as the other commands do.
@@ -33,7 +50,7 @@ function port_of(words) {
  * @returns {Promise<void>}
  */
 export async function serve_command(words) {
-  if (words.includes('--help') || words.includes('-h')) return console.log(`Usage:\n${serve_summary}`);
+  if (words.includes('--help') || words.includes('-h')) return console.log(serve_help);
   const port = port_of(words);
   // The package gets a copy of web/serve.mjs.
   /** @type {typeof import('../../web/serve.mjs')} */
@@ -43,6 +60,6 @@ export async function serve_command(words) {
     console.log(`Netsplit is served at ${url} until you press Ctrl-C.`);
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
-    refuse(`--port ${port}: ${code === 'EADDRINUSE' ? 'the port is in use' : message}; expected another port`);
+    refuse(`--port ${port}: ${code === 'EADDRINUSE' ? 'the port is in use' : message}; choose another port`);
   }
 }

@@ -50,18 +50,46 @@ struct Options {
   bool touch = false;  // reduced motion
 };
 
-constexpr std::string_view usage =
-    "netsplit-desktop [ID | FILE | LINK] [options]\n"
-    "  --theme dark|light     the colours\n"
-    "  --language en|de       instead of the system's\n"
-    "  --size 1440x900        of the window\n"
-    "  --scale 1              pixels to a point, instead of the monitor's\n"
-    "  --reduced-motion       nothing moves but the run\n"
-    "  --touch                controls for fingers\n"
-    "  --screenshot out.png   draw one picture and end\n"
-    "  --at 7.4s              look at this moment\n"
-    "  --do COMMAND           such as \"cut:alice,lock\", \"seek:7400000\"; may be repeated\n"
-    "  --mirror               print what the window shows as JSON, and end\n";
+// packaging/help_man.sh converts this text into the man page.
+constexpr std::string_view usage = R"(Interactive simulator for distributed protocols
+
+Usage: netsplit-desktop [OPTIONS] [SCENARIO]
+
+The window shows a simulated run in which you can cut network links, pause or
+crash nodes, and rewind time. Press ? for the keyboard shortcuts.
+
+Arguments:
+  SCENARIO  An id from "netsplit list", a share link, or a file that contains a
+            scenario, a JavaScript protocol or a recorded history
+
+Options:
+  --theme THEME        Use dark or light colours [default: dark]
+  --language LANGUAGE  Use en or de [default: the system's language]
+  --size WIDTHxHEIGHT  Size of the window [default: 1440x900]
+  --scale FACTOR       Pixels per point [default: the monitor's scale]
+  --reduced-motion     Turn off all animation except the run itself
+  --touch              Use larger controls for a touch screen
+  --screenshot FILE    Save the window to FILE as PNG and exit
+  --mirror             Print the window's contents as JSON and exit
+  --at DURATION        With --screenshot or --mirror, first go to this simulated
+                       time, such as 7.4s
+  --do COMMAND         With --screenshot or --mirror, first run a command, such
+                       as cut:alice,lock or seek:7400000; may be repeated
+  -h, --help           Print this help
+
+Examples:
+  # Open a protocol, and reload it whenever the file is saved
+  netsplit-desktop mine.js
+
+  # Save a screenshot 7.4 seconds into a run
+  netsplit-desktop lock-gc-pause --at 7.4s --screenshot lock.png
+
+Exit status:
+  0  The program ended normally
+  1  The window cannot be opened, or the screenshot cannot be written
+  2  An option is invalid, --screenshot or --mirror cannot open SCENARIO, or
+     standard output cannot be written
+)";
 
 Result<Options> read_options(int argc, char** argv) {
   Options options;
@@ -93,7 +121,7 @@ Result<Options> read_options(int argc, char** argv) {
     } else if (word == "--reduced-motion") {
       options.still = true;
     } else if (word.starts_with("--")) {
-      return Error{"unknown option " + std::string(word) + "\n" + std::string(usage)};
+      return Error{"unknown option " + std::string(word) + "; see netsplit-desktop --help"};
     } else {
       options.what = word;
     }
