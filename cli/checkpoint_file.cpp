@@ -33,7 +33,9 @@ Status CheckpointFile::open(bool resume, bool& begun) {
   lock_ = std::move(lock).value();
   begun = std::filesystem::file_size(path_, fault) > 0 && !fault;
   if (begun && !resume) {
-    return Error{where() + ": is there already; expected a new file, or --resume to go on with it"};
+    return Error{
+        where() +
+        ": the file already exists; choose a new file, or add --resume to continue from it"};
   }
   if (begun) {
     before_ = std::fopen(path_.c_str(), "rb");
@@ -52,7 +54,8 @@ Status CheckpointFile::open(bool resume, bool& begun) {
       check::checkpoint_heading.substr(0, check::checkpoint_heading.rfind(' ') + 1);
   if (form == check::checkpoint_heading || !form.starts_with(any_version)) return Done{};
   begun = false;
-  return begin_anew("this was written by another version of Netsplit, and cannot be gone on with");
+  return begin_anew(
+      "the checkpoint was written by another version of Netsplit and cannot be resumed");
 }
 
 bool CheckpointFile::is_outdated() {
@@ -75,8 +78,8 @@ Status CheckpointFile::begin_anew(std::string_view why) {
   Result<FileLock> lock = FileLock::take(where(), path_, FileLock::Second::refused);
   if (!lock) return Error{lock.error()};
   lock_ = std::move(lock).value();
-  note(where() + ": " + std::string(why) + "; it is kept as " + name.value() +
-       ", and the check begins anew");
+  note(where() + ": " + std::string(why) + "; the file was renamed to " + name.value() +
+       ", and the check starts again");
   return Done{};
 }
 

@@ -244,8 +244,9 @@ std::string pad_left(std::string text, std::size_t columns) {
 
 void note_dropped_parts(const ShareLink& link) {
   if (link.dropped.empty()) return;
-  note("the link's changes do not fit these parts of the experiment, so they were left out: " +
-       link.dropped);
+  note(
+      "these parts of the experiment are incompatible with the link's changes and were left out: " +
+      link.dropped);
 }
 
 }  // namespace netsplit::cli

@@ -74,7 +74,7 @@ Result<Plan> plan_of(const DrawWords& words) {
     const auto frames = parse_integer(words.frames, 2, frames_max);
     if (!frames || words.out == "-") {
       return Error{"--frames " + words.frames + ": expected a number from 2 to " +
-                   std::to_string(frames_max) + ", and a file's name after -o"};
+                   std::to_string(frames_max) + ", and a file name after -o"};
     }
     plan.frames = frames.value();
   }
@@ -95,7 +95,7 @@ Status go_to(Timeline& timeline, Time at_us, const std::optional<ShareLink>& lin
   const Time until_us = timeline.session().setup().until_us;
   if (at_us > until_us) {
     note("--at " + format_duration(at_us) + ": the run ends at " + format_duration(until_us) +
-         ", and that moment is drawn; its \"until\" gives it more time");
+         ", so that time is drawn; increase the scenario's \"until\" for a longer run");
   }
   if (!is_asked_for) at_us = link ? link->cursor_us : until_us;
   while (!timeline.run_ahead_to(at_us, steps_at_once)) {
@@ -103,8 +103,8 @@ Status go_to(Timeline& timeline, Time at_us, const std::optional<ShareLink>& lin
   const Session& head = timeline.head();
   if (head.ending() == Ending::too_many_steps && (head.now_us() < at_us)) {
     return Error{"the run was stopped at " + format_duration(head.now_us()) + ", before the " +
-                 (is_asked_for ? "moment asked for" : "end") + ": " + limit_advice(head) +
-                 ", and --at draws an earlier moment"};
+                 (is_asked_for ? "requested time" : "end") + ": " + limit_advice(head) +
+                 ", or --at to draw an earlier time"};
   }
   if (!is_asked_for && !link) at_us = head.now_us();
   timeline.seek_time(at_us);

@@ -10,6 +10,7 @@
 #include "core/library/share_link_check.h"
 #include "core/report/coverage_page.h"
 #include "core/report/run_report.h"
+#include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
 #include "core/scenario/registry.h"
 
@@ -39,7 +40,7 @@ std::string parameters_text(const Setup& setup, const ProtocolInfo& protocol) {
       if (name == info.name) value = set;
     }
     std::string shown = format_parameter(info, value);
-    if (value != info.usual) shown += " (usually " + format_parameter(info, info.usual) + ")";
+    if (value != info.usual) shown += " (default: " + format_parameter(info, info.usual) + ")";
     std::string offers;
     for (const std::string& choice : info.choices) offers += (offers.empty() ? "" : ", ") + choice;
     text += "  " + pad_right(std::string(info.name), name_columns) + "  " + shown + "\n";
@@ -55,7 +56,7 @@ std::string requests_text(const ProtocolInfo& protocol) {
     text += "  " + request.name;
     for (const std::string& argument : request.arguments) text += " " + argument + "=…";
     for (std::size_t i = 0; i < request.roles.size(); ++i) {
-      text += (i == 0 ? "  at a " : " or ") + request.roles[i];
+      text += (i == 0 ? "  handled by " : " or ") + request.roles[i];
     }
     text += "\n";
   }
@@ -80,11 +81,10 @@ std::string names_text(const ProtocolInfo& protocol) {
 std::string expectations_text(const Scenario& scenario, const Session& session) {
   std::string text;
   for (const PropertyState& state : session.properties()) {
-    text +=
-        "  " + std::string(state.name) + " (" + std::string(enumerator_name_of(state.kind)) + ")";
+    text += "  " + std::string(state.name) + " (" + kind_phrase(state.kind).english() + ")";
     for (const Expectation& one : scenario.expect) {
       if (one.property != state.name || one.standing == PropertyStatus::open) continue;
-      text += one.in_time                             ? ": expected to hold in time"
+      text += one.in_time ? ": expected to hold with this scenario's timing"
               : one.standing == PropertyStatus::holds ? ": expected to hold"
                                                       : ": expected to be violated";
     }
@@ -99,8 +99,8 @@ int list_found(const std::vector<std::string>& words, bool ids_only) {
   for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
   const std::vector<SearchHit> hits = search_library(query);
   if (hits.empty()) {
-    return refuse("no scenario is about \"" + query +
-                  "\"; \"netsplit list\" without words names them all");
+    return refuse("no scenario matches \"" + query +
+                  "\"; \"netsplit list\" without arguments lists all scenarios");
   }
   std::size_t id_columns = 0;
   for (const SearchHit& hit : hits) id_columns = std::max(id_columns, columns_of(hit.scenario->id));
@@ -168,7 +168,7 @@ int show(const std::string& what, bool as_json) {
           group.role + ")\n");
   }
   if (!scenario.setup.script.empty()) {
-    print("\nScript\n" + indented(write_script(scenario.setup.script, scenario.setup)));
+    print("\nSchedule\n" + indented(write_script(scenario.setup.script, scenario.setup)));
   }
   print("\nProperties\n" + expectations_text(scenario, *session.value()));
   if (!scenario.claims.empty()) print("\nClaims\n" + indented(listed(scenario.claims)));
@@ -177,7 +177,7 @@ int show(const std::string& what, bool as_json) {
     if (!scenario.fault_model->reason.empty()) print(indented(scenario.fault_model->reason));
   }
   if (!scenario.compare.empty()) print("\nCompare with " + scenario.compare + "\n");
-  if (!scenario.next.empty()) print("Next is " + scenario.next + "\n");
+  if (!scenario.next.empty()) print("Next scenario: " + scenario.next + "\n");
   return as_expected;
 }
 
@@ -206,7 +206,7 @@ int unlink(const std::string& text) {
   print(write_scenario(link.value().scenario));
   // The rest of the link goes to standard error, so that the output is a scenario file.
   if (link.value().cursor_us != 0) {
-    std::fprintf(stderr, "looking at %s\n", format_duration(link.value().cursor_us).c_str());
+    std::fprintf(stderr, "cursor at %s\n", format_duration(link.value().cursor_us).c_str());
   }
   if (link.value().hash) {
     std::fprintf(stderr, "trace %s\n", format_hash(*link.value().hash).c_str());

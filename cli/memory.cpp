@@ -17,7 +17,7 @@
 namespace netsplit::cli {
 namespace {
 
-char sentence[160] = "netsplit: there is not enough memory; expected a smaller run\n";
+char sentence[160] = "netsplit: out of memory; try a smaller run\n";
 
 // Called when nothing is left, so that it takes nothing.
 [[noreturn]] void on_no_memory() {
@@ -59,10 +59,9 @@ void keep_to_memory(std::int64_t bytes, bool asked_for, [[maybe_unused]] std::in
   std::set_new_handler(on_no_memory);
   if (bytes <= 0) return;
   std::snprintf(sentence, sizeof sentence,
-                asked_for ? "netsplit: --memory %lldMiB: there is more to keep than that; expected "
-                            "more memory, or a smaller run\n"
-                          : "netsplit: this takes more than the %lldMiB of memory that there are; "
-                            "expected a smaller run\n",
+                asked_for ? "netsplit: --memory %lldMiB: memory limit exceeded; raise the limit or "
+                            "try a smaller run\n"
+                          : "netsplit: out of memory (%lldMiB available); try a smaller run\n",
                 static_cast<long long>(bytes >> 20));
 #if defined(__linux__)
   // Data alone: of programs and libraries more is mapped than used. So it is of the threads'

@@ -21,13 +21,13 @@ Status write_text(const std::string& path, std::string_view text) {
 
 int new_protocol(const std::string& path, const std::string& from) {
   if (!path.ends_with(".js"))
-    return refuse("new: a protocol is a file that ends in .js, such as mine.js; found \"" + path +
+    return refuse("new: expected a file name that ends in .js, such as mine.js; found \"" + path +
                   "\"");
   if (std::filesystem::exists(path))
-    return refuse("new: " + path + " is there already, and stays as it is: choose another name");
+    return refuse("new: " + path + " already exists and was not changed; choose another name");
   if (!from.empty() && script::twin_text(from).empty()) {
     const std::vector<std::string> names(script::twins.begin(), script::twins.end());
-    return refuse("--from: there is no script \"" + from + "\"; " + expected_names(from, names));
+    return refuse("--from: there is no template \"" + from + "\"; " + expected_names(from, names));
   }
   const std::string text = script::text_to_begin_with(from, path);
   const auto types = std::filesystem::path(path).parent_path() / "netsplit.d.ts";
@@ -35,8 +35,9 @@ int new_protocol(const std::string& path, const std::string& from) {
        {write_text(path, text), write_text(types.string(), script::netsplit_text())}) {
     if (!written) return refuse(written.error());
   }
-  print(from.empty() ? path + " holds a protocol that fails: netsplit run " + path + " says why.\n"
-                     : path + " holds " + from + ": netsplit run " + path + " runs it.\n");
+  print("Created " + path +
+        (from.empty() ? ", a small protocol with a bug to find" : " from " + from) +
+        ". Run it with: netsplit run " + path + "\n");
   return as_expected;
 }
 

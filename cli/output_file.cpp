@@ -67,11 +67,12 @@ Result<FileLock> FileLock::take(const std::string& where, const std::string& pat
     if (lock.file_ == nullptr) return cannot_be_written(where);
     if (try_lock(lock.file_, false) == Try::busy) {
       if (second == Second::refused) {
-        return Error{where + ": another process is writing it; expected another file, or to be " +
-                     "started when that one is done"};
+        return Error{where +
+                     ": another process is writing it; choose another file, or wait until that "
+                     "process has finished"};
       }
       if (!std::exchange(told, true))
-        note(where + ": another process is writing it; this one waits, and then goes on with it");
+        note(where + ": another process is writing it; waiting for that process before resuming");
       try_lock(lock.file_, true);
     }
     if (still_has_the_name(lock.file_, path)) return lock;
@@ -155,7 +156,7 @@ Status OutputFile::write_or_print(std::string_view text) {
   if (status) status = finish();
   if (status) return status;
   print(text);
-  return Error{status.error() + "; it is printed instead"};
+  return Error{status.error() + "; printing to standard output instead"};
 }
 
 }  // namespace netsplit::cli

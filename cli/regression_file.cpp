@@ -11,7 +11,7 @@ namespace netsplit::cli {
 
 Result<std::string> code_file_for(const std::string& what, const std::string& out) {
   namespace fs = std::filesystem;
-  if (out.empty()) return Error{"--regression: expected a file to write, as --out FILE"};
+  if (out.empty()) return Error{"--regression requires --out FILE"};
   const Error no_file{
       "--regression: expected a scenario whose protocol is a JavaScript file; to shrink a link, "
       "name that file with --code"};

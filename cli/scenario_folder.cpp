@@ -32,7 +32,7 @@ std::string_view why_skipped(const std::filesystem::path& path) {
   static const std::set<std::string> settings{"jsconfig.json", "tsconfig.json", "package.json",
                                               "package-lock.json"};
   const std::string name = lower_case(path.filename().string());
-  if (settings.contains(name)) return "it holds another tool's settings";
+  if (settings.contains(name)) return "it is another tool's configuration file";
   std::error_code fault;
   if (std::filesystem::is_other(path, fault)) return "it is not a regular file";
   const Result<std::string> bytes = read_file(path.string());

@@ -77,9 +77,9 @@ Library read_library() {
       made.errors.push_back(scenario.error());
     } else if (scenario.value().id != stem_of(file.name)) {
       made.errors.push_back(prefix + "id: expected \"" + std::string(stem_of(file.name)) +
-                            "\", as the file is called");
+                            "\", to match the file name");
     } else if (scenario.value().title.empty() || scenario.value().chapter.empty()) {
-      made.errors.push_back(prefix + "a scenario of the library has a title and a chapter");
+      made.errors.push_back(prefix + "a built-in scenario needs a title and a chapter");
     } else if (find_among(made.scenarios, scenario.value().id) != nullptr) {
       made.errors.push_back(prefix + "another scenario has this id");
     } else {

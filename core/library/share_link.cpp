@@ -46,7 +46,7 @@ Result<std::string> from_base64url(std::string_view text) {
   int count = 0;
   for (const char c : text) {
     const std::size_t value = alphabet.find(c);
-    if (value == std::string_view::npos) return damaged("it holds a character that no link has");
+    if (value == std::string_view::npos) return damaged("it contains an invalid character");
     bits = bits << 6 | static_cast<std::uint32_t>(value);
     count += 6;
     if (count >= 8) {
@@ -56,7 +56,7 @@ Result<std::string> from_base64url(std::string_view text) {
   }
   // One character left over is no byte; bits left over would be a second spelling of the same.
   if (count == 6) return cut_off();
-  if ((bits & ((1u << count) - 1)) != 0) return damaged("its last character is not as it was made");
+  if ((bits & ((1u << count) - 1)) != 0) return damaged("its last character is invalid");
   return bytes;
 }
 
@@ -125,7 +125,7 @@ Result<std::string> unpack(std::string_view text) {
   std::string json;
   const Unpacked outcome = inflate_raw(packed, json);
   if (!as_made) {
-    return outcome == Unpacked::cut_off ? cut_off() : damaged("its checksum does not fit");
+    return outcome == Unpacked::cut_off ? cut_off() : damaged("its checksum does not match");
   }
   switch (outcome) {
     case Unpacked::whole:
@@ -134,12 +134,12 @@ Result<std::string> unpack(std::string_view text) {
       return Error{"the link is too long: unpacked it is more than " +
                    std::to_string(share_link_decoded_max >> 10) + " KiB"};
     case Unpacked::more_after:
-      return damaged("something follows its end");
+      return damaged("it has extra data at the end");
     case Unpacked::cut_off:
     case Unpacked::damaged:
       break;
   }
-  return damaged("it does not unpack");
+  return damaged("it cannot be decompressed");
 }
 
 // A patch that replaces the lesson does not inherit the keys that belong to that lesson, and one
@@ -212,7 +212,7 @@ std::optional<std::uint64_t> read_hash(const JsonCursor& at) {
     right = right && digit != std::string_view::npos;
     hash = hash << 4 | (digit & 15);
   }
-  if (!right) at.fail("expected sixteen digits from 0 to f");
+  if (!right) at.fail("expected 16 hexadecimal digits");
   return hash;
 }
 
@@ -241,7 +241,8 @@ Result<Scenario> read_link_scenario(const JsonCursor& root, std::string& dropped
     return Error{"link: expected either a scenario or the id of one"};
   }
   if (whole) {
-    if (root.find("changes")) return Error{"link: changes without the id of what is changed"};
+    if (root.find("changes"))
+      return Error{"link: \"changes\" requires the id of the scenario to change"};
     return scenario_of_json(whole->json(), "link");
   }
   const std::string name = id->text(64);
@@ -279,7 +280,7 @@ Result<ShareLink> read_link(const Json& json) {
 
 // The text after the version's dot. Errors: no link at all, or one of another version.
 Result<std::string_view> payload_of(std::string_view text) {
-  const Error no_link{"this is no link of Netsplit; one begins with \"#v1.\""};
+  const Error no_link{"this is not a Netsplit share link; a share link begins with \"#v1.\""};
   while (!text.empty() && (text.back() == ' ' || text.back() == '\n' || text.back() == '\r')) {
     text.remove_suffix(1);
   }

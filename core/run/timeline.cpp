@@ -405,7 +405,7 @@ bool Timeline::run_branch_ahead_to(BranchId id, Time time_us, std::uint64_t step
 Status Timeline::delete_branch(BranchId id) {
   const BranchInfo* found = find_branch(id);
   if (found == nullptr) return Error{"there is no branch " + std::to_string(id) + "."};
-  if (infos_.size() == 1) return Error{"this is the only run there is; it stays."};
+  if (infos_.size() == 1) return Error{"the only run cannot be deleted."};
   const BranchInfo gone = *found;
   // Who takes its place: where it came from, or else whoever shared most of it.
   BranchId heir = gone.parent;

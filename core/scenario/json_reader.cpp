@@ -284,7 +284,7 @@ std::vector<std::pair<std::string, JsonCursor>> JsonCursor::members() const {
   }
   for (auto entry = json_->begin(); entry != json_->end(); ++entry) {
     if (entry.key().size() > 80 || has_control_characters(entry.key(), false)) {
-      fail("no name is like the key " + in_quotes(entry.key()));
+      fail("the key is too long or contains control characters: " + in_quotes(entry.key()));
       break;
     }
     entries.emplace_back(entry.key(), member(entry.key().c_str(), entry.value()));

@@ -87,12 +87,12 @@ Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
   if (property.has_value() == event.has_value()) {
     at.fail("expected either a \"property\" or an \"event\"");
   } else if (event) {
-    if (at.find("standing")) at.fail("an event has no standing");
+    if (at.find("standing")) at.fail("\"standing\" applies only to a property, not to an event");
     read_event(at, *event, names, occurrence);
   } else {
     occurrence.property = property->text(name_bytes_max);
     if (at.find("node") || at.find("peer") || at.find("label"))
-      at.fail("a property has no node, peer or label");
+      at.fail("\"node\", \"peer\" and \"label\" apply only to an event, not to a property");
     if (const auto standing = at.find("standing")) occurrence.standing = read_standing(*standing);
   }
   return occurrence;
@@ -124,7 +124,7 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
   if (const auto field = at.find("field")) {
     highlight = {Kind::field, {}, {}, field->text(name_bytes_max)};
     if (const auto node = at.require("node")) highlight.node = read_node_name(*node, names);
-    if (parts != 2) at.fail("expected \"node\" and \"field\" alone");
+    if (parts != 2) at.fail("expected \"node\" and \"field\" and no other keys");
     return highlight;
   }
   if (parts != 1) {
@@ -254,11 +254,12 @@ Reveal read_reveal(const JsonCursor& at, const SetupNames& names, std::size_t an
   const bool two = form->kind == Reveal::Kind::property || form->kind == Reveal::Kind::happened;
   if (two && answers != 2) {
     const bool property = form->kind == Reveal::Kind::property;
-    at.fail((property ? "a property decides between two answers, when it holds and when it is "
-                        "violated; found "
-                      : "an event decides between two answers, when it has happened and when it "
-                        "has not; found ") +
-            std::to_string(answers));
+    at.fail(
+        (property
+             ? "expected two answers, for when the property holds and when it is violated; found "
+             : "expected two answers, for when the event has happened and when it has not; "
+               "found ") +
+        std::to_string(answers));
   }
   const auto values = at.find("values");
   if (!values) return reveal;

@@ -44,16 +44,16 @@ class LessonReader {
     for (std::size_t i = 0; i < lesson.size(); ++i) {
       const LessonStep& step = lesson[i];
       path_ = "lesson[" + std::to_string(i) + "]";
-      if (!reach(step, i + 1 < lesson.size() ? "; what follows is not told" : "")) break;
+      if (!reach(step, i + 1 < lesson.size() ? "; the later steps are never shown" : "")) break;
       look_for_messages();
       const std::size_t place =
           lesson_place(lesson, timeline_.session(), timeline_.trace(), timeline_.cursor_us(), i);
       if (place < i) {
-        add("", "when this begins, what an earlier step names is no longer so");
+        add("", "an earlier step's condition no longer holds when this step begins");
         break;
       }
       if (place > i && step.question.empty())
-        add("", "nobody sees this: the next step begins at the same moment");
+        add("", "this step is never shown, because the next step begins at the same time");
       begin_us_ = timeline_.cursor_us();
       for (std::size_t h = 0; h < step.highlight.size(); ++h)
         look_for(step.highlight[h], ".highlight[" + std::to_string(h) + "]");
@@ -146,19 +146,19 @@ class LessonReader {
     if (seek_begin(timeline_, step)) return true;
     const Time until_us = timeline_.session().setup().until_us;
     if (step.at_us > until_us) {
-      add(".at", "the run ends before this, at " + format_duration(until_us) + consequence);
+      add(".at", "the run ends before this step, at " + format_duration(until_us) + consequence);
       return false;
     }
     const std::string& property = step.when->property;
-    std::string sentence = property.empty() ? "this does not happen in the run"
-                                            : property + " does not come to be so in the run";
+    std::string sentence = property.empty() ? "this event does not occur in the run"
+                                            : property + " does not reach this status in the run";
     if (step.at_us > 0) {
       sentence += " from " + format_duration(step.at_us) + " on";
       LessonStep earlier = step;
       earlier.at_us = 0;
       timeline_.seek_time(0);
       if (seek_begin(timeline_, earlier))
-        sentence += ", only before, at " + format_duration(timeline_.cursor_us());
+        sentence += ", only earlier, at " + format_duration(timeline_.cursor_us());
     }
     add(".when", sentence + consequence);
     return false;
@@ -193,29 +193,29 @@ class LessonReader {
         sent = trace[i].kind == EventKind::send && event_label(session, trace[i]) == one.label;
       if (!sent)
         flaws_.push_back(one.path + ": no " + in_quotes(one.label) +
-                         " is on its way while this is told");
+                         " is in flight while this step is shown");
     }
     awaited_.clear();
   }
 
   void ask(const LessonStep& step) {
     if (step.question.empty()) {
-      if (!step.answers.empty()) add(".answers", "the \"question\" to them is missing");
+      if (!step.answers.empty()) add(".answers", "these answers have no \"question\"");
       return;
     }
-    if (step.answers.empty()) return add(".question", "the \"answers\" to it are missing");
+    if (step.answers.empty()) return add(".question", "this question has no \"answers\"");
     if (step.reveal.kind == Reveal::Kind::none)
       return add(".question",
-                 "the \"reveal\" to it is missing: where in the run its answer stands");
+                 "this question has no \"reveal\", which says where the run shows the answer");
     if (step.reveal.at_us < begin_us_) {
       add(".reveal.at",
-          "the answer stands there before the question is asked, at " + format_duration(begin_us_));
+          "the answer is revealed before the question is asked, at " + format_duration(begin_us_));
     }
     const std::string answer = answer_in(timeline_, step);
     if (right_answer(step, answer)) return;
     if (!answer.empty()) {
       add(step.reveal.values.empty() ? ".answers" : ".reveal.values",
-          "the run answers " + in_quotes(answer) + ", which is none of them");
+          "the run answers " + in_quotes(answer) + ", which is not in this list");
       return;
     }
     const std::unique_ptr<Session> then = timeline_.at(step.reveal.at_us);
@@ -231,13 +231,13 @@ class LessonReader {
     const auto done = [&] {
       return is_done(*step.wait, step.at_us, timeline_.session(), timeline_.trace());
     };
-    if (done()) return add(".wait", "this is so already, before the reader does anything");
+    if (done()) return add(".wait", "the task is already complete before the reader does anything");
     if (step.wait->input) {
       if (!act(".wait", *step.wait->input)) return;
     } else if (const Status carried = carry_out(*step.wait, timeline_); !carried) {
       return add(".wait", carried.error());
     }
-    if (!done()) add(".wait", "this is not noticed when the reader does it");
+    if (!done()) add(".wait", "the task is not recognized as complete after the reader does it");
   }
 
   const Scenario& scenario_;

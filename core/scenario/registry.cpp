@@ -129,7 +129,7 @@ void announce_code_from_link() {
 Result<ProtocolEntry> protocol_of(const Setup& setup) {
   if (setup.code.text != nullptr) {
     if (read_script_of != nullptr) return read_script_of(setup);
-    return Error{"code: protocols that are written as scripts cannot be run here"};
+    return Error{"code: this program cannot run JavaScript protocols"};
   }
   if (const ProtocolEntry* known = find_protocol(setup.protocol)) return *known;
   return no_such_protocol(setup.protocol);

@@ -33,7 +33,8 @@ std::string read_id(const JsonCursor& at) {
   const bool plain = std::all_of(id.begin(), id.end(), [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
   });
-  if (!plain || id.empty()) at.fail("an id holds lower-case letters, digits and hyphens only");
+  if (!plain || id.empty())
+    at.fail("an id may contain only lower-case letters, digits and hyphens");
   return id;
 }
 
@@ -134,7 +135,7 @@ const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
   if (at) setup.protocol = at->text(80);
   if (code) {
     if (at && setup.protocol != script_protocol)
-      at->fail("with \"code\" the protocol is \"script\", or left out");
+      at->fail("with \"code\", the protocol must be \"script\" or omitted");
     setup.protocol = script_protocol;
     setup.code.text = std::make_shared<const std::string>(code->text(code_bytes_max, true));
   }
@@ -209,7 +210,7 @@ Result<Scenario> scenario_of_json(const Json& json, std::string_view where, int 
   const auto original = root.find("original");
   if (!original) return scenario;
   if (!original->json().is_object() || original->json().contains("original")) {
-    original->fail("expected an object with what is changed back, as a JSON merge patch");
+    original->fail("expected an object: a JSON merge patch that restores the original scenario");
     return Error{fault.message};
   }
   Json before = json;

@@ -42,7 +42,7 @@ Result<Scenario> merged(const Json& base, Json by_hand, Json written) {
   for (const Json& line : part(base, "script")) {
     std::size_t at = 0;
     while (at < added.size() && added[at] != line) ++at;
-    if (at == added.size()) return Error{"the run has another script"};
+    if (at == added.size()) return Error{"the run has a different schedule"};
     added.erase(at);
   }
   for (const Json& line : added) written["script"].push_back(line);

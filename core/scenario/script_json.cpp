@@ -97,7 +97,7 @@ void append_nodes(const JsonCursor& at, SetupNames& names, std::vector<NodeId>& 
   if (!span) return at.fail(span.error());
   const auto [first, last] = span.value();
   names.mentions_left -= last.value - first.value + 1;
-  if (names.mentions_left < 0) return at.fail("the script names too many nodes in all");
+  if (names.mentions_left < 0) return at.fail("the schedule refers to too many nodes in total");
   for (std::int32_t id = first.value; id <= last.value; ++id) nodes.push_back(NodeId{id});
 }
 
@@ -197,7 +197,7 @@ void read_request(const JsonCursor& line, const JsonCursor& at, const SetupNames
     const auto& roles = info.roles;
     if (!roles.empty() && std::find(roles.begin(), roles.end(), role) == roles.end()) {
       return line.fail(in_quotes(names.nodes.name(node)) + " is a " + words(role) +
-                       ", which does not understand the request " + in_quotes(input.name));
+                       ", which does not handle the request " + in_quotes(input.name));
     }
   }
   read_arguments(line, &info.arguments, input);

@@ -78,7 +78,8 @@ std::string read_node_name(const JsonCursor& at) {
   std::string name = at.text(40);
   const bool readable = !name.empty() && name.front() != ' ' && name.back() != ' ' &&
                         name.find("..") == std::string::npos;
-  if (!readable) at.fail("a node's name is not empty and holds no \"..\" or outer spaces");
+  if (!readable)
+    at.fail("a node name must not be empty, contain \"..\", or begin or end with a space");
   return name;
 }
 
@@ -284,7 +285,7 @@ std::vector<LinkException> read_links(const JsonCursor& at, const SetupNames& na
       if (const auto from = item.require("from")) link.from = read_node(*from, names);
       if (const auto to = item.require("to")) link.to = read_node(*to, names);
     }
-    if (link.from == link.to) item.fail("a link joins two different nodes");
+    if (link.from == link.to) item.fail("a link needs two different nodes");
     link.link = read_link_spec(item, names.setup.network.link);
     links.push_back(std::move(link));
   }

@@ -1,24 +1,24 @@
-// Two nodes and one message: whoever calls wants an answer. Change what you like, and run it again:
+// A client calls a server and retries after a timeout. Edit this file, then run it again:
 //
-//   netsplit run FILE      what happened, and whether the properties below hold
-//   netsplit check FILE    every order in which it can happen
-//   netsplit-desktop FILE  the same in a window, which follows the file as you save it
+//   netsplit run FILE      simulate one run and check the properties below
+//   netsplit check FILE    model-check every order of events
+//   netsplit-desktop FILE  open it in a window that reloads when you save
 //
-// The comments with @type are for editors, which complete and check by them; a run needs none.
+// The @type comments are optional. Editors use them for completion and type checking.
 // @ts-check
 /// <reference path="./netsplit.d.ts" />
 
 export const title = "My protocol";
 
-// Whoever starts a run can set these: netsplit run FILE --set patience=2s
+// Parameters can be set for each run: netsplit run FILE --set patience=2s
 export const parameters = { patience: "1s" };
 
-// A class is a role. Its fields are what a node of that role knows; a crash takes all but `disk`.
+// Each class is a role. Its fields are a node's state; only `disk` survives a crash.
 export class Server {
   static shape = "server";
   disk = { served: 0 };
 
-  // A method with a capital is called when a message of that name arrives.
+  // A capitalized method handles the message of the same name.
   /** @type {OnMessage} */
   Call(ctx, from) {
     this.disk.served += 1;
@@ -28,7 +28,7 @@ export class Server {
 
 export class Client {
   static shape = "client";
-  static requests = { call: {} }; // what a person, or the scenario, can ask of it
+  static requests = { call: {} }; // requests that you or the schedule can make
   waits = false;
   /** @type {number | null} */
   answer = null;
@@ -39,7 +39,7 @@ export class Client {
     ctx.send(ctx.first(Server), "Call");
     ctx.after(ctx.parameters.patience, "impatient");
   }
-  // A timer calls the method that it names.
+  // When a timer fires, the method of the same name is called.
   /** @type {On} */
   impatient(ctx) {
     if (this.waits) this.call(ctx);
@@ -54,7 +54,7 @@ export class Client {
   }
 }
 
-// What must hold after every step, and what must hold in the end. A text says why it does not.
+// Safety (`always`) and liveness (`eventually`) properties return a string when they are violated.
 /** @type {Properties} */
 export const always = {
   servedOnce(world) {
@@ -76,6 +76,6 @@ export const scenario = {
   until: "5s",
   script: [
     { at: "500ms", request: "call", node: "alice" },
-    { at: "500ms", drop: { label: "Answer" } }, // take this line out, and it holds
+    { at: "500ms", drop: { label: "Answer" } }, // without this line, the run passes
   ],
 };

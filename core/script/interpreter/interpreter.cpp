@@ -110,7 +110,7 @@ std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSV
   const Owned value = has_words ? machine.field(measure, "value") : Owned();
   const Owned why = has_words ? machine.field(measure, "why") : Owned();
   if (value.failed() || why.failed()) return std::nullopt;
-  const auto found = number_of(machine, has_words ? value.get() : measure, "what is measured");
+  const auto found = number_of(machine, has_words ? value.get() : measure, "the measured value");
   if (!found) return std::nullopt;
   JSValueConst world = machine.world_object.get();
   const Owned said =
@@ -125,9 +125,10 @@ std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSV
 }  // namespace
 
 Interpreter::OrFault Interpreter::read(std::string_view source) {
-  if (source.size() > code_bytes_max) return Fault{1, 1, "a script is at most 1 MiB long"};
+  if (source.size() > code_bytes_max) return Fault{1, 1, "a script must be at most 1 MiB long"};
   if (const std::size_t zero = source.find('\0'); zero != std::string_view::npos)
-    return SourceText(std::string(source.substr(0, zero))).fault_at(zero, "this is no text");
+    return SourceText(std::string(source.substr(0, zero)))
+        .fault_at(zero, "this is not a text file: it contains a NUL byte");
   auto machine = std::make_unique<Machine>(source);
   if (auto fault = machine->load()) return *std::move(fault);
   return std::unique_ptr<Interpreter>(new QuickjsInterpreter(std::move(machine)));
@@ -204,7 +205,8 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   // asking for the time is what tells a check that it cannot judge a property.
   if (!found && machine.read_unknown_author) around.now_us();
   if (is_predicate && JS_IsString(value.get()))
-    return faulty("holds returns a text: return true when the property holds, and false when not");
+    return faulty(
+        "holds returns a string: return true when the property holds, and false when not");
   if (is_predicate && JS_IsArray(machine.context(), value.get()) == 1)
     return faulty("holds returns an array, which is true even when empty: use some() or every()");
   if (!found) {
@@ -222,8 +224,8 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   if (kind == PropertyKind::sometimes) return seen(std::move(answer.why), std::move(answer.nodes));
   if (answer.why.empty())
     return faulty(
-        "it returns true: return why it does not hold, in a sentence, or nothing; write a "
-        "predicate as { holds: (world) => … }");
+        "the property returns true: return a string that describes the violation, or nothing if it "
+        "holds; write a predicate as { holds: (world) => … }");
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }
 
@@ -233,7 +235,7 @@ Measure QuickjsInterpreter::read_meter(Surroundings&& around, std::size_t meter)
   JSValueConst world = machine.world_object.get();
   const Owned value = machine.call(machine.meters.at(meter).get(), JS_UNDEFINED, 1, &world);
   const auto number =
-      value.failed() ? std::nullopt : number_of(machine, value.get(), "what is measured");
+      value.failed() ? std::nullopt : number_of(machine, value.get(), "the measured value");
   if (!number) return {0, with_line(machine.fault(machine.meters[meter].get()))};
   return {*number, {}};
 }

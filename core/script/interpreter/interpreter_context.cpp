@@ -14,15 +14,15 @@ constexpr std::string_view no_fields("\x0d\x00", 2);  // a group of none
 // Null with an exception where no handler runs.
 Surroundings* handler_of(Machine& machine) {
   if (machine.handler == nullptr)
-    throw_text(machine.context(), "ctx is a handler's: it can do nothing here");
+    throw_text(machine.context(), "ctx can be used only while a handler runs");
   return machine.handler;
 }
 
 bool may_ask(Machine& machine) {
   if (++machine.asked <= asked_max) return true;
   throw_text(machine.context(),
-             "this handler sends and sets more than 10000 messages and timers: does a loop never "
-             "end?");
+             "this handler sends and sets more than 10000 messages and timers: is there an "
+             "infinite loop?");
   return false;
 }
 
@@ -144,7 +144,7 @@ JSValue choose(JSContext* context, JSValueConst, int, JSValueConst* given, int) 
   if (!n) return JS_EXCEPTION;
   if (*n < 1 || *n > INT32_MAX)
     return throw_text(context,
-                      "ctx.choose(" + std::to_string(*n) + "): there must be one at least");
+                      "ctx.choose(" + std::to_string(*n) + "): expected at least one choice");
   return JS_NewInt64(context, handler->choose(static_cast<std::uint32_t>(*n)));
 }
 
@@ -153,10 +153,10 @@ JSValue chance(JSContext* context, JSValueConst, int, JSValueConst* given, int) 
   Surroundings* handler = handler_of(machine);
   if (handler == nullptr) return JS_EXCEPTION;
   const auto ppm = JS_IsString(given[0]) ? ppm_of(machine.text(given[0]))
-                                         : number_of(machine, given[0], "the chance");
+                                         : number_of(machine, given[0], "the probability");
   if (!ppm) {
-    return throw_text(context, "the chance is " + machine.text(given[0]) +
-                                   ": expected \"10%\", or parts in a million");
+    return throw_text(context, "the probability is " + machine.text(given[0]) +
+                                   ": expected \"10%\", or parts per million");
   }
   return JS_NewBool(context, handler->chance(*ppm));
 }
@@ -239,7 +239,7 @@ std::optional<std::int64_t> number_in(Machine& machine, JSValueConst object, con
 std::optional<std::string_view> lasting_name(Machine& machine, JSValueConst value) {
   const std::string name = machine.text(value);
   if (JS_IsString(value) && !name.empty() && name.size() <= 64) return lasting_text(name);
-  throw_text(machine.context(), "expected a name first, of at most 64 letters");
+  throw_text(machine.context(), "the first argument must be a name of 1 to 64 bytes");
   return std::nullopt;
 }
 
@@ -254,7 +254,7 @@ JSValue invoke(JSContext* context, JSValueConst, int, JSValueConst* given, int) 
   const auto expected = value ? number_in(machine, given[1], "expected") : std::nullopt;
   if (!expected) return JS_EXCEPTION;
   if (machine.declaration.value_is_node && (*value < 0 || *value >= handler->node_count()))
-    return throw_text(context, "operations.valueIsNode is set, and this value is no node");
+    return throw_text(context, "operations.valueIsNode is set, but this value is not a node");
   OperationRecord record;
   record.operation = {*name, *key, *value, *expected};
   if (machine.declaration.history && *name != machine.known_operation) {
@@ -276,9 +276,9 @@ JSValue complete(JSContext* context, JSValueConst, int count, JSValueConst* give
   const auto outcomes = enumerator_names<Outcome>();
   const auto found = std::find(outcomes.begin() + 1, outcomes.end(), outcome);
   if (found == outcomes.end()) {
-    return throw_text(context, "the outcome is " + outcome +
-                                   ": expected \"ok\", \"failed\", or \"unknown\" when nobody "
-                                   "can tell");
+    return throw_text(
+        context, "the outcome is " + outcome +
+                     ": expected \"ok\", \"failed\", or \"unknown\" if the client cannot tell");
   }
   std::int64_t result = 0;
   if (count > 2 && JS_IsNull(given[2])) {

@@ -79,12 +79,12 @@ class Reader {
         continue;
       const std::string meant = nearest_name(name, known);
       if (!meant.empty())
-        return at_name(machine_, name, "nobody reads " + name + ": did you mean " + meant + "?");
+        return at_name(machine_, name, "unknown export " + name + ": did you mean " + meant + "?");
       for (const auto& [inner, given] : entries_of(machine_, value.get())) {
         if (JS_IsFunction(machine_.context(), given.get()) == 0) continue;
         return at_name(machine_, name,
-                       "nobody reads " + name +
-                           ": properties stand in always, eventually, sometimes or budget");
+                       "unknown export " + name +
+                           ": properties belong in always, eventually, sometimes or budget");
       }
     }
     const auto& tokens = machine_.source().tokens();
@@ -94,7 +94,7 @@ class Reader {
       if (name != "always" && name != "eventually" && name != "sometimes") continue;
       if (machine_.field(exports_, name.c_str()).exists()) continue;
       return machine_.source().fault_at(tokens[i].begin,
-                                        "nobody reads " + name + ": write export before it");
+                                        name + " is not exported: write export before it");
     }
     return std::nullopt;
   }
@@ -116,11 +116,12 @@ class Reader {
                                : read_usual(is_object ? usual.get() : given.get(), parameter);
       if (!is_read || (is_object && !read_range(given.get(), parameter))) {
         JS_FreeValue(machine_.context(), JS_GetException(machine_.context()));
-        return at_name(machine_, name,
-                       "the parameter " + name +
-                           " is a time \"5s\", a share \"10%\", a flag false, a whole number, a "
-                           "choice [\"a\", \"b\"], or {usual: 3, from: 1, to: 9}, or {usual: "
-                           "\"b\", of: [\"a\", \"b\"]}");
+        return at_name(
+            machine_, name,
+            "the parameter " + name +
+                " must be a duration \"5s\", a percentage \"10%\", a boolean, an integer, a choice "
+                "[\"a\", \"b\"], or {usual: 3, from: 1, to: 9}, or {usual: "
+                "\"b\", of: [\"a\", \"b\"]}");
       }
       machine_.declaration.parameters.push_back(std::move(parameter));
       machine_.parameter_names.push_back(name);
@@ -194,7 +195,7 @@ class Reader {
       }
       if (JS_IsFunction(machine_.context(), function.get()) == 0)
         return at_name(machine_, name,
-                       name + " is a function: " + name +
+                       name + " must be a function: " + name +
                            "(world) { … }, or a predicate: { holds: (world) => … }");
       machine_.declaration.properties.push_back({snake_case(name), sentence_of(name), kind});
       machine_.properties.push_back(std::move(function));
@@ -217,7 +218,7 @@ class Reader {
       if (!limit.exists() || JS_IsFunction(machine_.context(), measure.get()) == 0) {
         JS_FreeValue(machine_.context(), JS_GetException(machine_.context()));
         return at_name(machine_, name,
-                       "the budget " + name + " has a limit and a measure: " + name +
+                       "the budget " + name + " needs a limit and a measure: " + name +
                            ": { limit: 3, measure(world) { … } }");
       }
       machine_.declaration.properties.push_back(
@@ -238,12 +239,12 @@ class Reader {
         const auto units = enumerator_names<MeterUnit>();
         const auto found = std::find(units.begin(), units.end(), word == "time" ? "time_us" : word);
         if (found == units.end())
-          return at_name(machine_, name, "a meter's unit is count, time, bytes or ppm");
+          return at_name(machine_, name, "a meter's unit must be count, time, bytes or ppm");
         unit = static_cast<MeterUnit>(found - units.begin());
         given = machine_.field(given.get(), "measure");
       }
       if (JS_IsFunction(machine_.context(), given.get()) == 0)
-        return at_name(machine_, name, name + " is a function: " + name + "(world) { … }");
+        return at_name(machine_, name, name + " must be a function: " + name + "(world) { … }");
       machine_.declaration.meters.push_back({snake_case(name), sentence_of(name), unit, stopwatch});
       machine_.meters.push_back(std::move(given));
     }
@@ -261,7 +262,7 @@ class Reader {
         std::find(kinds.begin(), kinds.end(), snake_case(machine_.text(given.get())));
     if (found == kinds.end()) {
       return at_name(machine_, "history",
-                     "clients share a \"register\", \"casRegister\", \"keyValue\", \"lock\", "
+                     "history must be \"register\", \"casRegister\", \"keyValue\", \"lock\", "
                      "\"set\" or \"queue\"");
     }
     machine_.declaration.history = static_cast<ObjectKind>(found - kinds.begin());
@@ -282,7 +283,8 @@ class Reader {
       machine_.declaration.links.push_back(link);
     }
     if (sound) return std::nullopt;
-    return at_name(machine_, "linked", "linked is pairs of roles that talk: [[Client, Server]]");
+    return at_name(machine_, "linked",
+                   "linked must list pairs of roles that exchange messages: [[Client, Server]]");
   }
 
   std::optional<Fault> read_operations() {
@@ -298,9 +300,9 @@ class Reader {
       } else if (name == "valueIsNode" && JS_IsBool(given.get())) {
         machine_.declaration.value_is_node = JS_VALUE_GET_BOOL(given.get()) != 0;
       } else {
-        return at_name(
-            machine_, name,
-            "operations has describe(operation), describeAnswer(operation) and valueIsNode: true");
+        return at_name(machine_, name,
+                       "operations may contain only describe(operation), describeAnswer(operation) "
+                       "and valueIsNode: true");
       }
     }
     return std::nullopt;

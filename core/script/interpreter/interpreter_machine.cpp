@@ -23,7 +23,7 @@ constexpr std::size_t sentence_max = 500;
 std::string one_line(std::string text) {
   for (char& c : text)
     if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = ' ';
-  if (text.empty()) return "an exception without a text";
+  if (text.empty()) return "an exception without a message";
   if (text.size() <= sentence_max) return text;
   std::size_t end = sentence_max;
   while ((static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;  // a letter stays whole
@@ -176,8 +176,8 @@ Owned Machine::call(JSValueConst function, JSValueConst self, int count, JSValue
   if (variables_ != nullptr && quickjs_restore_variables(context_, variables_) != 0 &&
       !result.failed()) {
     return own(throw_text(context_,
-                          "this changes a variable outside of the roles, which would be forgotten: "
-                          "a handler's memory belongs into the role"));
+                          "this changes a global variable, which is not saved between handlers: "
+                          "keep state in a role's fields"));
   }
   return result;
 }
@@ -209,7 +209,7 @@ Fault Machine::fault(JSValueConst blamed) {
     fault.text = JS_IsNull(thrown.get()) ? "out of memory" : text(thrown.get());
   }
   if (interrupts_ > interrupts_max)
-    fault.text = "this takes more than 5 million steps: does a loop never end?";
+    fault.text = "this takes more than 5 million steps: is there an infinite loop?";
   quickjs_count_steps_anew(context_);
   interrupts_ = 0;
   fault.text = one_line(std::move(fault.text));
@@ -252,9 +252,9 @@ std::string Machine::improved(std::string message, std::size_t offset) const {
     return "there is no " + name + (meant.empty() ? "" : ": did you mean " + meant + "?");
   }
   if (text.ends_with("' is read-only"))
-    return name + " stands outside of the roles and never changes: memory is a role's field";
+    return name + " is constant or global and cannot change: keep state in a role's fields";
   if (text == "object is not extensible")
-    return "what stands outside of the roles never changes: memory is a role's field";
+    return "global objects are read-only: keep state in a role's fields";
   if (text == "not a function") {
     const std::string written(source_.expression_before(offset));
     if (!written.empty() && written.size() <= 100) return written + " is not a function";
@@ -301,7 +301,7 @@ std::int32_t Machine::role_index(JSValueConst constructor) {
         JS_VALUE_GET_PTR(constructor) == JS_VALUE_GET_PTR(roles[i].constructor.get()))
       return static_cast<std::int32_t>(i);
   }
-  throw_text(context_, "expected a role, by its class: first(Server)");
+  throw_text(context_, "expected a role's class, as in first(Server)");
   return -1;
 }
 

@@ -9,7 +9,8 @@ using Number = PackedValues::Number;
 
 const Number* self_of(JSContext* context, JSValueConst self) {
   const Number* number = PackedValues::number_of(self);
-  if (number == nullptr) throw_text(context, "this is asked of a token, an epoch or a node alone");
+  if (number == nullptr)
+    throw_text(context, "this method can be called only on a token, an epoch or a node");
   return number;
 }
 

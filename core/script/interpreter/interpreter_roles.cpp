@@ -58,9 +58,9 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
   for (Role::Field& field : role.fields) {
     const FieldName& name = machine.names().of(field.name);
     if (std::count(taken_names.begin(), taken_names.end(), name.text) != 0) {
-      return at_member(machine, role, name.text,
-                       "a property finds the node's own " + name.text +
-                           " under this name: call the field otherwise");
+      return at_member(
+          machine, role, name.text,
+          "properties use this name for the node's own " + name.text + ": rename the field");
     }
     field.name = name.atom;
     field.is_disk = name.text == "disk";
@@ -151,7 +151,7 @@ std::optional<Fault> read_requests(Machine& machine, Role& role, std::uint16_t i
     Owned handler = machine.field(role.prototype.get(), name.c_str());
     if (JS_IsFunction(machine.context(), handler.get()) == 0) {
       return at_member(machine, role, "requests",
-                       role.name + " offers the request " + name + ", and has no method " + name +
+                       role.name + " declares the request " + name + ", but has no method " + name +
                            "(ctx, {…}) for it");
     }
     Declaration::Request request{packed_name(name), {}, {}};
@@ -170,9 +170,9 @@ std::optional<Fault> read_timers(Machine& machine, Role& role) {
   for (const auto& [name, given] : entries_of(machine, all.get())) {
     Owned handler = machine.field(role.prototype.get(), name.c_str());
     if (JS_IsFunction(machine.context(), handler.get()) == 0) {
-      return at_member(
-          machine, role, "timers",
-          role.name + " names the timer " + name + ", and has no method " + name + "(ctx) for it");
+      return at_member(machine, role, "timers",
+                       role.name + " declares the timer " + name + ", but has no method " + name +
+                           "(ctx) for it");
     }
     auto& timers = machine.declaration.timers;
     const std::size_t place = place_of(timers, Declaration::Timer{packed_name(name), false});
@@ -241,8 +241,9 @@ std::optional<Fault> declare_roles(Machine& machine, JSValueConst exports) {
     machine.roles.push_back(std::move(role));
   }
   if (machine.roles.empty()) {
-    return Fault{1, 1,
-                 "a protocol has roles: export class Server { static shape = \"server\"; … }"};
+    return Fault{
+        1, 1,
+        "a protocol needs at least one role: export class Server { static shape = \"server\"; … }"};
   }
   return std::nullopt;
 }

@@ -14,7 +14,9 @@ constexpr std::size_t bytes_seen_max = 256 << 10;
 
 Surroundings* view_of(Machine& machine) {
   if (machine.view == nullptr)
-    throw_text(machine.context(), "world is a property's: a handler knows only what it is told");
+    throw_text(
+        machine.context(),
+        "a handler cannot use world: a node sees only its own state and the messages it receives");
   return machine.view;
 }
 
@@ -125,7 +127,9 @@ JSValue never_two(JSContext* context, JSValueConst, int, JSValueConst* given, in
   Surroundings* view = view_of(machine);
   if (view == nullptr) return JS_EXCEPTION;
   if (JS_IsFunction(context, given[1]) == 0)
-    return throw_text(context, "say what is wrong: neverTwo(name, (first, second) => `…`)");
+    return throw_text(
+        context,
+        "expected a function that describes the violation: neverTwo(name, (first, second) => `…`)");
   const std::vector<EstablishedFact> two = view->contradiction(machine.text(given[0]));
   if (two.empty()) return JS_UNDEFINED;
   const Owned one = machine.own(seen_fact(machine, two[0]));

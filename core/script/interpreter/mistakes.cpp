@@ -144,9 +144,9 @@ void Mistakes::note_hidden_field(const std::string& message, const std::string& 
 
 void Mistakes::note_print_outside_handler(std::string_view stack) {
   if (!is_new("print")) return;
-  machine_.around->warn(machine_.located(
-      stack, "log",
-      "console.log prints only in handlers: put what a property finds into its sentence"));
+  machine_.around->warn(machine_.located(stack, "log",
+                                         "console.log prints only in handlers: put a property's "
+                                         "findings in the string that it returns"));
 }
 
 std::string Mistakes::missing_field(JSValueConst object, const std::string& name) {

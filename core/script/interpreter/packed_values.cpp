@@ -291,7 +291,7 @@ bool PackedValues::refuse(const Place& place, const std::string& what) {
 }
 
 bool PackedValues::refuse_size(const Place& place) {
-  return refuse(place, "too much: what a node holds or sends is limited to 1 MiB");
+  return refuse(place, "too large: a node's state or a message is limited to 1 MiB");
 }
 
 bool PackedValues::write(JSValueConst value, const Place& place, std::string& bytes) {
@@ -335,27 +335,28 @@ bool PackedValues::write_value(JSValueConst value, const Place& place, std::stri
     case JS_TAG_OBJECT:
       return write_object(value, place, bytes, depth);
     case JS_TAG_UNDEFINED:
-      return refuse(place, "undefined: write null where there is nothing (`?? null`)");
+      return refuse(place, "undefined: use null for a missing value (`?? null`)");
     case JS_TAG_BIG_INT:
     case JS_TAG_SHORT_BIG_INT:
       return refuse(place, "a BigInt: write it without the n");
     default:
-      return refuse(place, "a symbol: write a text");
+      return refuse(place, "a symbol: use a string");
   }
 }
 
 bool PackedValues::write_number(double value, const Place& place, std::string& bytes) {
-  if (std::isnan(value)) return refuse(place, "NaN, not a number: something in it was undefined");
+  if (std::isnan(value)) return refuse(place, "NaN: was an operand undefined?");
   if (std::fabs(value) > whole_max)
-    return refuse(place, "too large: whole numbers are exact up to 2^53");
+    return refuse(place, "too large: integers are exact only up to 2^53");
   if (value != std::trunc(value)) {
     const JSValue number = JS_NewFloat64(context_, value);
     const char* text = JS_ToCString(context_, number);
     const std::string found = text != nullptr ? text : "a fraction";
     JS_FreeCString(context_, text);
-    return refuse(place, found +
-                             ": numbers in state and messages are whole (Math.floor, or count "
-                             "in smaller units)");
+    return refuse(
+        place,
+        found +
+            ": numbers in state and messages must be integers (use Math.floor, or smaller units)");
   }
   add_kind(bytes, PackedKind::integer);
   add_integer(bytes, zigzag(static_cast<std::int64_t>(value)));
@@ -382,7 +383,10 @@ bool PackedValues::write_text(JSValueConst value, const Place& place, std::strin
     bytes.append(view);
   }
   JS_FreeCString(context_, text);
-  return half ? refuse(place, "a text with half a letter: it was cut in the middle of one") : true;
+  return half ? refuse(
+                    place,
+                    "a string with an unpaired surrogate: it was cut in the middle of a character")
+              : true;
 }
 
 bool PackedValues::write_object(JSValueConst value, const Place& place, std::string& bytes,
@@ -408,11 +412,10 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
     case QUICKJS_MAP:
       return write_entries(value, place, bytes, depth, false);
     case QUICKJS_FUNCTION:
-      return refuse(place, "a function: state and messages hold values");
+      return refuse(place, "a function: state and messages can contain only data");
     case QUICKJS_PROXY:
     case QUICKJS_OTHER:
-      return refuse(place,
-                    "nothing that can be kept: write numbers, texts, lists or plain objects");
+      return refuse(place, "not serializable: use numbers, strings, arrays or plain objects");
     case QUICKJS_OBJECT:
       break;
   }
@@ -424,7 +427,8 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
     return write_fields(value, place, bytes, depth);
   if (is_made_by(lock)) return write_lock(value, place, bytes, depth);
   if (is_made_by(log)) return write_log(value, place, bytes, depth);
-  return refuse(place, "of a class: it would come back without its methods. Write a plain object");
+  return refuse(place,
+                "a class instance, which would lose its methods when stored: use a plain object");
 }
 
 bool PackedValues::write_fields(JSValueConst value, const Place& place, std::string& bytes,
@@ -437,7 +441,7 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
     return 0;
   };
   if (quickjs_each_field(context_, value, visit, this) != 0)
-    return refuse(place, "an object with computed or nameless fields: write plain ones");
+    return refuse(place, "an object with getters, setters or symbol keys: use plain fields");
   const auto before = [](const Field& a, const Field& b) {
     return a.name->place != b.name->place ? a.name->place < b.name->place
                                           : a.name->packed < b.name->packed;
@@ -451,7 +455,7 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
     const Field field = fields_[i];
     const Place inside{&place, field.name->text, -1};
     if (field.name->is_taken)
-      return refuse(inside, "written in two ways: files know both as \"" + field.name->packed +
+      return refuse(inside, "spelled in two ways: both are stored as \"" + field.name->packed +
                                 "\"; choose one");
     bytes.append(field.name->bytes);
     if (!write_value(field.value, inside, bytes, depth + 1)) return false;
@@ -522,8 +526,8 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
     auto& in = *static_cast<Writing*>(to);
     if (JS_IsObject(key) && number_of(key) == nullptr) {
       in.values->refuse(*in.place,
-                        "a Set or Map whose keys are objects or lists, which are never "
-                        "found again: take a number, a text, a node or a token");
+                        "a Set or Map whose keys are objects or lists, which lose their identity "
+                        "when stored: use a number, a string, a node or a token");
       return 1;
     }
     in.begins.push_back(in.bytes->size());
@@ -549,7 +553,8 @@ bool PackedValues::write_log(JSValueConst value, const Place& place, std::string
   const JSValueConst entries = quickjs_own(value, entries_);
   const Number* gone = number_of(quickjs_own(value, dropped_));
   if (gone == nullptr || !JS_IsObject(entries) || quickjs_kind(entries) != QUICKJS_ARRAY)
-    return refuse(place, "a log whose entries are no list: change it by its methods");
+    return refuse(place,
+                  "a log whose entries are not an array: change a log only through its methods");
   add_kind(bytes, PackedKind::log);
   add_integer(bytes, zigzag(gone->number));
   return write_elements(entries, place, bytes, depth);

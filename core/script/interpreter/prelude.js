@@ -28,24 +28,24 @@
   const gone = (from, name, text) =>
     Object.defineProperty(from, name, { get: say.bind(null, text, name), configurable: true });
 
-  const wait = 'a handler runs to its end at once: wait with ctx.after("1s", "name")';
+  const wait = 'handlers are synchronous: set a timer with ctx.after("1s", "name")';
   for (const [name, text] of Object.entries({
-    Date: "time is ctx.clock(), and a clock on the wall ctx.wallClock()",
+    Date: "Date is not deterministic: use ctx.clock() or ctx.wallClock()",
     Promise: wait, setTimeout: wait, setInterval: wait, queueMicrotask: wait,
-    eval: "a protocol is what is written: eval could be anything",
-    Function: "a protocol is what is written: write the function out",
-    WeakRef: "what is there must not depend on memory: use a Map",
-    FinalizationRegistry: "what is there must not depend on memory",
-    WeakMap: "a state is written down after each handler: use a Map",
-    WeakSet: "a state is written down after each handler: use a Set",
-    Proxy: "state is plain objects: write a function",
-    BigInt: "numbers are exact up to 2^53: count in larger units",
+    eval: "eval is not supported: write the code in the file",
+    Function: "Function is not supported: write the function in the file",
+    WeakRef: "WeakRef depends on garbage collection: use a Map",
+    FinalizationRegistry: "FinalizationRegistry is not supported: it depends on garbage collection",
+    WeakMap: "a WeakMap cannot be saved between handlers: use a Map",
+    WeakSet: "a WeakSet cannot be saved between handlers: use a Set",
+    Proxy: "Proxy is not supported: use plain objects and functions",
+    BigInt: "BigInt is not supported, and numbers are exact up to 2^53: use larger units",
   })) gone(globalThis, name, text);
-  const inexact = "its last digit differs between machines: count in whole numbers";
+  const inexact = "its last digit differs between machines, so use integers";
   for (const name of ["acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "cbrt", "cos",
     "cosh", "exp", "expm1", "hypot", "log", "log10", "log1p", "log2", "sin", "sinh", "tan", "tanh"])
     gone(Math, name, `Math.${name} cannot be used: ${inexact}`);
-  gone(Math, "random", 'chance is ctx.chance("10%"), and a choice among n is ctx.choose(n)');
+  gone(Math, "random", 'Math.random is not deterministic: use ctx.chance("10%") or ctx.choose(n)');
 
   /** @type {(value: any, depth?: number) => string} */
   const shown = (value, depth = 0) => {
@@ -105,14 +105,15 @@
     }
     /** @param {Counted} index */
     get(index) {
-      if (!this.has(index)) say(`the log has no entry ${index}: ask has(index) first`);
+      if (!this.has(index)) say(`the log has no entry ${index}: check has(index) first`);
       return this.entries[+index - this.dropped.value - 1];
     }
     /** @param {unknown} entry */
     append(entry) { this.entries.push(entry); return this.last(); }
     /** @param {Counted} index */
     cutAfter(index) {
-      if (index < this.dropped) say(`the log is dropped up to ${this.dropped}, beyond ${index}`);
+      if (index < this.dropped)
+        say(`cannot cut after ${index}: the log is compacted up to ${this.dropped}`);
       if (index < this.last()) this.entries.length = +index - this.dropped.value;
     }
     /** @param {Counted} index */

@@ -200,7 +200,7 @@ static JSValue change_map(JSContext* ctx, JSValueConst this_val, int argc, JSVal
                           int magic) {
   const int change = magic >> 1, of = magic & 1 ? MAGIC_SET : 0;
   if (JS_IsObject(this_val) && !JS_VALUE_GET_OBJ(this_val)->extensible)
-    return JS_ThrowTypeError(ctx, "a %s outside of the roles cannot change: memory is a role's",
+    return JS_ThrowTypeError(ctx, "a global %s is read-only: keep state in a role's fields",
                              of ? "Set" : "Map");
   if (change == CHANGE_PUT) return js_map_set(ctx, this_val, argc, argv, of);
   if (change == CHANGE_DELETE) return js_map_delete(ctx, this_val, argc, argv, of);
@@ -252,8 +252,8 @@ int quickjs_fix_heap(JSContext* ctx) {
       case JS_CLASS_STRING_ITERATOR:
       case JS_CLASS_REGEXP_STRING_ITERATOR:
         JS_ThrowTypeError(ctx,
-                          "an iterator outside of the roles remembers how far it has come: "
-                          "begin it in the handler");
+                          "a global iterator would keep state between handlers: "
+                          "create it in the handler");
         result = -1;
         continue;
       default:

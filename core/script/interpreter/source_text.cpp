@@ -117,28 +117,30 @@ std::optional<Fault> SourceText::refusal() const {
     if (token.kind != TokenKind::word || is_name) continue;
     const std::string_view word = token.text;
     if (token.depth == 0 && (word == "let" || word == "var") && i + 1 < tokens_.size()) {
-      return fault_at(token.begin, "a handler's memory belongs into the role: make " +
+      return fault_at(token.begin, "global variables are not allowed: make " +
                                        std::string(tokens_[i + 1].text) +
-                                       " a field there, or a const if it never changes");
+                                       " a field of a role, or a const if it never changes");
     }
     if (word.front() == '#' && word.size() > 1) {
-      return fault_at(token.begin, std::string(word) +
-                                       " would be forgotten after each handler: call it " +
-                                       std::string(word.substr(1)));
+      return fault_at(
+          token.begin,
+          std::string(word) +
+              " is private, and private fields are not saved between handlers: rename it to " +
+              std::string(word.substr(1)));
     }
     if ((word == "async" && !is_next("(") && !is_next("=") && !is_next(";") && !is_next(",")) ||
         (word == "await" && !is_next("(") && !is_next("="))) {
       return fault_at(token.begin,
-                      "a handler runs to its end at once: wait with ctx.after(\"1s\", \"name\"), "
-                      "and go on in the method name(ctx)");
+                      "handlers are synchronous: set a timer with ctx.after(\"1s\", \"name\"), and "
+                      "continue in the method name(ctx)");
     }
     if (is_digit(word.front()) && word.back() == 'n') {
-      return fault_at(token.begin, "numbers are exact up to 2^53: write " +
-                                       std::string(word.substr(0, word.size() - 1)) +
-                                       " without the n");
+      return fault_at(token.begin,
+                      "BigInt is not supported, and numbers are exact up to 2^53: write " +
+                          std::string(word.substr(0, word.size() - 1)) + " without the n");
     }
     if (word == "import") {
-      return fault_at(token.begin, "a protocol is one file: copy what it needs into it");
+      return fault_at(token.begin, "import is not supported: a protocol must be a single file");
     }
   }
   return unknown_fact();
@@ -166,8 +168,8 @@ std::optional<Fault> SourceText::unknown_fact() const {
     if (std::count(established.begin(), established.end(), name) != 0) continue;
     const std::string meant = nearest_name(name, established);
     return fault_at(token->begin,
-                    "nobody establishes " + name +
-                        (meant.empty() ? ": a handler does, by ctx.establish(name, key, value)"
+                    "no handler establishes the fact " + name +
+                        (meant.empty() ? ": call ctx.establish(name, key, value) in a handler"
                                        : ": did you mean " + meant + "?"));
   }
   return std::nullopt;
