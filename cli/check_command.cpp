@@ -13,7 +13,7 @@
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
 #include "core/library/share_link_check.h"
-#include "core/report/check_report.h"
+#include "core/report/check_text.h"
 #include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/run/code_identity.h"
@@ -84,7 +84,8 @@ Result<Request> request_of(const CheckWords& words, const Scenario& scenario) {
     if (!status) return Error{status.error()};
   }
   if (words.save.empty()) {
-    if (words.resume) return Error{"--resume: expected the file to go on with, as --save FILE"};
+    if (words.resume)
+      return Error{"--resume: expected the checkpoint to resume from, as --save FILE"};
     if (!words.save_every.empty()) return Error{"--save-every: expected a file, as --save FILE"};
     return request;
   }
@@ -116,7 +117,7 @@ class ProgressLine {
     const std::uint64_t rate = ms <= 0 ? 0 : progress.distinct * 1000 / std::uint64_t(ms);
     const std::string line = short_number(progress.distinct) + " states, " + short_number(rate) +
                              "/s, depth " + std::to_string(progress.depth) + ", " +
-                             short_number(progress.frontier) + " waiting";
+                             short_number(progress.frontier) + " queued";
     std::fprintf(stderr, "\r%s", pad_right(line, width_).c_str());
     std::fflush(stderr);
     width_ = std::max(width_, columns_of(line));
@@ -151,25 +152,7 @@ std::string coverage_of(const Scenario& scenario, const check::CheckReport& repo
   const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken).count();
   std::string text;
   for (const CoverageLine& line : check_coverage(scenario, request.options, report, stop, ms))
-    text += pad_right(line.label, 10) + line.text + "\n";
-  return text;
-}
-
-std::string verdict_of(const Scenario& scenario, const check::CheckedProperty& property,
-                       const check::CheckReport& report) {
-  const std::string kind(enumerator_name_of(property.kind));
-  std::string text =
-      "\n" + property.name + " (" + kind + "): " + check_verdict(scenario, property, report) + "\n";
-  if (!property.not_judged.empty()) return text;
-  text += "    " + property.sentence + "\n";
-  if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
-  if (!property.way) return text;
-  text += "    " + way_heading(*property.way) + "\n";
-  for (std::size_t i = 0; i < property.way->steps.size(); ++i) {
-    text += pad_left(std::to_string(i + 1), 7) + "  " + property.way->steps[i] + "\n";
-  }
-  for (const std::string& sentence : {property.way->afterwards, property.way->timing})
-    text += sentence.empty() ? "" : "    " + sentence + "\n";
+    text += pad_right(line.label.english(), 13) + line.text.english() + "\n";
   return text;
 }
 
@@ -213,8 +196,8 @@ int check(const CheckWords& words) {
        (may_have_changed && request.value().kept->is_of_another_check()))) {
     const Status anew = request.value().kept->begin_anew(
         request.value().kept->is_of_another_check()
-            ? "this was written for another check, or for an earlier version of the scenario"
-            : "the protocol has changed since this was written");
+            ? "the checkpoint belongs to another check, or to an earlier version of the scenario"
+            : "the protocol has changed since the checkpoint was written");
     if (!anew) return refuse(anew.error());
     request.value().options.resume = false;
     made = explore();
@@ -252,13 +235,13 @@ int check(const CheckWords& words) {
   } else {
     print((scenario.id.empty() ? std::string() : scenario.id + ": ") +
           (scenario.title.empty() ? scenario.setup.protocol : scenario.title) + "  (" +
-          scenario.setup.protocol + ")\n\n");
-    print(coverage_of(scenario, report, request.value(), stop, taken));
-    for (const check::CheckedProperty& property : report.properties)
-      print(verdict_of(scenario, property, report));
+          scenario.setup.protocol + ")\n");
     const bool fails_strict = words.strict && !warnings.empty();
-    print(std::string("\nResult ") + (fails_strict ? "failed by warnings (--strict); " : "") +
-          check_result(scenario, report, stop) + "\n");
+    print(std::string("Result: ") +
+          (fails_strict ? "failed because of warnings (--strict); " : "") +
+          check_result(scenario, report, stop) + "\n\n");
+    print(check_properties_text(scenario, report));
+    print(coverage_of(scenario, report, request.value(), stop, taken) + "\n");
     if (shown != nullptr) {
       const Result<std::string> link = link_to(scenario_of(scenario, *shown));
       print("Link   " + shown->name + ": " + (link ? link.value() : "none: " + link.error()) +
@@ -266,8 +249,8 @@ int check(const CheckWords& words) {
     }
     if (!words.out.empty()) {
       print(shown == nullptr
-                ? "File   none: nothing was found\n"
-                : "File   " + words.out + ": \"netsplit run " + words.out + "\" shows it\n");
+                ? "File   not written: no counterexample was found\n"
+                : "File   " + words.out + " (replay it with \"netsplit run " + words.out + "\")\n");
     }
   }
   // What was found is told first: it took as long as what could not be kept.

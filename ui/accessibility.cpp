@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/hash.h"
+#include "core/run/event_text.h"
 #include "core/run/faulty_property.h"
 #include "ui/analysis/handler_calls.h"
 #include "ui/text/strings.h"
@@ -233,9 +234,9 @@ void write_operations(JsonBuilder& out, const Workspace& workspace) {
     out.key("number")
         .number(record.number)
         .key("text")
-        .text(translated_event(session.describe_operation(record)));
+        .text(translated_operation(session.describe_operation(record)));
     out.key("outcome").text(enumerator_name_of(record.outcome));
-    out.key("answer").text(translated_event(session.describe_answer(record))).close('}');
+    out.key("answer").text(translated_operation(session.describe_answer(record))).close('}');
   }
   out.close(']');
 }
@@ -291,7 +292,7 @@ void write_time(JsonBuilder& out, const Workspace& workspace) {
   const EventIndex last = trace.first_after_step(timeline.cursor_step());
   for (EventIndex i = std::max(trace.first(), last - events_listed); i < last; ++i) {
     out.open('{').key("index").number(i).key("at_us").number(trace[i].at_us);
-    out.key("text").text(translated_event(sentence_of(workspace.session(), trace[i]))).close('}');
+    out.key("text").text(translated(event_phrase(workspace.session(), trace[i]))).close('}');
   }
   out.close(']').key("parameters").open('[');
   const auto& infos = workspace.session().protocol().parameters;
@@ -320,28 +321,34 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   out.key("frontier").number(static_cast<std::int64_t>(task.progress.frontier));
   out.key("depth").number(static_cast<std::int64_t>(task.progress.depth));
   out.key("failing").number(static_cast<std::int64_t>(task.progress.failing));
-  out.key("error").text(translated_finding(task.error));
-  out.key("headline").text(task.result ? translated_finding(task.result->headline) : "");
+  out.key("error").text(translated_refusal(task.error));
+  out.key("headline").text(task.result ? translated(task.result->headline) : "");
   out.key("coverage").open('[');
   if (task.result) {
     for (const CoverageLine& line : task.result->coverage)
       out.open('{')
           .key("label")
-          .text(translated_finding(line.label))
+          .text(translated(line.label))
           .key("text")
-          .text(translated_finding(line.text))
+          .text(translated(line.text))
           .close('}');
   }
   out.close(']').key("findings").open('[');
   if (task.result) {
     constexpr std::array<std::string_view, 3> standings{"open", "holds", "violated"};
     for (const JobFinding& one : task.result->findings) {
-      out.open('{').key("name").text(one.name).key("verdict").text(translated_finding(one.verdict));
+      out.open('{')
+          .key("name")
+          .text(one.name.english())
+          .key("verdict")
+          .text(translated(one.verdict));
       out.key("standing").text(standings[static_cast<std::size_t>(one.standing)]);
-      out.key("expected").flag(one.expected).key("sentence").text(translated_finding(one.sentence));
-      out.key("why").text(translated_reason(one.why)).key("opens").flag(!one.scenario.empty());
+      out.key("expected").flag(one.expected).key("sentence").text(translated(one.sentence));
+      out.key("why").text(translated(one.why)).key("opens").flag(!one.scenario.empty());
       out.key("at_us").number(one.at_us).key("steps").open('[');
-      for (const std::string& step : one.steps) out.text(step);
+      for (const Phrase& step : one.steps) out.text(translated(step));
+      out.close(']').key("changes").open('[');
+      for (const Phrase& change : one.changes) out.text(translated(change));
       out.close(']').close('}');
     }
   }

@@ -4,11 +4,13 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/names.h"
+
 namespace netsplit {
 namespace {
 
 constexpr int phrase_depth_max = 64;
-constexpr std::string_view phrase_kind_letters = "vsfq";
+constexpr std::string_view phrase_kind_letters = "vsfcq";
 
 // Removes a decimal number and the colon after it from the start of `text`.
 std::optional<std::size_t> take_length(std::string_view& text) {
@@ -53,6 +55,11 @@ Phrase& Phrase::operator=(Phrase&& other) noexcept = default;
 Phrase::~Phrase() = default;
 
 std::string Phrase::english() const {
+  std::uint64_t count = 0;
+  const bool is_count =
+      kind_ == Kind::count &&
+      std::from_chars(text_.data(), text_.data() + text_.size(), count).ec == std::errc();
+  if (is_count) return with_commas(count);
   std::string result;
   std::string_view rest = text_;
   for (const Phrase& argument : arguments_) {
@@ -90,11 +97,15 @@ Phrase phrase(PhraseFormat format, std::vector<Phrase> arguments) {
 }
 
 Phrase plural(std::uint64_t count, PhraseFormat one, PhraseFormat many, std::vector<Phrase> more) {
-  more.insert(more.begin(), Phrase(count));
+  more.insert(more.begin(), count_phrase(count));
   return phrase(count == 1 ? one : many, std::move(more));
 }
 
 Phrase supplied(std::string_view text) { return {Phrase::Kind::supplied, std::string(text), {}}; }
+
+Phrase count_phrase(std::uint64_t count) {
+  return {Phrase::Kind::count, std::to_string(count), {}};
+}
 
 Phrase joined(std::span<const Phrase> parts, std::string_view separator) {
   Phrase result;

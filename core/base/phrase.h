@@ -26,6 +26,7 @@ class Phrase {
     verbatim,   // a name, a number or a user's text; never translated
     supplied,   // a protocol's own words, such as a property's name or a witness
     formatted,  // text() is the format string
+    count,      // digits, printed with thousands separators
     sequence,   // the arguments, one after the other
   };
 
@@ -71,6 +72,7 @@ Phrase plural(std::uint64_t count, PhraseFormat one, PhraseFormat many,
               std::vector<Phrase> more = {});
 
 Phrase supplied(std::string_view text);
+Phrase count_phrase(std::uint64_t count);
 
 // The parts that are not empty, with the separator between them.
 Phrase joined(std::span<const Phrase> parts, std::string_view separator);

@@ -83,30 +83,31 @@ std::set<NodeId> left_down(const std::vector<Input>& script) {
   return down;
 }
 
-std::vector<std::string> left_out(const Setup& setup, const FaultBudget& faults) {
+std::vector<Phrase> left_out(const Setup& setup, const FaultBudget& faults) {
   const auto any = [&](std::initializer_list<Action> actions) {
     return std::any_of(setup.script.begin(), setup.script.end(),
                        [&](const Input& input) { return is_one_of(input.action, actions); });
   };
-  std::vector<std::string> sentences;
+  std::vector<Phrase> sentences;
   if (any({Action::cut_random}))
-    sentences.push_back("Links that the script cuts at random are not explored.");
+    sentences.push_back(phrase("The schedule's random link cuts are not explored."));
   const auto cuts = std::count_if(setup.script.begin(), setup.script.end(),
                                   [](const Input& input) { return cuts_or_heals(input.action); });
   if (static_cast<std::size_t>(cuts) > link_lines_max) {
-    sentences.push_back("Of the script's lines that cut or heal links only the first " +
-                        std::to_string(link_lines_max) + " are explored.");
+    sentences.push_back(
+        phrase("Only the schedule's first {} cuts and heals are explored.", {link_lines_max}));
   }
   if (any({Action::link}))
-    sentences.push_back("The script's changes of the links' settings are not explored.");
+    sentences.push_back(phrase("The schedule's changes to link settings are not explored."));
   if (any({Action::clock_step, Action::clock_drift, Action::clock_ntp}))
-    sentences.push_back("The script's changes of clocks are not explored.");
+    sentences.push_back(phrase("The schedule's clock faults are not explored."));
   if (any({Action::alter}) || any_link(setup, &LinkSpec::tamper_ppm))
-    sentences.push_back("Messages that are altered on their way are not explored.");
+    sentences.push_back(phrase("Messages that are altered in flight are not explored."));
   if (any_link(setup, &LinkSpec::loss_ppm) && faults.drops == 0)
-    sentences.push_back("Links lose messages by chance; this was explored without a loss.");
+    sentences.push_back(phrase("The network can lose messages, but this check allows no loss."));
   if (any_link(setup, &LinkSpec::duplicate_ppm) && faults.duplicates == 0)
-    sentences.push_back("Links double messages by chance; this was explored without a copy.");
+    sentences.push_back(
+        phrase("The network can duplicate messages, but this check allows no duplicate."));
   return sentences;
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/explorer/exploration.h"
 #include "core/run/fault_model.h"
@@ -87,10 +88,12 @@ struct Path {
   WayKind kind{};
   // Run to its end, the property stands there as the check says.
   Setup setup;
-  std::vector<std::string> steps;  // each action in words
-  std::string timing;  // a sentence: what it takes that the scenario's times do not give; or empty
+  std::vector<Phrase> steps;  // each action in words
+  // For each step, the fields of its node that changed. Empty for WayKind::own_run.
+  std::vector<Phrase> changes;
+  Phrase timing;  // a sentence: what it takes that the scenario's times do not give; or empty
   // A sentence: what of all that may still happen could undo what it leads to; or empty.
-  std::string afterwards;
+  Phrase afterwards;
 };
 
 struct CheckedProperty {
@@ -98,10 +101,10 @@ struct CheckedProperty {
   std::string sentence;
   PropertyKind kind{};
   PropertyStatus standing = PropertyStatus::open;
-  std::string not_judged;  // why not; empty when it was judged
-  std::string provided;    // what was taken for granted where nothing was found; may be empty
+  Phrase not_judged;  // why not; empty when it was judged
+  Phrase provided;    // what was taken for granted where nothing was found; may be empty
   // Of a *finally* that holds in all that was explored: why that does not prove it. May be empty.
-  std::string unproven;
+  Phrase unproven;
   bool violated_in_own_run = false;  // or in the same run with another seed
   std::uint32_t depth = 0;
   Verdict witness;
@@ -111,11 +114,11 @@ struct CheckedProperty {
 struct CheckReport {
   Exploration exploration;  // its findings are told in `properties`
   std::vector<CheckedProperty> properties;
-  std::vector<std::string> limits;  // what was left out, a sentence each
+  std::vector<Phrase> limits;  // what was left out, a sentence each
   // Where the bounds asked for were too much: the largest that were explored whole, and what was
   // run near the scenario's own run; in words, each a part of a sentence.
-  std::vector<std::string> whole;
-  std::string near;
+  std::vector<Phrase> whole;
+  Phrase near;
   // How many distinct ones there were: states of single nodes, messages, sets of messages in flight
   // and client histories.
   std::uint64_t local_states = 0;
@@ -129,6 +132,6 @@ struct CheckReport {
 };
 
 // What of the setup a check leaves out, a sentence each.
-std::vector<std::string> left_out(const Setup& setup, const FaultBudget& faults);
+std::vector<Phrase> left_out(const Setup& setup, const FaultBudget& faults);
 
 }  // namespace netsplit::check

@@ -6,6 +6,7 @@
 #include "core/base/time.h"
 #include "core/check/counterexample.h"
 #include "core/check/way_timing.h"
+#include "core/run/event_text.h"
 #include "core/trace/trace.h"
 
 namespace netsplit::check {
@@ -86,6 +87,7 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
     model.absorb(memory);
     act->choices = &chosen;
     way.steps.push_back(model.in_words(states[i - 1], *act, memory));
+    way.changes.push_back(model.changes_of(states[i - 1], *act, states[i]));
     replay.take(states[i - 1], *act);
     NETSPLIT_ASSERT(replay.is_at(states[i]));
     timing.note(replay.world(), states[i - 1], *act, states[i]);
@@ -102,10 +104,9 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
     for (const PropertyState& one : session.value()->properties()) {
       if (one.name != property || one.standing != wanted) continue;
       if (apart_us == 0) {
-        way.timing =
-            "It takes all of this at one moment: the protocol looks at its clock, and with some "
-            "time "
-            "between the steps it does something else.";
+        way.timing = phrase(
+            "These steps must all happen at the same instant: the protocol reads its clock, and "
+            "behaves differently when time passes between them.");
       }
       return way;
     }
@@ -135,7 +136,7 @@ Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::strin
                               event.kind == EventKind::restart || event.kind == EventKind::join;
     if (from_outside)
       way.steps.push_back(format_time_for_people(event.at_us) + ": " +
-                          sentence_of(*session.value(), event));
+                          event_phrase(*session.value(), event));
   }
   return way;
 }

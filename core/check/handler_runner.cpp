@@ -347,11 +347,11 @@ bool HandlerRunner::read(Envelope& letter, ByteReader& reader) const {
 InWords HandlerRunner::words_of(const ValueType& type, const void* value) const {
   const Schema& schema = *type.schema;
   return {schema.alternatives[schema.holder->size(value)]->name,
-          brief(inspect("value", schema, value, topology_->names()))};
+          inspect("value", schema, value, topology_->names())};
 }
 
-std::string HandlerRunner::in_words(const HashedNodeState& node) const {
-  return words_of(types_.node, node.content->state.get()).content;
+InWords HandlerRunner::in_words(const HashedNodeState& node) const {
+  return words_of(types_.node, node.content->state.get());
 }
 
 InWords HandlerRunner::in_words(const Envelope& letter) const {

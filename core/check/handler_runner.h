@@ -123,7 +123,7 @@ class Judge {
 // Of what a part holds: its type, and its fields with their values.
 struct InWords {
   std::string_view type;
-  std::string content;  // may be empty
+  Row content;
 };
 
 class HandlerRunner {
@@ -179,7 +179,7 @@ class HandlerRunner {
   bool read(HashedNodeState& node, ByteReader& reader) const;  // knows which node it is
   bool read(Envelope& letter, ByteReader& reader) const;       // knows its ends
 
-  std::string in_words(const HashedNodeState& node) const;
+  InWords in_words(const HashedNodeState& node) const;
   InWords in_words(const Envelope& letter) const;
   InWords in_words_of_timer(const HashedNodeState& node, std::uint32_t place) const;
 

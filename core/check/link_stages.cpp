@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/names.h"
+#include "core/run/event_text.h"
 #include "core/sim/link_actions.h"
 
 namespace netsplit::check {
@@ -12,34 +13,18 @@ bool cuts_or_heals(Action action) {
          action == Action::isolate;
 }
 
-std::string links_in_words(const Input& line, const Topology& topology) {
-  std::vector<std::string> groups;
+Phrase links_in_words(const Input& line, const Topology& topology) {
+  std::vector<Phrase> groups;
   std::size_t named = 0;
   for (const auto& group : line.groups) {
     std::vector<std::string> names;
     names.reserve(group.size());
     for (const NodeId id : group) names.push_back(topology.name(id));
     named += group.size();
-    groups.push_back(listed(names));
+    groups.emplace_back(listed(names));
   }
-  if (groups.empty()) return "every link is healed";
-  switch (line.action) {
-    case Action::cut:
-    case Action::heal:
-      return (groups.size() < 2 ? "every link of " + groups[0]
-              : line.one_way    ? "the link from " + groups[0] + " to " + groups[1]
-                                : "the link between " + groups[0] + " and " + groups[1]) +
-             (line.action == Action::cut ? " is cut" : " is healed");
-    case Action::isolate:
-      return groups[0] + (line.one_way ? " is not heard any more" : " is cut off from everyone");
-    default:
-      break;
-  }
-  if (line.one_way) return "nobody else hears " + groups[0] + " any more";
-  std::string text = "the network splits: " + groups[0];
-  for (std::size_t i = 1; i < groups.size(); ++i) text += " | " + groups[i];
-  const bool others = named < static_cast<std::size_t>(topology.node_count());
-  return text + (others ? " | everyone else" : "");
+  return link_change_phrase(line.action, groups, line.one_way,
+                            named >= static_cast<std::size_t>(topology.node_count()));
 }
 
 LinkStages::LinkStages(const Setup& setup, std::int32_t node_count)

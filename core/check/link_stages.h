@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "core/base/phrase.h"
 #include "core/check/permutation.h"
 #include "core/run/input.h"
 #include "core/run/setup.h"
@@ -18,7 +19,7 @@ namespace netsplit::check {
 bool cuts_or_heals(Action action);
 
 // "the network splits: a, b | everyone else", "the link between a and b is cut"
-std::string links_in_words(const Input& line, const Topology& topology);
+Phrase links_in_words(const Input& line, const Topology& topology);
 
 // A state has room to count so many lines; what comes later is not explored.
 inline constexpr std::size_t link_lines_max = 63;

@@ -205,19 +205,19 @@ NearRuns explore_near_runs(const CheckedProtocol& protocol, const Setup& setup,
   return Neighbourhood(protocol, setup, steps_max, on_run).explore();
 }
 
-std::string in_words(const NearRuns& near) {
+Phrase in_words(const NearRuns& near) {
   if (!near.lost) return {};
-  std::string text = "with any one of its " + counted(near.messages, "message", "messages");
-  if (near.places == 0 && !near.any) {
-    text += " lost";
-  } else {
-    text += " lost, or late behind ";
-    text += near.any ? "any number" : "up to " + std::to_string(near.places);
-    text += " of the things that meanwhile happen to its receiver";
+  Phrase text = plural(near.messages, "its {} message is lost", "one of its {} messages is lost");
+  if (near.any) {
+    text += phrase(" or delayed");
+  } else if (near.places > 0) {
+    text += plural(near.places, " or delayed past {} event of the receiver",
+                   " or delayed past up to {} events of the receiver");
   }
-  if (near.seeds > 0) text += "; with any of " + std::to_string(near.seeds) + " other seeds";
-  if (near.lines) text += "; with any one line of its script at any other moment";
-  return text + " (" + counted(near.runs, "run", "runs") + ")";
+  if (near.seeds > 0) text += phrase("; the seed is one of {} others", {near.seeds});
+  if (near.lines) text += phrase("; one schedule entry moves to another time");
+  return plural(near.runs, "{} run that differs from the scenario's run in one respect: {}",
+                "{} runs that each differ from the scenario's run in one respect: {}", {text});
 }
 
 }  // namespace netsplit::check

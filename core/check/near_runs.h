@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/check/checked_protocol.h"
 #include "core/run/setup.h"
 
@@ -40,6 +41,6 @@ NearRuns explore_near_runs(const CheckedProtocol& protocol, const Setup& setup,
                            std::uint64_t steps_max, const OnNearRun& on_run);
 
 // "with any one of its 120 messages lost"; empty when there was not even that.
-std::string in_words(const NearRuns& near);
+Phrase in_words(const NearRuns& near);
 
 }  // namespace netsplit::check

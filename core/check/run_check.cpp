@@ -41,11 +41,15 @@ Status go_on(Explorer<M>& explorer, const CheckOptions& options) {
   const std::string begins = reader.text(checkpoint_heading.size());
   const auto fault = [&](const char* what) { return Error{options.keeper->where() + ": " + what}; };
   if (begins != checkpoint_heading)
-    return fault("this is no check that was kept; expected what --save wrote, of this version");
+    return fault("not a checkpoint; expected a file that --save wrote with this version");
   if (reader.word() != options.identity)
-    return fault("this is of another check; expected the same scenario, parameters and bounds");
+    return fault(
+        "the checkpoint belongs to another check; expected the same scenario, parameters and "
+        "bounds");
   if (!explorer.restore(reader))
-    return fault("this is damaged or cut off, or the protocol has changed since; start anew");
+    return fault(
+        "the checkpoint is damaged or truncated, or the protocol has changed; delete it to "
+        "restart");
   return Done{};
 }
 
@@ -144,7 +148,7 @@ class Check {
   // A way through the model that ends where the property stands as it says.
   void tell_of_way(const WorldModel& model, const std::vector<WorldModel::State>& states,
                    std::size_t property, PropertyStatus standing, WayKind kind,
-                   std::string afterwards = {}) {
+                   Phrase afterwards = {}) {
     CheckedProperty found = blank(property);
     found.standing = standing;
     found.depth = static_cast<std::uint32_t>(states.size()) - 1;
@@ -258,13 +262,12 @@ class Check {
     return found_[property].has_value();
   }
 
-  std::string afterwards() const {
+  Phrase afterwards() const {
     std::vector<std::string> names;
     for (const NodeId id : left_down(setup_.script)) names.push_back(model_.topology().name(id));
-    std::string text = "From here on nothing that may still happen changes that";
-    if (!names.empty())
-      text += ", unless " + listed(names) + " came back, which the script rules out";
-    return text + ".";
+    if (names.empty()) return phrase("No later step can satisfy the property.");
+    return phrase("No later step can satisfy the property, because the schedule never restarts {}.",
+                  {listed(names)});
   }
 
   // A run in time that violates the property.
@@ -323,16 +326,19 @@ class Check {
     }
     readers_ = clock_readers(*protocol_.info, model_);
     if (!readers_.empty()) {
-      report_.limits.push_back("Clocks stand still in a check, and some handlers look at them: " +
-                               readers_ + ". What they do when time has gone by was not explored.");
+      report_.limits.push_back(
+          phrase("Clocks do not advance in the model checker, so it did not explore how these "
+                 "handlers, which read a clock, behave after time has passed: {}.",
+                 {readers_}));
     }
     memory.steps.for_each([&](std::uint64_t, const auto& steps) {
       cut_short_ = cut_short_ || steps.cut_short;
       sends_after_work_ = sends_after_work_ || steps.sends_after_work;
     });
     if (cut_short_) {
-      report_.limits.push_back("A handler chooses among so many that only the first " +
-                               std::to_string(outcomes_max) + " ways were explored.");
+      report_.limits.push_back(
+          phrase("A handler has too many choices; only its first {} outcomes were explored.",
+                 {outcomes_max}));
     }
     if (report_.exploration.stop == Stop::complete && !model_.needs_trace()) return;
     for (const WholeBound& bound : smaller_.whole())
@@ -344,20 +350,22 @@ class Check {
     const auto& memory = model_.memory();
     const auto& properties = model_.properties();
     tell_of(model_, report_.exploration.findings, WayKind::shortest);
-    std::optional<std::string> gap;  // the same for every liveness property, and costly to find
+    std::optional<Phrase> gap;  // the same for every liveness property, and costly to find
     for (std::size_t i = 0; i < properties.size(); ++i) {
       CheckedProperty checked = blank(i);
       if (found_[i]) {
         checked = std::move(*found_[i]);
       } else if (model_.needs_trace()) {
-        checked.not_judged = "the protocol's properties look at the trace of one run";
+        checked.not_judged = phrase("the protocol's properties read the trace of a single run");
       } else if (properties[i].kind == PropertyKind::budget) {
-        checked.not_judged = "a budget is about one run, not about all";
+        checked.not_judged = phrase("a budget applies to a timed run");
       } else if (((memory.asked_for_more | misled_) >> i & 1) != 0) {
-        checked.not_judged =
-            "it reads the time, a counter or who established a fact, which a check does not have";
+        checked.not_judged = phrase(
+            "the property reads the time, a counter or the origin of a fact, which the model "
+            "checker does not track");
       } else if ((memory.uneven >> i & 1) != 0) {
-        checked.not_judged = "it is not the same for nodes that were taken for interchangeable";
+        checked.not_judged = phrase(
+            "the property distinguishes nodes that symmetry reduction treats as interchangeable");
       }
       for (const Finding& finding : report_.exploration.findings) {
         if (finding.name != checked.name || !checked.not_judged.empty()) continue;
@@ -367,7 +375,7 @@ class Check {
                              (finding.kind == PropertyKind::sometimes);
         const bool given_up = (memory.undecided >> i & 1) != 0;
         if (for_all && (cut_short_ || given_up)) checked.standing = PropertyStatus::open;
-        if (for_all && !readers_.empty()) checked.provided = "clocks stand still";
+        if (for_all && !readers_.empty()) checked.provided = phrase("clocks do not advance");
       }
       if (checked.kind == PropertyKind::finally && checked.standing == PropertyStatus::holds) {
         if (!gap) gap = liveness_gap();
@@ -377,14 +385,18 @@ class Check {
     }
   }
 
-  std::string liveness_gap() const {
-    const std::string undecided = "liveness is undecided, because ";
+  Phrase liveness_gap() const {
     // For safety, a lost message is the same as one that is not delivered yet.
-    if (sends_after_work_ && options_.faults.crashes > 0)
-      return undecided + "a crash during work loses messages, which a check does not model";
+    if (sends_after_work_ && options_.faults.crashes > 0) {
+      return phrase(
+          "liveness is undecided, because the model checker does not model messages lost in a "
+          "crash during work");
+    }
     if (report_.exploration.held_back > 0)
-      return undecided + "the bound on timers cut off some runs";
-    return may_run_forever(model_) ? undecided + "some runs may never end" : "";
+      return phrase("liveness is undecided, because the bound on timers cut off some runs");
+    return may_run_forever(model_)
+               ? phrase("liveness is undecided, because some runs may never end")
+               : Phrase();
   }
 
   const CheckedProtocol& protocol_;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/names.h"
-
 namespace netsplit::check {
 
 SmallerBounds::SmallerBounds(const WorldModel& model, const FaultBudget& faults,
@@ -62,24 +60,26 @@ std::vector<WholeBound> SmallerBounds::whole() const {
   return all;
 }
 
-std::string in_words(const WholeBound& bound, std::uint32_t repeats) {
-  std::vector<std::string> faults;
-  const auto add = [&](std::uint32_t count, const char* one, const char* many) {
-    if (count > 0)
-      faults.push_back(count == 1 ? std::string("one ") + one : counted(count, one, many));
-  };
-  add(bound.faults.crashes, "crash", "crashes");
-  add(bound.faults.drops, "lost message", "lost messages");
-  add(bound.faults.duplicates, "doubled message", "doubled messages");
-  std::string text = "every run ";
-  const bool any = !faults.empty();
-  text += any ? "with at most " + listed(faults) : bound.changes_links ? "" : "without a fault";
-  if (bound.changes_links) text += any ? " and with the script's cuts" : "with the script's cuts";
-  if (bound.same_timer)
-    return text + " in which no timer runs out more than " + counted(repeats, "time", "times");
-  if (bound.any_expiries) return text;
-  if (bound.expiries == 0) return text + " in which no timer runs out";
-  return text + " in which at most " + counted(bound.expiries, "timer runs", "timers run") + " out";
+Phrase in_words(const WholeBound& bound, std::uint32_t repeats) {
+  const FaultBudget& most = bound.faults;
+  std::vector<Phrase> limits;
+  if (most.crashes > 0)
+    limits.push_back(plural(most.crashes, "at most {} crash", "at most {} crashes"));
+  if (most.drops > 0)
+    limits.push_back(plural(most.drops, "at most {} lost message", "at most {} lost messages"));
+  if (most.duplicates > 0)
+    limits.push_back(plural(most.duplicates, "at most {} duplicate", "at most {} duplicates"));
+  if (bound.changes_links) limits.push_back(phrase("the schedule's link cuts"));
+  if (limits.empty()) limits.push_back(phrase("no faults"));
+  const Phrase faults = joined(limits, ", ");
+  if (bound.same_timer) {
+    return plural(repeats, "all runs in which each timer fires at most {} time, with {}",
+                  "all runs in which each timer fires at most {} times, with {}", {faults});
+  }
+  if (bound.any_expiries) return phrase("all runs with {}", {faults});
+  if (bound.expiries == 0) return phrase("all runs in which no timer fires, with {}", {faults});
+  return plural(bound.expiries, "all runs in which at most {} timer fires, with {}",
+                "all runs in which at most {} timers fire, with {}", {faults});
 }
 
 }  // namespace netsplit::check

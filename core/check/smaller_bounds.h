@@ -51,6 +51,6 @@ class SmallerBounds {
 };
 
 // "every run without a fault in which at most 3 timers run out"
-std::string in_words(const WholeBound& bound, std::uint32_t repeats);
+Phrase in_words(const WholeBound& bound, std::uint32_t repeats);
 
 }  // namespace netsplit::check

@@ -15,8 +15,8 @@ Result<std::vector<Permutation>> renamings_of(const std::vector<std::int32_t>& k
     for (std::uint64_t i = 2; i <= nodes.size() && ways <= renamings_max; ++i) ways *= i;
   }
   if (ways > renamings_max) {
-    return Error{"symmetry: nodes of the same role can change places in more than " +
-                 std::to_string(renamings_max) + " ways; expected fewer of them"};
+    return Error{"symmetry: nodes of the same role have more than " +
+                 std::to_string(renamings_max) + " permutations; expected fewer nodes"};
   }
   Permutation identity;
   for (std::size_t i = 0; i < kinds.size(); ++i)

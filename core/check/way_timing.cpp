@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/names.h"
 #include "core/base/time.h"
 
 namespace netsplit::check {
@@ -142,10 +141,7 @@ auto WayTiming::message_of(const WorldBase::MessageRecord& record, const void* c
   const WorldTypes& types = *handlers.protocol().types;
   const Envelope letter =
       handlers.letter_of(record.from, record.to, copy_value(types.message, content));
-  Pending message{
-      steps_,   record.to,
-      nullptr,  0,
-      never_us, model_.letter_in_words(letter) + " to " + model_.topology().name(record.to)};
+  Pending message{steps_, record.to, nullptr, 0, never_us, model_.letter_in_words(letter)};
   if (record.from == record.to || links_change_) return message;
   const LinkSpec& link = links_.link(record.from, record.to);
   message.low_us = link.latency.base_us;
@@ -169,17 +165,17 @@ auto WayTiming::bounds_of(const std::vector<Span>& spans) const -> std::vector<B
   return bounds;
 }
 
-std::string WayTiming::what_is_late() const {
+Phrase WayTiming::what_is_late() const {
   std::vector<Span> spans = spans_;
   for (const auto& [sequence, timer] : timers_) spans.push_back({timer, steps_, false});
   for (const auto& [id, message] : messages_) spans.push_back({message, steps_, false});
   const std::vector<Bound> circle = impossible_circle(bounds_of(spans), steps_ + 1);
-  return circle.empty() ? std::string() : sentence_of(circle);
+  return circle.empty() ? Phrase() : sentence_of(circle);
 }
 
 // What has a longest time, and how long it would have to take.
-std::string WayTiming::sentence_of(const std::vector<Bound>& circle) {
-  std::map<std::string, int> late;
+Phrase WayTiming::sentence_of(const std::vector<Bound>& circle) {
+  std::map<std::string, std::pair<Phrase, int>> late;  // by the English name, with a count
   Time most_us = 0;
   Time needed_us = 0;
   for (const Bound& bound : circle) {
@@ -187,18 +183,28 @@ std::string WayTiming::sentence_of(const std::vector<Bound>& circle) {
     if (bound.most_us < 0) {
       needed_us -= bound.most_us;
     } else {
-      ++late[bound.span->of.name];
+      const Phrase& name = bound.span->of.name;
+      ++late.try_emplace(name.english(), name, 0).first->second.second;
       most_us += bound.span->of.high_us;
     }
   }
-  std::vector<std::string> names;
-  names.reserve(late.size());
-  for (const auto& [name, times] : late)
-    names.push_back(times == 1 ? name : name + " (" + std::to_string(times) + " times)");
-  const bool one = late.size() == 1 && late.begin()->second == 1;
-  return "It takes a delay, such as a pause or a slow network: " + listed(names) +
-         " would have to take " + format_time_for_people(needed_us) + " or more; here " +
-         (one ? "it takes" : "they take") + " at most " + format_time_for_people(most_us) + ".";
+  std::vector<Phrase> names;
+  for (const auto& entry : late) {
+    const auto& [name, times] = entry.second;
+    names.push_back(times == 1 ? name : phrase("{} ({} times)", {name, times}));
+  }
+  const std::vector<Phrase> arguments{joined(names, ", "), format_time_for_people(needed_us),
+                                      format_time_for_people(most_us)};
+  if (late.size() == 1 && late.begin()->second.second == 1) {
+    return phrase(
+        "This needs a delay, such as a pause or a slow network: {} would have to take at least {}, "
+        "but takes at most {} in the scenario.",
+        arguments);
+  }
+  return phrase(
+      "This needs a delay, such as a pause or a slow network: {} would together have to take at "
+      "least {}, but take at most {} in the scenario.",
+      arguments);
 }
 
 }  // namespace netsplit::check

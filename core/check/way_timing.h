@@ -31,7 +31,7 @@ class WayTiming {
   void note(const WorldBase& world, const State& from, const Transition& act, const State& to);
 
   // Empty when nothing has to be late.
-  std::string what_is_late() const;
+  Phrase what_is_late() const;
 
  private:
   // A message or a timer, from the step that sent or set it.
@@ -41,7 +41,7 @@ class WayTiming {
     Content content;  // of a timer
     Time low_us = 0;
     Time high_us = never_us;
-    std::string name;
+    Phrase name;
   };
   struct Span {
     Pending of;
@@ -60,7 +60,7 @@ class WayTiming {
   Pending timer_of(NodeId id, const void* content, const State& state) const;
   Pending message_of(const WorldBase::MessageRecord& record, const void* content) const;
   std::vector<Bound> bounds_of(const std::vector<Span>& spans) const;
-  static std::string sentence_of(const std::vector<Bound>& circle);
+  static Phrase sentence_of(const std::vector<Bound>& circle);
 
   const WorldModel& model_;
   LinkTable links_;

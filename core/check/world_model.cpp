@@ -11,7 +11,7 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
                                     const CheckOptions& options) {
   const std::int32_t count = topology->node_count();
   if (count > checked_nodes_max) {
-    return Error{"nodes: " + std::to_string(count) + " nodes; a check takes at most " +
+    return Error{"nodes: " + std::to_string(count) + " nodes; the model checker supports at most " +
                  std::to_string(checked_nodes_max)};
   }
   WorldModel model(std::move(topology), std::move(handlers));

@@ -362,9 +362,11 @@ class WorldModel {
     return lines_[index(id)][number];
   }
   std::string name_of_event(const Event& event, const Memory& memory) const;
-  std::string letter_in_words(const Envelope& letter) const;
-  std::string timer_in_words(const HashedNodeState& node, std::uint32_t place) const;
-  std::string in_words(const State& state, const Transition& act, const Memory& memory) const;
+  Phrase letter_in_words(const Envelope& letter) const;
+  Phrase timer_in_words(const HashedNodeState& node, std::uint32_t place) const;
+  Phrase in_words(const State& state, const Transition& act, const Memory& memory) const;
+  // The fields of the acting node that differ between the two states.
+  Phrase changes_of(const State& before, const Transition& act, const State& after) const;
 
  private:
   WorldModel(std::shared_ptr<const Topology> topology,

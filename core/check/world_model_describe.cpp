@@ -1,4 +1,5 @@
 // WorldModel: states, actions and events in words.
+#include "core/base/row_text.h"
 #include "core/check/world_model.h"
 
 #include "core/base/names.h"
@@ -9,7 +10,7 @@ std::string WorldModel::describe(const State& state) const {
   std::string text;
   for (std::int32_t i = 0; i < topology_->node_count(); ++i) {
     text += (i == 0 ? "" : "; ") + topology_->name(NodeId{i}) + ": " +
-            handlers_->in_words(node(state.nodes[static_cast<std::size_t>(i)]));
+            brief(handlers_->in_words(node(state.nodes[static_cast<std::size_t>(i)])).content);
   }
   return text;
 }
@@ -21,7 +22,7 @@ std::string WorldModel::action(const State& state, std::uint32_t number) const {
   for_each_needed(
       state, memory,
       [&](const Transition& act, const Successor&, std::uint64_t) {
-        if (at++ == number) text = in_words(state, act, memory);
+        if (at++ == number) text = in_words(state, act, memory).english();
       },
       [](const auto&) {});
   absorb(memory);
@@ -51,65 +52,76 @@ std::string WorldModel::name_of_event(const Event& event, const Memory& memory) 
   return {};
 }
 
-// "PlaceOrder (4, 30) from alice".
-std::string WorldModel::letter_in_words(const Envelope& letter) const {
+// "PlaceOrder(order=4) from alice to shop".
+Phrase WorldModel::letter_in_words(const Envelope& letter) const {
   const auto [type, content] = handlers_->in_words(letter);
-  return std::string(type) + (content.empty() ? "" : " (" + content + ")") + " from " +
-         topology_->name(letter.from);
+  return phrase("{} from {} to {}", {with_fields(type, content), topology_->name(letter.from),
+                                     topology_->name(letter.to)});
 }
 
-// "alice's timer no answer".
-std::string WorldModel::timer_in_words(const HashedNodeState& node, std::uint32_t place) const {
+// `alice's timer "no answer"`.
+Phrase WorldModel::timer_in_words(const HashedNodeState& node, std::uint32_t place) const {
   const auto [type, content] = handlers_->in_words_of_timer(node, place);
-  return topology_->name(node.node) + "'s timer " + words(snake_case(type)) +
-         (content.empty() ? "" : " (" + content + ")");
+  return phrase("{}'s timer {}", {topology_->name(node.node), quoted_with_fields(type, content)});
 }
 
-std::string WorldModel::in_words(const State& state, const Transition& act,
-                                 const Memory& memory) const {
+Phrase WorldModel::in_words(const State& state, const Transition& act, const Memory& memory) const {
   using Kind = Transition::Kind;
   if (act.kind == Kind::links)
     return links_in_words(links_.line(state.count(Counted::link_lines)), *topology_);
-  const std::string node = topology_->name(act.node);
-  std::string text;
+  const Phrase node = topology_->name(act.node);
+  Phrase text;
   if (act.letter != 0) {
-    const std::string what = letter_in_words(get(&Memory::letters, act.letter, memory));
+    const Envelope& sent = get(&Memory::letters, act.letter, memory);
     switch (act.kind) {
       case Kind::drop:
-        return what + " to " + node + " is lost";
+        return phrase("{} is lost", {letter_in_words(sent)});
       case Kind::duplicate:
-        return what + " to " + node + " is duplicated";
+        return phrase("{} is duplicated", {letter_in_words(sent)});
       case Kind::arrive_nowhere:
-        return what + " arrives at " + node + ", which is not there to take it";
+        return phrase("{} is lost: {} is not running", {letter_in_words(sent), node});
       default:
-        text = node + " receives " + what;
+        break;
     }
+    const auto [type, content] = handlers_->in_words(sent);
+    text = phrase("{} receives {} from {}",
+                  {node, with_fields(type, content), topology_->name(sent.from)});
   } else {
     const HashedNodeState& own = get(&Memory::nodes, state.nodes[index(act.node)], memory);
     switch (act.kind) {
       case Kind::fire:
-        text = timer_in_words(own, act.timer) + " runs out";
+        text = phrase("{} fires", {timer_in_words(own, act.timer)});
         break;
       case Kind::line: {
         const ScriptedRequest& due = lines_[index(act.node)][own.lines];
-        text = due.action == Action::request ? node + " is asked: " + words(due.input.name)
-               : due.action == Action::join  ? node + " joins"
-                                             : node + " leaves";
-        if (!has_effect(due, own.condition)) text += ", in vain";
+        text =
+            due.action == Action::request
+                ? phrase("{} gets the request {}", {node, quoted_with_fields(due.input.name, {})})
+            : due.action == Action::join ? phrase("{} joins", {node})
+                                         : phrase("{} leaves", {node});
+        if (!has_effect(due, own.condition)) text += phrase(" (no effect)");
         break;
       }
       case Kind::crash:
-        text = node + " crashes";
+        text = phrase("{} crashes", {node});
         break;
       default:
-        text = node + " restarts";
+        text = phrase("{} restarts", {node});
     }
   }
   if (act.choices != nullptr && !act.choices->empty()) {
-    text += ", choosing";
-    for (const std::uint32_t choice : *act.choices) text += " " + std::to_string(choice);
+    const std::vector<Phrase> choices(act.choices->begin(), act.choices->end());
+    text += phrase("; choose() returns {}", {joined(choices, ", ")});
   }
   return text;
+}
+
+Phrase WorldModel::changes_of(const State& before, const Transition& act,
+                              const State& after) const {
+  const auto fields = [&](const State& state) {
+    return handlers_->in_words(node(state.nodes[index(act.node)])).content;
+  };
+  return changed_fields(fields(before), fields(after));
 }
 
 }  // namespace netsplit::check

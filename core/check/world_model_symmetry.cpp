@@ -243,9 +243,8 @@ std::string WorldModel::asymmetry_of(const Event& event, const Permutation& rena
     const auto id = static_cast<std::int32_t>(i);
     if (renaming.to[i] != id) moved += (moved.empty() ? "" : ", ") + topology_->name(NodeId{id});
   }
-  return "symmetry: what " + topology_->name(event.node) + " does at \"" +
-         name_of_event(event, memory) + "\" is not the same with " + moved +
-         " in each other's places: they are not interchangeable";
+  return "symmetry: " + topology_->name(event.node) + " handles \"" + name_of_event(event, memory) +
+         "\" differently when " + moved + " are swapped, so these nodes are not interchangeable";
 }
 
 }  // namespace netsplit::check

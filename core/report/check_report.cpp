@@ -7,18 +7,11 @@
 #include "core/library/share_link_check.h"
 #include "core/report/run_report.h"
 #include "core/run/faulty_property.h"
-#include "core/scenario/fault_model_json.h"
+#include "core/run/topology.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit {
-namespace {
-
-std::string some_or_no(std::uint64_t count, const char* one, const char* many) {
-  return count == 0 ? std::string("no ") + many : counted(count, one, many);
-}
-
-}  // namespace
 
 std::optional<PropertyStatus> expected_of(const Scenario& scenario, std::string_view property) {
   for (const Expectation& expectation : scenario.expect) {
@@ -93,7 +86,7 @@ bool is_excused_by_timing(const Scenario& scenario, const check::CheckedProperty
   return holds_in_time(scenario, property.name) && !property.violated_in_own_run;
 }
 
-std::string why_not_checked(const check::CheckedProperty& property) {
+Phrase why_not_checked(const check::CheckedProperty& property) {
   return property.unproven.empty() ? property.not_judged : property.unproven;
 }
 
@@ -109,38 +102,17 @@ RunVerdict verdict_on(const Scenario& scenario, const check::CheckReport& report
   return !any_open && (finished || any_decided) ? RunVerdict::as_expected : RunVerdict::undecided;
 }
 
-std::string check_result(const Scenario& scenario, const check::CheckReport& report,
-                         const std::string& stop) {
-  const RunVerdict verdict = verdict_on(scenario, report);
-  if (verdict == RunVerdict::not_as_expected) return "violated";
-  const std::string states = counted(report.exploration.distinct, "state", "states");
-  if (verdict == RunVerdict::undecided) {
-    std::string why = stop + " limit";
-    if (stop == "states") why = "state limit";
-    if (stop == "interrupted") why = stop;
-    if (stop == "violation") why = "stopped early";
-    if (stop == "complete") why = "limit on a handler's choices or on judging a history";
-    return "undecided: no unexpected violation in " + states + " (" + why + ")";
-  }
-  std::vector<std::string> unchecked;
-  for (const check::CheckedProperty& property : report.properties) {
-    if (property.standing == PropertyStatus::open || !property.unproven.empty())
-      unchecked.push_back(property.name);
-  }
-  return "no unexpected violation in " + states +
-         (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
-}
-
 Scenario scenario_of(const Scenario& checked, const check::CheckedProperty& property) {
   NETSPLIT_ASSERT(property.way.has_value());
   const bool violated = property.standing == PropertyStatus::violated;
   const bool in_time = property.way->kind == check::WayKind::own_run;
   Scenario found;
-  found.title = (in_time                                          ? "A run that comes to "
-                 : property.way->kind == check::WayKind::shortest ? "A shortest way to "
-                                                                  : "A short way to ") +
-                std::string(violated ? "violate " : "") + words(property.name);
-  found.summary = "Found by exploring every run of " +
+  const bool shortest = property.way->kind == check::WayKind::shortest;
+  found.title = std::string(in_time    ? "A timed run"
+                            : shortest ? "A shortest run"
+                                       : "A short run") +
+                (violated ? " that violates \"" : " that reaches \"") + words(property.name) + "\"";
+  found.summary = "The model checker found this run of " +
                   (checked.id.empty() ? checked.setup.protocol : checked.id) + ". " +
                   property.sentence;
   found.setup = property.way->setup;
@@ -156,24 +128,8 @@ Scenario scenario_of(const Scenario& checked, const check::CheckedProperty& prop
   return found;
 }
 
-namespace {
-
-std::string symmetry_text(const check::CheckReport& report) {
-  if (report.interchangeable.empty()) return "no two nodes are interchangeable";
-  std::string text;
-  for (const auto& names : report.interchangeable) {
-    text += text.empty() ? "" : "; ";
-    for (std::size_t i = 0; i < names.size(); ++i)
-      text += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];
-    text += " are interchangeable";
-  }
-  return text + ": of " + std::to_string(report.renamings) +
-         " states that differ only by their names one is explored";
-}
-
-// What the check does not explore of the scenario, and of its fault model.
-std::vector<std::string> left_out(const Scenario& scenario, const check::CheckReport& report) {
-  std::vector<std::string> sentences = report.limits;
+std::vector<Phrase> check_omissions(const Scenario& scenario, const check::CheckReport& report) {
+  std::vector<Phrase> sentences = report.limits;
   if (!scenario.fault_model || !scenario.fault_model->applies_to.empty()) return sentences;
   const auto allows = [&](std::initializer_list<check::FaultKind> kinds) {
     return std::any_of(kinds.begin(), kinds.end(),
@@ -181,111 +137,16 @@ std::vector<std::string> left_out(const Scenario& scenario, const check::CheckRe
   };
   using enum check::FaultKind;
   if (allows({partition, one_way, isolate, cut})) {
-    sentences.emplace_back(
-        "The fault model allows cut links, but a check explores only the script's own cuts. A "
-        "sweep injects others.");
+    sentences.push_back(
+        phrase("The fault model allows link cuts, but the model checker explores only the cuts in "
+               "the schedule. A sweep injects others."));
   }
   if (allows({clock_step, clock_drift})) {
-    sentences.emplace_back(
-        "The fault model allows clock faults, but a check has no clocks. A sweep injects them.");
+    sentences.push_back(
+        phrase("The fault model allows clock faults, which the model checker does not explore. A "
+               "sweep injects them."));
   }
   return sentences;
-}
-
-}  // namespace
-
-std::vector<CoverageLine> check_coverage(const Scenario& scenario,
-                                         const check::CheckOptions& options,
-                                         const check::CheckReport& report, const std::string& stop,
-                                         std::int64_t taken_ms) {
-  const check::Exploration& all = report.exploration;
-  const check::FaultBudget& faults = options.faults;
-  std::string text = stop == "complete" ? "all " : "";
-  text += some_or_no(all.distinct, "state", "states") + ", " +
-          some_or_no(all.generated, "step", "steps") + ", depth " + std::to_string(all.depth) +
-          ", in " + std::to_string(taken_ms / 1000) + "." + std::to_string(taken_ms / 100 % 10) +
-          " s";
-  if (stop == "violation") text += "; stopped at a violation";
-  if (stop == "interrupted") text += "; interrupted";
-  if (stop == "states" || stop == "depth" || stop == "memory" || stop == "time")
-    text += "; stopped by the limit on " + stop;
-  if (all.frontier > 0) text += ", " + std::to_string(all.frontier) + " not looked beyond";
-  std::vector<CoverageLine> lines{{"Explored", text}};
-  text = some_or_no(faults.drops, "drop", "drops") + ", " +
-         some_or_no(faults.duplicates, "duplicate", "duplicates") + ", " +
-         some_or_no(faults.crashes, "crash", "crashes");
-  if (options.repeats != check::repeats_unbounded) {
-    text += "; the same timer of a node runs out at most " +
-            some_or_no(options.repeats, "time", "times") +
-            (all.held_back == 0
-                 ? ", which left nothing out"
-                 : ", which left something out in " + some_or_no(all.held_back, "state", "states"));
-  }
-  lines.push_back({"Within", text});
-  if (scenario.fault_model && scenario.fault_model->applies_to.empty())
-    lines.push_back({"Model", fault_model_text(*scenario.fault_model)});
-  if (options.symmetry) lines.push_back({"Symmetry", symmetry_text(report)});
-  for (const std::string& bound : report.whole) lines.push_back({"Whole", bound});
-  if (!report.near.empty()) lines.push_back({"Near", "the scenario's own run, " + report.near});
-  for (const std::string& sentence : left_out(scenario, report))
-    lines.push_back({"Left out", sentence});
-  if (all.collision_ppb > 0) {
-    lines.push_back({"Chance", "of a state missed for an equal hash: below " +
-                                   std::to_string(all.collision_ppb) + " in 1000000000"});
-  }
-  return lines;
-}
-
-std::string way_heading(const check::Path& way) {
-  switch (way.kind) {
-    case check::WayKind::shortest:
-      return "A shortest way:";
-    case check::WayKind::shortened:
-      return "A short way, of which no step can be left out:";
-    case check::WayKind::own_run:
-      break;
-  }
-  if (way.steps.empty()) return "It happens in a timed run without any request or fault.";
-  return "A run in time, in which this is done from outside:";
-}
-
-std::string check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
-                          const check::CheckReport& report) {
-  if (const std::string why = why_not_checked(property); !why.empty()) {
-    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
-    return "not checked: " + why + (near ? "; no violation near the scenario's own run" : "");
-  }
-  const bool sometimes = property.kind == PropertyKind::sometimes;
-  const auto expected = expected_of(scenario, property.name);
-  const std::string proviso =
-      property.provided.empty() ? "" : ", provided that " + property.provided;
-  switch (property.standing) {
-    case PropertyStatus::open:
-      if (sometimes) return "not seen so far";
-      if (!report.whole.empty()) return "undecided: no violation within smaller bounds";
-      if (!report.near.empty() && property.kind == PropertyKind::always)
-        return "undecided: no violation near the scenario's own run";
-      return "undecided: no violation so far";
-    case PropertyStatus::violated:
-      if (is_excused_by_timing(scenario, property)) return "violated by other timing, as expected";
-      if (!sometimes && !is_claimed(scenario, property.name) &&
-          expected != PropertyStatus::violated)
-        return "violated, but not claimed";
-      if (holds_in_time(scenario, property.name))
-        return "violated, not as expected; a run with the scenario's own times violates it too";
-      return std::string(sometimes ? "never happens" : "violated") + proviso +
-             (expected == PropertyStatus::violated ? ", as expected"
-              : is_as_expected(scenario, property) ? ""
-                                                   : ", not as expected");
-    case PropertyStatus::holds:
-      break;
-  }
-  std::string text = sometimes                          ? "seen"
-                     : report.exploration.held_back > 0 ? "holds within the bounds"
-                                                        : "holds";
-  text += proviso;
-  if (expected == PropertyStatus::violated) text += "; the scenario expects a violation";
-  return text;
 }
 
 const check::CheckedProperty* worth_showing(const Scenario& scenario,
@@ -303,6 +164,11 @@ const check::CheckedProperty* worth_showing(const Scenario& scenario,
 
 std::string check_json(const Scenario& scenario, const check::CheckOptions& options,
                        const check::CheckReport& report, const std::string& stop) {
+  const auto in_english = [](const std::vector<Phrase>& phrases) {
+    Json list = Json::array();
+    for (const Phrase& one : phrases) list.push_back(one.english());
+    return list;
+  };
   const check::Exploration& exploration = report.exploration;
   Json json = Json::object();
   if (!scenario.id.empty()) json["id"] = scenario.id;
@@ -334,9 +200,9 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
   json["messages"] = report.messages;
   json["networks"] = report.networks;
   json["histories"] = report.histories;
-  json["left_out"] = left_out(scenario, report);
-  json["whole"] = report.whole;
-  json["near"] = report.near;
+  json["left_out"] = in_english(check_omissions(scenario, report));
+  json["whole"] = in_english(report.whole);
+  json["near"] = report.near.english();
   json["properties"] = Json::array();
   for (const check::CheckedProperty& property : properties) {
     Json one = Json::object();
@@ -344,24 +210,25 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
     one["kind"] = enumerator_name_of(property.kind);
     one["sentence"] = property.sentence;
     if (!property.not_judged.empty()) {
-      one["not_judged"] = property.not_judged;
+      one["not_judged"] = property.not_judged.english();
       json["properties"].push_back(std::move(one));
       continue;
     }
     one["standing"] =
         enumerator_name_of(property.unproven.empty() ? property.standing : PropertyStatus::open);
-    if (!property.unproven.empty()) one["not_judged"] = why_not_checked(property);
+    if (!property.unproven.empty()) one["not_judged"] = why_not_checked(property).english();
     const auto expected = expected_of(scenario, property.name);
     if (expected && *expected != PropertyStatus::open)
       one["expected"] = enumerator_name_of(*expected);
     one["as_expected"] = is_as_expected(scenario, property);
-    if (!property.provided.empty()) one["provided"] = property.provided;
+    if (!property.provided.empty()) one["provided"] = property.provided.english();
     if (!property.witness.why.empty()) one["why"] = property.witness.why;
     if (property.way) {
       one["way"] = enumerator_name_of(property.way->kind);
-      one["steps"] = property.way->steps;
-      if (!property.way->timing.empty()) one["timing"] = property.way->timing;
-      if (!property.way->afterwards.empty()) one["afterwards"] = property.way->afterwards;
+      one["steps"] = in_english(property.way->steps);
+      one["changes"] = in_english(property.way->changes);
+      if (!property.way->timing.empty()) one["timing"] = property.way->timing.english();
+      if (!property.way->afterwards.empty()) one["afterwards"] = property.way->afterwards.english();
       ShareLink link;
       link.scenario = scenario_of(scenario, property);
       const auto text = encode_share_link(link);

@@ -30,14 +30,11 @@ bool holds_in_time(const Scenario& scenario, std::string_view property);
 bool is_excused_by_timing(const Scenario& scenario, const check::CheckedProperty& property);
 
 // Why the check has no verdict on the property, whatever its limits; empty when it has one.
-std::string why_not_checked(const check::CheckedProperty& property);
+Phrase why_not_checked(const check::CheckedProperty& property);
 
 // The outcome of the whole check. It is undecided when a limit left a property open, or stopped
 // the search before any was decided.
 RunVerdict verdict_on(const Scenario& scenario, const check::CheckReport& report);
-// The outcome as a line for people. `stop` is as for check_coverage.
-std::string check_result(const Scenario& scenario, const check::CheckReport& report,
-                         const std::string& stop);
 
 // False when a violation was found that the scenario does not expect.
 bool is_as_expected(const Scenario& scenario, const check::CheckedProperty& property);
@@ -46,31 +43,23 @@ bool is_as_expected(const Scenario& scenario, const check::CheckedProperty& prop
 // expected. Requires: the property has a way.
 Scenario scenario_of(const Scenario& checked, const check::CheckedProperty& property);
 
-// How far a check got and what it left out, for people: "Explored", then a sentence.
+// The limits of a check besides its bounds: features of the scenario and of its fault model that
+// the model checker does not explore. Each is a sentence.
+std::vector<Phrase> check_omissions(const Scenario& scenario, const check::CheckReport& report);
+
+// A labelled line of a report: "Explored", then a sentence.
 struct CoverageLine {
-  std::string label;
-  std::string text;
+  Phrase label;
+  Phrase text;
 };
-// `stop` is the name of exploration.stop or, for one that was cancelled, "time" or "interrupted".
-std::vector<CoverageLine> check_coverage(const Scenario& scenario,
-                                         const check::CheckOptions& options,
-                                         const check::CheckReport& report, const std::string& stop,
-                                         std::int64_t taken_ms);
-
-// "holds within the bounds", "violated, as expected", "not checked: why".
-std::string check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
-                          const check::CheckReport& report);
-
-// What stands above the steps of a way: how short it is.
-std::string way_heading(const check::Path& way);
 
 // The one worth keeping: what was not expected, else the first violation, else what was seen. Null
 // when nothing has a way.
 const check::CheckedProperty* worth_showing(const Scenario& scenario,
                                             const check::CheckReport& report);
 
-// The whole report as one JSON document. docs/formats.md. `stop` says why it ended, since only the
-// caller knows why it cancelled.
+// The whole report as one JSON document. docs/json-reports.md. `stop` says why it ended, since only
+// the caller knows why it cancelled.
 std::string check_json(const Scenario& scenario, const check::CheckOptions& options,
                        const check::CheckReport& report, const std::string& stop);
 

@@ -60,7 +60,7 @@ ComparisonTable compare_runs(const std::vector<Compared>& runs);
 // "holds", "violated", "undecided"; of a budget, what was measured too.
 std::string verdict_text(const PropertyState& state);
 
-// The table as one JSON document. docs/formats.md.
+// The table as one JSON document. docs/json-reports.md.
 std::string comparison_json(const ComparisonTable& table, const std::vector<Compared>& runs);
 
 }  // namespace netsplit

@@ -1,6 +1,7 @@
 #include "core/report/job.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/base/names.h"
@@ -8,10 +9,12 @@
 #include "core/linearizability/linearizability.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
+#include "core/report/check_text.h"
 #include "core/report/found_scenario.h"
 #include "core/report/history_job.h"
 #include "core/report/shrink_report.h"
 #include "core/report/sweep_report.h"
+#include "core/run/property_text.h"
 #include "core/scenario/registry.h"
 #include "core/sweep/shrink.h"
 
@@ -22,15 +25,16 @@ constexpr std::int64_t tell_every_ms = 100;
 constexpr std::size_t listed_max = 20;
 
 // "in 0.3 s", and what cut it short.
-std::string taken_text(std::int64_t ms, bool out_of_time) {
-  return "in " + std::to_string(ms / 1000) + "." + std::to_string(ms / 100 % 10) + " s" +
-         (out_of_time ? "; stopped by the limit on time" : "");
+Phrase taken_text(std::int64_t ms, bool out_of_time) {
+  return elapsed_phrase(ms) + (out_of_time ? "; " + phrase("time limit reached") : Phrase());
 }
 
 // "one way, clock step"
-std::string listed_words(std::vector<std::string> names) {
-  for (std::string& name : names) name = words(name);
-  return listed(names);
+Phrase listed_words(const std::vector<std::string>& names) {
+  std::vector<Phrase> parts;
+  parts.reserve(names.size());
+  for (const std::string& name : names) parts.push_back(supplied(words(name)));
+  return parts.empty() ? phrase("none") : joined(parts, ", ");
 }
 
 // What the work looks at the clock with, and talks to its surroundings through.
@@ -85,19 +89,19 @@ void show(JobFinding& finding, const Scenario& scenario, const std::string& link
 // --- Explore ---
 
 // "violated, in 11 steps: storage took token 33 after 34"
-std::string found_headline(const Scenario& scenario, const check::CheckedProperty& property) {
-  if (!property.way) return words(property.name) + " never happens";
-  std::string text =
-      is_excused_by_timing(scenario, property) ? "Violated by other timing" : "Violated";
+Phrase found_headline(const Scenario& scenario, const check::CheckedProperty& property) {
+  if (!property.way) return phrase("\"{}\" is unreachable", {supplied(words(property.name))});
+  Phrase text = is_excused_by_timing(scenario, property) ? phrase("Violated with extra delays")
+                                                         : phrase("Violated");
   if (property.way->kind != check::WayKind::own_run)
-    text += ", in " + counted(property.way->steps.size(), "step", "steps");
+    text += plural(property.way->steps.size(), " in {} step", " in {} steps");
   std::string why = property.witness.why.empty() ? words(property.name) : property.witness.why;
   while (why.ends_with('.')) why.pop_back();
-  return text + ": " + why;
+  return text + ": " + supplied(why);
 }
 
-std::string explored_headline(const Scenario& scenario, const check::CheckReport& report,
-                              PropertyStatus& standing) {
+Phrase explored_headline(const Scenario& scenario, const check::CheckReport& report,
+                         PropertyStatus& standing) {
   const check::CheckedProperty* worst = nullptr;
   std::size_t unexpected = 0;
   for (const check::CheckedProperty& one : report.properties) {
@@ -108,7 +112,7 @@ std::string explored_headline(const Scenario& scenario, const check::CheckReport
   }
   if (worst != nullptr) {
     standing = PropertyStatus::violated;
-    if (unexpected > 1) return std::to_string(unexpected) + " properties can be violated";
+    if (unexpected > 1) return phrase("{} properties can be violated", {unexpected});
     return found_headline(scenario, *worst);
   }
   const bool judged = std::any_of(report.properties.begin(), report.properties.end(),
@@ -119,31 +123,32 @@ std::string explored_headline(const Scenario& scenario, const check::CheckReport
   if (complete) {
     if (std::any_of(report.properties.begin(), report.properties.end(),
                     [](const auto& one) { return !one.unproven.empty(); }))
-      return "No safety violation within the bounds; liveness is undecided";
-    return report.exploration.held_back > 0 ? "No run within the bounds violates a property"
-                                            : "No run violates a property";
+      return phrase("No safety violation within the bounds; liveness is undecided");
+    return report.exploration.held_back > 0 ? phrase("No run within the bounds violates a property")
+                                            : phrase("No run violates a property");
   }
-  if (!report.whole.empty()) return "No violation in " + report.whole.front();
-  if (!report.near.empty()) return "No violation in the runs near this one";
-  return judged ? "No violation so far" : "No property can be judged in all runs";
+  if (!report.whole.empty())
+    return phrase("Undecided; explored without a violation: {}", {report.whole.front()});
+  if (!report.near.empty()) return phrase("Undecided: no violation in variations of this run");
+  return judged ? phrase("Undecided: no violation so far")
+                : phrase("The model checker cannot check any of these properties");
 }
 
 JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& property,
-                      std::string verdict) {
+                      Phrase verdict) {
   JobFinding finding;
-  finding.name = property.name;
-  finding.kind = enumerator_name_of(property.kind);
-  finding.sentence = property.sentence;
+  finding.name = supplied(property.name);
+  finding.kind = kind_phrase(property.kind);
+  finding.sentence = supplied(property.sentence);
   finding.standing = why_not_checked(property).empty() ? property.standing : PropertyStatus::open;
   finding.expected = is_as_expected(scenario, property);
   finding.verdict = std::move(verdict);
-  finding.why = property.witness.why;
+  finding.why = supplied(property.witness.why);
   if (property.way) {
     finding.steps = property.way->steps;
-    for (const std::string& sentence : {property.way->afterwards, property.way->timing}) {
-      finding.why += finding.why.empty() || sentence.empty() ? "" : " ";
-      finding.why += sentence;
-    }
+    finding.changes = property.way->changes;
+    finding.why =
+        joined(std::array{finding.why, property.way->afterwards, property.way->timing}, " ");
     const Scenario found = scenario_of(scenario, property);
     const Result<std::string> link = link_to(found);
     show(finding, found, link ? link.value() : "");
@@ -247,21 +252,22 @@ JobFinding finding_of_seed(const check::Sweep& sweep, const FoundSeed& found, bo
   finding.name = "Seed " + std::to_string(found.failing.seed);
   finding.standing = PropertyStatus::violated;
   finding.expected = expected;
-  for (const check::Violation& one : found.failing.violations) {
-    finding.verdict += (finding.verdict.empty() ? "" : ", ") +
-                       words(sweep.properties()[static_cast<std::size_t>(one.property)].name);
-  }
+  std::vector<std::string> violated;
+  violated.reserve(found.failing.violations.size());
+  for (const check::Violation& one : found.failing.violations)
+    violated.emplace_back(sweep.properties()[static_cast<std::size_t>(one.property)].name);
   const check::Violation& first = found.failing.violations.front();
-  finding.verdict += " violated at " + format_time_for_people(first.at_us);
-  finding.sentence = "Faults: " + listed_words(found.faults);
-  finding.why = found.why;
+  finding.verdict =
+      phrase("{} violated at {}", {listed_words(violated), format_time_for_people(first.at_us)});
+  finding.sentence = phrase("Faults: {}", {listed_words(found.faults)});
+  finding.why = supplied(found.why);
   show(finding, found.scenario, found.link);
   return finding;
 }
 
 // 2845 of 10000 seeds violate "no stale write", as expected: the one that most do.
-std::string expected_headline(const SweptNames& names, const SweepHeader& header,
-                              const SweepTotals& totals) {
+Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
+                         const SweepTotals& totals) {
   std::size_t most = 0;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const auto& expected = names.expected;
@@ -269,9 +275,10 @@ std::string expected_headline(const SweptNames& names, const SweepHeader& header
         std::find(expected.begin(), expected.end(), header.properties[i]) != expected.end();
     if (counts && (most == 0 || totals.violated[i] > totals.violated[most - 1])) most = i + 1;
   }
-  return std::to_string(totals.violated[most - 1]) + " of " +
-         counted(totals.runs, "seed violates", "seeds violate") + " \"" +
-         words(header.properties[most - 1]) + "\", as expected";
+  return plural(
+      totals.violated[most - 1], "{} of {} violates \"{}\", as expected",
+      "{} of {} violate \"{}\", as expected",
+      {plural(totals.runs, "{} seed", "{} seeds"), supplied(words(header.properties[most - 1]))});
 }
 
 void describe_sweep(JobResult& result, const JobRequest& request, const SweptNames& swept,
@@ -279,40 +286,41 @@ void describe_sweep(JobResult& result, const JobRequest& request, const SweptNam
                     const Teller& teller) {
   const std::uint64_t wanted = request.seeds.last - request.seeds.first + 1;
   result.standing = totals.failing > 0 ? PropertyStatus::violated : PropertyStatus::open;
+  const Phrase seeds = plural(totals.runs, "{} seed", "{} seeds");
   if (totals.failing == 0 && totals.undecided > 0)
-    result.headline = "Undecided: the step limit cut off " + std::to_string(totals.undecided) +
-                      " of " + std::to_string(totals.runs) + " seeds";
+    result.headline = phrase("Undecided: the step limit cut off {} of {}",
+                             {count_phrase(totals.undecided), seeds});
   else if (totals.failing == 0 && !why_undecided(header, totals).empty())
-    result.headline = "Undecided: " + why_undecided(header, totals);
+    result.headline = phrase("Undecided: {}", {why_undecided(header, totals)});
   else if (totals.failing == 0)
-    result.headline = "None of " + counted(totals.runs, "seed", "seeds") + " fails";
+    result.headline = phrase("No violation in {}", {seeds});
   else if (unexpected == 0)
     result.headline = expected_headline(swept, header, totals);
   else
-    result.headline =
-        std::to_string(unexpected) + " of " + counted(totals.runs, "seed fails", "seeds fail");
-  const std::int64_t ms = teller.elapsed_ms();
-  result.coverage.push_back({"Swept", std::to_string(totals.runs) + " of " +
-                                          counted(wanted, "seed", "seeds") + ", " +
-                                          counted(totals.steps, "step", "steps") + ", " +
-                                          taken_text(ms, teller.out_of_time())});
-  result.coverage.push_back({"Faults", listed_words(header.faults)});
+    result.headline = plural(unexpected, "{} of {} fails", "{} of {} fail", {seeds});
+  result.coverage.push_back(
+      {phrase("Seeds"), phrase("{} of {}", {count_phrase(totals.runs), count_phrase(wanted)}) +
+                            ", " + plural(totals.steps, "{} step", "{} steps") + ", " +
+                            taken_text(teller.elapsed_ms(), teller.out_of_time())});
+  result.coverage.push_back({phrase("Faults"), listed_words(header.faults)});
   if (!header.fault_model.empty()) {
-    result.coverage.push_back({"Model", header.fault_model});
-    result.coverage.push_back({"Outside", counted(totals.outside, "seed", "seeds")});
+    result.coverage.push_back({phrase("Fault model"), header.fault_model});
+    result.coverage.push_back(
+        {phrase("Outside the model"), plural(totals.outside, "{} seed", "{} seeds")});
   }
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     const auto is_in = [&](const std::vector<std::string>& names) {
       return std::find(names.begin(), names.end(), name) != names.end();
     };
-    std::string text = property_total_text(header, totals, i);
-    if (is_in(swept.expected)) text += ", as expected";
-    if (is_in(header.unclaimed) && !is_in(header.sometimes)) text += ", not claimed";
-    result.coverage.push_back({name, text});
+    Phrase text = property_total_text(header, totals, i);
+    if (is_in(swept.expected)) text += phrase(", as expected");
+    if (is_in(header.unclaimed) && !is_in(header.sometimes)) text += phrase(", not claimed");
+    result.coverage.push_back({supplied(words(name)), text});
   }
   result.coverage.push_back(
-      {"Not said", "A sweep shows that a violation exists, never that none does."});
+      {phrase("Limitation"),
+       phrase("A sweep can find a violation, but cannot prove that there is none.")});
 }
 
 Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& teller) {
@@ -386,28 +394,29 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
   if (!found) return Error{found.error()};
   JobResult result;
   result.standing = PropertyStatus::violated;
-  result.headline = words(property) + " is still violated, by " +
-                    counted(shrunk.setup.script.size(), "input", "inputs");
+  result.headline =
+      plural(shrunk.setup.script.size(), "{} schedule entry is enough to violate \"{}\"",
+             "{} schedule entries are enough to violate \"{}\"", {supplied(words(property))});
   result.coverage.push_back(
-      {"Tried", counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") + ", " +
-                    taken_text(teller.elapsed_ms(), teller.out_of_time())});
+      {phrase("Tried"), plural(static_cast<std::uint64_t>(shrunk.runs), "{} run", "{} runs") +
+                            ", " + taken_text(teller.elapsed_ms(), teller.out_of_time())});
   result.coverage.push_back(
-      {"Smallest", shrunk.finished
-                       ? "No single input can be left out. Several changes at once might still "
-                         "lead to a smaller run."
-                       : "Not finished: a smaller one may follow."});
+      {phrase("Minimality"), shrunk.finished
+                                 ? phrase("No single schedule entry can be removed. Several "
+                                          "changes at once might still give a smaller run.")
+                                 : phrase("Shrinking stopped early, so a smaller run may exist.")});
   for (CoverageLine& line : shrink_changes(request.scenario.setup, shrunk.setup))
     result.coverage.push_back(std::move(line));
   JobFinding finding;
-  finding.name = property;
+  finding.name = supplied(property);
   finding.standing = PropertyStatus::violated;
-  finding.verdict = "violated";
+  finding.verdict = phrase("violated");
   for (const PropertyState& state : found.value().properties) {
     if (state.name != property) continue;
-    finding.kind = enumerator_name_of(state.kind);
-    finding.sentence = state.sentence;
-    finding.why = state.witness.why;
-    finding.verdict += " at " + format_time_for_people(state.first_us);
+    finding.kind = kind_phrase(state.kind);
+    finding.sentence = supplied(state.sentence);
+    finding.why = supplied(state.witness.why);
+    finding.verdict = phrase("violated at {}", {format_time_for_people(state.first_us)});
   }
   show(finding, found.value().scenario, found.value().link);
   result.findings.push_back(std::move(finding));
@@ -416,17 +425,18 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
 
 // --- Judge ---
 
-std::string named(const check::History& history, std::int32_t i) {
+Phrase named(const check::History& history, std::int32_t i) {
   const check::HistoryOperation& operation = history.operations[static_cast<std::size_t>(i)];
-  return check::client_name(history, operation.client) + ": " + check::describe(history, operation);
+  return check::client_name(history, operation.client) + ": " +
+         supplied(check::describe(history, operation));
 }
 
-std::string about_part(const check::History& history, const check::PartRuling& part) {
-  if (history.object == check::ObjectKind::set) return "element " + std::to_string(part.key);
+Phrase about_part(const check::History& history, const check::PartRuling& part) {
+  if (history.object == check::ObjectKind::set) return phrase("element {}", {part.key});
   const auto key = static_cast<std::size_t>(part.key);
   if (history.object == check::ObjectKind::key_value && key < history.keys.size())
-    return "key " + history.keys[key];
-  return "the history";
+    return phrase("key {}", {history.keys[key]});
+  return phrase("the history");
 }
 
 JobFinding finding_of_part(const check::History& history, const check::PartRuling& part,
@@ -438,26 +448,31 @@ JobFinding finding_of_part(const check::History& history, const check::PartRulin
                                                                       : PropertyStatus::open;
   finding.expected = part.ruling == check::Ruling::linearizable;
   if (part.ruling == check::Ruling::linearizable) {
-    finding.verdict = "linearizable";
-    finding.sentence = "This order explains every answer:";
+    finding.verdict = phrase("linearizable");
+    finding.sentence = phrase("This order of the operations is a linearization:");
   } else if (part.ruling == check::Ruling::not_linearizable) {
-    finding.verdict = "not linearizable";
+    finding.verdict = phrase("not linearizable");
     const std::int32_t first = part.misfits.front();
-    finding.why = "No order explains " + named(history, first) + ".";
+    finding.why = phrase("This operation cannot be linearized: {}.", {named(history, first)});
     if (part.misfits.size() > 1)
-      finding.why += " Nor " + counted(part.misfits.size() - 1, "other", "others") + ".";
-    finding.sentence = "Without that, this order explains " +
-                       std::string(part.stopped_at < 0 ? "all the others:" : "those before:");
+      finding.why += plural(part.misfits.size() - 1, " Neither can {} other operation.",
+                            " Neither can {} other operations.");
+    finding.sentence = part.stopped_at < 0
+                           ? phrase("The remaining operations have this linearization:")
+                           : phrase("The earlier operations have this linearization:");
     const auto& record = records[static_cast<std::size_t>(
         history.operations[static_cast<std::size_t>(first)].line - 1)];
     finding.at_us = record.completed_us == never_us ? record.invoked_us : record.completed_us;
   } else {
-    finding.verdict = "unknown";
-    finding.sentence = "A limit stopped the search before the answer of " +
-                       named(history, part.stopped_at) + ". Up to there:";
+    finding.verdict = phrase("unknown");
+    finding.sentence = phrase(
+        "The search reached a limit at this operation: {}. The earlier operations have this "
+        "linearization:",
+        {named(history, part.stopped_at)});
   }
   const std::size_t from = part.order.size() > listed_max ? part.order.size() - listed_max : 0;
-  if (from > 0) finding.steps.push_back("… " + std::to_string(from) + " before");
+  if (from > 0)
+    finding.steps.push_back(plural(from, "… {} earlier operation", "… {} earlier operations"));
   for (std::size_t i = from; i < part.order.size(); ++i)
     finding.steps.push_back(named(history, part.order[i]));
   return finding;
@@ -483,24 +498,25 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
   limits.bytes_max = request.bytes_max / 2;
   const check::Judgement judgement = check::judge(history.value(), limits);
   JobResult result;
-  constexpr std::array<const char*, 3> words{
-      "The clients' history is linearizable", "The clients' history is not linearizable",
-      "Unknown: a limit stopped the search before there was an answer"};
+  const std::array headlines{phrase("The clients' history is linearizable"),
+                             phrase("The clients' history is not linearizable"),
+                             phrase("Unknown: the search reached a limit")};
   constexpr std::array<PropertyStatus, 3> standings{PropertyStatus::holds, PropertyStatus::violated,
                                                     PropertyStatus::open};
   const auto ruling = static_cast<std::size_t>(judgement.ruling);
-  result.headline = words[ruling];
+  result.headline = headlines[ruling];
   result.standing = standings[ruling];
   const std::size_t count = history.value().operations.size();
   result.coverage.push_back(
-      {"Judged", counted(count, "operation", "operations") + " on a " +
-                     check::object_in_words(history.value()) + ", " +
-                     counted(judgement.configurations, "configuration", "configurations") +
-                     " tried, " + taken_text(teller.elapsed_ms(), teller.out_of_time())});
-  result.coverage.push_back({"Of", teller.out_of_time()
-                                       ? "the first " + std::to_string(session.steps()) +
-                                             " steps of this one run; the rest was not run"
-                                       : "this one run, to its end"});
+      {phrase("Checked"),
+       plural(count, "{} operation on a {}", "{} operations on a {}",
+              {supplied(check::object_in_words(history.value()))}) +
+           ", " + plural(judgement.configurations, "{} configuration", "{} configurations") + ", " +
+           taken_text(teller.elapsed_ms(), teller.out_of_time())});
+  result.coverage.push_back({phrase("Scope"), teller.out_of_time()
+                                                  ? phrase("the first {} steps of this run",
+                                                           {count_phrase(session.steps())})
+                                                  : phrase("this run only, from start to end")});
   // What does not fit comes first.
   for (const bool good : {false, true}) {
     for (const check::PartRuling& part : judgement.parts) {
@@ -510,9 +526,8 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
     }
   }
   if (judgement.parts.size() > listed_max) {
-    result.coverage.push_back({"Shown", std::to_string(listed_max) + " of " +
-                                            std::to_string(judgement.parts.size()) +
-                                            " independent parts"});
+    result.coverage.push_back({phrase("Shown"), phrase("{} of {} independent parts",
+                                                       {listed_max, judgement.parts.size()})});
   }
   return result;
 }

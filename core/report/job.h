@@ -1,6 +1,6 @@
 // Long work about one scenario, in a form that fits between a window and a thread, or a Worker that
 // is an instance of its own: a request as text, news as text on the way, and a result as text.
-// docs/formats.md describes them.
+// docs/jobs.md describes them.
 #pragma once
 
 #include <cstdint>
@@ -52,14 +52,15 @@ struct JobProgress {
 
 // Something the work has found out: of a property, of a seed, of a part of a history.
 struct JobFinding {
-  std::string name;
-  std::string kind;  // of the property: "always"
+  Phrase name;
+  Phrase kind;  // of the property: "safety"
   PropertyStatus standing = PropertyStatus::open;
   bool expected = true;
-  std::string verdict;             // in words
-  std::string sentence;            // what the property says
-  std::string why;                 // the witness
-  std::vector<std::string> steps;  // how it comes to that, in order
+  Phrase verdict;                  // in words
+  Phrase sentence;                 // what the property says
+  Phrase why;                      // the witness
+  std::vector<Phrase> steps;       // how it comes to that, in order
+  std::vector<Phrase> changes;     // of the acting node at each step; may be empty
   Time at_us = -1;                 // a moment of the request's own run; -1: none
   std::string scenario;            // a run that shows it, as a file; empty: none
   std::string link;                // the same as a link; empty when it is too long for one
@@ -68,7 +69,7 @@ struct JobFinding {
 struct JobResult {
   JobKind kind{};
   PropertyStatus standing = PropertyStatus::open;
-  std::string headline;
+  Phrase headline;
   std::vector<CoverageLine> coverage;  // what was looked at and what was not
   std::vector<JobFinding> findings;
   std::int64_t elapsed_ms = 0;

@@ -28,6 +28,29 @@ void take(const JsonCursor& root, const char* key, std::string& value) {
   if (const auto at = root.find(key)) value = at->text(text_bytes_max, true);
 }
 
+Phrase read_phrase(const JsonCursor& at) {
+  Result<Phrase> decoded = decode_phrase(at.text(text_bytes_max, true));
+  if (decoded) return std::move(decoded).value();
+  at.fail(decoded.error());
+  return {};
+}
+
+void take(const JsonCursor& root, const char* key, Phrase& value) {
+  if (const auto at = root.find(key)) value = read_phrase(*at);
+}
+
+void take(const JsonCursor& root, const char* key, std::vector<Phrase>& values) {
+  if (const auto list = root.find(key)) {
+    for (const JsonCursor& one : list->items(items_max)) values.push_back(read_phrase(one));
+  }
+}
+
+Json phrases_json(const std::vector<Phrase>& phrases) {
+  Json list = Json::array();
+  for (const Phrase& one : phrases) list.push_back(encode_phrase(one));
+  return list;
+}
+
 Json progress_json(const JobProgress& progress) {
   return {{"elapsed_ms", progress.elapsed_ms}, {"done", progress.done},
           {"total", progress.total},           {"steps", progress.steps},
@@ -50,14 +73,15 @@ JobProgress read_progress(const JsonCursor& at) {
 
 Json finding_json(const JobFinding& finding) {
   Json json = Json::object();
-  json["name"] = finding.name;
-  json["kind"] = finding.kind;
+  json["name"] = encode_phrase(finding.name);
+  json["kind"] = encode_phrase(finding.kind);
   json["standing"] = enumerator_name_of(finding.standing);
   json["expected"] = finding.expected;
-  json["verdict"] = finding.verdict;
-  json["sentence"] = finding.sentence;
-  json["why"] = finding.why;
-  json["steps"] = finding.steps;
+  json["verdict"] = encode_phrase(finding.verdict);
+  json["sentence"] = encode_phrase(finding.sentence);
+  json["why"] = encode_phrase(finding.why);
+  json["steps"] = phrases_json(finding.steps);
+  json["changes"] = phrases_json(finding.changes);
   if (finding.at_us >= 0) json["at_us"] = finding.at_us;
   json["scenario"] = finding.scenario;
   json["link"] = finding.link;
@@ -73,10 +97,8 @@ JobFinding read_finding(const JsonCursor& at) {
   take(at, "verdict", finding.verdict);
   take(at, "sentence", finding.sentence);
   take(at, "why", finding.why);
-  if (const auto list = at.find("steps")) {
-    for (const JsonCursor& one : list->items(items_max))
-      finding.steps.push_back(one.text(text_bytes_max, true));
-  }
+  take(at, "steps", finding.steps);
+  take(at, "changes", finding.changes);
   take(at, "at_us", finding.at_us);
   take(at, "scenario", finding.scenario);
   take(at, "link", finding.link);
@@ -87,11 +109,11 @@ Json result_json(const JobResult& result) {
   Json json = Json::object();
   json["kind"] = enumerator_name_of(result.kind);
   json["standing"] = enumerator_name_of(result.standing);
-  json["headline"] = result.headline;
+  json["headline"] = encode_phrase(result.headline);
   json["elapsed_ms"] = result.elapsed_ms;
   json["coverage"] = Json::array();
   for (const CoverageLine& line : result.coverage)
-    json["coverage"].push_back(Json::array({line.label, line.text}));
+    json["coverage"].push_back(phrases_json({line.label, line.text}));
   json["findings"] = Json::array();
   for (const JobFinding& finding : result.findings)
     json["findings"].push_back(finding_json(finding));
@@ -109,7 +131,7 @@ JobResult read_result(const JsonCursor& at) {
       const std::vector<JsonCursor> both = line.items(2);
       if (both.size() != 2) line.fail("expected a label and a text");
       if (at.failed()) return result;
-      result.coverage.push_back({both[0].text(text_bytes_max), both[1].text(text_bytes_max)});
+      result.coverage.push_back({read_phrase(both[0]), read_phrase(both[1])});
     }
   }
   if (const auto list = at.find("findings")) {

@@ -41,11 +41,11 @@ using OnEvents = std::function<void(const Session&, const Trace&, EventIndex fro
 Result<HeadlessRun> run_headless(const Scenario& scenario, const OnEvents& on_events = {},
                                  std::int64_t events_max = 1 << 19);
 
-// One event with all its stamps as one line of JSON, without a line break. docs/formats.md.
+// One event with all its stamps as one line of JSON, without a line break. docs/traces.md.
 // Requires: the trace keeps the event.
 std::string event_json(const Session& session, const Trace& trace, EventIndex index);
 
-// The whole judgement as one JSON document. docs/formats.md.
+// The whole judgement as one JSON document. docs/json-reports.md.
 std::string report_json(const Scenario& scenario, const HeadlessRun& run, const std::string& link,
                         const std::optional<Comparison>& compared = std::nullopt);
 

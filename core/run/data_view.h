@@ -138,6 +138,7 @@ struct Views {
   std::vector<Stamp> stamps;
   // The messages that show their sender's stamp; by default, all.
   std::optional<std::vector<std::string>> stamped_messages;
+  bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
   std::vector<NodeId> leaders;  // drawn filled
   std::vector<UnsavedField> unsaved;
   // The protocol keeps logical clocks of its own, so the window hides those of the engine.

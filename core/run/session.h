@@ -150,9 +150,9 @@ class Session {
   virtual std::string describe_answer(const OperationRecord& record) const = 0;
 };
 
-// `Granted · 33, 5 s`: a message's name and content on one line.
+// `Granted(token=33, lease=5 s)`: a message's name and content on one line.
 std::string label_of(const Session& session, const MessageView& message);
-// A sentence: "bob sends Write (bob, 34) to storage", "alice is paused".
+// A sentence: "bob sends Write(value=34) to storage", "alice is paused".
 std::string sentence_of(const Session& session, const Event& event);
 
 namespace detail {

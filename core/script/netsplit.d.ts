@@ -239,6 +239,6 @@ type Views = (world: World) => readonly (
   /** A part of `disk` that `restart` discards on purpose: `{ role: "Server", unsaved: "disk.votedFor" }`. */
   | { role: string; unsaved: string }
   /** Logical timestamps for events from `world.recentSteps()`. The named messages show their sender's. */
-  | { stamps: readonly { event: number; clock: Cell | readonly number[] }[]; onMessages?: readonly string[]; name?: string }
+  | { stamps: readonly { event: number; clock: Cell | readonly number[] }[]; onMessages?: readonly string[]; cut?: boolean; name?: string }
   /** The protocol keeps logical clocks, so the window hides those of the engine. */
   | { ownLogicalClocks: boolean })[];

@@ -41,7 +41,7 @@ TEST_CASE("history job: the answer has what a window draws") {
   const HistoryView& view = made.value();
   CHECK(view.model == "register");
   CHECK(view.ruling == check::Ruling::not_linearizable);
-  CHECK(view.text.find("stale.edn: 5 operations on a register") == 0);
+  CHECK(view.text.english().find("Not linearizable.\n5 operations, checked against") == 0);
   CHECK(view.lanes == std::vector<std::string>{"process 0", "process 1", "process 2"});
   REQUIRE(view.bars.size() == 5);
   CHECK(view.bars[0] == HistoryBar{0, 0, BarLook::ordered, 1, 2, 1, 1, "write 1"});
@@ -58,11 +58,11 @@ TEST_CASE("history job: the answer has what a window draws") {
 TEST_CASE("history job: an operation is asked what it could have found") {
   const Result<HistoryView> first = view_of({"stale.edn", {}, 2, file});
   REQUIRE(first.ok());
-  CHECK(first.value().text ==
-        "line 5, process 1: read 2. By all answers until then it could have found: 1, 2.");
+  CHECK(first.value().text.english() ==
+        "line 5, process 1: read 2. Given the history so far, the possible values were 1, 2.");
   const Result<HistoryView> second = view_of({"stale.edn", {}, 3, file, {3}});
   REQUIRE(second.ok());
-  CHECK(second.value().text.find("it could only have held 2.") != std::string::npos);
+  CHECK(second.value().text.english().find("possible value was 2.") != std::string::npos);
 }
 
 TEST_CASE("history job: transactions are bars too, and one of them tells what it is part of") {
@@ -82,15 +82,15 @@ TEST_CASE("history job: transactions are bars too, and one of them tells what it
   CHECK(view.bars[1].label == "txn [[:r :x [1]]]");
   const Result<HistoryView> asked = view_of({"txn.edn", {}, 1, transactions, view.misfits});
   REQUIRE(asked.ok());
-  CHECK(asked.value().text.find("line 3, process 1: txn [[:r :x [1]]].\nG1a: ") == 0);
+  CHECK(asked.value().text.english().find("line 3, process 1: txn [[:r :x [1]]].\nG1a: ") == 0);
   CHECK_FALSE(view_of({"txn.edn", {}, 2, transactions}).ok());
 }
 
 TEST_CASE("history job: what cannot be read is an error, and no answer is too broken") {
-  CHECK(view_of({"a.txt", {}, -1, "hello"}).error().find("a.txt:1: no line") == 0);
-  for (const char* broken :
-       {"", "[", "{}", "{\"history\":{}}",
-        "{\"history\":{\"model\":\"\",\"text\":\"\",\"ruling\":\"linearizable\",\"bars\":[1]}}"})
+  CHECK(view_of({"a.txt", {}, -1, "hello"}).error().find("a.txt:1: unrecognized") == 0);
+  for (const char* broken : {"", "[", "{}", "{\"history\":{}}",
+                             "{\"history\":{\"model\":\"\",\"phrase\":\"v0:0:\","
+                             "\"ruling\":\"linearizable\",\"bars\":[1]}}"})
     CHECK_FALSE(parse_history_view(broken).ok());
   CHECK_FALSE(parse_history_view(run_history_job("{\"history_job\":1,")).ok());
 }

@@ -1,4 +1,5 @@
 #include "ui/analysis/branch_comparison.h"
+#include "core/run/event_text.h"
 #include "ui/text/translation.h"
 
 #include <algorithm>
@@ -46,11 +47,11 @@ void BranchComparison::compare(const Timeline& timeline) {
     const TraceDifference& found = *result_.difference;
     result_.event = found.event;
     if (found.in_a) {
-      result_.in_a = translated_event(sentence_of(head_a, trace_a[found.event]));
+      result_.in_a = translated(event_phrase(head_a, trace_a[found.event]));
       result_.in_a_us = trace_a[found.event].at_us;
     }
     if (found.in_b) {
-      result_.in_b = translated_event(sentence_of(head_b, trace_b[found.event]));
+      result_.in_b = translated(event_phrase(head_b, trace_b[found.event]));
       result_.in_b_us = trace_b[found.event].at_us;
     }
     result_.at_us = !found.in_a   ? result_.in_b_us

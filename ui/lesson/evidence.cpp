@@ -30,12 +30,12 @@ void add_operations(const Session& session, std::vector<Evidence>& lines) {
   for (std::size_t i = history.size() - std::min(history.size(), evidence_operations_max);
        i < history.size(); ++i) {
     const OperationRecord& record = history[i];
-    std::string outcome = translated_event(session.describe_answer(record));
+    std::string outcome = translated_operation(session.describe_answer(record));
     if (record.outcome == Outcome::pending) outcome = t().pending;
     if (record.outcome == Outcome::failed) outcome = t().failed;
     if (record.outcome == Outcome::unknown) outcome = t().unknown;
     lines.push_back({session.node_name(record.client) + ": " +
-                         translated_event(session.describe_operation(record)),
+                         translated_operation(session.describe_operation(record)),
                      outcome.empty() ? std::string(t().ok) : outcome});
   }
 }

@@ -56,9 +56,7 @@ void coverage_card(Column& column, const JobResult& result) {
   column.paragraph(Type::caption_strong, palette().muted, t().covered);
   column.skip(4);
   for (const CoverageLine& line : result.coverage) {
-    const std::string label = translated_finding(line.label);
-    with_label(column, label == line.label ? words(label) : label,
-               with_grouped_numbers(translated_finding(line.text)));
+    with_label(column, translated(line.label), translated(line.text));
   }
   column.end_card();
 }
@@ -86,7 +84,8 @@ bool unfolding(Workspace& workspace, Column& column, CheckerTask& task, std::siz
   return unfolded;
 }
 
-void steps_list(Column& column, const std::vector<std::string>& steps) {
+void steps_list(Column& column, const JobFinding& finding) {
+  const std::vector<Phrase>& steps = finding.steps;
   ImDrawList* list = ImGui::GetWindowDrawList();
   const float indent = px(26);
   for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -94,7 +93,12 @@ void steps_list(Column& column, const std::vector<std::string>& steps) {
     draw::text(list, column.x() + indent - px(8), column.y() + number.ascent + px(1),
                Type::mono_small, palette().muted, std::to_string(i + 1), draw::Align::right);
     column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                   Type::caption, palette().text, translated_event(steps[i])));
+                                   Type::caption, palette().text, translated(steps[i])));
+    if (i < finding.changes.size() && !finding.changes[i].empty()) {
+      column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
+                                     Type::caption, palette().muted,
+                                     translated(finding.changes[i])));
+    }
     column.skip(2);
   }
 }
@@ -153,25 +157,24 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
   signed_text(column, sign_of(finding.standing, finding.expected), Type::strong,
-              translated_finding(finding.verdict));
+              translated(finding.verdict));
   column.skip(1);
-  const std::string name = in_plain_words(translated_finding(finding.name));
-  column.paragraph(
-      Type::mono_small, p.muted,
-      finding.kind.empty() ? name : name + " \xC2\xB7 " + translated_finding(finding.kind));
+  const std::string name = in_plain_words(translated(finding.name));
+  column.paragraph(Type::mono_small, p.muted,
+                   finding.kind.empty() ? name : name + " \xC2\xB7 " + translated(finding.kind));
   column.skip(3);
   if (kind == JobKind::judge && !finding.why.empty()) {
-    column.paragraph(Type::body, p.text, translated_reason(finding.why));
+    column.paragraph(Type::body, p.text, translated(finding.why));
     column.skip(3);
-    column.paragraph(Type::caption, p.muted, translated_finding(finding.sentence));
+    column.paragraph(Type::caption, p.muted, translated(finding.sentence));
   } else {
-    column.paragraph(Type::body, p.text, in_plain_words(translated_finding(finding.sentence)));
+    column.paragraph(Type::body, p.text, in_plain_words(translated(finding.sentence)));
     if (!finding.why.empty()) {
       column.skip(3);
-      column.paragraph(Type::caption, p.muted, translated_reason(finding.why));
+      column.paragraph(Type::caption, p.muted, translated(finding.why));
     }
   }
-  if (unfolding(workspace, column, task, index)) steps_list(column, finding.steps);
+  if (unfolding(workspace, column, task, index)) steps_list(column, finding);
   if (deeds(workspace, column, kind, finding, index)) return true;
   column.end_card();
   return false;
@@ -185,7 +188,7 @@ void checker_results(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   if (!task.error.empty()) {
     column.begin_card(with_alpha(p.vermilion, 0.55f));
-    std::string sentence = translated_finding(task.error);
+    std::string sentence = translated_refusal(task.error);
     if (sentence[0] >= 'a' && sentence[0] <= 'z')
       sentence[0] = static_cast<char>(sentence[0] - 'a' + 'A');
     signed_text(column, {Icon::cross, p.vermilion}, Type::body, sentence);
@@ -198,8 +201,7 @@ void checker_results(Workspace& workspace, Column& column) {
         return one.standing == PropertyStatus::violated && !one.expected;
       });
   column.skip(4);
-  signed_text(column, sign_of(result.standing, expected), Type::title,
-              with_grouped_numbers(translated_finding(result.headline)));
+  signed_text(column, sign_of(result.standing, expected), Type::title, translated(result.headline));
   column.skip(10);
   if (!is_of_this_run(workspace, kind)) {
     column.paragraph(Type::caption, task.of_found ? p.muted : p.orange,

@@ -156,9 +156,9 @@ void take(ClientsState& state, const Scene& scene) {
 
 // "alice: read: 5"
 std::string operation_words(const Session& session, const OperationRecord& record) {
-  const std::string answer = translated_event(session.describe_answer(record));
+  const std::string answer = translated_operation(session.describe_answer(record));
   return session.node_name(record.client) + ": " +
-         translated_event(session.describe_operation(record)) +
+         translated_operation(session.describe_operation(record)) +
          (answer.empty() ? "" : ": " + answer);
 }
 

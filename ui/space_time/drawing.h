@@ -95,6 +95,7 @@ class SpaceTimeDrawing {
 
   // drawing_stamps.cpp
   void draw_stamps(const Scene& scene);
+  void draw_stamped_cut(const Scene& scene);
 
   // drawing_flags.cpp: what stands out, the track, the scrubber
   void find_moments(const Scene& scene);

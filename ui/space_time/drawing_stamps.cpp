@@ -1,11 +1,49 @@
 // A protocol's own logical timestamps, drawn at their events.
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "ui/space_time/drawing.h"
+#include "ui/text/strings.h"
 #include "ui/toolkit/cells.h"
 
 namespace netsplit::ui {
+
+// The cut appears once every node has a stamp. Its past is shaded.
+void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
+  const viz::Views& views = scene.views.shown();
+  if (!views.stamps_form_cut || view_->order.empty()) return;
+  const Trace& trace = scene.timeline->trace();
+  std::vector<ImVec2> points;
+  for (const NodeId node : view_->order) {
+    const auto last =
+        std::find_if(views.stamps.rbegin(), views.stamps.rend(), [&](const viz::Stamp& stamp) {
+          return stamp.event >= trace.first() && stamp.event < trace.size() &&
+                 trace[stamp.event].node == node;
+        });
+    if (last == views.stamps.rend()) return;
+    const float x = x_of(index_.place(trace, last->event).on(view_->axis));
+    points.emplace_back(std::clamp(x, plot_.x, plot_.right()), y_of(node));
+  }
+  const float overhang = std::min(pitch_ / 2, px(30));
+  points.insert(points.begin(), {points.front().x, points.front().y - overhang});
+  points.emplace_back(points.back().x, points.back().y + overhang);
+  const ImU32 ink = palette().text;
+  const ImU32 shade = with_alpha(ink, 0.09f);
+  for (std::size_t i = 1; i < points.size(); ++i) {
+    const ImVec2 a = points[i - 1];
+    const ImVec2 b = points[i];
+    const float inner = std::min(a.x, b.x);
+    draw::fill(surface_, {plot_.x, a.y, inner - plot_.x, b.y - a.y}, shade);
+    if (a.x != b.x) draw::triangle(surface_, a, b, {inner, a.x < b.x ? b.y : a.y}, shade);
+    draw::dashed(surface_, a, b, ink, px(2), px(7), px(4));
+  }
+  const std::string_view label = t().views.before_cut;
+  const float width = draw::text_width(Type::caption_strong, label);
+  const Rect area{std::max(plot_.x, points.back().x - width - px(8)), points.back().y - px(18),
+                  width, px(17)};
+  if (claim(area)) draw::text_in(surface_, area, Type::caption_strong, ink, label, Align::center);
+}
 
 // A stamp stands above its line, or else below. Where stamps would still overlap, the selected
 // event's is drawn, then the later one.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/run/event_text.h"
 #include "ui/analysis/input_label.h"
 #include "ui/space_time/vector_comparison.h"
 #include "ui/text/strings.h"
@@ -294,7 +295,7 @@ void SpaceTime::explain(const Scene& scene) {
   if (!begin_bubble()) return;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   ImDrawList* list = ImGui::GetWindowDrawList();
-  std::string sentence = translated_event(sentence_of(scene.session(), event));
+  std::string sentence = translated(event_phrase(scene.session(), event));
   if (const std::string_view output = trace.output(hot_); !output.empty())
     sentence.append("\n").append(output.substr(0, output.size() - 1));
   const std::string when =

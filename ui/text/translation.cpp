@@ -30,13 +30,12 @@ struct Translations {
   std::unordered_map<std::string_view, Phrases> lessons;  // by experiment, then by fingerprint
   Phrases any_lesson;  // by fingerprint, for copies of experiments
   Phrases glossary;
+  Phrases formats;    // of phrases
   Phrases protocols;  // and topics
   Phrases fields;     // what they hold, and types of messages
   Patterns captions;
-  Patterns checks;
   Patterns reasons;
-  Patterns events;
-  Patterns judgements;
+  Patterns operations;
   Patterns refusals;
   Patterns views;
 };
@@ -45,11 +44,9 @@ struct PatternFile {
   std::string_view name;
   Patterns Translations::*patterns;
 };
-constexpr std::array<PatternFile, 7> pattern_files{{{"captions", &Translations::captions},
-                                                    {"checks", &Translations::checks},
+constexpr std::array<PatternFile, 5> pattern_files{{{"captions", &Translations::captions},
                                                     {"reasons", &Translations::reasons},
-                                                    {"events", &Translations::events},
-                                                    {"judgements", &Translations::judgements},
+                                                    {"operations", &Translations::operations},
                                                     {"refusals", &Translations::refusals},
                                                     {"views", &Translations::views}}};
 
@@ -92,6 +89,8 @@ void read_file(Translations& all, std::string_view file) {
     all.fields = std::move(texts);
   else if (name == of_glossary)
     all.glossary = std::move(texts);
+  else if (name.ends_with("phrases"))
+    all.formats.merge(texts);
   else if (patterns == nullptr)
     take_lesson(all, name, texts);
 }
@@ -100,6 +99,7 @@ void read_files(Translations& all, std::string_view text) {
   all.lessons.clear();
   all.any_lesson.clear();
   all.glossary.clear();
+  all.formats.clear();
   all.protocols.clear();
   all.fields.clear();
   for (const PatternFile& each : pattern_files) (all.*each.patterns).clear();
@@ -203,6 +203,16 @@ std::string by_patterns(Tables tables, Tables parts, std::string_view text) {
   return name == nullptr ? with_decimal_sign(std::string(text)) : std::string(*name);
 }
 
+// A protocol's own words: a name, a description, a witness or an operation.
+std::string supplied_in_german(const std::string& text) {
+  if (const auto* name = find_name(text)) return std::string(*name);
+  if (const auto* duration = find_name(text + "_us")) return std::string(*duration);
+  const Translations& all = german_ones();
+  std::string reason = by_patterns({&all.reasons}, {&all.reasons}, text);
+  if (reason != with_decimal_sign(text)) return reason;
+  return by_patterns({&all.operations}, {&all.operations}, text);
+}
+
 // A value that a field holds by itself; what is not there is nothing to a group's text.
 std::string value_in_german(const Row& field) {
   switch (field.hint) {
@@ -285,40 +295,29 @@ std::string translated_view_text(std::string_view text) {
   return by_patterns({&all.views}, {&all.views}, text);
 }
 
-std::string translated_finding(std::string_view text) {
+template <std::same_as<Phrase> Text>
+std::string translated(const Text& phrase) {
+  const std::string& text = phrase.text();
+  if (phrase.kind() == Phrase::Kind::verbatim) return with_decimal_sign(text);
+  if (phrase.kind() == Phrase::Kind::count) return with_grouped_numbers(text);
+  const bool english = language() == Language::english;
+  if (phrase.kind() == Phrase::Kind::supplied) return english ? text : supplied_in_german(text);
+  std::vector<Phrase> arguments;
+  arguments.reserve(phrase.arguments().size());
+  for (const Phrase& argument : phrase.arguments()) arguments.emplace_back(translated(argument));
+  const auto* german = english ? nullptr : find_phrase(german_ones().formats, text);
+  if (german == nullptr) return Phrase(phrase.kind(), text, std::move(arguments)).english();
+  std::vector<std::string_view> values;
+  values.reserve(arguments.size());
+  for (const Phrase& argument : arguments) values.emplace_back(argument.text());
+  return with_values({}, *german, values);
+}
+template std::string translated(const Phrase& phrase);
+
+std::string translated_operation(std::string_view text) {
   if (language() == Language::english || text.empty()) return std::string(text);
   const Translations& all = german_ones();
-  if (const auto* name = find_name(text)) return std::string(*name);
-  return by_patterns({&all.checks}, {&all.reasons, &all.checks}, text);
-}
-
-std::string translated_event(std::string_view text) {
-  if (language() == Language::english || text.empty()) return std::string(text);
-  const Translations& all = german_ones();
-  return by_patterns({&all.events}, {&all.events}, text);
-}
-
-std::string translated_judgement(std::string_view text) {
-  if (language() == Language::english) return std::string(text);
-  const Translations& all = german_ones();
-  std::string told;
-  while (!text.empty()) {
-    const std::size_t spaces = std::min(text.find_first_not_of(" \n"), text.size());
-    told += text.substr(0, spaces);
-    text.remove_prefix(spaces);
-    // A sentence ends with its line, or where another begins.
-    std::size_t end = std::min(text.find('\n'), text.size());
-    for (std::size_t stop = text.find(". "); stop < end; stop = text.find(". ", stop + 1)) {
-      const char next = stop + 2 < text.size() ? text[stop + 2] : ' ';
-      if (next < 'a' || next > 'z') end = stop + 1;
-    }
-    const bool stop = end > 0 && text[end - 1] == '.';
-    told += by_patterns({&all.judgements}, {&all.judgements, &all.events},
-                        text.substr(0, end - (stop ? 1 : 0)));
-    if (stop) told += '.';
-    text.remove_prefix(end);
-  }
-  return told;
+  return by_patterns({&all.operations}, {&all.operations}, text);
 }
 
 std::string translated_refusal(std::string_view text) {

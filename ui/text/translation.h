@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/base/inspect.h"
+#include "core/base/phrase.h"
 #include "core/library/glossary.h"
 #include "core/scenario/scenario.h"
 
@@ -35,14 +36,13 @@ std::string translated_caption(std::string_view caption);
 // A title, a label or a cell of a data view; views.json.
 std::string translated_view_text(std::string_view text);
 
-// What a check says of its outcome, which may have a reason in it; checks.json.
-std::string translated_finding(std::string_view text);
+// Text made in core/. ui/text/german/*phrases.json has the German for each format string.
+// It is a template so that a call with a string, which converts to a Phrase, stays unambiguous.
+template <std::same_as<Phrase> Text>
+std::string translated(const Text& phrase);
 
-// What happened in a run, what a client asked for, or a step of what a check found; events.json.
-std::string translated_event(std::string_view text);
-
-// What a judge says of a recorded history, line by line; judgements.json.
-std::string translated_judgement(std::string_view text);
+// A client's operation or its result, as a protocol describes it; operations.json.
+std::string translated_operation(std::string_view text);
 
 // Why something is not done; refusals.json. What is said in German already stays as it is.
 std::string translated_refusal(std::string_view text);

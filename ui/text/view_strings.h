@@ -7,9 +7,9 @@ namespace netsplit::ui {
 
 struct ViewStrings {
   std::string_view tab, expired, empty, more_rows, good, warning, bad, uncommitted, in_total,
-      paused, down, partition, link_cut, network_changed, happens_before, concurrent, violated,
-      the_end, request, add_plot, remove_plot, no_meter, no_field, unsaved, lost, causal_order,
-      tip_causal_order, comparison, select_second, same_vector, no_vectors;
+      paused, down, partition, link_cut, before_cut, network_changed, happens_before, concurrent,
+      violated, the_end, request, add_plot, remove_plot, no_meter, no_field, unsaved, lost,
+      causal_order, tip_causal_order, comparison, select_second, same_vector, no_vectors;
 };
 
 inline constexpr ViewStrings views_in_english{
@@ -26,6 +26,7 @@ inline constexpr ViewStrings views_in_english{
     .down = "crash",
     .partition = "partition",
     .link_cut = "link cut",
+    .before_cut = "before the cut",
     .network_changed = "network changed",
     .happens_before = "{} happens before {}: none of its entries is larger.",
     .concurrent = "{} and {} are concurrent: each is larger in some entry.",
@@ -60,6 +61,7 @@ inline constexpr ViewStrings views_in_german{
     .down = "Absturz",
     .partition = "Partitionierung",
     .link_cut = "Verbindung getrennt",
+    .before_cut = "vor dem Schnitt",
     .network_changed = "Netz verändert",
     .happens_before = "{} liegt kausal vor {}: Kein Eintrag ist größer.",
     .concurrent = "{} und {} sind nebenläufig: Jeder ist in einem Eintrag größer.",

@@ -29,9 +29,9 @@ bool is_shown(const Workspace& workspace) {
 
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
   if (is_shown(workspace) && workspace.checker.shown == kind) return;
-  if (!task.result) return workspace.say_toast(translated_finding(task.error), Tone::bad);
+  if (!task.result) return workspace.say_toast(translated_refusal(task.error), Tone::bad);
   const PropertyStatus standing = task.result->standing;
-  workspace.say_toast(with_grouped_numbers(translated_finding(task.result->headline)) + ".",
+  workspace.say_toast(translated(task.result->headline) + ".",
                       standing == PropertyStatus::violated ? Tone::bad
                       : standing == PropertyStatus::holds  ? Tone::good
                                                            : Tone::plain);
@@ -148,10 +148,10 @@ void open_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
-  Result<Scenario> found = parse_scenario(finding->scenario, finding->name);
+  Result<Scenario> found = parse_scenario(finding->scenario, finding->name.english());
   if (!found) return workspace.say_toast(found.error(), Tone::bad);
   if (found.value().setup.manual) found.value().speed_ppm = manual_speed_ppm;
-  const std::string name = say(t().found_branch, {in_plain_words(finding->name)});
+  const std::string name = say(t().found_branch, {in_plain_words(finding->name.english())});
   const Status opened = workspace.open_side_run(std::move(found).value(), name);
   if (!opened) return workspace.say_toast(opened.error(), Tone::bad);
   workspace.timeline->run_ahead(opened_steps_max);
@@ -174,7 +174,7 @@ void save_finding(Workspace& workspace, std::size_t index) {
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
   std::string name = workspace.checker.task(workspace.checker.shown).request.scenario.id + "-" +
-                     std::string(finding->name) + ".json";
+                     finding->name.english() + ".json";
   for (char& c : name) {
     if (c == ' ' || c == '_') c = '-';
     if (c == '/' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '-';
@@ -188,7 +188,7 @@ void shrink_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
-  Result<Scenario> found = parse_scenario(finding->scenario, finding->name);
+  Result<Scenario> found = parse_scenario(finding->scenario, finding->name.english());
   if (!found) return workspace.say_toast(found.error(), Tone::bad);
   JobRequest request = request_for(workspace, JobKind::shrink);
   request.scenario = std::move(found).value();

@@ -128,6 +128,7 @@ viz::Cell read_timestamp(const JsonCursor& at, const Session& session) {
 void read_stamps(const JsonCursor& at, const Session& session, viz::Views& views) {
   views.own_logical_clocks = true;
   views.stamped_messages.emplace();
+  views.stamps_form_cut = flag_at(at, "cut");
   for (const JsonCursor& stamp : items_at(at, "stamps")) {
     static const std::vector<std::string> keys{"event", "clock"};
     stamp.only_keys(keys);
@@ -151,7 +152,7 @@ void read_view(const JsonCursor& at, const Session& session, viz::Views& views) 
       "kind",   "title",      "name", "owner",   "columns",
       "rows",   "note",       "unit", "key",     "keyBefore",
       "leader", "noteStatus", "role", "unsaved", "ownLogicalClocks",
-      "stamps", "onMessages"};
+      "stamps", "onMessages", "cut"};
   at.only_keys(keys);
   if (at.find("leader")) return views.leaders.push_back(node_at(at, "leader", session));
   if (at.find("unsaved")) return read_unsaved(at, session, views);

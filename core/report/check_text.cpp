@@ -1,0 +1,223 @@
+#include "core/report/check_text.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/run/property_text.h"
+#include "core/scenario/fault_model_json.h"
+
+namespace netsplit {
+namespace {
+
+Phrase stop_phrase(const std::string& stop) {
+  if (stop == "violation") return phrase("stopped at a violation");
+  if (stop == "interrupted") return phrase("interrupted");
+  if (stop == "states") return phrase("state limit reached");
+  if (stop == "depth") return phrase("depth limit reached");
+  if (stop == "memory") return phrase("memory limit reached");
+  if (stop == "time") return phrase("time limit reached");
+  return {};
+}
+
+Phrase symmetry_phrase(const check::CheckReport& report) {
+  if (report.interchangeable.empty()) return phrase("no two nodes are interchangeable");
+  std::vector<Phrase> groups;
+  groups.reserve(report.interchangeable.size());
+  for (const auto& names : report.interchangeable) groups.emplace_back("{" + listed(names) + "}");
+  return phrase("interchangeable nodes: {}; one state stands for up to {} permutations",
+                {joined(groups, ", "), count_phrase(report.renamings)});
+}
+
+Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploration& explored) {
+  const check::FaultBudget& most = options.faults;
+  const std::vector<Phrase> faults{
+      most.drops == 0 ? phrase("no lost messages")
+                      : plural(most.drops, "at most {} lost message", "at most {} lost messages"),
+      most.duplicates == 0
+          ? phrase("no duplicates")
+          : plural(most.duplicates, "at most {} duplicate", "at most {} duplicates"),
+      most.crashes == 0 ? phrase("no crashes")
+                        : plural(most.crashes, "at most {} crash", "at most {} crashes")};
+  Phrase text = joined(faults, ", ");
+  if (options.repeats == check::repeats_unbounded) return text;
+  text += plural(options.repeats, "; each timer fires at most {} time",
+                 "; each timer fires at most {} times");
+  if (explored.held_back == 0) return text + phrase(" (no run needed more)");
+  return text + plural(explored.held_back, " (this cut off a run in {} state)",
+                       " (this cut off runs in {} states)");
+}
+
+Phrase undecided_verdict(const check::CheckedProperty& property, const check::CheckReport& report) {
+  if (property.kind == PropertyKind::sometimes) return phrase("undecided: not reached so far");
+  if (!report.whole.empty()) return phrase("undecided: no violation within smaller bounds");
+  if (!report.near.empty() && property.kind == PropertyKind::always)
+    return phrase("undecided: no violation in variations of the scenario's run");
+  return phrase("undecided: no violation so far");
+}
+
+Phrase assumption_of(const check::CheckedProperty& property) {
+  return property.provided.empty() ? Phrase() : phrase(", assuming that {}", {property.provided});
+}
+
+Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& property) {
+  const bool sometimes = property.kind == PropertyKind::sometimes;
+  const bool expected = expected_of(scenario, property.name) == PropertyStatus::violated;
+  if (is_excused_by_timing(scenario, property))
+    return phrase("violated with delays that the scenario does not have, as expected");
+  if (!sometimes && !is_claimed(scenario, property.name) && !expected)
+    return phrase("violated, but the scenario does not claim it");
+  if (holds_in_time(scenario, property.name))
+    return phrase("violated unexpectedly, even with the scenario's own timing");
+  const Phrase text =
+      (sometimes ? phrase("unreachable") : phrase("violated")) + assumption_of(property);
+  if (expected) return text + phrase(", as expected");
+  return is_as_expected(scenario, property) ? text : text + phrase(", not as expected");
+}
+
+const char* path_heading(const check::CheckedProperty& property) {
+  const bool violated = property.standing == PropertyStatus::violated;
+  switch (property.way->kind) {
+    case check::WayKind::shortest:
+      return violated ? "Shortest counterexample:" : "Shortest run that reaches it:";
+    case check::WayKind::shortened:
+      return violated ? "Minimized counterexample (no single step can be removed):"
+                      : "Minimized run that reaches it (no single step can be removed):";
+    case check::WayKind::own_run:
+      break;
+  }
+  if (property.way->steps.empty())
+    return "This happens in a timed run without any request or fault.";
+  return "This happens in a timed run with these requests and faults:";
+}
+
+std::string path_text(const check::Path& path) {
+  constexpr std::size_t number_columns = 7;
+  std::string text;
+  for (std::size_t i = 0; i < path.steps.size(); ++i) {
+    const std::string number = std::to_string(i + 1);
+    text.append(number_columns - std::min(number.size(), number_columns), ' ');
+    text += number + "  " + path.steps[i].english() + "\n";
+    if (i < path.changes.size() && !path.changes[i].empty())
+      text += std::string(number_columns + 6, ' ') + path.changes[i].english() + "\n";
+  }
+  for (const Phrase& remark : {path.afterwards, path.timing}) {
+    if (!remark.empty()) text += "    " + remark.english() + "\n";
+  }
+  return text;
+}
+
+const char* status_mark(const check::CheckedProperty& property) {
+  if (!why_not_checked(property).empty() || property.standing == PropertyStatus::open) return "? ";
+  return property.standing == PropertyStatus::holds ? "✓ " : "✗ ";
+}
+
+}  // namespace
+
+std::string check_result(const Scenario& scenario, const check::CheckReport& report,
+                         const std::string& stop) {
+  std::vector<std::string> unexpected;
+  std::vector<std::string> unchecked;
+  std::uint64_t tolerated = 0;
+  for (const check::CheckedProperty& property : report.properties) {
+    if (!is_as_expected(scenario, property)) {
+      unexpected.push_back(property.name);
+    } else if (property.standing == PropertyStatus::open || !property.unproven.empty()) {
+      unchecked.push_back(property.name);
+    } else if (property.standing == PropertyStatus::violated) {
+      ++tolerated;
+    }
+  }
+  if (!unexpected.empty()) return "violated: " + listed(unexpected);
+  const std::uint64_t count = report.exploration.distinct;
+  const std::string states =
+      " violation in " + with_commas(count) + (count == 1 ? " state" : " states");
+  const std::string found = tolerated == 0 ? "no" + states
+                                           : counted(tolerated, "property", "properties") +
+                                                 " violated, as expected; no other" + states;
+  if (verdict_on(scenario, report) == RunVerdict::undecided) {
+    const std::string why =
+        stop == "complete" ? "a handler has too many choices, or a history is too large to check"
+                           : stop_phrase(stop).english();
+    return "undecided: " + found + " (" + why + ")";
+  }
+  return found + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
+}
+
+Phrase check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
+                     const check::CheckReport& report) {
+  if (const Phrase why = why_not_checked(property); !why.empty()) {
+    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
+    return phrase("not checked: {}", {why}) +
+           (near ? phrase("; no violation in variations of the scenario's run") : Phrase());
+  }
+  if (property.standing == PropertyStatus::open) return undecided_verdict(property, report);
+  if (property.standing == PropertyStatus::violated) return violated_verdict(scenario, property);
+  Phrase text = property.kind == PropertyKind::sometimes ? phrase("reachable")
+                : report.exploration.held_back > 0       ? phrase("holds within the bounds")
+                                                         : phrase("holds");
+  text += assumption_of(property);
+  if (expected_of(scenario, property.name) == PropertyStatus::violated)
+    text += phrase("; the scenario expects a violation");
+  return text;
+}
+
+std::string check_properties_text(const Scenario& scenario, const check::CheckReport& report) {
+  std::string text;
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;  // heading and names
+  for (const check::CheckedProperty& property : report.properties) {
+    const std::string verdict = check_verdict(scenario, property, report).english();
+    if (!property.way && property.standing != PropertyStatus::violated) {
+      const std::string heading = status_mark(property) + verdict;
+      const auto group = std::find_if(groups.begin(), groups.end(),
+                                      [&](const auto& one) { return one.first == heading; });
+      if (group == groups.end()) {
+        groups.push_back({heading, {property.name}});
+      } else {
+        group->second.push_back(property.name);
+      }
+      continue;
+    }
+    text += status_mark(property) + property.name + " (" + kind_phrase(property.kind).english() +
+            "): " + verdict + "\n    " + property.sentence + "\n";
+    if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
+    if (property.way)
+      text += std::string("    ") + path_heading(property) + "\n" + path_text(*property.way);
+    text += "\n";
+  }
+  for (const auto& [heading, names] : groups) text += heading + "\n    " + listed(names) + "\n";
+  return groups.empty() ? text : text + "\n";
+}
+
+Phrase elapsed_phrase(std::int64_t ms) { return phrase("in {}.{} s", {ms / 1000, ms / 100 % 10}); }
+
+std::vector<CoverageLine> check_coverage(const Scenario& scenario,
+                                         const check::CheckOptions& options,
+                                         const check::CheckReport& report, const std::string& stop,
+                                         std::int64_t taken_ms) {
+  const check::Exploration& all = report.exploration;
+  Phrase explored =
+      phrase("{} and {} to depth {}, {}", {plural(all.distinct, "{} state", "{} states"),
+                                           plural(all.generated, "{} transition", "{} transitions"),
+                                           all.depth, elapsed_phrase(taken_ms)});
+  explored +=
+      "; " + (stop == "complete" ? phrase("exhaustive within the bounds") : stop_phrase(stop));
+  if (all.frontier > 0)
+    explored += plural(all.frontier, ", {} state still queued", ", {} states still queued");
+  std::vector<CoverageLine> lines{{phrase("Explored"), explored},
+                                  {phrase("Bounds"), bounds_phrase(options, all)}};
+  if (scenario.fault_model && scenario.fault_model->applies_to.empty())
+    lines.push_back({phrase("Fault model"), fault_model_text(*scenario.fault_model)});
+  if (options.symmetry) lines.push_back({phrase("Symmetry"), symmetry_phrase(report)});
+  for (const Phrase& bound : report.whole) lines.push_back({phrase("Exhaustive"), bound});
+  if (!report.near.empty()) lines.push_back({phrase("Variations"), report.near});
+  for (const Phrase& sentence : check_omissions(scenario, report))
+    lines.push_back({phrase("Omitted"), sentence});
+  if (all.collision_ppb > 0) {
+    lines.push_back({phrase("Hashing"), phrase("collision probability below {} in a billion",
+                                               {count_phrase(all.collision_ppb)})});
+  }
+  return lines;
+}
+
+}  // namespace netsplit
