@@ -33,13 +33,13 @@ add_custom_command(OUTPUT ${texts}
   COMMAND netsplit completion bash > ${told}/netsplit
   COMMAND netsplit completion zsh > ${told}/_netsplit
   COMMAND netsplit completion fish > ${told}/netsplit.fish
-  DEPENDS netsplit packaging/man.sh VERBATIM)
+  DEPENDS netsplit packaging/man.sh packaging/help_man.sh VERBATIM)
 if(TARGET netsplit-desktop)
   set(page ${told}/netsplit-desktop.1)
   add_custom_command(OUTPUT ${page}.gz
     COMMAND sh ${PROJECT_SOURCE_DIR}/packaging/desktop_man.sh $<TARGET_FILE:netsplit-desktop> ${PROJECT_VERSION} > ${page}
     COMMAND gzip -9nf ${page}
-    DEPENDS netsplit-desktop packaging/desktop_man.sh VERBATIM)
+    DEPENDS netsplit-desktop packaging/desktop_man.sh packaging/help_man.sh VERBATIM)
   list(APPEND texts ${page}.gz)
   install(FILES ${page}.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT netsplit-desktop OPTIONAL)
 endif()

@@ -85,7 +85,7 @@ Phrase quoted_with_fields(std::string_view name, const Row& content) {
 Phrase changed_fields(const Row& before, const Row& after) {
   std::vector<Phrase> changes;
   add_changes(changes, {}, &before, &after);
-  return joined(changes, ", ");
+  return joined(changes, "; ");
 }
 
 }  // namespace netsplit

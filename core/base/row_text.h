@@ -14,7 +14,7 @@ Phrase with_fields(std::string_view name, const Row& content);
 // `"lease over"` or `"retry" (attempt=2)`: a timer or a request, whose name is written as words.
 Phrase quoted_with_fields(std::string_view name, const Row& content);
 
-// `role: follower → candidate, disk.term: 1 → 2`. Empty when the rows are equal.
+// `role: follower → candidate; disk.term: 1 → 2`. Empty when the rows are equal.
 Phrase changed_fields(const Row& before, const Row& after);
 
 }  // namespace netsplit

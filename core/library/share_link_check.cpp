@@ -72,23 +72,23 @@ Comparison difference(const ShareLink& link, const Session& session, const Agree
   if (found.not_after != no_event && found.not_before == found.not_after) {
     text += " at event " + number(found.not_after);
   } else if (found.not_after != no_event) {
-    text += " by event " + number(found.not_after) + " at the latest";
+    text += " at or before event " + number(found.not_after);
     if (found.not_before > 0) text += ", after event " + number(found.not_before - 1);
   }
-  text += ": this run is not the one the link was made from";
+  text += ": this run does not match the run recorded in the share link";
   const std::int64_t events = session.events();
   if (static_cast<std::int64_t>(session.steps()) < link.hash_steps) {
     if (session.next_due_us() == never_us) {
-      text += "; it ends after " + std::to_string(session.steps()) + " steps, the link's had " +
-              std::to_string(link.hash_steps);
+      text += "; it ends after " + std::to_string(session.steps()) +
+              " steps, but the recorded run had " + std::to_string(link.hash_steps);
     }
   } else if (!agreed.next_differs && session.trace_hash() == *link.hash) {
-    text += link.unfinished ? "; it ends where the link's goes on"
-                            : "; it goes on where the link's ends";
+    text += link.unfinished ? "; it ends while the recorded run continues"
+                            : "; it continues after the recorded run ends";
     text += ", after " + std::to_string(events) + " events";
   } else if (link.hash_events != 0 && link.hash_events != events) {
-    text += "; by step " + std::to_string(session.steps()) + " it has made " +
-            std::to_string(events) + " events, the link's " + std::to_string(link.hash_events);
+    text += "; by step " + std::to_string(session.steps()) + " it has " + std::to_string(events) +
+            " events, but the recorded run had " + std::to_string(link.hash_events);
   }
   text += ".";
   return found;
@@ -120,7 +120,7 @@ Comparison compare_with_link(const ShareLink& link, const Session& session) {
   if (!stopped) {
     same.outcome = Reproduction::reproduced;
     same.sentence =
-        "Reproduced: all " + std::to_string(session.events()) + " events came out as in the link.";
+        "Reproduced: all " + std::to_string(session.events()) + " events match the share link.";
     return same;
   }
   same.outcome = Reproduction::so_far;
@@ -128,7 +128,7 @@ Comparison compare_with_link(const ShareLink& link, const Session& session) {
   same.sentence += agreed.events == 0
                        ? "it is not compared with the link."
                        : "its first " + std::to_string(agreed.events) +
-                             " events came out as in the link, the rest is not compared.";
+                             " events match the share link, and the rest is not compared.";
   return same;
 }
 

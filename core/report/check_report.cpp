@@ -7,8 +7,8 @@
 #include "core/library/share_link_check.h"
 #include "core/report/run_report.h"
 #include "core/run/faulty_property.h"
-#include "core/run/topology.h"
 #include "core/scenario/json_reader.h"
+#include "core/scenario/node_names.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit {

@@ -91,6 +91,20 @@ const char* path_heading(const check::CheckedProperty& property) {
   return "This happens in a timed run with these requests and faults:";
 }
 
+// Indents the changes below their step, and breaks long lines between two changes.
+std::string changes_text(std::string_view changes) {
+  constexpr std::size_t line_bytes = 90;
+  std::string text;
+  while (!changes.empty()) {
+    std::size_t end =
+        changes.size() <= line_bytes ? changes.size() : changes.rfind("; ", line_bytes);
+    if (end == std::string_view::npos) end = std::min(changes.find("; "), changes.size());
+    text.append(13, ' ').append(changes.substr(0, end)).append("\n");
+    changes.remove_prefix(std::min(end + 2, changes.size()));
+  }
+  return text;
+}
+
 std::string path_text(const check::Path& path) {
   constexpr std::size_t number_columns = 7;
   std::string text;
@@ -98,8 +112,7 @@ std::string path_text(const check::Path& path) {
     const std::string number = std::to_string(i + 1);
     text.append(number_columns - std::min(number.size(), number_columns), ' ');
     text += number + "  " + path.steps[i].english() + "\n";
-    if (i < path.changes.size() && !path.changes[i].empty())
-      text += std::string(number_columns + 6, ' ') + path.changes[i].english() + "\n";
+    if (i < path.changes.size()) text += changes_text(path.changes[i].english());
   }
   for (const Phrase& remark : {path.afterwards, path.timing}) {
     if (!remark.empty()) text += "    " + remark.english() + "\n";

@@ -53,7 +53,7 @@ TEST_CASE("phrase: only the changed fields of a node are listed, with their path
   const Row after = parent("", {leaf("id", "1"), parent("disk", {leaf("term", "2")}),
                                 parent("votes", {leaf("b", "2")})});
   CHECK(changed_fields(before, after).english() ==
-        "disk.term: 1 → 2, votes.b: none → 2, votes.a: 1 → none");
+        "disk.term: 1 → 2; votes.b: none → 2; votes.a: 1 → none");
   CHECK(changed_fields(before, before).empty());
 }
 
