@@ -231,7 +231,7 @@ TEST_CASE("released protocols: what merges, without timers and requests, judged 
   CHECK(standing(*ran<postcards::Protocol>(setup).session, "all_know_the_same") ==
         PropertyStatus::violated);
   for (const check::CheckedProperty& one : checked<postcards::Protocol>(setup).properties)
-    CHECK(one.not_judged == "the protocol's properties look at the trace of one run");
+    CHECK(one.not_judged == "the protocol's properties read the trace of a single run");
 }
 
 TEST_CASE("released protocols: clients that share an object are judged by it") {

@@ -319,7 +319,7 @@ TEST_CASE("session: what it shows is there: roles, requests, messages on their w
   CHECK(session.protocol().requests[1].roles == std::vector<std::string>{"peer"});
   CHECK(session.protocol().timers[1].lease);
   REQUIRE(session.messages().size() == 1);
-  CHECK(label_of(session, session.messages()[0]) == "Ping (5, 0)");
+  CHECK(label_of(session, session.messages()[0]) == "Ping(number=5, hops=0)");
   CHECK(session.messages()[0].due_us == 10'000);
   REQUIRE(session.timers().size() == 1);
   CHECK(session.timers()[0].due_us == 5'001);

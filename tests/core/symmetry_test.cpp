@@ -120,7 +120,7 @@ TEST_CASE("symmetry: a finally property that is not the same for all is not judg
   CHECK(without.properties[2].standing == PropertyStatus::holds);
   const CheckReport with = checked(of_ballot(), ballot::setup(2), true);
   CHECK(with.properties[2].not_judged ==
-        "it is not the same for nodes that were taken for interchangeable");
+        "the property distinguishes nodes that symmetry reduction treats as interchangeable");
 }
 
 TEST_CASE("symmetry: nodes that a handler, the script or a link tells apart are told apart") {

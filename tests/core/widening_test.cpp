@@ -152,23 +152,23 @@ TEST_CASE("widening: bounds grow until nothing is left out, and say what they ar
         states, check::run_in_order, {}, [](const auto&, const auto&) {}, violated));
     CHECK_FALSE(violated);
     std::vector<std::string> all;
-    for (const check::WholeBound& one : smaller.whole()) all.push_back(in_words(one, 2));
+    for (const check::WholeBound& one : smaller.whole()) all.push_back(in_words(one, 2).english());
     return all;
   };
   using Words = std::vector<std::string>;
-  CHECK(explored({}, 10'000'000) == Words{"every run without a fault"});
+  CHECK(explored({}, 10'000'000) == Words{"all runs with no faults"});
   CHECK(explored({}, 1).empty());
-  CHECK(explored({0, 0, 1}, 10'000'000).back().starts_with("every run with at most one crash"));
+  CHECK(explored({0, 0, 1}, 10'000'000).back().ends_with("with at most 1 crash"));
   check::WholeBound bound;
-  CHECK(in_words(bound, 2) == "every run without a fault in which no timer runs out");
+  CHECK(in_words(bound, 2).english() == "all runs in which no timer fires, with no faults");
   bound.faults = {1, 0, 2};
   bound.expiries = 1;
-  CHECK(in_words(bound, 2) ==
-        "every run with at most 2 crashes, one lost message in which at most 1 timer runs out");
+  CHECK(in_words(bound, 2).english() ==
+        "all runs in which at most 1 timer fires, with at most 2 crashes, at most 1 lost message");
   bound.any_expiries = bound.same_timer = true;
-  CHECK(in_words(bound, 2) ==
-        "every run with at most 2 crashes, one lost message in which no timer runs out more than 2 "
-        "times");
+  CHECK(in_words(bound, 2).english() ==
+        "all runs in which each timer fires at most 2 times, with at most 2 crashes, at most 1 "
+        "lost message");
 }
 
 TEST_CASE("widening: each message late, and each line at another moment, counted by hand") {
@@ -185,10 +185,9 @@ TEST_CASE("widening: each message late, and each line at another moment, counted
   // three. Each line has four other moments: before it those of the run, after it those of the run
   // without it.
   CHECK(near.runs == 3 + 3 + 3 * 4);
-  CHECK(in_words(near) ==
-        "with any one of its 3 messages lost, or late behind any number of the things that "
-        "meanwhile happen to its receiver; with any one line of its script at any other moment (18 "
-        "runs)");
+  CHECK(in_words(near).english() ==
+        "18 runs that each differ from the scenario's run in one respect: one of its 3 messages is "
+        "lost or delayed; one schedule entry moves to another time");
   const auto first = check::explore_near_runs(check::checked_protocol<relay::Protocol>(), setup, 0,
                                               [] { return true; });
   CHECK_FALSE(first.lost);

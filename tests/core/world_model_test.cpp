@@ -116,7 +116,7 @@ void walk(const Setup& setup, std::uint64_t seed) {
     Model::Transition act = chosen.first;
     act.choices = &choices;
     const Model::State next = chosen.second;
-    const std::string words = model.in_words(state, act, memory);
+    const std::string words = model.in_words(state, act, memory).english();
     model.absorb(memory);
     replay.take(state, act);
     REQUIRE_MESSAGE(replay.is_at(next), "seed " << seed << ", step " << i << ": " << words);
@@ -349,15 +349,16 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
   setup.script.push_back(test::ask(0, "a", "go", {{"to", "b"}, {"number", "1"}}));
   const CheckReport report = checked<P>(setup);
   CHECK(property(report, "before_noon").not_judged ==
-        "it reads the time, a counter or who established a fact, which a check does not have");
+        "the property reads the time, a counter or the origin of a fact, which the model checker "
+        "does not track");
   const CheckedProperty& home = property(report, "all_home");
   REQUIRE(home.standing == PropertyStatus::violated);
   REQUIRE(home.way);
   // The shortest way to a dead end: asked; the answer is late.
   CHECK(home.depth == 4);
-  CHECK(home.way->steps ==
-        std::vector<std::string>{"a is asked: go", "b receives Errand (1) from a, choosing 0",
-                                 "a's timer later (1) runs out", "a receives Done (1) from b"});
+  CHECK(joined(home.way->steps, " / ").english() ==
+        "a gets the request \"go\" / b receives Errand(number=1) from a; choose() returns 0 / a's "
+        "timer \"later\" (number=1) fires / a receives Done(number=1) from b");
   CHECK(home.witness.why == "a stays.");
   CHECK(home.way->setup.manual);
   const auto session = TypedSession<P>::make(home.way->setup);
@@ -367,7 +368,7 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
   CHECK(session.value()->properties()[1].standing == PropertyStatus::violated);
 
   const CheckReport relay = checked<test::relay::Protocol>(nodes_of<test::relay::Protocol>(1));
-  CHECK(property(relay, "few_messages").not_judged == "a budget is about one run, not about all");
+  CHECK(property(relay, "few_messages").not_judged == "a budget applies to a timed run");
 }
 
 TEST_CASE("check: neither threads nor their order change a report") {

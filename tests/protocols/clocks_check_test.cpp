@@ -30,7 +30,7 @@ TEST_CASE("clocks: two processes that work once each, by exact count, and nothin
   CHECK(report.value().exploration.held_back == 0);
   for (const auto& property : report.value().properties) {
     CHECK(property.standing == PropertyStatus::open);
-    CHECK(property.not_judged == "the protocol's properties look at the trace of one run");
+    CHECK(property.not_judged == "the protocol's properties read the trace of a single run");
   }
 }
 

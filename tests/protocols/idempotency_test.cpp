@@ -301,7 +301,7 @@ TEST_CASE("idempotency: a check finds both ways in which look, charge, store goe
   CHECK(forgotten.depth == 8);
   const auto& steps = forgotten.way->steps;
   CHECK(std::any_of(steps.begin(), steps.end(),
-                    [](const std::string& line) { return line.find("shop") == 0; }));
+                    [](const Phrase& line) { return line.english().find("shop") == 0; }));
   check_way_replays(forgotten);
 }
 

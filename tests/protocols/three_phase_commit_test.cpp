@@ -171,7 +171,9 @@ TEST_CASE("three_phase_commit: a check knows no bound on delays, and breaks it i
   CHECK(atomicity.depth == 12);
   CHECK(atomicity.witness.why == "shop was told OK of transaction 1, payments aborted it.");
   check_way_replays(atomicity);
-  CHECK(explored(report, "silence_is_crash").not_judged.starts_with("it reads the time"));
+  CHECK(explored(report, "silence_is_crash")
+            .not_judged.english()
+            .starts_with("the property reads the time"));
   // The twin needs no message between the shards to go wrong.
   const auto alone = explore(
       small("three_phase_commit", R"("on_silence": "decide_alone")", two_shards).setup, options);

@@ -99,14 +99,16 @@ TEST_CASE("job: exploring finds the stale write, and what it found is a run that
   REQUIRE(last.result.has_value());
   CHECK(!heard.news.empty());
   CHECK(last.result->standing == PropertyStatus::violated);
-  CHECK(last.result->headline.starts_with("Violated, in "));
-  CHECK(last.result->headline.find(": storage") != std::string::npos);
+  CHECK(last.result->headline.english().starts_with("Violated in "));
+  CHECK(last.result->headline.english().find(": storage") != std::string::npos);
   REQUIRE(!last.result->coverage.empty());
   CHECK(last.result->coverage[0].label == "Explored");
   const JobFinding& found = named(*last.result, "no_stale_write");
   CHECK(found.standing == PropertyStatus::violated);
   CHECK(!found.expected);
   CHECK(found.steps.size() > 3);
+  REQUIRE(found.changes.size() == found.steps.size());
+  CHECK(found.changes.front().english() == "state: idle → waiting");
   const Result<Scenario> scenario = parse_scenario(found.scenario, "found");
   REQUIRE(scenario.ok());
   CHECK(scenario.value().setup.manual);
@@ -139,10 +141,10 @@ TEST_CASE("job: a limit on time ends an exploration with an honest report") {
   REQUIRE(last.result.has_value());
   const JobFinding& open = named(*last.result, "no_stale_write");
   CHECK(open.standing == PropertyStatus::open);
-  CHECK(open.verdict.starts_with("undecided: no violation"));
+  CHECK(open.verdict.english().starts_with("undecided: no violation"));
   CHECK(open.scenario.empty());
-  CHECK(last.result->coverage[0].text.find("stopped by the limit on time") != std::string::npos);
-  CHECK(last.result->coverage[0].text.find("not looked beyond") != std::string::npos);
+  CHECK(last.result->coverage[0].text.english().find("time limit reached") != std::string::npos);
+  CHECK(last.result->coverage[0].text.english().find("still queued") != std::string::npos);
   CHECK(heard.news.size() > 3);
   CHECK(heard.news.back().progress.done > heard.news.front().progress.done);
 }
@@ -163,11 +165,11 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   const JobNews last = heard.run(request);
   REQUIRE(last.result.has_value());
   CHECK(last.result->standing == PropertyStatus::violated);
-  CHECK(last.result->coverage[0].text.starts_with("650 of 650 seeds"));
+  CHECK(last.result->coverage[0].text.english().starts_with("650 of 650, "));
   REQUIRE(!last.result->findings.empty());
   CHECK(heard.news.back().progress.total == 650);
   const JobFinding& found = last.result->findings[0];
-  CHECK(found.name.starts_with("Seed "));
+  CHECK(found.name.english().starts_with("Seed "));
   const Result<Scenario> scenario = parse_scenario(found.scenario, "found");
   REQUIRE(scenario.ok());
   CHECK(all_as_expected(run_headless(scenario.value()).value().properties));

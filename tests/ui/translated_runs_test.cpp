@@ -9,7 +9,9 @@
 #include <set>
 #include <string>
 
+#include "core/base/row_text.h"
 #include "core/library/library.h"
+#include "core/run/event_text.h"
 #include "core/scenario/registry.h"
 #include "tests/script/experiments.h"
 #include "ui/analysis/message_label.h"
@@ -47,7 +49,7 @@ void take_fields(const Row& row, std::set<std::string>& names, bool in_message) 
 struct Seen {
   std::set<std::string> captions;
   std::set<std::string> fields;
-  std::map<std::string, std::string> sentences;  // one for each kind of event and its label
+  std::map<std::string, Phrase> sentences;  // one for each kind of event and its label
   std::set<std::string> nodes;
 };
 
@@ -75,7 +77,7 @@ const Seen& seen_in_library() {
                                    event_label(session, event);
           take_fields(node.state, seen.fields, false);
           if (seen.sentences.contains(kind)) continue;
-          seen.sentences[kind] = sentence_of(session, event);
+          seen.sentences[kind] = event_phrase(session, event);
           take_fields(session.describe_payload(event), seen.fields, event.kind == EventKind::send);
         }
       }
@@ -122,12 +124,11 @@ TEST_CASE("translation: what happens in the library's runs is said in German") {
   set_language(Language::german);
   std::string lacking;
   for (const auto& [kind, sentence] : seen_in_library().sentences) {
-    if (translated_event(sentence) == sentence) lacking += "\n  " + sentence;
+    if (translated(sentence) == sentence.english()) lacking += "\n  " + sentence.english();
   }
-  CHECK_MESSAGE(lacking.empty(), "ui/text/german/events.json lacks:", lacking);
-  CHECK(translated_event("bob sends Write (bob, 34) to storage") ==
-        "bob sendet Schreiben (bob, 34) an storage");
-  CHECK(translated_event("7.412 s: alice: timer lease over runs out") ==
+  CHECK_MESSAGE(lacking.empty(), "ui/text/german/phrases.json lacks:", lacking);
+  CHECK(translated("7.412 s: " +
+                   phrase("{}: timer {} fires", {"alice", quoted_with_fields("lease_over", {})})) ==
         "7,412 s: alice: Timer „Lease-Ende“ läuft ab");
   set_language(Language::english);
 }

@@ -180,8 +180,8 @@ TEST_CASE(
 TEST_CASE("translation: what a check says of its outcome is said in German") {
   set_language(Language::german);
   // What each kind of job says of a few runs of the library, as it comes from there.
-  std::set<std::string> said;
-  std::set<std::string> steps;
+  std::set<std::string> errors;
+  std::vector<Phrase> said;
   JobHelp help;
   std::int64_t now_ms = 0;
   help.now_ms = [&] { return ++now_ms; };
@@ -198,40 +198,31 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
       request.seeds = {1, 100};
       const Result<JobNews> news = parse_news(run_job(write_job(request), help));
       REQUIRE(news);
-      said.insert(news.value().error);
+      errors.insert(news.value().error);
       if (!news.value().result) continue;
       const JobResult& result = *news.value().result;
-      said.insert(result.headline);
-      for (const CoverageLine& line : result.coverage) said.insert({line.label, line.text});
+      said.push_back(result.headline);
+      for (const CoverageLine& line : result.coverage) {
+        if (line.label != "Fault model") said.push_back(line.text);  // quotes the scenario's keys
+      }
       for (const JobFinding& one : result.findings) {
-        said.insert({one.verdict, one.sentence, one.kind});
-        steps.insert(one.steps.begin(), one.steps.end());
+        said.insert(said.end(), {one.verdict, one.sentence, one.why});
+        said.insert(said.end(), one.steps.begin(), one.steps.end());
       }
     }
   }
-  said.erase("");
   std::string lacking;
-  for (const std::string& text : said) {
-    if (translated_finding(text) == text) lacking += "\n  " + text;
+  for (const Phrase& text : said) {
+    const bool has_words = text.english().find_first_of("aeiou") != std::string::npos;
+    if (has_words && translated(text) == text.english()) lacking += "\n  " + text.english();
   }
-  CHECK_MESSAGE(lacking.empty(), "ui/text/german/checks.json lacks:", lacking);
-  lacking.clear();
-  for (const std::string& step : steps) {
-    if (translated_event(step) == step) lacking += "\n  " + step;
+  for (const std::string& error : errors) {
+    if (!error.empty() && translated_refusal(error) == error) lacking += "\n  " + error;
   }
-  CHECK_MESSAGE(lacking.empty(), "ui/text/german/events.json lacks:", lacking);
-  CHECK(
-      translated_reason("ada still waits for an answer. From here on nothing that may still happen "
-                        "changes that.") ==
-      "ada wartet noch auf eine Antwort. Was von hier an noch geschehen kann, ändert daran "
-      "nichts.");
-  CHECK(translated_finding("Violated, in 11 steps: alice and bob both think they hold the lock") ==
-        "Verletzt, in 11 Schritten: alice und bob glauben beide, dass sie die Sperre halten");
-  CHECK(translated_finding("No violation in every run without a fault in which at most 3 timers "
-                           "run out") ==
-        "Keine Verletzung in allen Läufen ohne Fehler, in denen höchstens 3 Timer ablaufen");
-  CHECK(translated_finding("2845 of 10000 seeds violate \"no stale write\", as expected") ==
-        "2845 von 10000 Seeds verletzen „kein veraltetes Schreiben“, wie erwartet");
+  CHECK_MESSAGE(lacking.empty(), "ui/text/german lacks:", lacking);
+  CHECK(translated(phrase("Violated") + plural(11, " in {} step", " in {} steps") + ": " +
+                   supplied("alice and bob both think they hold the lock")) ==
+        "Verletzt in 11 Schritten: alice und bob glauben beide, dass sie die Sperre halten");
   set_language(Language::english);
 }
 
@@ -270,8 +261,8 @@ TEST_CASE("translation: no pattern stands in the way of a whole phrase") {
   for (const auto& [phrase, german] : files.at("captions")) {
     if (phrase.find("{}") == phrase.npos) CHECK(translated_caption(phrase) == german);
   }
-  for (const auto& [phrase, german] : files.at("events")) {
-    if (phrase.find("{}") == phrase.npos) CHECK(translated_event(phrase) == german);
+  for (const auto& [phrase, german] : files.at("operations")) {
+    if (phrase.find("{}") == phrase.npos) CHECK(translated_operation(phrase) == german);
   }
   for (const auto& [phrase, german] : files.at("refusals")) {
     if (phrase.find("{}") == phrase.npos) CHECK(translated_refusal(phrase) == german);
