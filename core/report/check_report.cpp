@@ -113,7 +113,7 @@ Scenario scenario_of(const Scenario& checked, const check::CheckedProperty& prop
                                        : "A short run") +
                 (violated ? " that violates \"" : " that reaches \"") + words(property.name) + "\"";
   found.summary = "The model checker found this run of " +
-                  (checked.id.empty() ? checked.setup.protocol : checked.id) + ". " +
+                  (checked.id.empty() ? "the protocol" : checked.id) + ". " +
                   property.sentence;
   found.setup = property.way->setup;
   found.positions = checked.positions;
