@@ -30,14 +30,14 @@ lock=$work/lock.json
 # Variants side by side: what a scenario names, others, and changed parameters.
 expect 0 compare lock-gc-pause
 prints "* no_stale_write"
-prints "* writes             2                  1"
+prints "* writes             2                    1"
 expect 0 compare lock-gc-pause lamport --set lease=2s --set fencing=token,check_lease=true --seed 9
 prints "fencing=token,check_lease=true"
 prints "lamport"
-prints "Seed 9."
+prints "(seed 9)"
 expect 0 compare lock-gc-pause --json
 prints '"differs": true'
-refuses "\"$lock\" names nothing to compare it with; expected a second scenario, or --set key=value" compare "$lock"
+refuses "\"$lock\" has no default scenario to compare with; give a second scenario, or --set key=value" compare "$lock"
 refuses '--set: there is no parameter "leese"; did you mean "lease"?' compare lock-gc-pause --set leese=2s
 
 # Every scenario of the library ends as it expects, and tells its story.
@@ -63,8 +63,8 @@ done
 
 # The whole library in one table.
 expect 0 run --all
-prints " scenarios, all as expected"
-prints "no_stale_write, one_believer violated"
+grep -qE '^Result: all [0-9]+ scenarios ran as expected$' "$work/out" || fail "every scenario runs as expected"
+prints "no_stale_write, one_believer: violated, as expected"
 expect 0 run --all --json
 prints "\"id\": \"lock-gc-pause\""
 expect 2 run --all "$lock"
@@ -73,9 +73,9 @@ expect 2 run --all --seed 3
 # A story, a verdict, a witness, the price.
 expect 0 run "$lock"
 prints "alice     is paused"
-prints "no_stale_write (always): violated, as expected"
+prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage took a write by alice"
-prints "First bad event: #"
+prints "Violating event: #"
 prints "messages sent"
 prints "← #"
 if grep -q "$(printf '\033')" "$work/out"; then fail "no colours where no terminal is"; fi
@@ -84,14 +84,15 @@ prints_no "is paused"
 
 # Every run instead of one: what is found is a file that ends as it expects, on any number of threads.
 expect 0 check lock-gc-pause --repeats 1 --threads 1 --out "$work/found.json"
-prints "Explored  all 40415 states, 116509 steps, depth 24"
-prints "no_stale_write (always): violated, as expected"
+prints "Explored     40,415 states and 116,509 transitions to depth 24,"
+prints "; exhaustive within the bounds"
+prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage took a write by"
-prints "     11  storage receives Write ("
-prints "all_answered (finally): not checked: liveness is undecided"
+prints "     11  storage receives Write(value="
+lists_under all_answered "? not checked: liveness is undecided"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
 expect 0 run "$work/found.json"
-prints "no_stale_write (always): violated, as expected"
+prints "no_stale_write (safety): violated, as expected"
 expect 0 run "$found" --quiet
 prints "Reproduced: all"
 expect 0 check lock-gc-pause --repeats 1 --threads 1 --json
@@ -101,20 +102,21 @@ cmp -s "$work/out" "$work/one.json" || fail "three threads find something else t
 prints '"stop": "complete"'
 prints '"states": 40415'
 expect 1 check lock-fenced --repeats 1 --set fencing=off
-prints "no_stale_write (always): violated, not as expected"
+prints "no_stale_write (safety): violated, not as expected"
 prints "stopped at a violation"
 expect 1 check lock-fenced --repeats 1 --set fencing=off --out -
 cp "$work/out" "$work/found.json"
 expect 0 run "$work/found.json"
 expect 3 check lamport --states 1000 --out "$work/none.json"
-prints "File   none: nothing was found"
+prints "File   not written: no counterexample was found"
 [ ! -e "$work/none.json" ] || fail "a file for nothing"
 expect 3 check lock-fenced --repeats 1 --crashes 1 --states 50000
-prints "stopped by the limit on states"
-prints "no_stale_write (always): undecided: no violation within smaller bounds"
-prints "Whole     every run without a fault in which at most "
+prints "state limit reached"
+lists_under no_stale_write "? undecided: no violation within smaller bounds"
+grep -qE '^Exhaustive   all runs in which at most [0-9]+ timers? fires?, with no faults$' "$work/out" ||
+  fail "the report names the smaller bound that was explored exhaustively"
 expect 3 check lamport --states 1000
-prints "vector_exact (always): not checked: the protocol's properties look at the trace of one run"
+lists_under vector_exact "? not checked: the protocol's properties read the trace of a single run"
 # With symmetry the same is found among fewer states; what was interrupted goes on as if it had not been.
 cat >"$work/alike.json" <<'JSON'
 {"protocol": "lease_lock",
@@ -124,19 +126,19 @@ cat >"$work/alike.json" <<'JSON'
  "expect": {"no_stale_write": "violated", "one_believer": "violated"}}
 JSON
 expect 0 check "$work/alike.json" --repeats 1 --symmetry
-prints "alice and bob are interchangeable: of 2 states"
-prints "     11  storage receives Write ("
-prints "answers_true (always): holds within the bounds, provided that clocks stand still"
+prints "interchangeable nodes: {alice, bob}; one state stands for up to 2 permutations"
+prints "     11  storage receives Write(value="
+lists_under answers_true "✓ holds within the bounds, assuming that clocks do not advance"
 expect 3 check lock-gc-pause --repeats 1 --json --save "$work/kept" --states 20000
 prints '"stop": "states"'
 expect 0 check lock-gc-pause --repeats 1 --json --save "$work/kept" --resume
 cmp -s "$work/out" "$work/one.json" || fail "what went on answers otherwise than what was not interrupted"
-refuses "--save $work/kept: is there already; expected a new file, or --resume to go on with it" \
+refuses "--save $work/kept: the file already exists; choose a new file, or add --resume to continue from it" \
   check lock-gc-pause --save "$work/kept"
-refuses "--save $work/kept: this is of another check; expected the same scenario, parameters and bounds" \
+refuses "--save $work/kept: the checkpoint belongs to another check; expected the same scenario, parameters and bounds" \
   check lock-gc-pause --repeats 2 --save "$work/kept" --resume
 head -c 5000 "$work/kept" >"$work/cut"
-refuses "--save $work/cut: this is damaged or cut off, or the protocol has changed since; start anew" \
+refuses "--save $work/cut: the checkpoint is damaged or truncated, or the protocol has changed; delete it to restart" \
   check lock-gc-pause --repeats 1 --save "$work/cut" --resume
 # What another version of the program has kept stays as it is, under a name that nothing had.
 expect 3 check lock-gc-pause --repeats 1 --json --save "$work/before" --states 20000
@@ -144,8 +146,8 @@ printf 0 | dd of="$work/before" bs=1 seek=23 conv=notrunc 2>/dev/null # "netspli
 cp "$work/before" "$work/as-it-was"
 echo mine >"$work/before.old"
 expect 3 check lock-gc-pause --repeats 1 --save "$work/before" --resume --states 20000
-prints "stopped by the limit on states"
-[ "$(cat "$work/err")" = "netsplit: --save $work/before: this was written by another version of Netsplit, and cannot be gone on with; it is kept as $work/before.old2, and the check begins anew" ] ||
+prints "state limit reached"
+[ "$(cat "$work/err")" = "netsplit: --save $work/before: the checkpoint was written by another version of Netsplit and cannot be resumed; the file was renamed to $work/before.old2, and the check starts again" ] ||
   fail "the check begins anew, and says so"
 cmp -s "$work/before.old2" "$work/as-it-was" || fail "what another version has kept is still there"
 [ "$(cat "$work/before.old")" = mine ] || fail "a file of that name stays"
@@ -173,16 +175,16 @@ PYTHON
   cp "$work/other" "$work/as-it-was"
   expect 0 check lock-gc-pause --repeats 1 --json --save "$work/other" --resume
   cmp -s "$work/out" "$work/one.json" || fail "a check that began anew answers like any other"
-  [ "$(cat "$work/err")" = "netsplit: --save $work/other: the protocol has changed since this was written; it is kept as $work/other.old, and the check begins anew" ] ||
+  [ "$(cat "$work/err")" = "netsplit: --save $work/other: the protocol has changed since the checkpoint was written; the file was renamed to $work/other.old, and the check starts again" ] ||
     fail "the protocol has changed, and the check says so"
   cmp -s "$work/other.old" "$work/as-it-was" || fail "what was kept of the protocol of before is still there"
 fi
 # What is no check at all is left alone.
 echo "dear diary" >"$work/diary"
-refuses "--save $work/diary: this is no check that was kept; expected what --save wrote, of this version" \
+refuses "--save $work/diary: not a checkpoint; expected a file that --save wrote with this version" \
   check lock-gc-pause --save "$work/diary" --resume
 [ "$(cat "$work/diary")" = "dear diary" ] && [ ! -e "$work/diary.old" ] || fail "a diary is no check"
-refuses "--resume: expected the file to go on with, as --save FILE" check lock-gc-pause --resume
+refuses "--resume: expected the checkpoint to resume from, as --save FILE" check lock-gc-pause --resume
 refuses '--drops many: expected a whole number from 0 to 1000' check lock-fenced --drops many
 refuses '--memory 3: expected a size such as 512MiB or 4GiB' check lock-fenced --memory 3
 refuses '--time: "5" is not a duration; expected a number with a unit, such as "120ms", "1.5s", "40us", "2min" or "25h"' \
@@ -198,14 +200,14 @@ INFO  jepsen.util - 2 :invoke :read nil
 INFO  jepsen.util - 2 :ok :read 4
 LOG
 expect 0 judge "$work/history.log"
-prints "history.log: 3 operations on a cas-register"
+prints "history.log: 3 operations, checked against the cas-register model."
 prints "Linearizable."
 printf 'INFO x - 2 :invoke :read nil\nINFO x - 2 :ok :read 3\n' >>"$work/history.log"
 expect 1 judge "$work/history.log" --picture "$work/history.svg"
 prints "Not linearizable."
 prints "  line 7, process 2: read 3"
-prints "3 was written in line 1."
-prints "it could only have held 4."
+prints "3 was written on line 1."
+prints "the only possible value was 4."
 grep -q 'data-operation="3"' "$work/history.svg" || fail "judge --picture"
 expect 1 judge "$work/history.log" --order
 prints "     2  line 3, process 1: cas 3 to 4"
@@ -219,8 +221,8 @@ mkdir -p "$work/store/latest"
 printf '{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :x 1]]}\n' >"$work/store/latest/history.edn"
 printf '{:process 0, :type :ok, :f :txn, :value [[:r :x [1]] [:append :x 1]]}\n' >>"$work/store/latest/history.edn"
 expect 1 judge "$work/store"
-prints "latest/history.edn: 1 operation, judged as list-append"
-prints "Not strict-serializable."
+prints "latest/history.edn: 1 operation, checked against the list-append model."
+prints "Invalid: the history violates the strict-serializable consistency model."
 refuses "$work: this folder has no history; expected history.edn, history.txt, jepsen.log, or client-*/operations.json" \
   judge "$work"
 refuses "--consistency serialisable: did you mean \"serializable\"?" \
@@ -239,7 +241,7 @@ prints "20310506T070809.123Z/history.txt: 4 operations"
 { head -c 64 "$work/history.log"; echo; cat "$work/history.log"; } >"$work/cut.log"
 refuses "$work/cut.log:2: the line ends early; expected process, type, function and value" \
   judge "$work/cut.log"
-refuses "$work/history.log:1: \"write\" is nothing that a queue can do" \
+refuses "$work/history.log:1: a queue does not support the operation \"write\"" \
   judge "$work/history.log" --model queue
 refuses "--model qeue: there is no such model; did you mean \"queue\"?" judge "$lock" --model qeue
 # Fifteen exchanges that may have happened, and a read that none of them explains: a limit stops it.
@@ -250,16 +252,16 @@ refuses "--model qeue: there is no such model; did you mean \"queue\"?" judge "$
 expect 1 judge "$work/hard.log"
 prints "line 18, process 0: read 9"
 expect 1 judge "$work/hard.log" --states 3
-prints "Unknown: --states or --memory stopped the search before there was an answer"
+prints "Unknown: the search reached its limit (--states or --memory)."
 # The clients of a run record one too.
 expect 0 judge lock-gc-pause
-prints "2 operations on a register"
+prints "2 operations, checked against the register model."
 expect 0 judge "$lock"
 refuses "lamport: no client has invoked an operation in this run" judge lamport
 
 # A verdict that is not as expected is status 1, not an error.
 expect 1 run "$lock" --set fencing=token
-prints "no_stale_write (always): holds, but expected: violated"
+prints "no_stale_write (safety): holds, but a violation was expected"
 [ ! -s "$work/err" ] || fail "an unexpected verdict is no error"
 sed 's/"expect".*/"stagings": []}/' "$lock" >"$work/silent.json"
 expect 1 run "$work/silent.json"
@@ -280,10 +282,10 @@ expect 1 run "$lock" --script "$work/empty.json"
 
 # A lesson is held against the run that it was written for, and against no other.
 expect 0 run lock-gc-pause --quiet
-prints "Lesson borne out by this run"
+prints "Lesson matches this run"
 sed 's/"disk.value"/"disk.valu"/' tests/released/lock-gc-pause.json >"$work/lesson.json"
 expect 0 run "$work/lesson.json" --quiet
-prints "Lesson not borne out by this run:"
+prints "Lesson does not match this run:"
 prints '    ✗ lesson[5].reveal.field: storage has no field "disk.valu" at 7.651036s; did you mean "disk.value"?'
 expect 0 run "$work/lesson.json" --json
 prints '"lesson_flaws": ['
@@ -314,7 +316,7 @@ prints '"reproduced": true'
 prints '"comparison": "Reproduced: all '
 # lock-gc-pause, of which the link says one step, one event and a hash of zeros.
 expect 1 run "#v1.76LZ28NhHlSRARoAN3LA-oBJEVhmgfO6IahRWARKqEqOjkq1AA" --quiet
-prints "Link   Differs at event #0: this run is not the one the link was made from."
+prints "Link   Differs at event #0: this run does not match the run recorded in the share link."
 expect 1 run "#v1.76LZ28NhHlSRARoAN3LA-oBJEVhmgfO6IahRWARKqEqOjkq1AA" --json
 prints '"reproduced": false'
 expect 0 link "$lock" --no-run
@@ -323,10 +325,10 @@ expect 0 link "$lock" --no-run
 payload=${link#*#v1.}
 refuses "the link is cut off: its end is missing; copy all of it" \
   unlink "#v1.${payload:0:$(((${#payload} - 4) / 4 * 4))}"
-refuses "the link is damaged: its checksum does not fit; ask for it again" unlink "${link/v1.??/v1.AA}"
+refuses "the link is damaged: its checksum does not match; ask for it again" unlink "${link/v1.??/v1.AA}"
 refuses "the link was made by a later version of Netsplit: it is version 2, and this program reads up to 1" \
   run "#v2.abc"
-refuses "this is no link of Netsplit; one begins with \"#v1.\"" unlink hello
+refuses "this is not a Netsplit share link; a share link begins with \"#v1.\"" unlink hello
 
 # One sentence for whatever is wrong.
 refuses "a command is missing; expected one of \"list\", \"show\", \"run\", \"compare\", \"check\", \"judge\", \"sweep\", \"merge\", \"shrink\", \"draw\", \"link\", \"unlink\", …, or --help"
@@ -334,7 +336,7 @@ refuses "there is no command \"lst\"; did you mean \"list\"?" lst
 refuses "the program has no option \"--verion\"; did you mean \"--version\"?" --verion
 refuses "\"netsplit run\" has no option \"--sead\"; did you mean \"--seed\"?" run "$lock" --sead 3
 refuses "\"netsplit show\" does not take \"x\"; \"netsplit show --help\" shows what it takes" show lock-gc-pause x
-refuses 'no scenario is about "xylophone"; "netsplit list" without words names them all' list xylophone
+refuses 'no scenario matches "xylophone"; "netsplit list" without arguments lists all scenarios' list xylophone
 expect 0 list split brain --ids
 [ "$(head -1 "$work/out")" = partition-split-brain ] || fail "a topic finds $(head -1 "$work/out") first"
 refuses "\"netsplit run\" needs a scenario (its id, a file or a link), or --all" run

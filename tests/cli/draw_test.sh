@@ -46,7 +46,7 @@ size=$(od -An -tu1 -j16 -N8 "$work/a.png" | tr -s ' ')
 cmp -s "$work/film-0003.svg" "$work/d.svg" || fail "the last frame is not the moment"
 grep -q 't = 1.000 s' "$work/film-0002.svg" || fail "the second frame is not half-way"
 [ -e "$work/film.svg" ] && fail "frames leave a picture that nobody asked for"
-refuses "--frames 1: expected a number from 2 to 9999, and a file's name after -o" draw lock-gc-pause --frames 1 -o a.svg
+refuses "--frames 1: expected a number from 2 to 9999, and a file name after -o" draw lock-gc-pause --frames 1 -o a.svg
 
 refuses '-o picture.gif: expected a name that ends in .svg or .png, or - for SVG' draw lock-gc-pause -o picture.gif
 refuses '--size 10x10: expected WIDTHxHEIGHT, from 200x150 to 4096x4096' draw lock-gc-pause --size 10x10 -o a.svg

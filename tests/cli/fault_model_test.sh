@@ -6,15 +6,16 @@ scripts=$(dirname "$0")/verdicts
 . "$(dirname "$0")/prelude.sh"
 
 expect 0 check "$scripts/crash-any-node.js" --crashes 2
-prints "intact (always): holds"
-prints "Model     crash (only worker)"
+lists_under intact "✓ holds"
+prints "Fault model  crash (only worker)"
 expect 1 check "$scripts/crash-any-node.js" --ignore-model
 expect 0 sweep "$scripts/crash-any-node.js" --count 1000
-prints "intact: violated in 0 inside the fault model, and in "
+grep -qE 'intact \(safety\): violated in 0 of [0-9]+ seeds inside the fault model, and in [1-9]' "$work/out" ||
+  fail "intact is violated only outside the fault model"
 expect 1 sweep "$scripts/crash-any-node.js" --count 1000 --ignore-model
 prints " --ignore-model --seeds "
 expect 3 sweep "$scripts/crash-any-node.js" --count 100 --faults clock_step
-prints "no seed is inside the fault model"
+prints "every seed exceeds the fault model"
 
 # A check explores the faults that the model names, within its bounds.
 two_down() {
@@ -32,7 +33,7 @@ expect 0 check "$work/two.js"
 prints "3 crashes"
 two_down '{ maxCount: 2, nodes: ["p1", "p3"] }'
 expect 1 check "$work/two.js" --symmetry
-prints "p1 and p3 are interchangeable"
+prints "interchangeable nodes: {p1, p3};"
 two_down '{ nodes: ["p4"] }'
 expect 2 check "$work/two.js"
 notes 'fault_model.crash.nodes[0]: there is no node "p4"'
@@ -43,7 +44,7 @@ prints "(not claimed)"
 expect 1 sweep anti-entropy --count 200 --property fresh_reads
 sed 's/expect: .*/claims: ["noFault"],/' "$scripts/holds-in-time.js" >"$work/unclaimed.js"
 expect 0 check "$work/unclaimed.js"
-prints "violated, but not claimed"
+prints "violated, but the scenario does not claim it"
 sed 's/expect: .*/claims: ["onse"],/' "$scripts/holds-in-time.js" >"$work/unclaimed.js"
 expect 2 run "$work/unclaimed.js"
 notes 'claims: there is no property "onse"; did you mean "once"?'
@@ -84,14 +85,14 @@ one_call 'claims: ["answered"], faultModel: { others: true }'
 expect 1 check "$work/call.js"
 one_call 'claims: ["answered"], faultModel: { cut: true }'
 expect 0 check "$work/call.js"
-prints "Left out  The fault model allows cut links"
+prints "Omitted      The fault model allows link cuts"
 one_call 'claims: ["answered"], faultModel: { loss: { maxCount: 1 } }'
 expect 1 sweep "$work/call.js" --count 300 --faults loss
 one_call 'claims: ["answered"], faultModel: {}' '{ at: "200ms", crash: "s" }, { at: "900ms", restart: "s" },'
 expect 1 sweep "$work/call.js" --count 300 --faults none --vary-script
 one_call 'claims: ["never"]'
 expect 3 sweep "$work/call.js" --count 20
-prints "no seed showed never"
+prints "no seed reached never"
 one_call 'claims: ["cheap"]'
 expect 1 run "$work/call.js"
 expect 1 check "$work/call.js"
@@ -108,7 +109,7 @@ prints "An outage or a delay makes a response late"
 sed 's/"down"/"paused"/' "$scripts/crash-any-node.js" >"$work/unbroken.js"
 expect 3 check "$work/unbroken.js" --ignore-model --states 1 --save "$work/kept"
 expect 0 check "$work/unbroken.js" --save "$work/kept" --resume
-notes "it is kept as $work/kept.old"
+notes "the file was renamed to $work/kept.old"
 
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

@@ -22,15 +22,15 @@ expect 1 "${long[@]}" --out "$work/whole"
 first=$!
 until_there "$work/two" '"block":3,' "$first"
 kill -STOP "$first"  # whatever else the machine does, it is not done before the second comes
-refuses "--out $work/two: another process is writing it; expected another file, or to be started when that one is done" \
+refuses "--out $work/two: another process is writing it; choose another file, or wait until that process has finished" \
   "${long[@]}" --out "$work/two"
 "$netsplit" "${long[@]}" --out "$work/two" --resume >"$work/out" 2>"$work/err" &
 second=$!
-until_there "$work/err" "this one waits" "$second"
+until_there "$work/err" "waiting for that process" "$second"
 kill -CONT "$first"
 wait "$second"
 [ $? = 1 ] || fail "the second goes on when the first is done"
-grep -q "this one waits, and then goes on with it" "$work/err" || fail "the second says that it waits"
+grep -q "waiting for that process before resuming" "$work/err" || fail "the second says that it waits"
 wait "$first"
 same "$work/whole" "$work/two" "two writers of one file leave it whole"
 
@@ -46,11 +46,11 @@ for signal in KILL TERM INT; do
   status=$?
   case $signal-$status in KILL-137 | TERM-143 | INT-130) ;; *) fail "$signal ended it with $status" ;; esac
   if [ "$signal" != KILL ]; then
-    grep -qF "netsplit: interrupted; --resume goes on with $work/killed" "$work/err" || fail "$signal is told"
+    grep -qF "netsplit: interrupted; repeat the command with --resume to continue $work/killed" "$work/err" || fail "$signal is told"
     [ "$(tail -c 1 "$work/killed" | od -An -tx1)" = " 0a" ] || fail "$signal left half a line"
   fi
   expect 1 "${long[@]}" --out "$work/killed" --resume
-  [ ! -s "$work/err" ] || fail "nobody is waited for after $signal"
+  [ -z "$(sweep_notes)" ] || fail "nobody is waited for after $signal"
   same "$work/whole" "$work/killed" "ended by $signal and resumed"
 done
 
@@ -68,7 +68,7 @@ cp "$work/out" "$work/answer"
 "$netsplit" "${check[@]}" --save "$work/kept" --save-every 50ms >/dev/null 2>&1 &
 first=$!
 until [ -s "$work/kept" ]; do kill -0 "$first" 2>/dev/null || break; done
-refuses "--save $work/kept: another process is writing it; expected another file, or to be started when that one is done" \
+refuses "--save $work/kept: another process is writing it; choose another file, or wait until that process has finished" \
   "${check[@]}" --save "$work/kept"
 kill -TERM "$first" 2>/dev/null
 wait "$first"
@@ -107,7 +107,7 @@ for words in "run lock-gc-pause --trace" "merge $work/whole --out" "draw lock-gc
   case $words in
     run*) ;;
     *)
-      grep -q "cannot be written: File too large; it is printed instead" "$work/err" || fail "netsplit $words: says so"
+      grep -q "cannot be written: File too large; printing to standard output instead" "$work/err" || fail "netsplit $words: says so"
       [ "$(wc -c <"$work/out")" -gt 10000 ] || fail "netsplit $words: the result is printed"
       ;;
   esac
@@ -140,7 +140,7 @@ for words in "run" "draw -o $work/a.svg" "compare --set period=2s" "link"; do
   command=$1
   shift
   expect 2 "$command" "$work/large.json" "$@" --memory 40MiB
-  [ "$(cat "$work/err")" = "netsplit: --memory 40MiB: there is more to keep than that; expected more memory, or a smaller run" ] ||
+  [ "$(cat "$work/err")" = "netsplit: --memory 40MiB: memory limit exceeded; raise the limit or try a smaller run" ] ||
     fail "netsplit $command --memory 40MiB"
 done
 refuses '--memory 3: expected a size such as 512MiB or 4GiB' run lock-gc-pause --memory 3

@@ -8,9 +8,9 @@ says() { [ "$(cat "$work/err")" = "netsplit: $1" ] || fail "expected to say: $1"
 # No verdict on half a run.
 early=$limits/finally-judged-too-early.json
 expect 3 run "$early" --steps 1050000 --quiet
-prints "converged (finally): undecided; expected: holds"
+prints "converged (liveness): undecided; expected to hold"
 prints "Why: The run was stopped at its limit of 1050000 steps, and what would have come is not known."
-prints "Limit  --steps 2100000 takes the run further than the 1050000 steps that it may have"
+prints "Limit  the limit is 1,050,000 steps; use --steps 2100000 to double it"
 sed 's/1000000/1000/' "$early" >"$work/early.json"
 expect 3 run "$work/early.json" --steps 5000 --json
 prints '"as_expected": false'
@@ -35,18 +35,18 @@ steps=$(sed -n 's/^  "steps": \([0-9]*\),*/\1/p' "$work/out")
 expect 0 draw "$crowd" --at 14s --what network -o "$work/end.svg"
 grep -q 't = 14.000 s' "$work/end.svg" || fail "the moment asked for is drawn"
 expect 2 draw "$crowd" --at 14s --steps 100000 -o "$work/none.svg"
-grep -q '^netsplit: the run was stopped at .*s, before the moment asked for: --steps 200000 takes' "$work/err" ||
+grep -q '^netsplit: the run was stopped at .*s, before the requested time: .*use --steps 200000 to double it' "$work/err" ||
   fail "draw says why it does not draw"
 [ ! -e "$work/none.svg" ] || fail "another moment than the one asked for is drawn"
 expect 0 draw "$crowd" --at 1s --steps 100000 --what network -o "$work/early.svg"
 
 # Who judges a run's history keeps to --memory in the run too.
 expect 2 judge "$early" --memory 20MiB
-says "--memory 20MiB: there is more to keep than that; expected more memory, or a smaller run"
+says "--memory 20MiB: memory limit exceeded; raise the limit or try a smaller run"
 
 # Many clients are judged to the end; tests/scenarios/looks_test.cpp counts what that costs.
 expect 0 run "$limits/remote-call-400-clients.json" --quiet
-prints "at_most_once (always)"
+prints "✓ Hold: at_most_once"
 
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

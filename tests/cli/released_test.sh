@@ -11,7 +11,7 @@ for bytes in 600 3000 6000; do
   head -c "$bytes" "$files/sweep.jsonl" >"$work/half"
   expect 1 "${sweep[@]}" --out "$work/half" --resume
   same "$files/sweep.jsonl" "$work/half" "half of a sweep, $bytes bytes, is gone on with"
-  [ ! -s "$work/err" ] || fail "there is nothing to say of it"
+  [ -z "$(sweep_notes)" ] || fail "there is nothing to say of it"
 done
 head -c 3000 "$files/sweep.jsonl" >"$work/half"
 expect 2 "${sweep[@]}" --property all_answered --out "$work/half" --resume
@@ -19,7 +19,7 @@ expect 2 sweep lock-fenced --seeds 1..300 --out "$work/half" --resume
 
 cp "$files/check.kept" "$work/kept"
 expect 3 check lock-gc-pause --repeats 1 --states 50 --save "$work/kept" --resume
-[ "$(cat "$work/err")" = "netsplit: --save $work/kept: this was written by another version of Netsplit, and cannot be gone on with; it is kept as $work/kept.old, and the check begins anew" ] ||
+[ "$(cat "$work/err")" = "netsplit: --save $work/kept: the checkpoint was written by another version of Netsplit and cannot be resumed; the file was renamed to $work/kept.old, and the check starts again" ] ||
   fail "the check begins anew, and says so"
 same "$files/check.kept" "$work/kept.old" "what the release has kept is still there"
 

@@ -9,10 +9,10 @@ sed 's/"no_stale_write": "violated"/"no_stale_write": "holds"/' \
   <("$netsplit" show lock-gc-pause --json) >"$work/mine/deep/paused <&> \"so\".json"
 
 expect 0 run lock-fenced lamport
-prints "2 scenarios, all as expected"
+prints "Result: all 2 scenarios ran as expected"
 
 expect 1 run "$work/mine" --junit "$work/verdicts.xml"
-prints "2 scenarios, 1 not as expected"
+prints "Result: 1 of 2 scenarios did not run as expected"
 prints "✗ $work/mine/deep/paused"
 python3 - "$work/verdicts.xml" "$work/mine" <<'END' || fail "the XML is what CI servers read"
 import sys, xml.etree.ElementTree as xml
@@ -21,7 +21,8 @@ assert (suites.get("tests"), suites.get("failures"), suites.get("errors")) == ("
 failed = [case for case in suites.iter("testcase") if case.find("failure") is not None]
 assert [case.get("name") for case in failed] == [sys.argv[2] + '/deep/paused <&> "so".json']
 failure = failed[0].find("failure")
-assert failure.get("message").startswith("no_stale_write: violated: "), failure.get("message")
+message = failure.get("message")
+assert message.startswith("no_stale_write (safety): violated, which was not expected: "), message
 assert "netsplit run " in failure.text and "#v1." in failure.text
 END
 

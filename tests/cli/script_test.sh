@@ -9,7 +9,7 @@ expect 0 new mine.js
 expect 1 run mine.js
 prints "Why: server has served one call twice."
 expect 2 new mine.js
-grep -q "is there already, and stays as it is" err || fail "a file that is there is not replaced"
+grep -q "already exists and was not changed" err || fail "a file that is there is not replaced"
 [ -s netsplit.d.ts ] || fail "editors find the types beside it"
 expect 0 new raft.js --from raft
 expect 0 run raft.js
@@ -29,14 +29,14 @@ export const scenario = { nodes: { a: Client }, script: [{ at: "1s", request: "g
 END
 expect 0 run timed.js
 expect 3 check timed.js
-prints "not checked: it reads the time"
+lists_under at_once "? not checked: the property reads the time"
 
 # The manual's own.
 awk '/^```/ { if (inside) exit; inside = $0 == "```js"; next } inside' "$manual" >lock.js
 expect 1 run lock.js
 prints "Why: alice and bob both think that they hold the lock."
 expect 0 run lock.js --set lease=1h
-prints "one_holder (always): holds"
+prints "✓ Hold: one_holder"
 expect 1 check lock.js
 expect 0 draw lock.js --at 600ms -o lock.svg
 grep -q "Granted\|Acquire" lock.svg || fail "the picture shows no message"
@@ -76,10 +76,10 @@ done
 # A folder's scripts are run where they have a scenario; no report takes a script's place.
 cp wrong.js own
 expect 1 run own
-prints "1 scenario, 1 not as expected"
+prints "Result: 1 of 1 scenario did not run as expected"
 ! grep -q "all hold" out || fail "a violated run is said to hold"
 expect 3 run own --steps 1
-prints "undecided: never_one, no_fault"
+prints "never_one, no_fault: undecided"
 expect 2 run --junit own/wrong.js own/typo.js
 cmp -s wrong.js own/wrong.js || fail "a script was overwritten"
 
@@ -96,8 +96,8 @@ export const stopwatches = { waits: (world, node) => node.nmae };
 END
 expect 0 run meters.js
 prints "good: 7"
-prints "bad fails: A has no nmae: did you mean name? (line 2, column 91)"
-prints "waits fails: A has no nmae: did you mean name? (line 3, column 59)"
+prints "bad: error: A has no nmae: did you mean name? (line 2, column 91)"
+prints "waits: error: A has no nmae: did you mean name? (line 3, column 59)"
 expect 0 run meters.js --json
 prints '"fault": "A has no nmae'
 
@@ -113,11 +113,11 @@ cat >payments.json <<'END'
  {"at": "2.1s", "request": "pay", "node": "west", "arguments": {"amount": 10}}]
 END
 expect 0 run payment-escrow-shares --script payments.json
-[ "$(grep -c 'is OK' out)" = 3 ] || fail "a covered payment is refused"
+[ "$(grep -c 'paying [0-9]* succeeds' out)" = 3 ] || fail "a covered payment is refused"
 
 # A scenario may follow the parameters.
 expect 1 run --set fencing=token lease=4s lock-gc-pause --quiet
-prints "no_stale_write (always): holds"
+prints "no_stale_write (safety): holds"
 expect 1 sweep --set=firstWait=2s own/typo.js --count 5 --faults none
 expect 1 sweep --property neverOne own/typo.js --count 5 --faults none
 

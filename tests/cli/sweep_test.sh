@@ -16,31 +16,31 @@ unfenced=(sweep lock-fenced --set fencing=off --count 3000)
 
 # What holds is status 0, what is violated is status 1, with a command and a link that show it.
 expect 0 sweep lock-fenced --count 1000
-prints "Judged  no_stale_write, all_answered"
-prints "1000 seeds, "
-prints "none fails"
+prints "Required  no_stale_write, all_answered"
+prints "Total     1,000 seeds, "
+prints "Result: no unexpected violation in 1,000 seeds"
 expect 1 "${unfenced[@]}"
 prints "no_stale_write is violated at "
 link=$(sed -n "s/^ *netsplit run '\(.*\)'/\1/p" "$work/out" | head -1)
 again=$(sed -n 's/^ *netsplit \(sweep .* --seeds .*\)/\1/p' "$work/out" | head -1)
 expect 0 run "$link" --quiet
-prints "no_stale_write (always): violated, as expected"
+prints "no_stale_write (safety): violated, as expected"
 prints "Link   Reproduced: all "
 # shellcheck disable=SC2086
 expect 1 $again
-prints "1 seed, "
+prints "Total     1 seed, "
 grep -qF "$link" "$work/out" || fail "the same seed has the same link"
 expect 1 "${unfenced[@]}" --json
 prints '"first_failing": ['
 prints '"trace_hash": "'
 expect 0 "${unfenced[@]}" --property all_answered
-prints "no_stale_write: violated in "
+prints "no_stale_write (safety): violated in "
 expect 0 sweep lock-fenced --set fencing=off --count 300 --faults duplicate,clock_step --property all_answered
-prints "Faults  clock_step, duplicate"
+prints "Faults    clock_step, duplicate"
 
 # The script's own faults, moved: the command says so, and finds the seed again.
 expect 1 sweep lock-fenced --set fencing=off --count 300 --faults none --vary-script
-prints "Faults  the script's own, varied"
+prints "Faults    variations of the scheduled faults"
 again=$(sed -n 's/^ *netsplit \(sweep .* --seeds .*\)/\1/p' "$work/out" | head -1)
 link=$(sed -n "s/^ *netsplit run '\(.*\)'/\1/p" "$work/out" | head -1)
 case $again in *" --vary-script "*) ;; *) fail "the command that finds a seed again leaves it out" ;; esac
@@ -64,12 +64,12 @@ for i in 3 1 2; do expect 1 "${unfenced[@]}" --shard $i/3 --out "$work/shard-$i"
 expect 1 merge "$work"/shard-{2,3,1} "$work/shard-2"
 same "$work/whole" "$work/out" "three shards merge into the whole"
 expect 1 merge "$work"/shard-{1,2,3} --out "$work/merged"
-prints "3000 seeds, "
+prints "Total     3,000 seeds, "
 same "$work/whole" "$work/merged" "merge --out writes the whole"
-refuses "no file has the seeds 101..200, 401..500, 701..800, 1001..1100, 1301..1400 and 5 more; expected all of 1..3000" \
+refuses "seeds 101..200, 401..500, 701..800, 1001..1100, 1301..1400 and 5 more are missing; the files together must cover 1..3000" \
   merge "$work/shard-1" "$work/shard-3"
 sed '$s/"steps":/"steps":1/' "$work/shard-2" >"$work/liar"
-refuses "$work/liar: says something else of the seeds 2801..2900 than $work/shard-2; expected the same: was one made by another version?" \
+refuses "$work/liar and $work/shard-2 have different results for seeds 2801..2900; they may come from different versions of Netsplit" \
   merge "$work"/shard-{1,2,3} "$work/liar"
 
 # As batch engines start it.
@@ -83,18 +83,18 @@ done
 JOB_COMPLETION_INDEX=1 JOB_COMPLETIONS=3 "$netsplit" "${unfenced[@]}" --shard 1/1 --out "$work/k" >/dev/null
 same "$work/whole" "$work/k" "--shard comes before the environment"
 JOB_COMPLETION_INDEX=1 refuses \
-  "JOB_COMPLETION_INDEX is set but JOB_COMPLETIONS is not; expected both, or --shard i/n" "${unfenced[@]}"
+  "JOB_COMPLETION_INDEX is set but JOB_COMPLETIONS is not; set both, or use --shard i/n" "${unfenced[@]}"
 JOB_COMPLETION_INDEX=3 JOB_COMPLETIONS=3 refuses \
   "JOB_COMPLETION_INDEX 3: expected a whole number from 0 to 2" "${unfenced[@]}"
 SLURM_ARRAY_TASK_ID=9 SLURM_ARRAY_TASK_MIN=1 SLURM_ARRAY_TASK_COUNT=3 refuses \
-  "SLURM_ARRAY_TASK_ID 9: is not in an array of 3 from 1 on; expected a list without gaps, or --shard i/n" \
+  "SLURM_ARRAY_TASK_ID 9 is outside the array of 3 tasks that starts at 1; use an array without gaps, or --shard i/n" \
   "${unfenced[@]}"
 
 # Cut off anywhere, and resumed: nothing is lost, nothing is done twice.
 for bytes in 0 10 5000 5001 70000; do
   head -c "$bytes" "$work/whole" >"$work/cut"
   expect 1 "${unfenced[@]}" --out "$work/cut" --resume
-  prints "3000 seeds, "
+  prints "Total     3,000 seeds, "
   same "$work/whole" "$work/cut" "resumed after $bytes bytes"
 done
 long=(sweep lock-fenced --set fencing=off --count 60000)
@@ -108,24 +108,24 @@ wait "$process" 2>/dev/null
 expect 1 "${long[@]}" --out "$work/killed" --resume
 expect 1 "${long[@]}" --out "$work/long"
 same "$work/long" "$work/killed" "killed and resumed"
-refuses "--out $work/whole: is there already; expected a new file, or --resume to go on with it" \
+refuses "--out $work/whole: the file already exists; choose a new file, or add --resume to continue it" \
   "${unfenced[@]}" --out "$work/whole"
-refuses "$work/shard-1: is of another sweep or shard; expected the same options" \
+refuses "$work/shard-1 belongs to a different sweep or shard; resume with the original options" \
   "${unfenced[@]}" --out "$work/shard-1" --resume
-refuses "$work/whole: is of this scenario with other parameters, or as another version of Netsplit has it; expected the same, or a new file" \
+refuses "$work/whole was written with different parameters or a different version of this scenario; use the same ones, or a new file" \
   sweep lock-fenced --count 3000 --out "$work/whole" --resume
-refuses "$work/whole: is of another sweep or shard; expected the same options" \
+refuses "$work/whole belongs to a different sweep or shard; resume with the original options" \
   "${unfenced[@]}" --vary-script --out "$work/whole" --resume
 expect 1 "${unfenced[@]}" --vary-script --out "$work/varied"
-refuses "$work/varied: is of another sweep or shard; expected the same options" \
+refuses "$work/varied belongs to a different sweep or shard; resume with the original options" \
   "${unfenced[@]}" --out "$work/varied" --resume
-refuses "$work/varied: is of another sweep than $work/whole: other faults" merge "$work/whole" "$work/varied"
+refuses "$work/varied and $work/whole belong to different sweeps: the faults differ" merge "$work/whole" "$work/varied"
 expect 1 merge "$work/varied"
 same "$work/varied" "$work/out" "a varied sweep's file is read as it was written"
 
 # What a sweep of a corrected protocol begins anew: the results of before are kept beside it.
 anew() {
-  [ "$(cat "$work/err")" = "netsplit: --out $1: the protocol behaves otherwise than when this was made; it is kept as $2, and the sweep begins anew" ] ||
+  [ "$(sweep_notes)" = "netsplit: --out $1: the protocol has changed since this file was written; the file was renamed to $2, and the sweep starts over" ] ||
     fail "the sweep begins anew, and says so: $1"
   cmp -s "$2" "$work/as-it-was" || fail "the results of before are still there: $2"
   same "$work/whole" "$1" "begun anew"
@@ -148,7 +148,7 @@ sed "$silent" "$work/whole" >"$work/silent"
 head -c 70000 "$work/silent" >"$work/cut"
 expect 1 "${unfenced[@]}" --out "$work/cut" --resume
 same "$work/silent" "$work/cut" "a file of before is gone on with"
-[ ! -s "$work/err" ] || fail "there is nothing to say of it"
+[ -z "$(sweep_notes)" ] || fail "there is nothing to say of it"
 head -c 70000 "$work/silent" | sed '/"block":0,/s/"steps":/"steps":1/' >"$work/cut"
 cp "$work/cut" "$work/as-it-was"
 expect 1 "${unfenced[@]}" --out "$work/cut" --resume
@@ -157,10 +157,10 @@ anew "$work/cut" "$work/cut.old"
 sed "$silent" "$work/shard-2" >"$work/silent-2"
 expect 1 merge "$work/shard-1" "$work/silent-2" "$work/shard-3"
 same "$work/silent" "$work/out" "with a file of before"
-[ "$(cat "$work/err")" = "netsplit: $work/silent-2: does not say how the protocol behaved when it was made; if it was corrected between these files, their results do not belong together" ] ||
+[ "$(cat "$work/err")" = "netsplit: $work/silent-2 does not record the protocol's version; if the protocol changed between these sweeps, the merged results are not valid" ] ||
   fail "a merge with a file of before says so"
 sed "$other_behaviour" "$work/shard-2" >"$work/other-2"
-refuses "$work/other-2: the protocol behaved otherwise when this was made than for $work/shard-1; expected files of one version: sweep the older again" \
+refuses "$work/other-2 and $work/shard-1 were written with different versions of the protocol; repeat the older sweep" \
   merge "$work/shard-1" "$work/other-2" "$work/shard-3"
 
 # Two shards through GNU parallel, as docs/searching.md shows it.
@@ -192,11 +192,12 @@ same "$work/whole" "$work/out" "a Slurm task that is submitted again keeps its s
 
 # Shrinking.
 expect 0 shrink "$link" --out "$work/small.json"
-prints "no_stale_write is still violated, after "
-prints "now"
+prints "Result: no_stale_write is still violated with "
+prints "Shrinking tried "
+prints " (was "
 small=$(sed -n 's/^Link   \(#v1\..*\)/\1/p' "$work/out")
 expect 0 run "$work/small.json" --quiet
-prints "no_stale_write (always): violated, as expected"
+prints "no_stale_write (safety): violated, as expected"
 hash=$(grep '^Trace  ' "$work/out")
 expect 0 run "$small" --quiet
 prints "$hash"
@@ -204,23 +205,23 @@ prints "Link   Reproduced: all "
 [ "$(grep -c '"at"' "$work/small.json")" -le 6 ] || fail "the smallest run has a few inputs"
 expect 0 shrink "$work/small.json" --json
 prints '"finished": true'
-refuses '"all_answered" is not violated in this run; expected one where it is' \
+refuses '"all_answered" is not violated in this run, so there is nothing to shrink' \
   shrink lock-gc-pause --property all_answered
-refuses "no property is violated in this run; expected one that is" shrink vector
+refuses "this run violates no property, so there is nothing to shrink" shrink vector
 
 # One sentence for whatever is wrong.
-refuses "--seeds 5: expected first..last, such as 1..100000, the first no larger" sweep lock-fenced --seeds 5
-refuses "--seeds 5..4: expected first..last, such as 1..100000, the first no larger" \
+refuses "--seeds 5: expected FIRST..LAST with FIRST <= LAST, such as 1..100000" sweep lock-fenced --seeds 5
+refuses "--seeds 5..4: expected FIRST..LAST with FIRST <= LAST, such as 1..100000" \
   sweep lock-fenced --seeds 5..4
 refuses "--count 0: expected a whole number from 1 to 18446744073709551615" sweep lock-fenced --count 0
-refuses "--seeds and --count: expected one of the two" sweep lock-fenced --seeds 1..2 --count 3
-refuses "--shard 0/2: expected i/n, from 1/n to n/n" sweep lock-fenced --shard 0/2
-refuses "--shard 2: expected i/n, from 1/n to n/n" sweep lock-fenced --shard 2
+refuses "--seeds and --count cannot be used together" sweep lock-fenced --seeds 1..2 --count 3
+refuses "--shard 0/2: expected i/n with i from 1 to n, such as 2/8" sweep lock-fenced --shard 0/2
+refuses "--shard 2: expected i/n with i from 1 to n, such as 2/8" sweep lock-fenced --shard 2
 refuses "--threads 0: expected a whole number from 1 to 256" sweep lock-fenced --threads 0
-refuses "--faults: there is no kind of fault \"crahs\"; did you mean \"crash\"?" sweep lock-fenced --faults crahs
+refuses "--faults: unknown fault kind \"crahs\"; did you mean \"crash\"?" sweep lock-fenced --faults crahs
 refuses "there is no property \"no_stale_writ\"; did you mean \"no_stale_write\"?" \
   sweep lock-fenced --property no_stale_writ
-refuses "--resume: expected the file to go on with, as --out FILE" sweep lock-fenced --resume
+refuses "--resume needs --out FILE, the sweep file to resume" sweep lock-fenced --resume
 refuses "--out $work/none/f: cannot be written: No such file or directory" sweep lock-fenced --out "$work/none/f"
 refuses "$work/none: cannot be read: No such file or directory" merge "$work/none"
 refuses "$work: this is a folder; expected a file" merge "$work"
@@ -231,7 +232,7 @@ done
 
 # A faulty system's sweep says how many seeds violate it, and shows three.
 expect 0 sweep lock-gc-pause --count 100
-prints "22 violate "
+prints "no_stale_write (safety): violated in 22 of 100 seeds"
 [ "$(grep -c '^Seed ' "$work/out")" = 3 ] || fail "three seeds to open"
 
 # What blocks for ever is not shrunk to a run that merely stops early.

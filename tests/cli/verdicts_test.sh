@@ -9,12 +9,12 @@ export netsplit
 # A check that a limit stops is undecided.
 for limit in --states=1 --depth=1; do
   expect 3 check "$scripts/race.js" "$limit"
-  prints "Result undecided: no unexpected violation in "
+  prints "Result: undecided: no violation in "
   expect 0 check "$scripts/race.js" "$limit" --allow-undecided --json
   prints '"verdict": "undecided"'
 done
 expect 3 check raft-election --time 100ms
-prints "(time limit)"
+prints "(time limit reached)"
 expect 1 check "$scripts/race.js" --allow-undecided
 "$netsplit" check raft-election --save "$work/saved" --save-every 10ms --time 1min >"$work/out" 2>"$work/err" &
 until [ -s "$work/saved" ] || ! kill -0 $! 2>/dev/null; do sleep 0.05; done
@@ -25,23 +25,24 @@ prints "(interrupted)"
 
 # Liveness holds only where every run ends within the bounds.
 expect 0 check "$scripts/call.js"
-prints "answered (finally): holds"
+lists_under answered "✓ holds"
 expect 0 check "$scripts/deadlock-heartbeat.js"
-prints "served (finally): not checked: liveness is undecided, because the bound on timers cut off some runs"
+lists_under served "? not checked: liveness is undecided, because the bound on timers cut off some runs"
 expect 0 check "$scripts/flicker.js"
-prints "settled (finally): not checked: liveness is undecided, because some runs may never end"
+lists_under settled "? not checked: liveness is undecided, because some runs may never end"
 expect 0 check "$scripts/flicker.js" --json
 prints '"standing": "open"'
 
 expect 1 check "$scripts/holds-in-time.js"
-prints "once (always): violated, not as expected; a run with the scenario's own times violates it too"
+prints "once (safety): violated unexpectedly, even with the scenario's own timing"
 expect 0 run "$scripts/holds-in-this-seed.js"
 expect 1 check "$scripts/holds-in-this-seed.js"
 expect 0 check "$scripts/fact-by.js"
-prints "never_b (always): not checked: it reads the time, a counter or who established a fact"
+lists_under never_b "? not checked: the property reads the time, a counter or the origin of a fact"
 expect 1 sweep "$scripts/fact-by.js" --count 100
 expect 0 check "$scripts/crash-while-busy.js" --crashes 1
-prints "published (finally): not checked: liveness is undecided, because a crash during work"
+lists_under published \
+  "? not checked: liveness is undecided, because the model checker does not model messages lost in a crash during work"
 expect 3 check "$scripts/many-choices.js"
 expect 1 check "$scripts/abort-at-start.js"
 prints "Why: Not exactly one token."
@@ -54,10 +55,10 @@ grep -qF 'failures="1"' "$work/v.xml" || fail "a violated eventually is a failur
 
 # A sweep of no seeds is undecided, and the command that replays a seed is not sharded.
 expect 3 sweep lock-fenced --count 100 --shard 2/2
-prints "0 seeds: undecided"
+prints "Result: undecided: no seeds were run"
 SLURM_ARRAY_TASK_ID=1 SLURM_ARRAY_TASK_COUNT=4 SLURM_ARRAY_TASK_MIN=0 \
   expect 1 sweep lock-fenced --set fencing=off --seeds 4..4
-prints "1 seed, "
+prints "Total     1 seed, "
 
 # The command in a JUnit report repeats the failure.
 expect 0 show lock-fenced --json
@@ -79,7 +80,7 @@ expect 0 sweep --property converged gossip --count 1
 # Every command reports a link whose run has changed.
 stale='#v1.76LZ28NhHlSRARoAN3LA-oBJEVhmgfO6IahRWARKqEqOjkq1AA'
 expect 1 run "$stale" --junit "$work/v.xml"
-prints "the link no longer reproduces"
+prints "the share link no longer reproduces its run"
 for command in show link unlink shrink "draw -o $work/a.svg" "compare --set fencing=on" "sweep --count 1" \
   "check --states 1 --allow-undecided" "run --seed 2" judge; do
   # shellcheck disable=SC2086  # a command with its options
@@ -100,12 +101,12 @@ cp "$work/my lock #1.json" "$work/suite/C.JSON"
 cp "$work/empty.json" "$work/suite/schedule.json"
 echo '{"compilerOptions": {}}' >"$work/suite/jsconfig.json"
 expect 1 run "$work/suite"
-prints "3 scenarios, 2 not as expected"
+prints "Result: 2 of 3 scenarios did not run as expected"
 notes "jsconfig.json: skipped"
 notes "schedule.json: skipped"
 ln -s "$work/gone.json" "$work/suite/dangling.json"
 expect 2 run "$work/suite"
-prints "1 cannot be run"
+prints "Result: 1 of 4 scenarios could not be run"
 
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

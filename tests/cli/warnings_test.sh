@@ -23,14 +23,14 @@ notes "line 3, column 39: the property finished returns false"
 expect 0 run "$scripts/message-field-hidden.js"
 notes 'hides the field "from" of Transfer'
 expect 1 run "$scripts/silent-alias.js" "$scripts/chatty.js" --strict --junit "$work/v.xml"
-prints "2 scenarios, 1 not as expected"
+prints "Result: 1 of 2 scenarios did not run as expected"
 grep -qF 'failures="1"' "$work/v.xml" || fail "--strict fails in JUnit too"
 
 expect 1 run "$scripts/silent-alias.js" --strict --json
 prints '"verdict": "not_as_expected"'
 prints '"warnings": ['
 expect 1 check "$scripts/silent-typos.js" --strict
-prints "Result failed by warnings"
+prints "Result: failed because of warnings"
 
 # STATUS HANDLER PROPERTIES: the status of a strict run with this body of Put.
 strictly() {
@@ -59,7 +59,7 @@ strictly 0 '' 'export const eventually = { calm(w) { if (w.first(Server).done) t
 # Correct scripts get none.
 expect 0 run --all --strict
 expect 0 check "$scripts/chatty.js" --strict
-prints "served (finally): holds"
+lists_under served "✓ holds"
 for twin in lease_lock two_phase_commit raft gossip; do
   expect 0 new "$work/$twin.js" --from "$twin"
   "$netsplit" sweep "$work/$twin.js" --count 10 >"$work/out" 2>"$work/err"
@@ -75,7 +75,7 @@ done
 
 # Output appears at its event, and changes nothing in the run.
 expect 0 run "$scripts/chatty.js" --strict
-grep -A1 "is asked to go" "$work/out" | grep -qF '> asking server {ids: Set {1}, byNode: Map {client => 3}}' ||
+grep -A1 'gets the request "go"' "$work/out" | grep -qF '> asking server {ids: Set {1}, byNode: Map {client => 3}}' ||
   fail "console.log prints below its event"
 hash=$(grep '^Trace' "$work/out")
 grep -v console.log "$scripts/chatty.js" >"$work/quiet.js"
@@ -91,7 +91,7 @@ expect 1 check "$work/mine.js" --out "$work/regressions/checked.json" --regressi
 expect 0 shrink "$work/mine.js" --out "$work/regressions/shrunk.json" --regression
 grep -qF '"file": "../mine.js"' "$work/regressions/checked.json" || fail "the file names the protocol"
 expect 1 run "$work/regressions"
-prints "2 scenarios, 2 not as expected"
+prints "Result: 2 of 2 scenarios did not run as expected"
 expect 0 link "$work/mine.js"
 expect 0 shrink "$(head -n 1 "$work/out")" --out "$work/regressions/linked.json" --regression --code "$work/mine.js"
 expect 1 run "$work/regressions/linked.json"

@@ -14,7 +14,7 @@ done
 gzip -dc "$work"/*/usr/share/man/man1/*.gz >"$work/out"
 prints '.SH NETSPLIT SWEEP'
 prints '\-\-junit'
-prints '.B \-\-screenshot out.png'
+prints '\fB\-\-screenshot FILE\fR'
 
 # A server needs no window system and no fonts.
 ldd "$work/netsplit/usr/bin/netsplit" >"$work/out"

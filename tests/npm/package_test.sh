@@ -14,7 +14,7 @@ mkdir "$work/a project"
 cd "$work/a project" || exit
 npm install --offline --no-audit --prefix . "$tarball" >"$work/out" 2>"$work/err" || fail "npm installs the tarball"
 npx --offline netsplit run lock-gc-pause >"$work/out" 2>"$work/err" || fail "npx runs it"
-prints "no_stale_write (always): violated, as expected"
+prints "no_stale_write (safety): violated, as expected"
 netsplit=$PWD/node_modules/.bin/netsplit
 
 # Every experiment has the trace hash of the native program. The output is far larger than a pipe's buffer.
