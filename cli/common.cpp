@@ -130,7 +130,7 @@ std::string link_mismatch(const ShareLink& link) {
   constexpr std::uint64_t replayed_steps_max = 2'000'000;
   const std::optional<Comparison> compared = replay_link(link, replayed_steps_max);
   if (!compared || compared->outcome != Reproduction::differs) return {};
-  return "the link no longer reproduces. " + compared->sentence;
+  return "the share link no longer reproduces its run. " + compared->sentence;
 }
 
 Result<Source> open_source(const std::string& what, const std::vector<std::string>& set) {

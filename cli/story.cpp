@@ -233,6 +233,7 @@ std::string passed_result(const OutcomeCounts& counts, std::size_t total) {
            property_count(total) + (counts.holding == 1 ? " holds" : " hold");
   }
   if (total == 1) return "the only property holds in this run";
+  if (total == 2) return "both properties hold in this run";
   return "all " + property_count(total) + " hold in this run";
 }
 

@@ -83,9 +83,9 @@ Comparison difference(const ShareLink& link, const Session& session, const Agree
               " steps, but the recorded run had " + std::to_string(link.hash_steps);
     }
   } else if (!agreed.next_differs && session.trace_hash() == *link.hash) {
-    text += link.unfinished ? "; it ends while the recorded run continues"
-                            : "; it continues after the recorded run ends";
-    text += ", after " + std::to_string(events) + " events";
+    text += "; after " + std::to_string(events) + " events, ";
+    text += link.unfinished ? "it ends but the recorded run continues"
+                            : "it continues but the recorded run ends";
   } else if (link.hash_events != 0 && link.hash_events != events) {
     text += "; by step " + std::to_string(session.steps()) + " it has " + std::to_string(events) +
             " events, but the recorded run had " + std::to_string(link.hash_events);

@@ -41,8 +41,8 @@ Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploratio
                         : plural(most.crashes, "at most {} crash", "at most {} crashes")};
   Phrase text = joined(faults, ", ");
   if (options.repeats == check::repeats_unbounded) return text;
-  text += plural(options.repeats, "; each timer fires at most {} time",
-                 "; each timer fires at most {} times");
+  text += plural(options.repeats, "; at most {} firing of each timer",
+                 "; at most {} firings of each timer");
   if (explored.held_back == 0) return text + phrase(" (no run needed more)");
   return text + plural(explored.held_back, " (this cut off a run in {} state)",
                        " (this cut off runs in {} states)");
@@ -72,7 +72,7 @@ Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& 
   const Phrase text =
       (sometimes ? phrase("unreachable") : phrase("violated")) + assumption_of(property);
   if (expected) return text + phrase(", as expected");
-  return is_as_expected(scenario, property) ? text : text + phrase(", not as expected");
+  return is_as_expected(scenario, property) ? text : text + phrase(", which was not expected");
 }
 
 const char* path_heading(const check::CheckedProperty& property) {
@@ -141,20 +141,24 @@ std::string check_result(const Scenario& scenario, const check::CheckReport& rep
       ++tolerated;
     }
   }
-  if (!unexpected.empty()) return "violated: " + listed(unexpected);
+  if (!unexpected.empty())
+    return listed(unexpected) + (unexpected.size() == 1 ? " is violated" : " are violated");
   const std::uint64_t count = report.exploration.distinct;
   const std::string states =
       " violation in " + with_commas(count) + (count == 1 ? " state" : " states");
-  const std::string found = tolerated == 0 ? "no" + states
-                                           : counted(tolerated, "property", "properties") +
-                                                 " violated, as expected; no other" + states;
+  const std::string expected =
+      tolerated == 0
+          ? ""
+          : "; " + counted(tolerated, "property", "properties") + " violated, as expected";
+  const std::string found = (tolerated == 0 ? "no" : "no unexpected") + states;
   if (verdict_on(scenario, report) == RunVerdict::undecided) {
     const std::string why =
-        stop == "complete" ? "a handler has too many choices, or a history is too large to check"
-                           : stop_phrase(stop).english();
-    return "undecided: " + found + " (" + why + ")";
+        stop == "complete"    ? "a handler has too many choices, or a history is too large to check"
+        : stop == "violation" ? "the search stopped early"
+                              : stop_phrase(stop).english();
+    return "undecided: " + found + " (" + why + ")" + expected;
   }
-  return found + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
+  return found + expected + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
 }
 
 Phrase check_verdict(const Scenario& scenario, const check::CheckedProperty& property,

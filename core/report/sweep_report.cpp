@@ -76,9 +76,11 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
   if (!undecided.empty()) return "undecided: " + undecided;
 
   const std::string scope =
-      is_violated_outside ? " in the " + counted(totals.runs - totals.outside, "seed", "seeds") +
-                                " inside the fault model"
-                          : " in " + counted(totals.runs, "seed", "seeds");
+      " in " + counted(totals.runs, "seed", "seeds") +
+      (is_violated_outside
+           ? ", except outside the fault model (" +
+                 counted(totals.runs - totals.outside, "seed is", "seeds are") + " inside it)"
+           : "");
   const std::vector<std::string> others = unjudged_violated(header, totals);
   if (others.empty()) return "no violation" + scope;
   const bool all_expected = std::all_of(others.begin(), others.end(), [&](const std::string& name) {
@@ -97,7 +99,10 @@ std::string swept_property_text(const SweepHeader& header, const SweepTotals& to
                                 std::size_t index, const JudgedProperty* described) {
   const std::string& name = header.properties[index];
   const bool is_reachability = is_among(header.sometimes, name);
-  std::string text = (is_reachability ? "? " : "✗ ") + name;
+  const bool only_outside =
+      is_among(header.judged, name) && failures_of(header, totals, index) == 0;
+  const bool is_untested = only_outside && (totals.outside == totals.runs || totals.undecided > 0);
+  std::string text = (is_reachability || is_untested ? "? " : only_outside ? "✓ " : "✗ ") + name;
   if (described != nullptr) text += " (" + kind_phrase(described->state.kind).english() + ")";
   text += ": " + property_total_text(header, totals, index).english();
   if (!is_reachability && !is_among(header.judged, name)) {
@@ -233,8 +238,8 @@ std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
     }
   }
   if (!holding.empty())
-    text +=
-        (totals.undecided == 0 ? "✓ Hold: " : "? No violation found: ") + listed(holding) + "\n";
+    text += (why_undecided(header, totals).empty() ? "✓ Hold: " : "? No violation found: ") +
+            listed(holding) + "\n";
   if (!reached.empty()) text += "✓ Reached: " + listed(reached) + "\n";
   return text;
 }

@@ -182,8 +182,8 @@ void WorldSession::finish(Ending ending) {
   ending_ = ending;
   check_properties(true);
   if (ending != Ending::too_many_steps) return;
-  const std::string why = "The run was stopped at its limit of " + std::to_string(steps()) +
-                          " steps, and what would have come is not known.";
+  const std::string why =
+      "The run reached its limit of " + std::to_string(steps()) + " steps before this was decided.";
   for (PropertyState& state : properties_) leave_open(state, why);
 }
 

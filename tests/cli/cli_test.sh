@@ -102,7 +102,7 @@ cmp -s "$work/out" "$work/one.json" || fail "three threads find something else t
 prints '"stop": "complete"'
 prints '"states": 40415'
 expect 1 check lock-fenced --repeats 1 --set fencing=off
-prints "no_stale_write (safety): violated, not as expected"
+prints "no_stale_write (safety): violated, which was not expected"
 prints "stopped at a violation"
 expect 1 check lock-fenced --repeats 1 --set fencing=off --out -
 cp "$work/out" "$work/found.json"

@@ -9,7 +9,7 @@ says() { [ "$(cat "$work/err")" = "netsplit: $1" ] || fail "expected to say: $1"
 early=$limits/finally-judged-too-early.json
 expect 3 run "$early" --steps 1050000 --quiet
 prints "converged (liveness): undecided; expected to hold"
-prints "Why: The run was stopped at its limit of 1050000 steps, and what would have come is not known."
+prints "Why: The run reached its limit of 1050000 steps before this was decided."
 prints "Limit  the limit is 1,050,000 steps; use --steps 2100000 to double it"
 sed 's/1000000/1000/' "$early" >"$work/early.json"
 expect 3 run "$work/early.json" --steps 5000 --json

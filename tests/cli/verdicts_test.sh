@@ -85,7 +85,7 @@ for command in show link unlink shrink "draw -o $work/a.svg" "compare --set fenc
   "check --states 1 --allow-undecided" "run --seed 2" judge; do
   # shellcheck disable=SC2086  # a command with its options
   "$netsplit" ${command%% *} "$stale" ${command#"${command%% *}"} >"$work/out" 2>"$work/err"
-  notes "the link no longer reproduces"
+  notes "the share link no longer reproduces"
 done
 expect 0 link lock-gc-pause
 expect 0 show "$(cat "$work/out")"

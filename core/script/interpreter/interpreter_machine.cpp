@@ -252,9 +252,10 @@ std::string Machine::improved(std::string message, std::size_t offset) const {
     return "there is no " + name + (meant.empty() ? "" : ": did you mean " + meant + "?");
   }
   if (text.ends_with("' is read-only"))
-    return name + " is constant or global and cannot change: keep state in a role's fields";
+    return name + " is read-only: keep state in a role's fields, and change it only in a handler";
   if (text == "object is not extensible")
-    return "global objects are read-only: keep state in a role's fields";
+    return "this object is read-only: keep state in a role's fields, and change it only in a "
+           "handler";
   if (text == "not a function") {
     const std::string written(source_.expression_before(offset));
     if (!written.empty() && written.size() <= 100) return written + " is not a function";
