@@ -38,7 +38,9 @@ Phrase printed_value(const Row& row) {
     for (const Row& element : row.children) elements.push_back(printed_value(element));
     return "[" + joined(elements, ", ") + "]";
   }
-  const bool is_word = row.hint == Hint::flag || row.hint == Hint::choice || is_unset(row);
+  if (is_unset(row)) return phrase("none");
+  if (row.hint == Hint::node && row.number < 0) return phrase("nobody");
+  const bool is_word = row.hint == Hint::flag || row.hint == Hint::choice;
   return is_word ? supplied(row.text) : Phrase(row.text);
 }
 
@@ -54,8 +56,8 @@ void add_changes(std::vector<Phrase>& changes, const Phrase& path, const Row* be
   const bool both = before != nullptr && after != nullptr;
   if (both && *before == *after) return;
   if (!both || before->hint != Hint::group || after->hint != Hint::group) {
-    const Phrase from = before == nullptr ? supplied("none") : printed_value(*before);
-    const Phrase to = after == nullptr ? supplied("none") : printed_value(*after);
+    const Phrase from = before == nullptr ? phrase("none") : printed_value(*before);
+    const Phrase to = after == nullptr ? phrase("none") : printed_value(*after);
     if (from != to) changes.push_back(path + (path.empty() ? "" : ": ") + from + " → " + to);
     return;
   }

@@ -191,8 +191,8 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   draw_locks(scene);
   draw_hidden_paths();
   draw_cut();
-  draw_stamped_cut(scene);
   draw_flights(scene);
+  draw_stamped_cut(scene);
   draw_dots(scene);
   draw_stamps(scene);
   draw_stretch_names();

@@ -37,6 +37,7 @@ void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
     draw::fill(surface_, {plot_.x, a.y, inner - plot_.x, b.y - a.y}, shade);
     if (a.x != b.x) draw::triangle(surface_, a, b, {inner, a.x < b.x ? b.y : a.y}, shade);
     draw::dashed(surface_, a, b, ink, px(2), px(7), px(4));
+    spans_.push_back({a, b, 0, false, no_event});  // message names keep clear of the cut
   }
   const std::string_view label = t().views.before_cut;
   const float width = draw::text_width(Type::caption_strong, label);

@@ -205,9 +205,10 @@ std::string by_patterns(Tables tables, Tables parts, std::string_view text) {
 
 // A protocol's own words: a name, a description, a witness or an operation.
 std::string supplied_in_german(const std::string& text) {
-  if (const auto* name = find_name(text)) return std::string(*name);
-  if (const auto* duration = find_name(text + "_us")) return std::string(*duration);
   const Translations& all = german_ones();
+  if (const auto* field = find_phrase(all.fields, text)) return std::string(*field);
+  if (const auto* name = find_name(text)) return std::string(*name);
+  if (const auto* duration = find_phrase(all.fields, text + "_us")) return std::string(*duration);
   std::string reason = by_patterns({&all.reasons}, {&all.reasons}, text);
   if (reason != with_decimal_sign(text)) return reason;
   return by_patterns({&all.operations}, {&all.operations}, text);
