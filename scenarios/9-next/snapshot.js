@@ -165,5 +165,5 @@ export const views = (world) => {
     const awaited = [...disk.recording].slice(0, 3).map(({ name }) => name).join(", ");
     return { node, cells: [`$${disk.inTransit}`, awaited || { text: "all arrived", status: "good" }] };
   });
-  return [table, { kind: "table", title: "Incoming channels", columns: ["", "recorded", "markers awaited"], rows: channels }];
+  return [table, { kind: "table", title: "Incoming channels", columns: ["", "recorded", "markers awaited"], rows: channels }, { stamps, cut: true }];
 };
