@@ -177,8 +177,9 @@ TEST_CASE("kept: what is damaged, cut off or of another check is refused, wherev
     return report.ok() ? std::string() : report.error();
   };
   CHECK(refusal(whole).empty());
-  CHECK(refusal("").find("memo: this is no check that was kept") == 0);
-  CHECK(refusal("{\"format\": 1}, and then something else").find("no check") != std::string::npos);
+  CHECK(refusal("").find("memo: not a checkpoint") == 0);
+  CHECK(refusal("{\"format\": 1}, and then something else").find("not a checkpoint") !=
+        std::string::npos);
   for (std::size_t at = 0; at < whole.size(); at += 997) {
     CAPTURE(at);
     std::string hurt = whole;
@@ -188,7 +189,8 @@ TEST_CASE("kept: what is damaged, cut off or of another check is refused, wherev
   }
   options.identity = 8;
   CHECK(refusal(whole) ==
-        "memo: this is of another check; expected the same scenario, parameters and bounds");
+        "memo: the checkpoint belongs to another check; expected the same scenario, parameters and "
+        "bounds");
 }
 
 }  // namespace netsplit::test::kept_test

@@ -76,7 +76,7 @@ TEST_CASE("doomed: a coordinator behind a cut that nobody heals is as good as do
   const check::CheckedProperty found = checked(setup, "locks_released");
   REQUIRE(found.way.has_value());
   CHECK(found.way->kind == check::WayKind::shortened);
-  CHECK(found.way->steps.back() == "coordinator is cut off from everyone");
+  CHECK(found.way->steps.back() == "the connection between coordinator and all other nodes is cut");
   Input heal;
   heal.action = Action::heal;
   heal.at_us = seconds(2);

@@ -63,10 +63,10 @@ TEST_CASE("network: a message takes the link's latency, one to oneself takes non
   CHECK(times_of(done, EventKind::deliver, id('a')) == std::vector<Time>{1'000});
 }
 
-TEST_CASE("network: a partition's sentence speaks of everyone else where there is somebody else") {
+TEST_CASE("network: a partition's sentence mentions other nodes only if there are any") {
   for (const auto& [nodes, sentence] :
-       {std::pair{3, std::string("the network splits: [a] | [b c]")},
-        std::pair{4, std::string("the network splits: [a] | [b c] | everyone else")}}) {
+       {std::pair{3, std::string("the network is partitioned: a | b, c")},
+        std::pair{4, std::string("the network is partitioned: a | b, c | all other nodes")}}) {
     Setup setup = peers(nodes);
     setup.script = {partition(5, {"a", "bc"})};
     const Run done = run(setup);

@@ -131,7 +131,7 @@ TEST_CASE("symmetry: nodes that a handler, the script or a link tells apart are 
   const auto refused = check::check_world(check::checked_protocol<ballot::Protocol>(), setup,
                                           options, check::run_in_order, {});
   REQUIRE_FALSE(refused.ok());
-  CHECK(refused.error().find("symmetry: what box does at \"vote\" is not the same with ") == 0);
+  CHECK(refused.error().find("symmetry: box handles \"vote\" differently when ") == 0);
   CHECK(refused.error().find("not interchangeable") != std::string::npos);
 
   // a points at b, b at a, c at itself: a and b can change places, c with nobody.
@@ -223,7 +223,7 @@ TEST_CASE("symmetry: too many ways to change places are refused, and renamings a
   CHECK(check::renamings_of({0, 0, 0, 0, 0, 0}, any).value().size() == 719);
   const auto many = check::renamings_of({0, 0, 0, 0, 0, 0, 0}, any);
   REQUIRE_FALSE(many.ok());
-  CHECK(many.error().find("more than 720 ways") != std::string::npos);
+  CHECK(many.error().find("more than 720 permutations") != std::string::npos);
 }
 
 }  // namespace netsplit::test::symmetry_test

@@ -496,7 +496,7 @@ TEST_CASE("timeline: a deleted branch is gone, and what left it leaves where it 
   CHECK(number(timeline.session(), 'a', "disk.kept") == 3);
   const Status last = timeline.delete_branch(3);
   REQUIRE_FALSE(last.ok());
-  CHECK(last.error() == "this is the only run there is; it stays.");
+  CHECK(last.error() == "the only run cannot be deleted.");
   CHECK(timeline.delete_branch(77).error() == "there is no branch 77.");
   // Numbers are not given again.
   timeline.seek_time(milliseconds(10));

@@ -404,7 +404,7 @@ TEST_CASE("check: a setup that is too large is refused in one sentence") {
       check::check_world(check::checked_protocol<test::relay::Protocol>(),
                          nodes_of<test::relay::Protocol>(14), {}, check::run_in_order, {});
   REQUIRE_FALSE(report.ok());
-  CHECK(report.error() == "nodes: 14 nodes; a check takes at most 13");
+  CHECK(report.error() == "nodes: 14 nodes; the model checker supports at most 13");
 }
 
 }  // namespace netsplit::test::world_model_test

@@ -114,7 +114,8 @@ TEST_CASE("lease_lock: the shortest way to a stale write without fencing has ele
   CHECK(stale.depth == 11);
   CHECK(stale.witness.why == "storage took a write by bob with token 1 after one with token 2.");
   REQUIRE(stale.way);
-  CHECK(stale.way->steps.back() == "storage receives Write (bob, 1, 0) from bob");
+  CHECK(stale.way->steps.back() ==
+        "storage receives Write(value=bob, token=1, version=0) from bob");
   check_replays(stale);
   // What was not decided when it stopped is open.
   CHECK(report.properties[2].standing == PropertyStatus::open);

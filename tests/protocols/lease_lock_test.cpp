@@ -111,25 +111,26 @@ using Outcomes = std::vector<Outcome>;
 TEST_CASE("lease_lock: what is done to a message is told with the message's type") {
   const Run done = run(with("lock-delayed-packet", {}));
   CHECK(story(done, {"delayed"}) ==
-        std::vector<std::string>{"Write (alice, 1, 0) from alice to storage is delayed"});
+        std::vector<std::string>{
+            "Write(value=alice, token=1, version=0) from alice to storage is delayed"});
 }
 
 TEST_CASE("lease_lock: the seven steps of lock-gc-pause, in their order") {
   const Run done = run(with("lock-gc-pause"));
   const std::vector<std::string> steps =
-      story(done, {"alice receives Granted", "alice is paused", "lock: timer lease over runs out",
+      story(done, {"alice receives Granted", "alice is paused", "lock: timer \"lease over\" fires",
                    "bob receives Granted", "storage receives Write", "bob receives Written",
-                   "alice goes on", "alice receives Written"});
+                   "alice resumes", "alice receives Written"});
   const std::vector<std::string> expected = {
-      "alice receives Granted (1, 5.000 s) from lock",  // 1. A takes the lock, token 1
-      "alice is paused",                                // 2. A stops
-      "lock: timer lease over runs out",                // 3. its lease runs out
-      "bob receives Granted (2, 5.000 s) from lock",    // 4. B takes the lock, token 2
-      "storage receives Write (bob, 2, 0) from bob",    // 5. B writes …
-      "bob receives Written (2) from storage",
-      "alice goes on",                                    // 6. A wakes …
-      "storage receives Write (alice, 1, 0) from alice",  // 7. … and overwrites B
-      "alice receives Written (1) from storage",
+      "alice receives Granted(token=1, lease=5.000 s) from lock",  // 1. A takes the lock, token 1
+      "alice is paused",                                           // 2. A stops
+      "lock: timer \"lease over\" fires",                          // 3. its lease runs out
+      "bob receives Granted(token=2, lease=5.000 s) from lock",    // 4. B takes the lock, token 2
+      "storage receives Write(value=bob, token=2, version=0) from bob",  // 5. B writes …
+      "bob receives Written(token=2) from storage",
+      "alice resumes",                                                       // 6. A wakes …
+      "storage receives Write(value=alice, token=1, version=0) from alice",  // 7. … overwrites B
+      "alice receives Written(token=1) from storage",
   };
   CHECK_MESSAGE(steps == expected, reproduce("lock-gc-pause", done.session->setup()));
   CHECK(held_value(*done.session) == "alice");
@@ -196,7 +197,7 @@ TEST_CASE("lease_lock: without faults clients take turns and everyone is told ok
     CHECK(standing(*done.session, name) == PropertyStatus::holds);
   }
   CHECK(held_value(*done.session) == "bob");
-  CHECK(story(done, {"lease over runs out"}).empty());  // both gave it back in time
+  CHECK(story(done, {"\"lease over\" fires"}).empty());  // both gave it back in time
 }
 
 TEST_CASE(
@@ -210,8 +211,8 @@ TEST_CASE(
     const Run done = run(setup);
     const std::vector<std::string> granted = story(done, {"receives Granted"});
     REQUIRE(granted.size() == 2);
-    CHECK(granted[0].starts_with("alice receives Granted (1"));
-    CHECK(granted[1].starts_with("bob receives Granted (2"));
+    CHECK(granted[0].starts_with("alice receives Granted(token=1"));
+    CHECK(granted[1].starts_with("bob receives Granted(token=2"));
     CHECK(times_of(done, EventKind::timer, NodeId{2})[0] >= milliseconds(6'100));
   }
 }
@@ -239,7 +240,7 @@ TEST_CASE("lease_lock: an answer to an earlier write does not answer a later one
   const Run done = run(setup);
   const auto history = done.session->history();
   REQUIRE(history.size() == 2);
-  CHECK(story(done, {"bob receives Written (1)"}).size() == 2);
+  CHECK(story(done, {"bob receives Written(token=1)"}).size() == 2);
   CHECK(history[0].outcome == Outcome::ok);
   CHECK(history[1].outcome == Outcome::unknown);
 }
@@ -279,14 +280,14 @@ TEST_CASE("lease_lock: an old leader is shut out before the new one has written"
       input.arguments = {{"work_us", "3s"}};
   }
   const Run done = run(setup);
-  CHECK(story(done, {"alice receives Rejected", "storage receives Write (bob"}).front() ==
-        "alice receives Rejected (1, 2) from storage");
+  CHECK(story(done, {"alice receives Rejected", "storage receives Write(value=bob"}).front() ==
+        "alice receives Rejected(token=1, highest=2) from storage");
   CHECK(held_value(*done.session) == "bob");
   // A token on each write lets Alice in there: nobody has shown a higher one yet.
   setup.parameters = {{"fencing", token}};
   const Run by_token = run(setup);
   CHECK(story(by_token, {"alice receives Written", "alice receives Rejected"}).front() ==
-        "alice receives Written (1) from storage");
+        "alice receives Written(token=1) from storage");
 }
 
 TEST_CASE("lease_lock: each remedy holds over 5 000 seeds, asked again and again") {
@@ -356,8 +357,8 @@ TEST_CASE("lease_lock: who crashed and asks again gets a new token, and its old 
                               {{"fencing", fencing}});
     const Run done = run(setup);
     CHECK(outcomes(*done.session) == Outcomes{Outcome::unknown, Outcome::ok});
-    CHECK(story(done, {"receives Granted"}).back().starts_with("alice receives Granted (2"));
-    CHECK(story(done, {"alice receives Rejected (1, 2)"}).size() == 1);
+    CHECK(story(done, {"receives Granted"}).back().starts_with("alice receives Granted(token=2"));
+    CHECK(story(done, {"alice receives Rejected(token=1, highest=2)"}).size() == 1);
   }
 }
 

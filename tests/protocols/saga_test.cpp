@@ -223,7 +223,7 @@ TEST_CASE("saga: the shortest way to undo twice has seven steps") {
   CHECK(undone.depth == 7);
   CHECK(undone.witness.why == "orders has undone saga 1 twice.");
   REQUIRE(undone.way);
-  CHECK(undone.way->steps.back() == "orders receives Compensate (1) from coordinator");
+  CHECK(undone.way->steps.back() == "orders receives Compensate(saga=1) from coordinator");
   check_way_replays(undone);
 }
 

@@ -208,7 +208,8 @@ TEST_CASE("two_phase_commit: the shortest way to break it when it tells first ha
   REQUIRE(atomicity.way);
   CHECK(std::count(atomicity.way->steps.begin(), atomicity.way->steps.end(),
                    "coordinator crashes") == 1);
-  CHECK(atomicity.way->steps.back() == "shop receives Answer (1, yes) from coordinator");
+  CHECK(atomicity.way->steps.back() ==
+        "shop receives Answer(transaction=1, committed=yes) from coordinator");
   check_way_replays(atomicity);
 }
 

@@ -23,7 +23,7 @@ TEST_CASE(
     for (const NodeGroup& group : scenario.setup.nodes) nodes += group.count;
     if (nodes > check::checked_nodes_max) {
       REQUIRE_FALSE(report.ok());
-      CHECK(report.error().find("a check takes at most") != std::string::npos);
+      CHECK(report.error().find("the model checker supports at most") != std::string::npos);
       continue;
     }
     REQUIRE_MESSAGE(report.ok(), report.error());

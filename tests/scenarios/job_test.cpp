@@ -187,7 +187,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   sound.kinds = 0;
   const JobNews nothing = heard.run(sound);
   REQUIRE(nothing.result.has_value());
-  CHECK(nothing.result->headline == "None of 650 seeds fails");
+  CHECK(nothing.result->headline == "No violation in 650 seeds");
   CHECK(nothing.result->standing == PropertyStatus::open);
 }
 
@@ -202,7 +202,7 @@ TEST_CASE("job: shrinking says what got smaller, and keeps the violation") {
   CHECK(scenario.value().setup.until_us < find_scenario("lock-gc-pause")->setup.until_us);
 
   const JobNews sound = heard.run(asked(JobKind::shrink, "lamport"));
-  CHECK(sound.error == "no property is violated in this run; expected one that is");
+  CHECK(sound.error == "this run violates no property, so there is nothing to shrink");
 }
 
 TEST_CASE("job: judging names the operation that does not fit, and its moment") {
@@ -210,7 +210,7 @@ TEST_CASE("job: judging names the operation that does not fit, and its moment") 
   const JobNews last = heard.run(asked(JobKind::judge, "lock-gc-pause"));
   REQUIRE_MESSAGE(last.result.has_value(), last.error);
   CHECK(!last.result->findings.empty());
-  CHECK(last.result->coverage[0].label == "Judged");
+  CHECK(last.result->coverage[0].label == "Checked");
   const JobNews none = heard.run(asked(JobKind::judge, "lamport"));
   CHECK(!none.error.empty());
 }

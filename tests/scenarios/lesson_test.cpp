@@ -84,29 +84,31 @@ TEST_CASE("lesson: whoever writes one is told what its run does not bear out") {
   const Occurrence refused{{}, {}, EventKind::deliver, "alice", {}, "Rejected"};
 
   // Steps that are not told.
-  CHECK(flaws_with([](Scenario& s) { s.lesson[5].at_us = seconds(99); }) ==
-        Flaws{"lesson[5].at: the run ends before this, at 10s; what follows is not told"});
+  CHECK(
+      flaws_with([](Scenario& s) { s.lesson[5].at_us = seconds(99); }) ==
+      Flaws{
+          "lesson[5].at: the run ends before this step, at 10s; the later steps are never shown"});
   CHECK(flaws_with([&](Scenario& s) {
           s.lesson[5].highlight = {{Kind::message, {}, {}, "Write"}};
           s.lesson[6].when = refused;
-        }) == Flaws{"lesson[6].when: this does not happen in the run from 7.85s on"});
-  CHECK(
-      flaws_with([&](Scenario& s) {
-        s.lesson[6].at_us = seconds(9);
-        s.lesson[6].when = written;
-      }) ==
-      Flaws{
-          "lesson[6].when: this does not happen in the run from 9s on, only before, at 7.817397s"});
+        }) == Flaws{"lesson[6].when: this event does not occur in the run from 7.85s on"});
+  CHECK(flaws_with([&](Scenario& s) {
+          s.lesson[6].at_us = seconds(9);
+          s.lesson[6].when = written;
+        }) == Flaws{"lesson[6].when: this event does not occur in the run from 9s on, only "
+                    "earlier, at 7.817397s"});
   CHECK(flaws_with([](Scenario& s) {
           s.lesson[6].when = Occurrence{"all_answered", PropertyStatus::violated, {}, {}, {}, {}};
         }) ==
-        Flaws{"lesson[6].when: all_answered does not come to be so in the run from 7.85s on"});
-  CHECK(flaws_with([](Scenario& s) { s.lesson[1].at_us = s.lesson[0].at_us; }) ==
-        Flaws{"lesson[0]: nobody sees this: the next step begins at the same moment"});
+        Flaws{"lesson[6].when: all_answered does not reach this status in the run from 7.85s on"});
+  CHECK(
+      flaws_with([](Scenario& s) { s.lesson[1].at_us = s.lesson[0].at_us; }) ==
+      Flaws{"lesson[0]: this step is never shown, because the next step begins at the same time"});
 
   CHECK(flaws_with([](Scenario& s) {
           s.lesson[1].when = Occurrence{"no_stale_write", PropertyStatus::holds, {}, {}, {}, {}};
-        }) == Flaws{"lesson[6]: when this begins, what an earlier step names is no longer so"});
+        }) ==
+        Flaws{"lesson[6]: an earlier step's condition no longer holds when this step begins"});
 
   // What they point at.
   CHECK(pointing_at({Kind::link, "alice", "storage", {}}).empty());
@@ -116,13 +118,14 @@ TEST_CASE("lesson: whoever writes one is told what its run does not bear out") {
         Flaws{"lesson[1].highlight[0].field: alice has no field \"tokn\" at 1s; did you mean "
               "\"token\"?"});
   CHECK(pointing_at({Kind::message, {}, {}, "Acquire"}).empty());
-  CHECK(pointing_at({Kind::message, {}, {}, "Write"}) ==
-        Flaws{"lesson[1].highlight[0].message: no \"Write\" is on its way while this is told"});
+  CHECK(
+      pointing_at({Kind::message, {}, {}, "Write"}) ==
+      Flaws{"lesson[1].highlight[0].message: no \"Write\" is in flight while this step is shown"});
 
   // Questions.
   CHECK(flaws_with([](Scenario& s) {
           s.lesson[5].answers = {"carol", "dave"};
-        }) == Flaws{"lesson[5].answers: the run answers \"alice\", which is none of them"});
+        }) == Flaws{"lesson[5].answers: the run answers \"alice\", which is not in this list"});
   CHECK(flaws_with([](Scenario& s) { s.lesson[5].reveal.name = "disk.valu"; }) ==
         Flaws{"lesson[5].reveal.field: storage has no field \"disk.valu\" at 7.651036s; did you "
               "mean \"disk.value\"?"});
@@ -131,31 +134,30 @@ TEST_CASE("lesson: whoever writes one is told what its run does not bear out") {
           s.lesson[5].reveal.node = "alice";
           s.lesson[5].reveal.number = 2;
         }) == Flaws{"lesson[5].reveal: the run has no answer at 7.8s"});
-  CHECK(
-      flaws_with([](Scenario& s) {
-        s.lesson[5].reveal.at_us = seconds(7);
-        s.lesson[5].answers = {"bob", "alice"};
-      }) ==
-      Flaws{"lesson[5].reveal.at: the answer stands there before the question is asked, at 7.5s"});
+  CHECK(flaws_with([](Scenario& s) {
+          s.lesson[5].reveal.at_us = seconds(7);
+          s.lesson[5].answers = {"bob", "alice"};
+        }) ==
+        Flaws{"lesson[5].reveal.at: the answer is revealed before the question is asked, at 7.5s"});
   CHECK(flaws_with([](Scenario& s) { s.lesson[5].reveal = {}; }) ==
-        Flaws{"lesson[5].question: the \"reveal\" to it is missing: where in the run its answer "
-              "stands"});
+        Flaws{"lesson[5].question: this question has no \"reveal\", which says where the run shows "
+              "the answer"});
   CHECK(flaws_with([](Scenario& s) { s.lesson[5].answers.clear(); }) ==
-        Flaws{"lesson[5].question: the \"answers\" to it are missing"});
+        Flaws{"lesson[5].question: this question has no \"answers\""});
   CHECK(flaws_with([](Scenario& s) { s.lesson[5].question.clear(); }) ==
-        Flaws{"lesson[5].answers: the \"question\" to them is missing"});
+        Flaws{"lesson[5].answers: these answers have no \"question\""});
 
   // Tasks and stagings.
   const Input resume = on_nodes(Action::resume, 0, {NodeId{0}});
   CHECK(waiting_for({resume, {}, 0}) ==
-        Flaws{"lesson[6].wait: alice: resume had nothing to act on"});
+        Flaws{"lesson[6].wait: alice: the action \"resume\" has no effect"});
   CHECK(waiting_for({std::nullopt, "fencing", 0}) ==
-        Flaws{"lesson[6].wait: this is so already, before the reader does anything"});
+        Flaws{"lesson[6].wait: the task is already complete before the reader does anything"});
   CHECK(staging({"Now", seconds(2), std::nullopt, {resume}}).empty());
   CHECK(staging({"Now", 0, std::nullopt, {resume}}) ==
-        Flaws{"stagings[0].then[0]: alice: resume had nothing to act on"});
+        Flaws{"stagings[0].then[0]: alice: the action \"resume\" has no effect"});
   CHECK(staging({"Now", 0, refused, {}}) ==
-        Flaws{"stagings[0].when: this does not happen in the run"});
+        Flaws{"stagings[0].when: this event does not occur in the run"});
 }
 
 TEST_CASE("lesson: an answer changes with what the run does") {

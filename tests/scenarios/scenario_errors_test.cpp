@@ -144,15 +144,15 @@ TEST_CASE("scenario: numbers and times outside their bounds are refused") {
       {with(R"("expect": {"x": "maybe"})"),
        "expect.x: expected \"holds\", \"holds in time\", \"violated\" or \"any\", found "
        "\"maybe\""},
-      {with(R"("id": "A b")"), "id: an id holds lower-case letters, digits and hyphens only"},
+      {with(R"("id": "A b")"), "id: an id may contain only lower-case letters, digits and hyphens"},
       {with(R"("links": [{"from": "alice", "to": "alice"}])"),
-       "links[0]: a link joins two different nodes"},
+       "links[0]: a link needs two different nodes"},
       {with(R"("links": [{"between": ["alice", "lock"], "from": "alice"}])"),
        "links[0]: expected either \"between\", or \"from\" and \"to\""},
       {with(R"("lesson": [{"title": "t"}])"), "lesson[0]: the key \"text\" is missing"},
       {with(R"("lesson": [{"title": "t", "text": "t", "question": "q", "answers": ["a"],
                            "reveal": {"property": "p", "at": "1s"}}])"),
-       "lesson[0].reveal: a property decides between two answers, when it holds and when it is "
+       "lesson[0].reveal: expected two answers, for when the property holds and when it is "
        "violated; found 1"},
       {with(R"("lesson": [{"title": "t", "text": "t", "question": "q", "answers": ["a", "b"],
                            "reveal": {"property": "p", "node": "alice", "at": "1s"}}])"),
@@ -183,7 +183,8 @@ TEST_CASE("scenario: nodes that cannot be told apart, or are too many, are refus
                 {"name": "b", "role": "client", "count": 600000}])"),
        "nodes: expected at most 1000000 nodes in all"},
       {with_nodes(R"([{"name": "a..b", "role": "client"}])"),
-       "nodes[0].name: a node's name is not empty and holds no \"..\" or outer spaces"},
+       "nodes[0].name: a node name must not be empty, contain \"..\", or begin or end with a "
+       "space"},
       {with_nodes(R"([{"name": "a", "role": "client", "clock": {"ntp_interval": "1ms"}}])"),
        "nodes[0].clock.ntp_interval: expected a duration from \"10ms\" to \"24h\", found \"1ms\""},
   });
@@ -235,7 +236,7 @@ TEST_CASE("script: each bad line gets a sentence with its path") {
        "script[0].request: there is no request \"lock_and_wrote\"; did you mean "
        "\"lock_and_write\"?"},
       {with_line(R"({"at": "1s", "request": "lock_and_write", "node": "lock"})"),
-       "script[0]: \"lock\" is a lock service, which does not understand the request "
+       "script[0]: \"lock\" is a lock service, which does not handle the request "
        "\"lock_and_write\""},
       {with_line(
            R"({"at": "1s", "request": "lock_and_write", "node": "alice",
@@ -254,7 +255,7 @@ TEST_CASE("script: a short file cannot unfold into more nodes than memory holds"
     text += std::string(i == 0 ? "" : ",") + R"({"at": "1s", "cut_random": "all", "ppm": 1})";
   for (int i = 0; i < 5; ++i) text += R"(,{"at": "1s", "pause": "n"})";
   CHECK(error_of(text + "]}") ==
-        "f.json: script[14].pause: the script names too many nodes in all");
+        "f.json: script[14].pause: the schedule refers to too many nodes in total");
 }
 
 TEST_CASE("script: a script alone is refused with its own path") {
@@ -289,7 +290,8 @@ TEST_CASE("scenario: what a lesson cannot mean is refused") {
       {with_step(R"("when": {"event": "deliver", "node": "lok"})"),
        "lesson[0].when.node: there is no node \"lok\"; did you mean \"lock\"?"},
       {with_step(R"("when": {"property": "p", "node": "lock"})"),
-       "lesson[0].when: a property has no node, peer or label"},
+       "lesson[0].when: \"node\", \"peer\" and \"label\" apply only to an event, not to a "
+       "property"},
       {with_step(R"("when": {"property": "p", "standing": "open"})"),
        "lesson[0].when.standing: there is no standing \"open\"; expected one of \"holds\", "
        "\"violated\""},

@@ -67,8 +67,8 @@ TEST_CASE("reproduction: every scenario of the library is reproduced from its ow
     const test::Run run = finished(scenario.setup);
     const Comparison found = compared(link_to(run), scenario.setup);
     CHECK(found.outcome == Reproduction::reproduced);
-    CHECK(found.sentence == "Reproduced: all " + std::to_string(run.trace.size()) +
-                                " events came out as in the link.");
+    CHECK(found.sentence ==
+          "Reproduced: all " + std::to_string(run.trace.size()) + " events match the share link.");
   }
 }
 
@@ -96,7 +96,7 @@ TEST_CASE("reproduction: the sentence names one event, or two it lies between") 
   REQUIRE(link.marks.size() > 6);
   link.marks[5] = static_cast<char>(link.marks[5] ^ 128);
   CHECK(compared(link, setup).sentence ==
-        "Differs at event #5: this run is not the one the link was made from.");
+        "Differs at event #5: this run does not match the run recorded in the share link.");
 
   const Setup longer = library_setup("vector");
   ShareLink thinned = link_to(finished(longer));
@@ -104,12 +104,13 @@ TEST_CASE("reproduction: the sentence names one event, or two it lies between") 
   REQUIRE(stride > 1);
   thinned.marks[2] = static_cast<char>(thinned.marks[2] ^ 128);
   CHECK(compared(thinned, longer).sentence ==
-        "Differs by event #" + std::to_string(3 * stride - 1) + " at the latest, after event #" +
-            std::to_string(2 * stride - 1) + ": this run is not the one the link was made from.");
+        "Differs at or before event #" + std::to_string(3 * stride - 1) + ", after event #" +
+            std::to_string(2 * stride - 1) +
+            ": this run does not match the run recorded in the share link.");
   thinned.marks[0] = static_cast<char>(thinned.marks[0] ^ 128);
   CHECK(compared(thinned, longer).sentence ==
-        "Differs by event #" + std::to_string(stride - 1) +
-            " at the latest: this run is not the one the link was made from.");
+        "Differs at or before event #" + std::to_string(stride - 1) +
+            ": this run does not match the run recorded in the share link.");
 }
 
 TEST_CASE("reproduction: all marks agree and the hash does not: it differs after the last mark") {
@@ -174,10 +175,10 @@ TEST_CASE("reproduction: a run that ends early says how long it and the link's w
   REQUIRE(run.trace.size() < link.hash_events);
   const Comparison found = compared(link, early);
   CHECK(found.not_after == run.trace.size());
-  CHECK(
-      found.sentence.ends_with(": this run is not the one the link was made from; it ends after " +
-                               std::to_string(run.session->steps()) + " steps, the link's had " +
-                               std::to_string(link.hash_steps) + "."));
+  CHECK(found.sentence.ends_with(
+      ": this run does not match the run recorded in the share link; it ends after " +
+      std::to_string(run.session->steps()) + " steps, but the recorded run had " +
+      std::to_string(link.hash_steps) + "."));
 }
 
 TEST_CASE("reproduction: another number of events after as many steps is told") {
@@ -190,9 +191,9 @@ TEST_CASE("reproduction: another number of events after as many steps is told") 
   REQUIRE(static_cast<std::int64_t>(link.marks.size()) == PrefixHashes::count_of(link.hash_events));
   CHECK(compared(link, setup).sentence ==
         "Differs at event #" + std::to_string(events) +
-            ": this run is not the one the link was made from; by step " +
-            std::to_string(link.hash_steps) + " it has made " + std::to_string(events) +
-            " events, the link's " + std::to_string(events + 1) + ".");
+            ": this run does not match the run recorded in the share link; by step " +
+            std::to_string(link.hash_steps) + " it has " + std::to_string(events) +
+            " events, but the recorded run had " + std::to_string(events + 1) + ".");
 }
 
 TEST_CASE("reproduction: one of the two goes on where the other ends: it differs there") {
@@ -204,10 +205,10 @@ TEST_CASE("reproduction: one of the two goes on where the other ends: it differs
   const Comparison longer = compared(link, setup);
   const std::string events = std::to_string(link.hash_events);
   CHECK(longer.outcome == Reproduction::differs);
-  CHECK(longer.sentence == "Differs at event #" + events +
-                               ": this run is not the one the link was made from; it goes on where "
-                               "the link's ends, after " +
-                               events + " events.");
+  CHECK(longer.sentence ==
+        "Differs at event #" + events +
+            ": this run does not match the run recorded in the share link; after " + events +
+            " events, it continues but the recorded run ends.");
 
   // Made while the run was going on, it is reproduced as far as it tells.
   const std::unique_ptr<Session> session = make_session(setup).value();
@@ -216,12 +217,11 @@ TEST_CASE("reproduction: one of the two goes on where the other ends: it differs
   add_run_hash(unfinished, *session);
   CHECK(unfinished.unfinished);
   CHECK(compared(unfinished, setup).sentence ==
-        "Reproduced: all " + events + " events came out as in the link.");
+        "Reproduced: all " + events + " events match the share link.");
   CHECK(compared(unfinished, early).sentence ==
         "Differs at event #" + events +
-            ": this run is not the one the link was made from; it ends where the link's goes on, "
-            "after " +
-            events + " events.");
+            ": this run does not match the run recorded in the share link; after " + events +
+            " events, it ends but the recorded run continues.");
 }
 
 TEST_CASE("reproduction: a comparison that stops early says how far it came") {
@@ -234,11 +234,12 @@ TEST_CASE("reproduction: a comparison that stops early says how far it came") {
   const Comparison found = compare_with_link(link, *session);
   CHECK(found.outcome == Reproduction::so_far);
   CHECK(found.sentence == "The run is long: its first " + std::to_string(covered) +
-                              " events came out as in the link, the rest is not compared.");
+                              " events match the share link, and the rest is not compared.");
   link.marks[1] = static_cast<char>(link.marks[1] ^ 1);
   CHECK(compare_with_link(link, *session).sentence ==
-        "Differs by event #" + std::to_string(2 * stride - 1) + " at the latest, after event #" +
-            std::to_string(stride - 1) + ": this run is not the one the link was made from.");
+        "Differs at or before event #" + std::to_string(2 * stride - 1) + ", after event #" +
+            std::to_string(stride - 1) +
+            ": this run does not match the run recorded in the share link.");
 }
 
 TEST_CASE("reproduction: a link without marks is compared by its hash") {
@@ -251,7 +252,7 @@ TEST_CASE("reproduction: a link without marks is compared by its hash") {
   const Comparison found = compared(link, setup);
   CHECK(found.outcome == Reproduction::differs);
   CHECK(found.not_after == no_event);
-  CHECK(found.sentence == "Differs: this run is not the one the link was made from.");
+  CHECK(found.sentence == "Differs: this run does not match the run recorded in the share link.");
 }
 
 }  // namespace netsplit::test::reproduction_test

@@ -165,7 +165,7 @@ TEST_CASE("link: further characters of its own alphabet after a link are refused
   }
   const std::string packed = test::deflated("{}");
   CHECK(error_of(test::link_around(packed + "x")) ==
-        "the link is damaged: something follows its end; ask for it again");
+        "the link is damaged: it has extra data at the end; ask for it again");
 }
 
 TEST_CASE("link: a second spelling of the same bytes is refused") {
@@ -174,8 +174,7 @@ TEST_CASE("link: a second spelling of the same bytes is refused") {
   while ((packed.size() + 4) % 3 != 1) packed += 'x';
   std::string text = test::link_around(packed);
   text.back() = text.back() == 'A' ? 'B' : static_cast<char>(text.back() + 1);
-  CHECK(error_of(text) ==
-        "the link is damaged: its last character is not as it was made; ask for it again");
+  CHECK(error_of(text) == "the link is damaged: its last character is invalid; ask for it again");
 }
 
 TEST_CASE("link: a later version says so, and no link at all says so") {
@@ -186,7 +185,7 @@ TEST_CASE("link: a later version says so, and no link at all says so") {
   for (const char* none : {"", "#", "#v", "v.", "#v0.abc", "#v01.abc", "#v1", "hello", "#vx.abc",
                            "https://example.org/", "#v99999999999999999999.x"}) {
     CAPTURE(none);
-    CHECK(error_of(none) == "this is no link of Netsplit; one begins with \"#v1.\"");
+    CHECK(error_of(none) == "this is not a Netsplit share link; a share link begins with \"#v1.\"");
   }
 }
 
@@ -217,7 +216,7 @@ TEST_CASE("link: contents that do not fit are refused with their path") {
   CHECK(carrying(R"({"scenario":{},"id":"x"})") ==
         "link: expected either a scenario or the id of one");
   CHECK(carrying(R"({"scenario":{},"changes":{}})") ==
-        "link: changes without the id of what is changed");
+        "link: \"changes\" requires the id of the scenario to change");
   CHECK(carrying(R"({"scenario":{"protocol":"lease_lock"}})") ==
         "link: the key \"nodes\" is missing");
   CHECK(carrying(R"({"scenaro":{}})") ==
@@ -225,7 +224,7 @@ TEST_CASE("link: contents that do not fit are refused with their path") {
   constexpr const char* sound =
       R"({"scenario":{"protocol":"lease_lock","nodes":[{"name":"a","role":"client"}]},)";
   CHECK(carrying((std::string(sound) + R"("hash":"xyz"})").c_str()) ==
-        "link: hash: expected sixteen digits from 0 to f");
+        "link: hash: expected 16 hexadecimal digits");
   CHECK(carrying((std::string(sound) + R"("step":-1})").c_str()) ==
         "link: step: expected a whole number from 0 to 9223372036854775807, found -1");
 }

@@ -182,13 +182,13 @@ TEST_CASE("shrink: says when there is nothing to shrink, and when it gave up") {
     return made ? std::string() : made.error();
   };
   CHECK(error_of(fenced, "no_stale_write") ==
-        "\"no_stale_write\" is not violated in this run; expected one where it is");
+        "\"no_stale_write\" is not violated in this run, so there is nothing to shrink");
   CHECK(error_of(fenced, "stale") ==
         "there is no property \"stale\"; expected one of \"no_stale_write\", \"one_believer\", "
         "\"all_answered\", \"no_lost_update\", \"answers_true\"");
   CHECK(error_of(find_scenario("lamport")->setup, "concurrent_seen") ==
-        "\"concurrent_seen\" is a property that must be seen at some time; expected one that a "
-        "single run can violate");
+        "\"concurrent_seen\" is a reachability property, which a single run cannot violate; choose "
+        "a safety, liveness or budget property");
 
   const Setup long_one = padded(find_scenario("lock-gc-pause")->setup);
   const auto stopped = check::shrink(long_one, "no_stale_write", make_session, {10});

@@ -97,7 +97,7 @@ TEST_CASE("sweep file: that the script was varied stands in its header, and nowh
   CHECK(header_text(usual).find("vary") == std::string::npos);
   CHECK(parsed(header_text(header), "f").header == header);
   CHECK(merge_error({parsed(fixture().file({}), "one"), parsed(header_text(header), "two")}) ==
-        "two: is of another sweep than one: other faults");
+        "two and one belong to different sweeps: the faults differ");
 }
 
 TEST_CASE("sweep file: shards merge into the whole, in any order, also when given twice") {
@@ -131,34 +131,37 @@ TEST_CASE("sweep file: wherever it is cut off, whole blocks are left") {
     REQUIRE(again == whole);
   }
   CHECK(error_of(whole.substr(0, header_bytes - 2)) ==
-        "f: there is no header; expected the file of a sweep");
+        "f: this is not a sweep file: it has no header");
 }
 
 TEST_CASE("sweep file: gaps, conflicts and other sweeps are named") {
   const SweepFile one = parsed(fixture().file({1, 2}), "one");
   const SweepFile two = parsed(fixture().file({2, 2}), "two");
   CHECK(merge_error({one}) ==
-        "no file has the seeds 111..210, 311..410, 511..610, 711..760; expected all of 11..760");
+        "seeds 111..210, 311..410, 511..610, 711..760 are missing; the files together must cover "
+        "11..760");
   SweepFile short_one = one;
   short_one.blocks.pop_back();
-  CHECK(merge_error({two, short_one}) == "no file has the seeds 611..710; expected all of 11..760");
+  CHECK(merge_error({two, short_one}) ==
+        "seeds 611..710 are missing; the files together must cover 11..760");
   SweepFile liar = two;
   liar.where = "liar";
   liar.blocks[1].steps += 1;
   CHECK(merge_error({one, two, liar}) ==
-        "liar: says something else of the seeds 311..410 than two; expected the same: was one made "
-        "by another version?");
+        "liar and two have different results for seeds 311..410; they may come from different "
+        "versions of Netsplit");
   SweepFile other = two;
   other.where = "other";
   other.header.seeds.last = 761;
   CHECK(merge_error({one, other}) ==
-        "other: is of another sweep than one: seeds 11..761 instead of 11..760");
+        "other and one belong to different sweeps: seeds 11..761 instead of 11..760");
   other.header = two.header;
   other.header.faults = {"crash"};
-  CHECK(merge_error({one, other}) == "other: is of another sweep than one: other faults");
+  CHECK(merge_error({one, other}) == "other and one belong to different sweeps: the faults differ");
   other.header = two.header;
   other.header.run_hash ^= 1;
-  CHECK(merge_error({one, other}) == "other: is of another sweep than one: another scenario");
+  CHECK(merge_error({one, other}) ==
+        "other and one belong to different sweeps: the scenarios differ");
 }
 
 TEST_CASE("sweep file: the header's hash covers all that a run depends on, and nothing else") {
@@ -179,21 +182,21 @@ TEST_CASE("sweep file: the header's hash covers all that a run depends on, and n
 
 TEST_CASE("sweep file: whatever is wrong gets its line and what was expected") {
   const std::string whole = fixture().file({});
-  CHECK(error_of("") == "f: there is no header; expected the file of a sweep");
+  CHECK(error_of("") == "f: this is not a sweep file: it has no header");
   CHECK(error_of("{}\n") ==
-        "f:1: this is no file of a sweep: expected a header with \"netsplit_sweep\"");
+        "f:1: this is not a sweep file: expected a header with \"netsplit_sweep\"");
   CHECK(error_of("[1]\n") ==
-        "f:1: this is no file of a sweep: expected a header with \"netsplit_sweep\"");
+        "f:1: this is not a sweep file: expected a header with \"netsplit_sweep\"");
   CHECK(error_of(replaced(whole, "\"first_seed\":11", "\"first_seed\":911")) ==
         "f:1: last_seed: expected at least first_seed");
   CHECK(error_of(replaced(whole, "\"judged\":[\"no_stale_write\"]", "\"judged\":[\"no_stal\"]"))
             .starts_with("f:1: judged: there is no property \"no_stal\""));
   CHECK(error_of(replaced(whole, "\"block\":0", "\"block\":8"))
-            .find(": block: 8 of a sweep of 8; they count from 0") != std::string::npos);
+            .find(": block: 8 is out of range; expected 0 to 7") != std::string::npos);
   CHECK(error_of(replaced(whole, "\"block\":0", "\"block\":1"))
-            .find("the failing seeds above it: found") != std::string::npos);
+            .find(", listed above this block, is outside the block") != std::string::npos);
   CHECK(error_of(replaced(fixture().file({2, 2}), "\"block\":1", "\"block\":2"))
-            .find(": block: 2 is not of this file's shard") != std::string::npos);
+            .find(": block: 2 does not belong to this file's shard") != std::string::npos);
   CHECK(error_of(replaced(whole, "\"runs\":100", "\"runs\":99")).find(": runs: ") !=
         std::string::npos);
   CHECK(error_of(replaced(whole, "\"steps\"", "\"stepz\"")).find("did you mean \"steps\"?") !=
@@ -218,8 +221,7 @@ TEST_CASE("sweep file: kinds of faults are read by name") {
   CHECK(parse_faults("none").value() == 0);
   CHECK(parse_faults("crash,pause").value() ==
         (check::set_of(check::FaultKind::crash) | check::set_of(check::FaultKind::pause)));
-  CHECK(parse_faults("crahs").error() ==
-        "there is no kind of fault \"crahs\"; did you mean \"crash\"?");
+  CHECK(parse_faults("crahs").error() == "unknown fault kind \"crahs\"; did you mean \"crash\"?");
   CHECK(!parse_faults("").ok());
   CHECK(!parse_faults("crash,").ok());
 }

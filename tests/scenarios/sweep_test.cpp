@@ -156,12 +156,13 @@ TEST_CASE("sweep: what is judged is what the scenario does not expect to be viol
   CHECK(error_of(with_fencing(1), {"no_stale_writ"}) ==
         "there is no property \"no_stale_writ\"; did you mean \"no_stale_write\"?");
   CHECK(error_of(find_scenario("lamport")->setup, {"concurrent_seen"}) ==
-        "\"concurrent_seen\" is a property that must be seen at some time; expected one that a "
-        "single run can violate");
+        "\"concurrent_seen\" is a reachability property, which a single run cannot violate; choose "
+        "a safety, liveness or budget property");
   Setup manual = with_fencing(1);
   manual.manual = true;
   CHECK(error_of(manual, {}) ==
-        "manual: in a manual run nothing happens by itself; expected one that runs in time");
+        "a scenario in manual mode cannot be swept, because only its schedule delivers messages "
+        "and fires timers");
 }
 
 }  // namespace netsplit::test::sweep_test

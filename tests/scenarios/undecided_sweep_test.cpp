@@ -24,7 +24,8 @@ TEST_CASE("sweep: seeds that the step limit cuts off are counted, saved, and lea
   CHECK(cut_off.undecided == 5);
   totals.add(cut_off);
   CHECK(verdict_on(header, totals) == RunVerdict::undecided);
-  CHECK(totals_text(header, totals).find("the step limit cut off 5 seeds") != std::string::npos);
+  CHECK(totals_text(header, totals).find("the step limit cut off 5 of 10 seeds") !=
+        std::string::npos);
 
   const Result<SweepFile> read =
       parse_sweep_file(header_text(header) + block_text(header, cut_off), "sweep.jsonl");

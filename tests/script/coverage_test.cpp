@@ -48,7 +48,7 @@ TEST_CASE("coverage: every experiment belongs to a claim of its chapter") {
   const std::string page = coverage_page().value();
   CHECK(page.find("Further experiments") == std::string::npos);
   for (const Scenario& scenario : catalogue()) {
-    const std::size_t at = page.find("/#" + scenario.id + ")");
+    const std::size_t at = page.find("/" + scenario.id + ".json)");
     CHECK_MESSAGE(at != std::string::npos, scenario.id);
     const std::size_t chapter = page.rfind("\n## ", at) + 4;
     CHECK_MESSAGE(page.substr(chapter, page.find('\n', chapter) - chapter) == scenario.chapter,

@@ -166,9 +166,10 @@ TEST_CASE("script: links, operations and choices that cannot be read say what is
   const auto refusal = [](const std::string& text) {
     return in_short(fault_of("export class A {}\nexport const " + text));
   };
-  CHECK(refusal("linked = [A, A];").starts_with("2:14 linked is pairs of roles"));
-  CHECK(refusal("linked = [[A, 'B']];").starts_with("2:14 linked is pairs of roles"));
-  CHECK(refusal("operations = { descibe() {} };").starts_with("2:29 operations has describe("));
+  CHECK(refusal("linked = [A, A];").starts_with("2:14 linked must list pairs of roles"));
+  CHECK(refusal("linked = [[A, 'B']];").starts_with("2:14 linked must list pairs of roles"));
+  CHECK(refusal("operations = { descibe() {} };")
+            .starts_with("2:29 operations may contain only describe("));
   CHECK(refusal("parameters = { p: { usual: 'c', of: ['a'] } };")
             .starts_with("2:29 the parameter p"));
 }

@@ -19,7 +19,7 @@ TEST_CASE("script: each limit has a name") {
   check_fault("const a = []; for (;;) a.push([1, 2, 3]);",
               "2:3 this needs more than 64 MiB of memory");
   check_fault("const f = () => f() + 1; f();", "3:21 calls are nested too deeply");
-  check_fault("this.n = 'x'.repeat(2000000);", "2:3 Server.n is too much");
+  check_fault("this.n = 'x'.repeat(2000000);", "2:3 Server.n is too large: a node's state");
   check_fault("this.n = 'x'; for (let i = 0; i < 40; i++) this.n = [this.n, this.n];",
               "2:3 Server.n[");
   check_fault("for (;;) ctx.send(from, 'Go');", "3:18 this handler sends and sets more than 10000");

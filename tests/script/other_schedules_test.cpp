@@ -121,8 +121,7 @@ TEST_CASE("other schedules: a one-way cut names its direction") {
     if (run.trace[i].kind == EventKind::network)
       sentences += sentence_of(*run.session, run.trace[i]);
   }
-  CHECK_MESSAGE(sentences.find(" to [s1] are cut, in this direction only") != std::string::npos,
-                sentences);
+  CHECK_MESSAGE(sentences.find(" to s1 (one direction) is cut") != std::string::npos, sentences);
 }
 
 TEST_CASE("other schedules: SWIM needs its helpers, and says that halves do not rejoin") {

@@ -30,14 +30,14 @@ TEST_CASE("script: the same call gives the same bytes, also after others ran") {
 }
 
 TEST_CASE("script: nothing outside of the roles can be changed") {
-  check_fixed("const list = [1]; ", "list.push(2);", "never changes");
-  check_fixed("const all = { a: { b: 1 } }; ", "all.a.b = 2;", "never changes");
-  check_fixed("const map = new Map(); ", "map.set(1, 2);", "a Map outside of the roles");
-  check_fixed("const set = new Set([1]); ", "set.delete(1);", "a Set outside of the roles");
-  check_fixed("", "Server.count = 1;", "never changes");
-  check_fixed("", "Server.prototype.Go = 1;", "never changes");
-  check_fixed("", "Array.prototype.first = 1;", "never changes");
-  check_fixed("", "globalThis.count = 1;", "never changes");
+  check_fixed("const list = [1]; ", "list.push(2);", "this object is read-only");
+  check_fixed("const all = { a: { b: 1 } }; ", "all.a.b = 2;", "b is read-only");
+  check_fixed("const map = new Map(); ", "map.set(1, 2);", "a global Map is read-only");
+  check_fixed("const set = new Set([1]); ", "set.delete(1);", "a global Set is read-only");
+  check_fixed("", "Server.count = 1;", "this object is read-only");
+  check_fixed("", "Server.prototype.Go = 1;", "Go is read-only");
+  check_fixed("", "Array.prototype.first = 1;", "this object is read-only");
+  check_fixed("", "globalThis.count = 1;", "this object is read-only");
   check_fixed("", "ctx.count = 1;", "ctx has no count");
 }
 
@@ -46,11 +46,10 @@ TEST_CASE("script: a variable that functions share is put back, and told of") {
                    doing("this.n = counter();"));
   for (int i = 0; i < 2; ++i) {
     const std::string found = in_short(world.call("Go"));
-    CHECK_MESSAGE(found.find("a handler's memory belongs into the role") != std::string::npos,
-                  found);
+    CHECK_MESSAGE(found.find("this changes a global variable") != std::string::npos, found);
     CHECK(packed_number_at(world.nodes[0].content.bytes, "n") == 0);
   }
-  check_fixed("function helper() {} ", "helper = 5;", "belongs into the role");
+  check_fixed("function helper() {} ", "helper = 5;", "this changes a global variable");
 }
 
 TEST_CASE("script: powers are the same everywhere") {

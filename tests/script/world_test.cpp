@@ -72,16 +72,17 @@ TEST_CASE("script: a property sees nodes, clients' operations, facts and message
 }
 
 TEST_CASE("script: a property looks, and changes nothing") {
-  CHECK(answer("world.first(Server).n = 2;").find("never changes") != std::string::npos);
-  CHECK(answer("world.first(Server).list.sort();").find("never changes") != std::string::npos);
-  CHECK(answer("world.first(Server).list.push(1);").find("never changes") != std::string::npos);
+  CHECK(answer("world.first(Server).n = 2;").find("is read-only") != std::string::npos);
+  CHECK(answer("world.first(Server).list.sort();").find("is read-only") != std::string::npos);
+  CHECK(answer("world.first(Server).list.push(1);").find("is read-only") != std::string::npos);
   CHECK(answer("return [...world.first(Server).list].sort().join()") == "1,3");
 }
 
 TEST_CASE("script: a property that cannot answer fails, and says why") {
   CHECK(answer("return world.first(Server).lst") ==
         "The property itself fails: Server has no lst: did you mean list? (line 3, column 64)");
-  CHECK(answer("return true").find("return why it does not hold") != std::string::npos);
+  CHECK(answer("return true").find("return a string that describes the violation") !=
+        std::string::npos);
   CHECK(answer("for (;;) {}").find("more than 5 million steps") != std::string::npos);
   CHECK(answer("return world.first(5)").find("expected a role") != std::string::npos);
 }

@@ -112,7 +112,7 @@ TEST_CASE("checks: exploring finds the stale write, shows it beside the run, and
   CHECK(checks.task("explore")["running"] == true);
   const auto done = checks.result("explore");
   CHECK(done["error"] == "");
-  CHECK(done["headline"].get<std::string>().starts_with("Violated, in "));
+  CHECK(done["headline"].get<std::string>().starts_with("Violated in "));
   CHECK(done["coverage"][0]["label"] == "Explored");
   CHECK(done["findings"][0]["name"] == "no_stale_write");
   CHECK(done["findings"][0]["steps"].size() > 3);
@@ -124,7 +124,7 @@ TEST_CASE("checks: exploring finds the stale write, shows it beside the run, and
   window.frames(2);
   const auto found = window.seen();
   CHECK(found["branches"].size() == before["branches"].size() + 1);
-  CHECK(found["scenario"]["title"] == "A shortest way to violate no stale write");
+  CHECK(found["scenario"]["title"] == "A shortest run that violates \"no stale write\"");
   CHECK(found["time_us"] == 0);
   const auto property = Harness::named(found["properties"], "no_stale_write");
   CHECK(property["ahead"] == "violated");
@@ -205,7 +205,8 @@ TEST_CASE("checks: a sweep's failing seed opens, and shrinks from where it stand
   REQUIRE(window.press("check.start"));
   const auto done = checks.result("sweep");
   REQUIRE(!done["findings"].empty());
-  CHECK(done["coverage"][0]["text"].get<std::string>().starts_with("1000 of 1000 seeds"));
+  CHECK(done["coverage"][0]["label"] == "Seeds");
+  CHECK(done["coverage"][0]["text"].get<std::string>().starts_with("1000 of 1000, "));
   window.frames(2);
   REQUIRE(window.press("check.shrink.0"));
   const auto small = checks.result("shrink");
