@@ -23,7 +23,7 @@ lab.test('exploring in a Worker finds the stale write, which opens beside the ru
   await at.press('check.start');
   const found = task(await ended(at, 'explore'), 'explore');
   assert.equal(found.error, '');
-  assert.match(found.headline, /^Violated, in \d+ steps: /);
+  assert.match(found.headline, /^Violated in \d+ steps: /);
   assert.equal(found.coverage[0].label, 'Explored');
   assert.equal(workers.length, 1);
   assert.ok(workers[0].startsWith(at.url), 'the Worker comes from the page’s own folder');
@@ -31,7 +31,7 @@ lab.test('exploring in a Worker finds the stale write, which opens beside the ru
     assert.equal(at.requests.filter((url) => url.includes(program)).length, 1, `${program} was loaded once`);
   }
   await at.press('check.open.0');
-  const shown = await at.shows((state) => state.scenario.title === 'A shortest way to violate no stale write', 'it is open');
+  const shown = await at.shows((state) => state.scenario.title === 'A shortest run that violates "no stale write"', 'it is open');
   assert.equal(shown.branches.length, before.branches.length + 1);
   assert.equal(shown.properties.find((one) => one.name === 'no_stale_write').ahead, 'violated');
   await at.press('check.back');
@@ -46,7 +46,7 @@ lab.test('a Worker whose program does not come says so, and the next one has it'
   assert.match(task(await ended(at, 'explore'), 'explore').error, /could not be loaded: the server responded with 503/);
   assert.equal((await at.mirror()).scenario.id, 'lock-fenced');
   await at.press('check.start');
-  assert.match(task(await ended(at, 'explore'), 'explore').headline, /^Violated, in/);
+  assert.match(task(await ended(at, 'explore'), 'explore').headline, /^Violated in/);
 }, { closed: true, expected: /503/ });
 
 lab.test('while a Worker works the page draws every frame, and cancelling ends the Worker', async (at) => {
@@ -88,7 +88,7 @@ lab.test('a sweep, a smaller run of what it found, and the judged history', asyn
   await at.command('check_shrink', 0);
   const small = task(await ended(at, 'shrink'), 'shrink');
   assert.equal(small.error, '');
-  assert.match(small.headline, /is still violated/);
+  assert.match(small.headline, /enough to violate/);
   await at.command('check', 'judge');
   const judged = task(await ended(at, 'judge'), 'judge');
   assert.equal(judged.error, '');
@@ -100,7 +100,7 @@ lab.test('the same by keyboard as text: start, hear the answer, open it, go back
   await at.command('check_set', 'repeats=1');
   await at.focus('#mirror-check');
   await at.page.keyboard.press('Enter');
-  await at.page.getByText(/^Violated, in/).first().waitFor({ state: 'attached', timeout: 60_000 });
+  await at.page.getByText(/^Violated in/).first().waitFor({ state: 'attached', timeout: 60_000 });
   const open = at.page.locator('#mirror-findings button', { hasText: 'Open no_stale_write' });
   await open.focus();
   await at.page.keyboard.press('Enter');
