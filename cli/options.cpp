@@ -21,7 +21,9 @@ const char* const search_memory_help =
 const char* const json_help = "Print the report as JSON";
 const char* const undecided_help = "Exit with 0 instead of 3 if the result is undecided";
 const char* const strict_help = "Exit with 1 if the protocol's JavaScript causes a warning";
-const char* const ignore_model_help = "Ignore the scenario's claims and its fault model";
+const char* const ignore_model_help =
+    "Count a violation even if the faults exceed the scenario's fault model or the scenario does "
+    "not claim the property";
 const char* const regression_help =
     "Write the --out file as a regression test. The test refers to the protocol's JavaScript file "
     "and fails until the bug is fixed";
@@ -156,8 +158,8 @@ void describe_check(CLI::App& app, Arguments& arguments) {
   command.option("--crashes", "N", words.crashes,
                  "Maximum number of crashes [default: from the scenario]");
   command.option("--repeats", "N", words.repeats,
-                 "How often each timer of a node may fire, or \"unbounded\" [default: 2]");
-  command.option("--states", "N", words.states, "Stop after N states [default: no limit]");
+                 "Maximum number of firings of each timer, or \"unbounded\" [default: 2]");
+  command.option("--states", "N", words.states, "Stop after about N states [default: no limit]");
   command.option("--memory", "SIZE", words.memory, search_memory_help);
   command.option("--depth", "N", words.depth,
                  "Stop after N levels of the breadth-first search [default: no limit]");
@@ -204,8 +206,10 @@ void describe_judge(CLI::App& app, Arguments& arguments) {
               "etcd test, or a scenario, which is run to record a history")
       ->required();
   command.option("--model", "MODEL", words.model,
-                 "The data type or workload, such as register, queue or list-append. auto infers "
-                 "it from the operations [default: auto]");
+                 "The data type or workload. The data types are register, cas-register, key-value, "
+                 "multi-register, lock, mutex, set and queue. The workloads are list-append, "
+                 "rw-register, set-full, broadcast, counter, bank, unique-ids, log, echo and "
+                 "total-queue. auto infers the model from the operations [default: auto]");
   command.option("--initial", "VALUE", words.initial,
                  "Initial value of the registers, in the history's notation. For list-append, a "
                  "map of lists such as {:x [1 2]} [default: nil]");
@@ -219,8 +223,7 @@ void describe_judge(CLI::App& app, Arguments& arguments) {
       "implies nothing about the value");
   command.flag("--order", words.order,
                "Also print the linearization that was found and the size of the search");
-  command.option("--states", "N", words.states,
-                 "Stop the search after N configurations [default: 50000000]");
+  command.option("--states", "N", words.states, "Stop after N search states [default: 50000000]");
   command.option("--memory", "SIZE", words.memory, search_memory_help);
   command.option("--picture", "FILE", words.picture,
                  "Draw the history to FILE as SVG (- for standard output)");
