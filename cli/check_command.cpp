@@ -84,9 +84,8 @@ Result<Request> request_of(const CheckWords& words, const Scenario& scenario) {
     if (!status) return Error{status.error()};
   }
   if (words.save.empty()) {
-    if (words.resume)
-      return Error{"--resume: expected the checkpoint to resume from, as --save FILE"};
-    if (!words.save_every.empty()) return Error{"--save-every: expected a file, as --save FILE"};
+    if (words.resume) return Error{"--resume requires --save FILE"};
+    if (!words.save_every.empty()) return Error{"--save-every requires --save FILE"};
     return request;
   }
   request.kept = std::make_unique<CheckpointFile>(words.save, every, !words.save_every.empty());

@@ -155,7 +155,8 @@ int run(const RunOptions& options) {
   const Status written = file.close();
   if (!written) return refuse(written.error());
 
-  if (has_lesson_to_check(source.value(), options))
+  const bool was_cut_off = ran.value().session->ending() == Ending::too_many_steps;
+  if (!was_cut_off && has_lesson_to_check(source.value(), options))
     ran.value().lesson_flaws = lesson_flaws(scenario).value();
   const std::optional<std::vector<std::string>>& flaws = ran.value().lesson_flaws;
 

@@ -353,7 +353,7 @@ std::string cost_and_end(const HeadlessRun& run) {
   text += "End    at " + clock_time(session.now_us()) + " after " +
           counted(session.steps(), "step", "steps") + " and " +
           counted(static_cast<std::uint64_t>(session.events()), "event", "events");
-  if (session.ending() == Ending::quiet) text += "; no events were pending";
+  if (session.ending() == Ending::quiet) text += "; nothing else happens before the end time";
   if (session.ending() != Ending::too_many_steps) return text + "\n";
   return text + "; the step limit stopped the run\nLimit  " + limit_advice(session) + "\n";
 }

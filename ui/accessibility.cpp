@@ -344,7 +344,10 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
           .text(translated(one.verdict));
       out.key("standing").text(standings[static_cast<std::size_t>(one.standing)]);
       out.key("expected").flag(one.expected).key("sentence").text(translated(one.sentence));
-      out.key("why").text(translated(one.why)).key("opens").flag(!one.scenario.empty());
+      out.key("why")
+          .text(translated(joined(std::array{one.why, one.remark}, " ")))
+          .key("opens")
+          .flag(!one.scenario.empty());
       out.key("at_us").number(one.at_us).key("steps").open('[');
       for (const Phrase& step : one.steps) out.text(translated(step));
       out.close(']').key("changes").open('[');

@@ -119,6 +119,7 @@ struct CheckReport {
   // run near the scenario's own run; in words, each a part of a sentence.
   std::vector<Phrase> whole;
   Phrase near;
+  bool choices_cut_short = false;  // some handler had more outcomes than were explored
   // How many distinct ones there were: states of single nodes, messages, sets of messages in flight
   // and client histories.
   std::uint64_t local_states = 0;

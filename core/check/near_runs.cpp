@@ -207,17 +207,17 @@ NearRuns explore_near_runs(const CheckedProtocol& protocol, const Setup& setup,
 
 Phrase in_words(const NearRuns& near) {
   if (!near.lost) return {};
-  Phrase text = plural(near.messages, "its {} message is lost", "one of its {} messages is lost");
+  std::vector<Phrase> changes{phrase("a lost message")};
   if (near.any) {
-    text += phrase(" or delayed");
+    changes.push_back(phrase("a delayed message"));
   } else if (near.places > 0) {
-    text += plural(near.places, " or delayed past {} event of the receiver",
-                   " or delayed past up to {} events of the receiver");
+    changes.push_back(plural(near.places, "a message delayed by {} event",
+                             "a message delayed by up to {} events"));
   }
-  if (near.seeds > 0) text += phrase("; the seed is one of {} others", {near.seeds});
-  if (near.lines) text += phrase("; one schedule entry moves to another time");
-  return plural(near.runs, "{} run that differs from the scenario's run in one respect: {}",
-                "{} runs that each differ from the scenario's run in one respect: {}", {text});
+  if (near.seeds > 0) changes.push_back(phrase("another seed"));
+  if (near.lines) changes.push_back(phrase("a moved schedule entry"));
+  return plural(near.runs, "{} simulated run with one change ({})",
+                "{} simulated runs, each with one change ({})", {joined(changes, ", ")});
 }
 
 }  // namespace netsplit::check

@@ -327,14 +327,15 @@ class Check {
     readers_ = clock_readers(*protocol_.info, model_);
     if (!readers_.empty()) {
       report_.limits.push_back(
-          phrase("Clocks do not advance in the model checker, so it did not explore how these "
-                 "handlers, which read a clock, behave after time has passed: {}.",
+          phrase("Clocks do not advance, so the time-dependent behaviour of these handlers was not "
+                 "explored: {}.",
                  {readers_}));
     }
     memory.steps.for_each([&](std::uint64_t, const auto& steps) {
       cut_short_ = cut_short_ || steps.cut_short;
       sends_after_work_ = sends_after_work_ || steps.sends_after_work;
     });
+    report_.choices_cut_short = cut_short_;
     if (cut_short_) {
       report_.limits.push_back(
           phrase("A handler has too many choices; only its first {} outcomes were explored.",
@@ -358,7 +359,7 @@ class Check {
       } else if (model_.needs_trace()) {
         checked.not_judged = phrase("the protocol's properties read the trace of a single run");
       } else if (properties[i].kind == PropertyKind::budget) {
-        checked.not_judged = phrase("a budget applies to a timed run");
+        checked.not_judged = phrase("only run and sweep measure budgets");
       } else if (((memory.asked_for_more | misled_) >> i & 1) != 0) {
         checked.not_judged = phrase(
             "the property reads the time, a counter or the origin of a fact, which the model "
@@ -389,13 +390,14 @@ class Check {
     // For safety, a lost message is the same as one that is not delivered yet.
     if (sends_after_work_ && options_.faults.crashes > 0) {
       return phrase(
-          "liveness is undecided, because the model checker does not model messages lost in a "
+          "liveness cannot be proved, because the model checker does not model messages lost in a "
           "crash during work");
     }
     if (report_.exploration.held_back > 0)
-      return phrase("liveness is undecided, because the bound on timers cut off some runs");
+      return phrase(
+          "liveness cannot be proved, because the bound on timer firings cut off some runs");
     return may_run_forever(model_)
-               ? phrase("liveness is undecided, because some runs may never end")
+               ? phrase("liveness cannot be proved, because some runs may never end")
                : Phrase();
   }
 

@@ -43,14 +43,16 @@ Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploratio
   if (options.repeats == check::repeats_unbounded) return text;
   text += plural(options.repeats, "; at most {} firing of each timer",
                  "; at most {} firings of each timer");
-  if (explored.held_back == 0) return text + phrase(" (no run needed more)");
-  return text + plural(explored.held_back, " (this cut off a run in {} state)",
-                       " (this cut off runs in {} states)");
+  if (explored.held_back == 0) return text + phrase(" (no explored state reached this bound)");
+  return text + plural(explored.held_back, " ({} state reached this bound)",
+                       " ({} states reached this bound)");
 }
 
 Phrase undecided_verdict(const check::CheckedProperty& property, const check::CheckReport& report) {
   if (property.kind == PropertyKind::sometimes) return phrase("undecided: not reached so far");
-  if (!report.whole.empty()) return phrase("undecided: no violation within smaller bounds");
+  if (!report.whole.empty())
+    return phrase(
+        "undecided: no violation so far, and the search was exhaustive only for simpler runs");
   if (!report.near.empty() && property.kind == PropertyKind::always)
     return phrase("undecided: no violation in variations of the scenario's run");
   return phrase("undecided: no violation so far");
@@ -77,6 +79,8 @@ Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& 
 
 const char* path_heading(const check::CheckedProperty& property) {
   const bool violated = property.standing == PropertyStatus::violated;
+  if (property.way->steps.empty() && property.way->kind != check::WayKind::own_run)
+    return violated ? "The initial state violates the property." : "The initial state reaches it.";
   switch (property.way->kind) {
     case check::WayKind::shortest:
       return violated ? "Shortest counterexample:" : "Shortest run that reaches it:";
@@ -86,9 +90,8 @@ const char* path_heading(const check::CheckedProperty& property) {
     case check::WayKind::own_run:
       break;
   }
-  if (property.way->steps.empty())
-    return "This happens in a timed run without any request or fault.";
-  return "This happens in a timed run with these requests and faults:";
+  if (property.way->steps.empty()) return "Found by simulation, without any request or fault.";
+  return "Found by simulation, with this schedule:";
 }
 
 // Indents the changes below their step, and breaks long lines between two changes.
@@ -152,10 +155,11 @@ std::string check_result(const Scenario& scenario, const check::CheckReport& rep
           : "; " + counted(tolerated, "property", "properties") + " violated, as expected";
   const std::string found = (tolerated == 0 ? "no" : "no unexpected") + states;
   if (verdict_on(scenario, report) == RunVerdict::undecided) {
-    const std::string why =
-        stop == "complete"    ? "a handler has too many choices, or a history is too large to check"
-        : stop == "violation" ? "the search stopped early"
-                              : stop_phrase(stop).english();
+    const char* incomplete = report.choices_cut_short ? "a handler has too many choices"
+                                                      : "a history is too large to check";
+    const std::string why = stop == "complete"    ? incomplete
+                            : stop == "violation" ? "the search stopped early"
+                                                  : stop_phrase(stop).english();
     return "undecided: " + found + " (" + why + ")" + expected;
   }
   return found + expected + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
@@ -217,8 +221,11 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
       phrase("{} and {} to depth {}, {}", {plural(all.distinct, "{} state", "{} states"),
                                            plural(all.generated, "{} transition", "{} transitions"),
                                            all.depth, elapsed_phrase(taken_ms)});
-  explored +=
-      "; " + (stop == "complete" ? phrase("exhaustive within the bounds") : stop_phrase(stop));
+  if (stop != "complete") {
+    explored += "; " + stop_phrase(stop);
+  } else if (!report.choices_cut_short) {
+    explored += "; " + phrase("exhaustive within the bounds");
+  }
   if (all.frontier > 0)
     explored += plural(all.frontier, ", {} state still queued", ", {} states still queued");
   std::vector<CoverageLine> lines{{phrase("Explored"), explored},

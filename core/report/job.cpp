@@ -123,7 +123,7 @@ Phrase explored_headline(const Scenario& scenario, const check::CheckReport& rep
   if (complete) {
     if (std::any_of(report.properties.begin(), report.properties.end(),
                     [](const auto& one) { return !one.unproven.empty(); }))
-      return phrase("No safety violation within the bounds; liveness is undecided");
+      return phrase("No safety violation within the bounds; liveness was not checked");
     return report.exploration.held_back > 0 ? phrase("No run within the bounds violates a property")
                                             : phrase("No run violates a property");
   }
@@ -147,8 +147,7 @@ JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& pr
   if (property.way) {
     finding.steps = property.way->steps;
     finding.changes = property.way->changes;
-    finding.why =
-        joined(std::array{finding.why, property.way->afterwards, property.way->timing}, " ");
+    finding.remark = joined(std::array{property.way->afterwards, property.way->timing}, " ");
     const Scenario found = scenario_of(scenario, property);
     const Result<std::string> link = link_to(found);
     show(finding, found, link ? link.value() : "");

@@ -59,6 +59,7 @@ struct JobFinding {
   Phrase verdict;                  // in words
   Phrase sentence;                 // what the property says
   Phrase why;                      // the witness
+  Phrase remark;                   // on the timing that the steps need, and on what can follow them
   std::vector<Phrase> steps;       // how it comes to that, in order
   std::vector<Phrase> changes;     // of the acting node at each step; may be empty
   Time at_us = -1;                 // a moment of the request's own run; -1: none

@@ -80,6 +80,7 @@ Json finding_json(const JobFinding& finding) {
   json["verdict"] = encode_phrase(finding.verdict);
   json["sentence"] = encode_phrase(finding.sentence);
   json["why"] = encode_phrase(finding.why);
+  json["remark"] = encode_phrase(finding.remark);
   json["steps"] = phrases_json(finding.steps);
   json["changes"] = phrases_json(finding.changes);
   if (finding.at_us >= 0) json["at_us"] = finding.at_us;
@@ -97,6 +98,7 @@ JobFinding read_finding(const JsonCursor& at) {
   take(at, "verdict", finding.verdict);
   take(at, "sentence", finding.sentence);
   take(at, "why", finding.why);
+  take(at, "remark", finding.remark);
   take(at, "steps", finding.steps);
   take(at, "changes", finding.changes);
   take(at, "at_us", finding.at_us);

@@ -130,7 +130,7 @@ std::string describe_setup(const Setup& setup) {
       setup_rows("Clocks", clocks) + setup_rows("Seed", {std::to_string(setup.seed)}) +
       setup_rows("End", {format_duration(setup.until_us)});
   if (setup.script.empty()) return text + setup_rows("Schedule", {"empty"});
-  return text + setup_rows("Schedule", {counted(setup.script.size(), "input", "inputs")}) +
+  return text + setup_rows("Schedule", {counted(setup.script.size(), "entry", "entries")}) +
          write_script(setup.script, setup);
 }
 
@@ -151,7 +151,7 @@ std::string shrunk_title(const Scenario& original, const std::string& property) 
 
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
   return {
-      {phrase("Scheduled inputs"), change(before.script.size(), after.script.size())},
+      {phrase("Schedule entries"), change(before.script.size(), after.script.size())},
       {phrase("Nodes"), change(nodes_of(before), nodes_of(after))},
       {phrase("Non-default parameters"), change(before.parameters.size(), after.parameters.size())},
       {phrase("End time"),
@@ -164,7 +164,7 @@ std::string shrink_text(const Scenario& original, const std::string& property,
   std::string text = original.id.empty() ? std::string() : original.id + ": ";
   text += original.title.empty() ? original.setup.protocol : original.title;
   text += "\nResult: " + property + " is still violated with " +
-          counted(shrunk.setup.script.size(), "scheduled input", "scheduled inputs") + " and " +
+          counted(shrunk.setup.script.size(), "schedule entry", "schedule entries") + " and " +
           counted(nodes_of(shrunk.setup), "node", "nodes");
   text += shrunk.finished ? "\n\n" : "; shrinking stopped early, so a smaller run may exist\n\n";
   for (const PropertyState& state : found.properties) {

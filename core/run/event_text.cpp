@@ -72,6 +72,7 @@ Phrase clock_change(const Session& session, const Event& event, const Phrase& no
     case Action::clock_step:
       return phrase("{}'s wall clock jumps by {}", {node, format_time_for_people(amount)});
     case Action::clock_drift:
+      if (amount == 0) return phrase("{}'s clocks stop drifting", {node});
       return amount < 0 ? phrase("{}'s clocks now run {} ppm slow", {node, -amount})
                         : phrase("{}'s clocks now run {} ppm fast", {node, amount});
     default:
@@ -159,9 +160,9 @@ Phrase event_phrase(const Session& session, const Event& event) {
     case EventKind::complete:
       return operation_event(session, event, node);
     case EventKind::lease_begin:
-      return phrase("{} starts the lease timer {}", {node, quoted_name(protocol.timers)});
+      return phrase("{}: a lease begins (timer {})", {node, quoted_name(protocol.timers)});
     case EventKind::lease_end:
-      return phrase("{}: the lease with timer {} ends", {node, quoted_name(protocol.timers)});
+      return phrase("{}: a lease ends (timer {})", {node, quoted_name(protocol.timers)});
     case EventKind::pause:
       return phrase("{} is paused", {node});
     case EventKind::resume:

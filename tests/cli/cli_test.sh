@@ -89,7 +89,7 @@ prints "; exhaustive within the bounds"
 prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage took a write by"
 prints "     11  storage receives Write(value="
-lists_under all_answered "? not checked: liveness is undecided"
+lists_under all_answered "? not checked: liveness cannot be proved"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
 expect 0 run "$work/found.json"
 prints "no_stale_write (safety): violated, as expected"
@@ -112,7 +112,7 @@ prints "File   not written: no counterexample was found"
 [ ! -e "$work/none.json" ] || fail "a file for nothing"
 expect 3 check lock-fenced --repeats 1 --crashes 1 --states 50000
 prints "state limit reached"
-lists_under no_stale_write "? undecided: no violation within smaller bounds"
+lists_under no_stale_write "? undecided: no violation so far, and the search was exhaustive only for simpler runs"
 grep -qE '^Exhaustive   all runs in which at most [0-9]+ timers? fires?, with no faults$' "$work/out" ||
   fail "the report names the smaller bound that was explored exhaustively"
 expect 3 check lamport --states 1000

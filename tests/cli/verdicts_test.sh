@@ -27,9 +27,9 @@ prints "(interrupted)"
 expect 0 check "$scripts/call.js"
 lists_under answered "✓ holds"
 expect 0 check "$scripts/deadlock-heartbeat.js"
-lists_under served "? not checked: liveness is undecided, because the bound on timers cut off some runs"
+lists_under served "? not checked: liveness cannot be proved, because the bound on timer firings cut off some runs"
 expect 0 check "$scripts/flicker.js"
-lists_under settled "? not checked: liveness is undecided, because some runs may never end"
+lists_under settled "? not checked: liveness cannot be proved, because some runs may never end"
 expect 0 check "$scripts/flicker.js" --json
 prints '"standing": "open"'
 
@@ -42,7 +42,7 @@ lists_under never_b "? not checked: the property reads the time, a counter or th
 expect 1 sweep "$scripts/fact-by.js" --count 100
 expect 0 check "$scripts/crash-while-busy.js" --crashes 1
 lists_under published \
-  "? not checked: liveness is undecided, because the model checker does not model messages lost in a crash during work"
+  "? not checked: liveness cannot be proved, because the model checker does not model messages lost in a crash during work"
 expect 3 check "$scripts/many-choices.js"
 expect 1 check "$scripts/abort-at-start.js"
 prints "Why: Not exactly one token."

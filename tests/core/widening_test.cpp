@@ -186,8 +186,8 @@ TEST_CASE("widening: each message late, and each line at another moment, counted
   // without it.
   CHECK(near.runs == 3 + 3 + 3 * 4);
   CHECK(in_words(near).english() ==
-        "18 runs that each differ from the scenario's run in one respect: one of its 3 messages is "
-        "lost or delayed; one schedule entry moves to another time");
+        "18 simulated runs, each with one change (a lost message, a delayed message, a moved "
+        "schedule entry)");
   const auto first = check::explore_near_runs(check::checked_protocol<relay::Protocol>(), setup, 0,
                                               [] { return true; });
   CHECK_FALSE(first.lost);

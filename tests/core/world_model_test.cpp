@@ -368,7 +368,7 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
   CHECK(session.value()->properties()[1].standing == PropertyStatus::violated);
 
   const CheckReport relay = checked<test::relay::Protocol>(nodes_of<test::relay::Protocol>(1));
-  CHECK(property(relay, "few_messages").not_judged == "a budget applies to a timed run");
+  CHECK(property(relay, "few_messages").not_judged == "only run and sweep measure budgets");
 }
 
 TEST_CASE("check: neither threads nor their order change a report") {

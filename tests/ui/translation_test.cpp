@@ -206,7 +206,7 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
         if (line.label != "Fault model") said.push_back(line.text);  // quotes the scenario's keys
       }
       for (const JobFinding& one : result.findings) {
-        said.insert(said.end(), {one.verdict, one.sentence, one.why});
+        said.insert(said.end(), {one.verdict, one.sentence, one.why, one.remark});
         said.insert(said.end(), one.steps.begin(), one.steps.end());
       }
     }

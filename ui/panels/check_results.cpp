@@ -176,6 +176,10 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   }
   if (unfolding(workspace, column, task, index)) steps_list(column, finding);
   if (deeds(workspace, column, kind, finding, index)) return true;
+  if (!finding.remark.empty()) {
+    column.skip(6);
+    column.paragraph(Type::caption, p.muted, translated(finding.remark));
+  }
   column.end_card();
   return false;
 }
