@@ -88,9 +88,9 @@ TEST_CASE("history job: transactions are bars too, and one of them tells what it
 
 TEST_CASE("history job: what cannot be read is an error, and no answer is too broken") {
   CHECK(view_of({"a.txt", {}, -1, "hello"}).error().find("a.txt:1: unrecognized") == 0);
-  for (const char* broken : {"", "[", "{}", "{\"history\":{}}",
-                             "{\"history\":{\"model\":\"\",\"phrase\":\"v0:0:\","
-                             "\"ruling\":\"linearizable\",\"bars\":[1]}}"})
+  const char* const bad_bar =
+      R"({"history":{"model":"","phrase":"v0:0:","ruling":"linearizable","bars":[1]}})";
+  for (const char* broken : {"", "[", "{}", "{\"history\":{}}", bad_bar})
     CHECK_FALSE(parse_history_view(broken).ok());
   CHECK_FALSE(parse_history_view(run_history_job("{\"history_job\":1,")).ok());
 }
