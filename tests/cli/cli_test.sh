@@ -184,7 +184,7 @@ echo "dear diary" >"$work/diary"
 refuses "--save $work/diary: not a checkpoint; expected a file that --save wrote with this version" \
   check lock-gc-pause --save "$work/diary" --resume
 [ "$(cat "$work/diary")" = "dear diary" ] && [ ! -e "$work/diary.old" ] || fail "a diary is no check"
-refuses "--resume: expected the checkpoint to resume from, as --save FILE" check lock-gc-pause --resume
+refuses "--resume requires --save FILE" check lock-gc-pause --resume
 refuses '--drops many: expected a whole number from 0 to 1000' check lock-fenced --drops many
 refuses '--memory 3: expected a size such as 512MiB or 4GiB' check lock-fenced --memory 3
 refuses '--time: "5" is not a duration; expected a number with a unit, such as "120ms", "1.5s", "40us", "2min" or "25h"' \
