@@ -146,9 +146,8 @@ std::string check_result(const Scenario& scenario, const check::CheckReport& rep
   }
   if (!unexpected.empty())
     return listed(unexpected) + (unexpected.size() == 1 ? " is violated" : " are violated");
-  const std::uint64_t count = report.exploration.distinct;
   const std::string states =
-      " violation in " + with_commas(count) + (count == 1 ? " state" : " states");
+      " violation in " + counted(report.exploration.distinct, "state", "states");
   const std::string expected =
       tolerated == 0
           ? ""

@@ -88,7 +88,7 @@ void show(JobFinding& finding, const Scenario& scenario, const std::string& link
 
 // --- Explore ---
 
-// "violated, in 11 steps: storage took token 33 after 34"
+// "Violated in 11 steps: storage took token 33 after 34"
 Phrase found_headline(const Scenario& scenario, const check::CheckedProperty& property) {
   if (!property.way) return phrase("\"{}\" is unreachable", {supplied(words(property.name))});
   Phrase text = is_excused_by_timing(scenario, property) ? phrase("Violated with extra delays")
@@ -286,11 +286,9 @@ void describe_sweep(JobResult& result, const JobRequest& request, const SweptNam
   const std::uint64_t wanted = request.seeds.last - request.seeds.first + 1;
   result.standing = totals.failing > 0 ? PropertyStatus::violated : PropertyStatus::open;
   const Phrase seeds = plural(totals.runs, "{} seed", "{} seeds");
-  if (totals.failing == 0 && totals.undecided > 0)
-    result.headline = phrase("Undecided: the step limit cut off {} of {}",
-                             {count_phrase(totals.undecided), seeds});
-  else if (totals.failing == 0 && !why_undecided(header, totals).empty())
-    result.headline = phrase("Undecided: {}", {why_undecided(header, totals)});
+  const Phrase undecided = why_undecided(header, totals);
+  if (totals.failing == 0 && !undecided.empty())
+    result.headline = phrase("Undecided: {}", {undecided});
   else if (totals.failing == 0)
     result.headline = phrase("No violation in {}", {seeds});
   else if (unexpected == 0)

@@ -209,9 +209,8 @@ std::string supplied_in_german(const std::string& text) {
   if (const auto* field = find_phrase(all.fields, text)) return std::string(*field);
   if (const auto* name = find_name(text)) return std::string(*name);
   if (const auto* duration = find_phrase(all.fields, text + "_us")) return std::string(*duration);
-  std::string reason = by_patterns({&all.reasons}, {&all.reasons}, text);
-  if (reason != with_decimal_sign(text)) return reason;
-  return by_patterns({&all.operations}, {&all.operations}, text);
+  std::string reason = translated_reason(text);
+  return reason != with_decimal_sign(text) ? reason : translated_operation(text);
 }
 
 // A value that a field holds by itself; what is not there is nothing to a group's text.
