@@ -49,9 +49,9 @@ struct Protocol {
     return {
         choice_parameter<&Params::way>(
             "way",
-            "How an update spreads: direct mail sends it once to every node, rumor mongering "
-            "pushes it until the sender loses interest, and push, pull and push-pull contact a "
-            "random peer in every round."),
+            "How an update spreads. Direct mail sends the update once to every node. Rumor "
+            "mongering pushes it until the sender loses interest. Push, pull and push-pull contact "
+            "a random peer in every round."),
         time_parameter<&Params::period_us>("period", milliseconds(10), hours(1),
                                            "Duration of one round."),
         count_parameter<&Params::interest>(

@@ -150,8 +150,8 @@ export const sentences = {
 
 export const parameters = {
   way: { usual: "push_pull", of: ["direct_mail", "rumor", "push", "pull", "push_pull"],
-    sentence: "How an update spreads: direct mail sends it once to every node, rumor mongering pushes it until " +
-      "the sender loses interest, and push, pull and push-pull contact a random peer in every round." },
+    sentence: "How an update spreads. Direct mail sends the update once to every node. Rumor mongering pushes it " +
+      "until the sender loses interest. Push, pull and push-pull contact a random peer in every round." },
   period: { usual: "1s", from: "10ms", to: "1h", sentence: "Duration of one round." },
   interest: { usual: 1, from: 1, to: 100,
     sentence: "The k of rumor mongering: a node stops spreading an update with probability 1/k each time it " +

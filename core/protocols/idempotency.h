@@ -49,13 +49,14 @@ struct Protocol {
                                           "time; PUT names the order, so it is idempotent."),
         choice_parameter<&Params::key>(
             "key",
-            "When a client generates a new idempotency key for POST: never (no key), for each "
-            "attempt, for each order (intent), or once per client."),
+            "How often a client generates a new idempotency key for POST: never, once per attempt, "
+            "once per order (intent), or once per client."),
         choice_parameter<&Params::store>(
             "store",
-            "How idempotency keys are stored: not at all; by the shop, which checks, charges and "
-            "then stores the key; the same under an in-memory lock; or by the payment provider, "
-            "atomically with the charge."),
+            "How idempotency keys are stored. With check_then_act, the shop looks up the key, "
+            "charges, and then stores the key. With lock_in_memory, the shop holds a lock during "
+            "those steps. With atomic, the payment provider stores the key and the charge in one "
+            "step."),
         flag_parameter<&Params::check_payload>(
             "check_payload",
             "A request that reuses a key with a different amount is rejected. If off, it receives "

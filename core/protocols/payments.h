@@ -45,16 +45,17 @@ struct Protocol {
     return {
         choice_parameter<&Params::mode>(
             "mode",
-            "How payments are replicated: branches pay locally and the last written balance wins "
-            "(totals), branches pay locally and merge their payments (entries), or a majority must "
-            "store each payment."),
+            "How payments are replicated. With totals, branches pay locally and the last written "
+            "balance wins. With entries, branches pay locally and merge their payments. With "
+            "majority, a majority of branches must store each payment."),
         time_parameter<&Params::exchange_us>(
             "exchange", milliseconds(1), hours(1),
             "Interval at which branches replicate their state to each other."),
         time_parameter<&Params::patience_us>(
             "patience", milliseconds(1), hours(1),
-            "In majority mode, how long a branch keeps accepting payments after it last heard from "
-            "the primary (or, for the primary, from a majority)."),
+            "Timeout in majority mode. A branch refuses payments if it has not heard from the "
+            "primary for this long. The primary refuses payments if it has not heard from a "
+            "majority."),
         time_parameter<&Params::give_up_us>("give_up", milliseconds(1), hours(10),
                                             "How long a branch waits for a payment to commit "
                                             "before it reports an unknown outcome."),
