@@ -1,6 +1,7 @@
 // A lesson of one's own, written in the window: by keyboard and by mouse, and as others get it.
 #include <doctest/doctest.h>
 
+#include "core/library/share_link.h"
 #include "harness.h"
 
 namespace netsplit::ui::own_lesson_test {
