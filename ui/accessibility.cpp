@@ -11,6 +11,7 @@
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_page.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -489,6 +490,11 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("refused").open('[');
   for (const auto& [name, sentence] : workspace.refused)
     out.open('{').key("name").text(name).key("sentence").text(sentence).close('}');
+  out.close(']');
+  out.key("unavailable").open('[');
+  for (const Command& command : commands()) {
+    if (command.act != nullptr && !is_available(workspace, command)) out.text(call_of(command));
+  }
   out.close(']');
   out.key("link").text(workspace.last_link);
   out.key("told_in").text(has_translations() ? languages[static_cast<std::size_t>(language())].code

@@ -17,6 +17,7 @@
 #include "ui/text/translation.h"
 #include "ui/window_layout.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -139,7 +140,8 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   const std::array<std::string_view, 5> labels{
       t().time_tab, shows_code(workspace) ? t().code.heading : t().network_tab, t().run_tab,
       t().check_tab, t().views.tab};
-  std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect, Sheet::check};
+  std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect};
+  if (is_available(workspace, "checks")) sheets.push_back(Sheet::check);
   if (!workspace.views.empty())
     sheets.insert(sheets.begin() + 2, Sheet::data);
   else if (workspace.sheet == Sheet::data)

@@ -46,7 +46,7 @@ Places lying_phone(const Scene& scene, float width, float height) {
   const float tabs = px(tabs_css);
   const float side = std::round(std::clamp(width * 0.43f, px(240), px(420)));
   const float high = height - row;
-  at.tools = {0, 0, px(64), high};
+  at.tools = {0, 0, scene.is_recording() ? 0 : px(64), high};
   at.view = {width - side - px(58), px(6), px(52), high - px(12)};
   at.top = {width - side, 0, side, top};
   at.canvas = {at.tools.w, 0, at.view.x - at.tools.w, high};

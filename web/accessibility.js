@@ -326,6 +326,13 @@
     });
   }
 
+  // Hides the controls of commands that do not apply to the run, such as faults in a recording.
+  function hide_unavailable(commands) {
+    for (const control of by_id('mirror').querySelectorAll('[data-command], [data-needs]')) {
+      control.classList.toggle('unavailable', commands.includes(control.dataset.needs ?? control.dataset.command));
+    }
+  }
+
   function show(state) {
     // Back leaves a recorded history for the run.
     if (state.history && !history.state?.judged) history.pushState({ entry, judged: true }, '');
@@ -357,6 +364,7 @@
     show_operations(state.operations);
     show_legend(state.legend.parts);
     show_events(state.events, state.playing);
+    hide_unavailable(state.unavailable);
     // Experiments are told in English until their translation is there.
     for (const told of document.querySelectorAll('[data-told]')) {
       if (told.lang !== state.told_in) told.lang = state.told_in;

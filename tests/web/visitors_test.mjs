@@ -52,7 +52,7 @@ for (const [width, height] of [[800, 450], [480, 320]]) {
   }, { viewport: { width, height } });
 }
 
-lab.test('share offers a link, code for a page, a picture and a recording', async (at) => {
+lab.test('share offers a link, code for a page, a picture and a video', async (at) => {
   await at.press('share');
   await at.press('share.embed');
   const code = await at.until(() => at.page.evaluate(async () => {
@@ -88,4 +88,17 @@ lab.test('a printed page is the run', async (at) => {
   await at.page.emulateMedia({ media: 'print' });
   assert.equal(await at.page.locator('#printed svg').isVisible(), true);
   assert.equal(await at.page.locator('#canvas').isVisible(), false);
+}, { alone: true });
+
+lab.test('the text view offers no faults or checks for a recording of real programs', async (at) => {
+  const recording = JSON.stringify({
+    netsplit: 2, title: 'A test', until: '1s', nodes: [{ name: 'n0', role: 'node' }, { name: 'n1', role: 'node' }],
+    recording: [[1, 2], [0, 'start', 0], [0, 'start', 1]],
+  });
+  const selectors = ['#mirror-seed', '#mirror-check', '[data-command="heal_all"]', '[data-command="crash_node"]', '[data-command="cut"]'];
+  const shown = () => at.page.evaluate((all) => all.map((one) => document.querySelector(one)?.checkVisibility()), selectors);
+  await at.page.evaluate((text) => netsplit.open_file(new File([text], 'run.json')), recording);
+  await at.until(async () => (await shown()).every((visible) => visible === false), 'the controls are hidden');
+  await at.command('open', 'lock-gc-pause');
+  await at.until(async () => (await shown()).every((visible) => visible === true), 'the controls are back');
 });

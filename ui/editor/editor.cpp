@@ -8,6 +8,7 @@
 #include "core/run/random_requests.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -47,12 +48,16 @@ void header(Workspace& workspace, const Rect& rect, float top) {
 }
 
 void tabs(Workspace& workspace, const Rect& rect) {
+  std::vector<std::size_t> offered;
   float total = 0;
-  for (std::size_t i = 0; i < section_names.size(); ++i)
-    total += draw::text_width(Type::body, section_title(static_cast<Section>(i))) + px(14);
-  const float spare = (rect.w - total) / static_cast<float>(section_names.size());
-  float x = rect.x;
   for (std::size_t i = 0; i < section_names.size(); ++i) {
+    if (!is_available(workspace, "edit", section_names[i])) continue;
+    offered.push_back(i);
+    total += draw::text_width(Type::body, section_title(static_cast<Section>(i))) + px(14);
+  }
+  const float spare = (rect.w - total) / static_cast<float>(offered.size());
+  float x = rect.x;
+  for (const std::size_t i : offered) {
     const auto section = static_cast<Section>(i);
     const float w = draw::text_width(Type::body, section_title(section)) + px(14) + spare;
     const Rect r{x, rect.y, w, rect.h};

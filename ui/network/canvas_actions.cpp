@@ -41,7 +41,7 @@ std::vector<Canvas::NodeAction> Canvas::actions_of(const Scene& scene, NodeId no
 }
 
 std::vector<Canvas::NodeAction> Canvas::bar_actions(const Scene& scene) const {
-  if (scene.tool != Tool::select || scene.embedded || head > 0) return {};
+  if (scene.tool != Tool::select || scene.embedded || head > 0 || scene.is_recording()) return {};
   if (scene.selected_node != nobody) return actions_of(scene, scene.selected_node);
   std::vector<NodeAction> actions;
   if (!scene.scenario.id.empty() || !scene.is_unplayed() || scene.coding) return actions;

@@ -45,6 +45,7 @@ void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor) {
   }
   if (at.row >= 0) return;
   if (at.node != nobody) return ask_for(Menu::node, anchor);
+  if (workspace.is_recording()) return;  // the menus of links and partitions have only faults
   if (at.link >= 0) return ask_for(Menu::link, anchor);
   menu_island_ = island_at(anchor);
   if (menu_island_ >= 0) ask_for(Menu::island, anchor);
@@ -160,6 +161,7 @@ void Canvas::node_menu(Workspace& workspace) {
     workspace.selected_node = menu_node_;
     workspace.drawer_open = true;
   }
+  if (workspace.is_recording()) return end_menu();
   for (const NodeAction& action : actions_of(workspace, menu_node_)) {
     if (entry(workspace, action.name, action.icon, action.label)) action.run(workspace);
   }

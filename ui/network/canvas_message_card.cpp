@@ -8,6 +8,7 @@
 #include "ui/network/canvas_menu.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -65,6 +66,7 @@ void Canvas::message_menu(Workspace& workspace) {
   }
   ImGui::SetCursorScreenPos({at.x, y + px(6)});
   message_fields(workspace, message);
+  if (workspace.is_recording()) return end_menu();
   if (entry(workspace, "drop", Icon::drop, t().drop))
     workspace.on_message(Action::drop, menu_message_);
   if (entry(workspace, "duplicate", Icon::duplicate, t().duplicate))
@@ -114,7 +116,8 @@ void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
     const bool cut = draw::text_width(Type::caption, name) > named.w ||
                      draw::text_width(Type::mono_small, field.text) > box.w - px(12);
     const std::string control = "field." + field.path;
-    const bool can_be_set = !field.raw.empty() || field.hint == Hint::text;
+    const bool can_be_set =
+        is_available(workspace, "alter") && (!field.raw.empty() || field.hint == Hint::text);
     if (edited_ == field.path) {
       ImGui::SetCursorScreenPos({box.x, box.y});
       ImGui::SetNextItemWidth(box.w);

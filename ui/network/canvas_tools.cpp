@@ -14,9 +14,24 @@ namespace {
 
 constexpr std::size_t tools = tool_names.size();
 
-}  // namespace
+// Takes the place of the tools, to say why they are missing.
+void draw_recording_label(const Scene& scene, const Rect& rect) {
+  const float margin = px(scene.places.form == Form::narrow ? 12 : 14);
+  const Rect label{rect.x + margin, rect.y + margin,
+                   std::ceil(draw::text_width(Type::caption, t().recording_label)) + px(24),
+                   px(28)};
+  begin_region("recording", label, IM_COL32(0, 0, 0, 0), Region::floats);
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  draw::card(list, label, palette().line, palette().panel, px(9));
+  draw::text_in(list, label, Type::caption, palette().muted, t().recording_label,
+                draw::Align::center);
+  ImGui::SetCursorScreenPos(label.min());
+  ImGui::Dummy({label.w, label.h});
+  tip(t().recording_is_fixed);
+  end_region();
+}
 
-void Canvas::overlay(Workspace& workspace, const Rect& rect) {
+void draw_tools(Workspace& workspace, const Rect& rect) {
   std::array<const Command*, tools> commands;
   std::array<std::string, tools> keys;
   for (std::size_t i = 0; i < tools; ++i) {
@@ -88,6 +103,15 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
     x += w + (small ? 0 : px(2));
   }
   end_region();
+}
+
+}  // namespace
+
+void Canvas::overlay(Workspace& workspace, const Rect& rect) {
+  if (workspace.is_recording())
+    draw_recording_label(workspace, rect);
+  else
+    draw_tools(workspace, rect);
   if (!workspace.open()) return;
   draw_view_buttons(workspace, rect);
   if (workspace.seeks_long() && workspace.places.form == Form::narrow)
@@ -117,10 +141,9 @@ std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
   };
   add("view.legend", find_command("legend"));
   buttons.back().look.on = scene.legend.open;
-  add("view.by_hand", find_command("manual", "toggle"));
-  // While it is on, it says so.
-  buttons.back().look.on = by_hand;
-  if (by_hand) {
+  if (is_available(scene, "manual")) add("view.by_hand", find_command("manual", "toggle"));
+  if (by_hand) {  // while it is on, it says so
+    buttons.back().look.on = true;
     if (scene.places.view.w == 0 && (narrow || !cramped)) buttons.back().look.label = t().by_hand;
     buttons.back().width = std::max(side, button_width(buttons.back().look));
   }
@@ -166,6 +189,7 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
       scene.now_s - scene.toast.born_s <= toast_life_s && !scene.toast.text.empty();
   const bool no_room = scene.places.view.w > 0;
   if (scene.hints.over() || covered || no_room || !scene.compared.empty()) return;
+  if (!is_available(scene, "cut")) return;  // one of the hints suggests a cut
   if (!bar_actions(scene).empty()) return;  // the bar stands where the hints do
   const bool narrow = scene.places.form == Form::narrow;
   struct Hint {

@@ -5,7 +5,6 @@
 
 #include "core/challenge/from_run.h"
 #include "core/library/library.h"
-#include "core/recording/recorded_run.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -146,7 +145,7 @@ void challenge_map(Workspace& workspace, Column& column) {
 }
 
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column) {
-  if (is_recording(workspace.scenario.setup)) return;
+  if (workspace.is_recording()) return;
   const ChallengeStrings& s = t().challenge;
   const float height = px(workspace.touch ? 44 : 34);
   column.heading(s.maker);

@@ -5,6 +5,7 @@
 #include "ui/panels/checks.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -333,7 +334,7 @@ void way_back(Workspace& workspace, Column& column) {
 }  // namespace
 
 void checks_link(Workspace& workspace, Column& column) {
-  if (!workspace.open()) return;
+  if (!is_available(workspace, "checks")) return;
   const bool narrow = workspace.places.form == Form::narrow;
   const Rect r = column.take(px(narrow ? 44 : 22));
   if (text_link(workspace.controls, "check.link", r.x + px(2), r.y + r.h / 2 + px(4), Type::caption,

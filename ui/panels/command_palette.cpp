@@ -26,11 +26,9 @@ struct Item {
 void add_commands(const Scene& scene, std::vector<Item>& items) {
   for (const Command& command : commands()) {
     if (command.title == nullptr || !command.in_palette) continue;
-    const std::string call = std::string(command.name) +
-                             (command.argument.empty() ? "" : ":" + std::string(command.argument));
     const bool stops = command.name == "toggle_play" && scene.playing;
     items.push_back({stops ? std::string(t().pause) : title_of(command), t().kind_command,
-                     key_text(command), call});
+                     key_text(command), call_of(command)});
   }
   for (const LanguageInfo& each : languages) {
     items.push_back({std::string(t().language_word) + ": " + std::string(each.name),
@@ -111,7 +109,7 @@ std::vector<Item> found(const Scene& scene, PaletteState& state) {
   std::vector<std::pair<int, std::size_t>> ranked;
   for (std::size_t i = 0; i < items.size(); ++i) {
     const int rank = match_rank(query, items[i].title, items[i].kind);
-    if (rank > 0) ranked.emplace_back(-rank, i);
+    if (rank > 0 && is_available(scene, items[i].command)) ranked.emplace_back(-rank, i);
   }
   const auto add = [&](const Scenario& scenario, int rank) {
     ranked.emplace_back(-rank, items.size());

@@ -11,6 +11,7 @@
 #include "ui/network/lesson_highlight.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -466,7 +467,8 @@ void Compare::menu(Workspace& workspace) {
 }
 
 void Compare::overlay(Workspace& workspace, const Rect& rect) {
-  if (!workspace.open()) return;
+  button_ = {};
+  if (!is_available(workspace, "compare")) return;
   const bool narrow = workspace.places.form == Form::narrow;
   const bool on = !workspace.compared.empty();
   const bool remedy = find_listed(workspace.scenario.compare) != nullptr;

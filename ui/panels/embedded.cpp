@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/recording/recorded_run.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/code_edit.h"
 
 namespace netsplit::ui {
 namespace {
@@ -42,7 +42,7 @@ void told_line(const Scene& scene, const Rect& rect) {
       translated(scenario, step != nullptr ? step->title : scenario.title);
   const std::string_view text = step != nullptr     ? translated(scenario, step->text)
                                 : scene.lesson.left ? t().changed_run
-                                : scenario.setup.code.text && scenario.summary.empty()
+                                : code_of(scene) != nullptr && scenario.summary.empty()
                                     ? t().code.carried
                                     : translated(scenario, scenario.summary);
   const float w = std::min(rect.w - px(24), draw::text_width(Type::strong, title) + 1);
@@ -75,7 +75,7 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
   if (workspace.host.open_in_full && button(workspace.controls, "full", at, full))
     workspace.host.open_in_full();
   float x = rect.x + px(64);
-  if (workspace.scenario.setup.code.text && !is_recording(workspace.scenario.setup)) {
+  if (code_of(workspace) != nullptr) {
     const ButtonLook code{.icon = Icon::code, .label = t().code.heading, .plain = true};
     if (button(workspace.controls, "code.carried", {x - px(6), y, button_width(code), side}, code))
       workspace.say_toast(std::string(t().code.carried));

@@ -129,6 +129,14 @@ void caption(Column& column, std::string_view text, ImU32 ink = palette().sky) {
   draw::text_in(ImGui::GetWindowDrawList(), {r.x, r.y, r.w, px(18)}, Type::small, ink, text);
 }
 
+void last_output(Workspace& workspace, Column& column, std::string_view line) {
+  column.skip(6);
+  caption(column, t().last_stderr);
+  const float top = column.y();
+  column.paragraph(Type::mono_small, palette().text, line);
+  workspace.controls.add("inspector.stderr", {column.x(), top, column.width(), column.y() - top});
+}
+
 void clock_rows(const Scene& scene, Column& column, float share, const NodeView& view) {
   const Palette& p = palette();
   const auto row = [&](std::string_view name, std::string_view value) {
@@ -178,7 +186,8 @@ void inspector_panel(Workspace& workspace, Column& column) {
   if (scene.selected_node == nobody || scene.moment.inspected != scene.selected_node) {
     panel_heading(scene, column, "inspector", t().inspector);
     column.begin_card();
-    column.paragraph(Type::caption, p.muted, t().pick_node);
+    column.paragraph(Type::caption, p.muted,
+                     scene.is_recording() ? t().pick_recorded_node : t().pick_node);
     column.end_card();
     column.skip(6);
     return;
@@ -186,7 +195,9 @@ void inspector_panel(Workspace& workspace, Column& column) {
   const NodeView& view = scene.moment.view;
   panel_heading(scene, column, "inspector", t().inspector, view.name);
   column.begin_card();
-  const std::vector<Leaf> now = leaves_of(scene, view.state);
+  // A recording has no memory or disk to show. A node's only state is its last line of output.
+  const bool recorded = scene.is_recording();
+  const std::vector<Leaf> now = recorded ? std::vector<Leaf>() : leaves_of(scene, view.state);
   const std::vector<Leaf> before = leaves_of(scene, scene.moment.before);
   const float share = name_share(column, now);
   const auto role = static_cast<std::size_t>(view.role);
@@ -209,6 +220,8 @@ void inspector_panel(Workspace& workspace, Column& column) {
   if (view.waiting > 0)
     column.row(t().inbox, std::to_string(view.waiting), p.orange, Type::mono, share);
 
+  if (recorded && !view.state.children.empty())
+    last_output(workspace, column, view.state.children.front().text);
   const std::array headings{t().memory, t().views.unsaved, t().disk};
   for (const Store store : {Store::memory, Store::unsaved, Store::disk}) {
     const auto is_here = [&](const Leaf& leaf) { return leaf.store == store; };

@@ -20,7 +20,7 @@ void entry(Workspace& workspace, std::string_view name, std::string_view argumen
                               {.icon = command.icon,
                                .label = t().*command.title,
                                .plain = true,
-                               .enabled = enabled && (command.without_run || workspace.open()),
+                               .enabled = enabled && is_available(workspace, command),
                                .left = true});
   if (!workspace.touch) {
     draw::text_in(ImGui::GetWindowDrawList(), {r.x, r.y, r.w - px(10), r.h}, Type::small,

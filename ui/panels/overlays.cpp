@@ -19,10 +19,10 @@ struct KeyRow {
 };
 
 // One line for all commands that say the same of their keys; arrows and signs stand together.
-std::vector<KeyRow> key_rows() {
+std::vector<KeyRow> key_rows(const Scene& scene) {
   std::vector<KeyRow> rows;
   for (const Command& command : commands()) {
-    if (command.key_does == nullptr) continue;
+    if (command.key_does == nullptr || !is_available(scene, command)) continue;
     if (rows.empty() || rows.back().text != command.key_does)
       rows.push_back({{}, t().*command.key_does, command.key_does});
     std::string& keys = rows.back().keys;
@@ -86,7 +86,7 @@ void overlays(Workspace& workspace, Panels& panels, float width, float height) {
 }
 
 void keys_overlay(Workspace& workspace, float width, float height) {
-  const std::vector<KeyRow> rows = key_rows();
+  const std::vector<KeyRow> rows = key_rows(workspace);
   const bool two = width > px(720);
   const float w = std::min(width - px(24), px(two ? 780 : 400));
   float key_width = 0;

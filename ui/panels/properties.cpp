@@ -9,6 +9,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -301,7 +302,7 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
       }
       if (!left && bad) causal_past(lab, column, state);
     }
-    if (!left) left = what_if_lines(lab, column, index, how);
+    if (!left && is_available(lab, "what_if")) left = what_if_lines(lab, column, index, how);
   }
   column.end_card();
   if (meant) {

@@ -278,7 +278,8 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   }
   right -= px(6) + (form == Form::narrow ? px(44) : px(34));
   main_menu(workspace, {right, y, form == Form::narrow ? px(44) : px(34), h});
-  if (form == Form::wide || (form == Form::medium && rect.w >= px(800))) {
+  const bool fits_check = form == Form::wide || (form == Form::medium && rect.w >= px(800));
+  if (fits_check && is_available(workspace, "checks")) {
     const bool running = is_checking(workspace);
     const bool wordy = rect.w >= px(1340);
     const ButtonLook look{.icon = Icon::branch,
@@ -312,7 +313,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
       workspace.drawer_open = !workspace.drawer_open;
     }
   }
-  if (form == Form::wide) {
+  if (form == Form::wide && is_available(workspace, "seed")) {
     const float w = px(110);
     right -= px(8) + w;
     seed_field(workspace, state, {right, y, w, h});

@@ -102,6 +102,8 @@ constexpr Strings in_english{
     .clock_behind = "clock {} behind",
     .stamps = "Logical clocks of the simulator",
     .pick_node = "Click a node to inspect its memory, disk and clocks.",
+    .pick_recorded_node = "Click a node to inspect its standard error and clocks.",
+    .last_stderr = "Last line on standard error",
     .inbox = "inbox",
     .role = "role",
 
@@ -234,6 +236,10 @@ constexpr Strings in_english{
     .hint_cut_brief = "Cut a link",
     .hint_back_brief = "Rewind",
 
+    .recording_label = "Recording (read-only)",
+    .recording_is_fixed =
+        "This is a recording of real programs. You can replay it, but you cannot inject faults, "
+        "change its setup or run checks.",
     .no_scenario = "Nothing is open",
     .no_scenario_help = "Choose an experiment from the library on the left.",
     .message_line = "{} from {} to {}",

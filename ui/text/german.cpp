@@ -112,6 +112,9 @@ constexpr Strings in_german{
     .clock_behind = "Uhr {} zurück",
     .stamps = "Logische Uhren des Simulators",
     .pick_node = "Klicken Sie auf einen Knoten, um Speicher, Platte und Uhren zu sehen.",
+    .pick_recorded_node =
+        "Klicken Sie auf einen Knoten, um Standardfehlerausgabe und Uhren zu sehen.",
+    .last_stderr = "Letzte Zeile der Standardfehlerausgabe",
     .inbox = "Eingang",
     .role = "Rolle",
 
@@ -249,6 +252,10 @@ constexpr Strings in_german{
     .hint_cut_brief = "Verbindung trennen",
     .hint_back_brief = "Zurückspulen",
 
+    .recording_label = "Aufzeichnung (schreibgeschützt)",
+    .recording_is_fixed =
+        "Dies ist eine Aufzeichnung echter Programme. Sie können sie abspielen, aber keine Fehler "
+        "injizieren, den Aufbau nicht ändern und keine Prüfungen starten.",
     .no_scenario = "Nichts ist geöffnet",
     .no_scenario_help = "Ein Experiment aus der Bibliothek links auswählen.",
     .message_line = "{} von {} an {}",
@@ -507,8 +514,8 @@ constexpr Strings in_german{
     .key_home = "Pos1",
     .key_end = "Ende",
     .key_control = "Strg",
-    .key_page_up = "Bild auf",
-    .key_page_down = "Bild ab",
+    .key_page_up = "Bild↑",
+    .key_page_down = "Bild↓",
     .key_shift = "Umschalt",
     .key_enter = "Eingabe",
     .key_menu = "Rechtsklick",

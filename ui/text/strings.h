@@ -47,7 +47,8 @@ struct Strings {
       budget, first_bad_event, judged_at_end, judged_at_rest, show_moment, at_time;
   // inspector
   std::string_view disk, memory, clocks, wall, monotonic, lamport, vector, hybrid, condition, ahead,
-      behind, clock_ahead, clock_behind, stamps, pick_node, inbox, role;
+      behind, clock_ahead, clock_behind, stamps, pick_node, pick_recorded_node, last_stderr, inbox,
+      role;
   // clients
   std::string_view no_operations, pending, ok, failed, unknown;
   // the engine's meters, in the order of core/scenario/meters.cpp
@@ -75,9 +76,10 @@ struct Strings {
   // hints
   std::string_view hint_play, hint_cut, hint_back, hint_play_brief, hint_cut_brief, hint_back_brief;
   // empty states and the rest
-  std::string_view no_scenario, no_scenario_help, message_line, sent_arrives, sent_held,
-      sent_waiting, close, network_tab, time_tab, run_tab, tip_step_before, tip_step_after,
-      answer_later, answer_said, answer_right, answer_wrong, next_experiment, moments, event_line;
+  std::string_view recording_label, recording_is_fixed, no_scenario, no_scenario_help, message_line,
+      sent_arrives, sent_held, sent_waiting, close, network_tab, time_tab, run_tab, tip_step_before,
+      tip_step_after, answer_later, answer_said, answer_right, answer_wrong, next_experiment,
+      moments, event_line;
   // the network's tools, menus and marks
   std::string_view by_hand, partition_tool, clock_tool, tip_partition, tip_clock, tip_by_hand,
       tip_closer, tip_further, tip_fit, apart_both, apart_not_heard, apart_deaf, apart_each,

@@ -1,7 +1,6 @@
 // Branches of the run, and questions to it.
 #include <algorithm>
 
-#include "core/recording/recorded_run.h"
 #include "core/scenario/registry.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/lab.h"
@@ -91,7 +90,6 @@ void Lab::show_bad_event(std::size_t property) {
 }
 
 void Lab::ask_what_if(std::size_t property) {
-  if (is_recording(scenario.setup)) return say_toast(recording_is_fixed().message, Tone::bad);
   what_if.start(timeline->head(), property, generation, timeline->branch());
 }
 

@@ -4,7 +4,6 @@
 #include <chrono>
 #include <utility>
 
-#include "core/recording/recorded_run.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "ui/text/strings.h"
@@ -61,7 +60,7 @@ void look_ahead(Timeline& timeline) {
 }  // namespace
 
 const std::string* code_of(const Scene& scene) {
-  if (!scene.open() || is_recording(scene.session().setup())) return nullptr;
+  if (!scene.open() || scene.is_recording()) return nullptr;
   return scene.session().setup().code.text.get();
 }
 

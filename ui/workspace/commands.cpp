@@ -59,6 +59,14 @@ bool is_pressed(const Key& key) {
          (key.on_pad != ImGuiKey_None && ImGui::IsKeyPressed(key.on_pad, key.repeats));
 }
 
+// Splits "name:argument", unless the argument was given separately.
+void split_call(std::string_view& name, std::string_view& argument) {
+  const std::size_t colon = name.find(':');
+  if (!argument.empty() || colon == name.npos) return;
+  argument = name.substr(colon + 1);
+  name = name.substr(0, colon);
+}
+
 }  // namespace
 
 const Command* find_command(std::string_view name, std::string_view argument) {
@@ -71,6 +79,23 @@ const Command* find_command(std::string_view name, std::string_view argument) {
     return each.act != nullptr && each.name == name;
   });
   return named == all.end() ? nullptr : &*named;
+}
+
+bool is_available(const OpenRun& run, const Command& command) {
+  if (!run.open()) return command.without_run;
+  return !command.needs_simulation || !run.is_recording();
+}
+
+bool is_available(const OpenRun& run, std::string_view name, std::string_view argument) {
+  // The palette asks about every node and link in each frame, so the common case skips the lookup.
+  if (run.open() && !run.is_recording()) return true;
+  split_call(name, argument);
+  return is_available(run, *find_command(name, argument));
+}
+
+std::string call_of(const Command& command) {
+  const std::string name(command.name);
+  return command.argument.empty() ? name : name + ":" + std::string(command.argument);
 }
 
 std::string title_of(const Command& command) {
@@ -98,7 +123,7 @@ std::string key_of(std::string_view name, std::string_view argument) {
 
 void press_keys(Workspace& workspace, bool control) {
   for (const Command& command : commands()) {
-    if (command.act == nullptr || (!command.without_run && !workspace.open())) continue;
+    if (command.act == nullptr || !is_available(workspace, command)) continue;
     const auto pressed = [&](const Key& key) { return key.control == control && is_pressed(key); };
     if (!std::any_of(command.keys.begin(), command.keys.end(), pressed)) continue;
     workspace.command(command.name, command.argument);
@@ -107,17 +132,15 @@ void press_keys(Workspace& workspace, bool control) {
 }
 
 void Workspace::command(std::string_view name, std::string_view argument) {
-  if (const std::size_t colon = name.find(':'); argument.empty() && colon != name.npos) {
-    argument = name.substr(colon + 1);
-    name = name.substr(0, colon);
-  }
+  split_call(name, argument);
   touched_s = now_s;
   if (guide.open && guide_command(name, argument)) return;
   if (challenge.open && intercept_command(*this, name, argument)) return;
   const Command* found = find_command(name, argument);
-  const Status done = found == nullptr ? Error{say(t().unknown_command, {name.substr(0, 60)})}
-                      : !found->without_run && !open() ? Error{std::string(t().no_scenario)}
-                                                       : found->act(*this, argument);
+  if (found == nullptr) return say_toast(say(t().unknown_command, {name.substr(0, 60)}), Tone::bad);
+  if (!is_available(*this, *found))
+    return say_toast(std::string(open() ? t().recording_is_fixed : t().no_scenario), Tone::bad);
+  const Status done = found->act(*this, argument);
   if (!done) say_toast(done.error(), Tone::bad);
 }
 

@@ -15,6 +15,7 @@
 
 namespace netsplit::ui {
 
+struct OpenRun;
 struct Workspace;
 
 using Text = std::string_view Strings::*;
@@ -37,6 +38,8 @@ struct Command {
   // Errors: one sentence, which a toast tells. Null: the keyboard's focus does it itself.
   Status (*act)(Workspace& workspace, std::string_view argument) = nullptr;
   bool without_run = false;  // it needs no run that is open
+  // The command changes, reruns or searches the run, which is impossible with a recording.
+  bool needs_simulation = false;
   std::array<Key, 2> keys = {};
   Icon icon = Icon::none;
   Text title = nullptr;     // in menus, tools and the palette
@@ -51,6 +54,14 @@ std::span<const Command> commands();
 // The first of that name, or the one with that argument. Null: there is none.
 const Command* find_command(std::string_view name, std::string_view argument = {});
 
+// Whether the command applies to the open run. Buttons, menus, the palette and the keys offer only
+// the commands that do.
+bool is_available(const OpenRun& run, const Command& command);
+// The same by name, also as "name:argument" in one text. Requires: the command exists.
+bool is_available(const OpenRun& run, std::string_view name, std::string_view argument = {});
+
+// "name" or "name:argument", as Workspace::command takes it.
+std::string call_of(const Command& command);
 std::string title_of(const Command& command);
 // "Ctrl Z", "Space", "←"; empty when the command has no key.
 std::string key_text(const Key& key);

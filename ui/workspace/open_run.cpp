@@ -6,12 +6,15 @@
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
+#include "core/recording/recorded_run.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 
 // The run's end, once nothing is due any more: the last thing that happened, or the moment of the
 // lesson's last step. What the end of time cuts off is still under way until then.
+bool OpenRun::is_recording() const { return open() && netsplit::is_recording(scenario.setup); }
+
 Time OpenRun::end_us() const {
   const Session& head = timeline->head();
   const Time until_us = head.setup().until_us;

@@ -70,6 +70,8 @@ struct OpenRun {
   // The run is drawn on the stage of the lesson view or the challenge view, with less detail.
   bool staged() const { return guide.open || challenge.open; }
   const Session& session() const { return timeline->session(); }
+  // The run is a recording of real programs, which can be replayed but not simulated again.
+  bool is_recording() const;
   bool manual() const { return session().setup().manual; }
   // Where playing ends. Requires: the run was simulated until nothing was due any more.
   Time end_us() const;

@@ -81,6 +81,7 @@ struct Workspace : Lab {
 
  private:
   void forget_run();
+  void close_unavailable();
   bool guide_command(std::string_view name, std::string_view argument);
   void follow_guide(double dt_s);
   void play_challenge(double dt_s);
