@@ -1,5 +1,6 @@
 // What the people who open the page meet: the first screen, the search, both directions of a phone, a frame in another
 // page, what can be shared and printed, and Back.
+/* global netsplit */
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { laboratory } from './browser.mjs';
