@@ -166,8 +166,9 @@ class ProgramTest {
     const bool same =
         digest_of(journal_of(make_plan(settings_.options, seed), true)) == digest_of(run.journal);
     print_now(same
-                  ? "A second run was identical. To repeat it, use --seed " + std::to_string(seed) +
-                        ".\n"
+                  ? "The failure is reproducible: a second run with the same seed was identical. "
+                    "To reproduce it, use --seed " +
+                        std::to_string(seed) + ".\n"
                   : "The run did not repeat: a second run with the same seed was different, so the "
                     "failure is not shrunk.\nThe program depends on something outside the test, "
                     "such as a file, a thread id, the process id that fork returns, or a hardware "
@@ -204,7 +205,8 @@ class ProgramTest {
       return test_unknown;
     }
     const bool valid = run.results.validity == Validity::valid;
-    print(valid ? "Result: valid\n" : "Result: invalid\n");
+    print(valid ? "Result: valid (no anomaly was found)\n"
+                : "Result: invalid (the run has an anomaly, marked ✗ above)\n");
     return valid ? test_valid : test_invalid;
   }
 

@@ -37,7 +37,9 @@ std::string statistics_text(const maelstrom::Results& results) {
            " ms";
   };
   return text + "Stable latency: median " + quantile(50) + ", 95th percentile " + quantile(95) +
-         ", maximum " + quantile(100) + "\n";
+         ", maximum " + quantile(100) +
+         "\n    A value's stable latency is the time from its acknowledgement to the last read "
+         "that missed it. Lost values are excluded.\n";
 }
 
 std::string anomalies_text(const maelstrom::Results& results) {
@@ -57,8 +59,11 @@ std::string anomalies_text(const maelstrom::Results& results) {
 std::string shrunk_text(const maelstrom::CheckedRun& shrunk, const maelstrom::CheckedRun& original,
                         const maelstrom::TestOptions& options) {
   constexpr std::size_t lines_max = 20;
+  const bool has_final_reads =
+      original.journal.operations.size() > original.journal.plan.operations.size();
   std::string text = "Shrunk from " + plan_size_text(original.journal.plan) + " to " +
-                     plan_size_text(shrunk.journal.plan) + ":\n";
+                     plan_size_text(shrunk.journal.plan) +
+                     (has_final_reads ? " (not counting the final reads):\n" : ":\n");
   const std::vector<std::string> lines = outline_of(shrunk.journal, options);
   for (std::size_t i = 0; i < std::min(lines.size(), lines_max); ++i)
     text += "    " + lines[i] + "\n";

@@ -74,12 +74,16 @@ void trace_element(Anomaly& anomaly, const Journal& journal, const LostElement& 
                                      : message_text(journal, entry.index) + " was delivered"));
     }
   };
-  add(counted(losses.size(), "message", "messages") + " would have carried " + element + " there:",
+  const std::string receivers = lacking.size() == 1 ? "that node" : "those nodes";
+  const std::string to_receivers = " the value " + element + " to " + receivers;
+  add(counted(losses.size(), "lost message", "lost messages") + " would have carried" +
+          to_receivers + ":",
       losses);
-  add(counted(deliveries.size(), "message", "messages") + " did carry " + element + " there:",
+  add(counted(deliveries.size(), "delivered message", "delivered messages") + " carried" +
+          to_receivers + ":",
       deliveries);
   if (losses.empty() && deliveries.empty())
-    anomaly.details.push_back("No node sent a message with " + element + " there.");
+    anomaly.details.push_back("No node sent" + to_receivers + ".");
   for (const Entry* crash : crashes)
     anomaly.details.push_back(journal.endpoints[crash->index].name + " crashed " +
                               at_time(crash->at_us) + ".");

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
+#include "core/base/names.h"
 #include "core/maelstrom/workload.h"
 
 namespace netsplit::maelstrom {
@@ -74,13 +76,13 @@ void add_faults(Plan& plan, const TestOptions& options, FaultKind kind) {
 
 std::string cut_text(const Cut& cut, const std::vector<std::string>& nodes) {
   const auto names = [&](const std::vector<std::int32_t>& group) {
-    std::string all;
-    for (const std::int32_t node : group)
-      all += (all.empty() ? "" : " ") + nodes[static_cast<std::size_t>(node)];
-    return all;
+    std::vector<std::string> all;
+    for (const std::int32_t node : std::set(group.begin(), group.end()))
+      all.push_back(nodes[static_cast<std::size_t>(node)]);
+    return all.size() == 1 ? all.front() : "{" + listed(all) + "}";
   };
   if (cut.one_way) return "from " + names(cut.from) + " to " + names(cut.to);
-  return names(cut.from) + " | " + names(cut.to);
+  return "between " + names(cut.from) + " and " + names(cut.to);
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ struct Plan {
 // Requires: the options name a known workload.
 Plan make_plan(const TestOptions& options, std::uint64_t seed);
 
-// "partition n0 n1 | n2", "crash of n3"
+// "partition between {n0, n1} and n2", "crash of n3"
 std::string fault_text(const PlannedFault& fault, const std::vector<std::string>& nodes);
 
 // The neighbours of each node. Requires: `name` is one of topology_names().

@@ -8,12 +8,12 @@ require_virtual_time
 fails() {
   expect 1 test --seed 1 --test-count 20 --shrink-time 600 -w "$2" "${cpp[@]}" "${@:2}"
   prints "✗ $1"
-  prints "A second run was identical"
+  prints "The failure is reproducible"
   stored results.edn ":valid? false}"
 }
 
 fails "lost: The value" broadcast no-retry "${partitioned_broadcast[@]}"
-prints "to 1 operation and 1 fault:"
+prints "to 1 operation and 1 fault (not counting the final reads):"
 prints "would have carried"
 prints "was lost: the link was cut"
 cp store/latest/history.edn many-threads.edn
