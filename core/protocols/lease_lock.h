@@ -51,13 +51,15 @@ struct Protocol {
             "holder announced."),
         time_parameter<&Params::lease_us>(
             "lease", milliseconds(10), hours(1),
-            "Duration of a lease; a few seconds is typical in practice."),
+            "Duration of a lease; a few seconds is typical in practice. Each client shortens its "
+            "own lease by the time that its request and the grant spent in the network."),
         choice_parameter<&Params::lease_clock>(
             "lease_clock",
             "The clock that the lock service uses to decide that a lease has expired."),
-        flag_parameter<&Params::check_lease>("check_lease",
-                                             "A client checks its own clock just before it writes, "
-                                             "and abandons the write if its lease has expired."),
+        flag_parameter<&Params::check_lease>(
+            "check_lease",
+            "If on, a client checks its own clock just before it writes, and abandons the write if "
+            "its lease has expired."),
         time_parameter<&Params::retry_us>(
             "retry", milliseconds(10), hours(1),
             "How long a client waits for the lock before it resends its request."),
@@ -66,8 +68,8 @@ struct Protocol {
             "How long after acquiring the lock a client gives up if its write has not completed."),
         flag_parameter<&Params::read_first>(
             "read_first",
-            "Read-modify-write: a client reads storage before it computes its write. Conditional "
-            "writes and epochs always read first."),
+            "If on, a client reads storage before it computes its write (read-modify-write). With "
+            "conditional writes or epochs, a client always reads first."),
         flag_parameter<&Params::knows_copies>(
             "knows_copies",
             "When fencing is enabled, storage recognizes a duplicate of a write that it has "

@@ -268,18 +268,21 @@ export const parameters = {
   fencing: { usual: "off", of: ["off", "token", "conditional_write", "epoch"],
     sentence: "What storage checks before it accepts a write: nothing, the fencing token, the version that the " +
       "client read (conditional write), or the epoch that the latest lock holder announced." },
-  lease: { usual: "5s", from: "10ms", to: "1h", sentence: "Duration of a lease; a few seconds is typical in practice." },
+  lease: { usual: "5s", from: "10ms", to: "1h",
+    sentence: "Duration of a lease; a few seconds is typical in practice. Each client shortens its own lease " +
+      "by the time that its request and the grant spent in the network." },
   leaseClock: { usual: "monotonic", of: ["monotonic", "wall"],
     sentence: "The clock that the lock service uses to decide that a lease has expired." },
   checkLease: { usual: false,
-    sentence: "A client checks its own clock just before it writes, and abandons the write if its lease has expired." },
+    sentence: "If on, a client checks its own clock just before it writes, and abandons the write if its lease " +
+      "has expired." },
   retry: { usual: "10s", from: "10ms", to: "1h",
     sentence: "How long a client waits for the lock before it resends its request." },
   giveUp: { usual: "20s", from: "10ms", to: "10h",
     sentence: "How long after acquiring the lock a client gives up if its write has not completed." },
   readFirst: { usual: false,
-    sentence: "Read-modify-write: a client reads storage before it computes its write. Conditional writes and " +
-      "epochs always read first." },
+    sentence: "If on, a client reads storage before it computes its write (read-modify-write). With conditional " +
+      "writes or epochs, a client always reads first." },
   knowsCopies: { usual: true,
     sentence: "When fencing is enabled, storage recognizes a duplicate of a write that it has accepted and " +
       "acknowledges it again." },
