@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
@@ -268,17 +269,17 @@ int check(const CheckWords& words) {
                              words.strict));
   } else {
     print(report_heading(scenario));
-    if (words.small) print("Scenario: " + request.value().small_setup.english() + ".\n");
+    if (words.small) print_report("Scenario: " + request.value().small_setup.english() + ".\n");
     const bool fails_strict = words.strict && !warnings.empty();
-    print(std::string("Result: ") +
-          (fails_strict ? "failed because of warnings (--strict); " : "") +
-          check_result(scenario, report, stop) + "\n\n");
-    print(check_properties_text(scenario, report));
-    print(coverage_of(scenario, report, request.value(), stop, taken) + "\n");
+    print_report(std::string("Result: ") +
+                 (fails_strict ? "failed because of warnings (--strict); " : "") +
+                 check_result(scenario, report, stop) + "\n\n");
+    print_report(check_properties_text(scenario, report));
+    print_report(coverage_of(scenario, report, request.value(), stop, taken) + "\n");
     if (!is_interrupted() && should_offer_small_setup(scenario, report))
-      print(
-          "This scenario is too large for these limits. --small checks the same protocol and "
-          "parameters in a smaller scenario.\n");
+      print_report(
+          "The search reached its limit before it finished. To check the same protocol and "
+          "parameters in a smaller scenario, add --small.\n");
     if (shown != nullptr) {
       const Result<std::string> link = link_to(scenario_of(scenario, *shown));
       print("Link   " + shown->name + ": " + (link ? link.value() : "none: " + link.error()) +

@@ -3,6 +3,7 @@
 
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/line_wrap.h"
 #include "core/report/compare.h"
 #include "core/report/run_report.h"
 #include "core/run/random_requests.h"
@@ -211,7 +212,7 @@ int compare(const CompareWords& words) {
   print("Result: " + comparison_result(table) + "\n\n");
   const std::vector<std::vector<std::string>> rows = rows_of(table);
   print_table(rows);
-  print(budgets_text(table) + metrics_text(table) + legend_of(rows));
+  print_report(budgets_text(table) + metrics_text(table) + legend_of(rows));
   return as_expected;
 }
 

@@ -5,6 +5,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/script_warnings.h"
 #include "cli/shard.h"
@@ -72,7 +73,7 @@ std::string fuzz_text(const FuzzWords& words, const Scenario& scenario, const Fu
   }
   for (const CoverageLine& line : fuzz_coverage(outcome, elapsed_ms))
     text += row(line.label.english(), line.text.english());
-  if (outcome.report.runs > 0) text += row("Repeat with", command_to_repeat(words, outcome));
+  if (outcome.report.runs > 0) text += row("Repeat search", command_to_repeat(words, outcome));
   if (outcome.counterexample) {
     const FoundScenario& found = outcome.counterexample->found;
     text += row("Link", found.link.empty() ? "none: " + found.no_link : found.link);
@@ -136,9 +137,13 @@ int fuzz(const FuzzWords& words) {
   }
   file.reset();  // removes an unused temporary file, which an interrupt would leave behind
   const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
-  print(words.out == "-" ? scenario_text
-        : words.json     ? json_with_warnings(fuzz_json(outcome), warnings, false)
-                         : fuzz_text(words, scenario, outcome, search_ms));
+  if (words.out == "-") {
+    print(scenario_text);
+  } else if (words.json) {
+    print(json_with_warnings(fuzz_json(outcome), warnings, false));
+  } else {
+    print_report(fuzz_text(words, scenario, outcome, search_ms));
+  }
   if (is_interrupted()) {
     note("interrupted: the report covers only the runs that finished");
     end_as_interrupted();

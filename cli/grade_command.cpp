@@ -7,6 +7,7 @@
 #include "cli/challenge_commands.h"
 #include "cli/common.h"
 #include "cli/junit.h"
+#include "cli/line_wrap.h"
 #include "cli/memory.h"
 #include "cli/output_file.h"
 #include "cli/spreadsheet.h"
@@ -159,7 +160,7 @@ std::string grades_text(const Scenario& reference, const std::vector<Graded>& al
   const challenge::Replay par =
       challenge::replay(reference, challenge::with_solution(reference, *solution));
   if (!par.rejection.empty()) return text;
-  return text + "\nPar is " +
+  return text + "\nPar, the score of the best known solution, is " +
          challenge::score_text(reference.challenge->kind, par.unit, par.score).english() + ".\n";
 }
 
@@ -193,7 +194,7 @@ Result<std::vector<Submission>> all_submissions(const std::vector<std::string>& 
     Result<std::vector<Submission>> found = submissions_in(argument);
     if (!found) return found;
     for (Submission& one : found.value()) {
-      if (one.name.empty()) one.name = "link " + std::to_string(++links);
+      if (one.name.empty()) one.name = "share link " + std::to_string(++links);
       all.push_back(std::move(one));
     }
   }
@@ -216,7 +217,7 @@ Status check_outputs(const GradeOptions& options) {
 }
 
 Status open_if_named(const char* option, const std::string& path, std::optional<OutputFile>& file) {
-  if (path.empty()) return Done{};
+  if (path.empty() || path == "-") return Done{};
   Result<OutputFile> opened = OutputFile::open(option, path);
   if (!opened) return Error{opened.error()};
   file.emplace(std::move(opened).value());
@@ -254,7 +255,15 @@ int grade(const GradeOptions& options) {
     all.push_back(grader.grade(submission));
   }
   progress.clear();
-  print(grades_text(reference.value(), all));
+  if (options.csv == "-") {
+    std::string table = grades_csv(all);
+    std::erase(table, '\r');  // print() would escape the carriage returns of the line ends
+    print(table);
+  } else if (options.junit == "-") {
+    print(grades_junit(reference.value(), all));
+  } else {
+    print_report(grades_text(reference.value(), all));
+  }
   for (const Status& written :
        {csv ? csv->write_or_print(grades_csv(all)) : Status(Done{}),
         junit ? junit->write_or_print(grades_junit(reference.value(), all)) : Status(Done{})}) {

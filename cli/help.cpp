@@ -1,8 +1,9 @@
 #include "cli/help.h"
 
 #include <algorithm>
-#include <sstream>
 #include <utility>
+
+#include "cli/line_wrap.h"
 
 namespace netsplit::cli {
 namespace {
@@ -11,30 +12,13 @@ constexpr std::size_t help_columns = 80;
 
 using HelpRows = std::vector<std::pair<std::string, std::string>>;
 
-// Fills lines with the words of `text`. The first line starts with `prefix`, and the others are
-// indented to match.
-std::string wrap_help(const std::string& prefix, const std::string& text) {
-  std::string lines;
-  std::string line = prefix;
-  std::istringstream stream(text);
-  for (std::string word; stream >> word;) {
-    if (std::string value; word == "[default:" && stream >> value) word += " " + value;
-    if (line.size() > prefix.size() && line.size() + 1 + word.size() > help_columns) {
-      lines += line + "\n";
-      line.assign(prefix.size(), ' ');
-    }
-    line += (line.size() > prefix.size() ? " " : "") + word;
-  }
-  return lines + line + "\n";
-}
-
 std::string help_section(const std::string& heading, const HelpRows& rows) {
   if (rows.empty()) return {};
   std::size_t width = 0;
   for (const auto& [term, description] : rows) width = std::max(width, term.size());
   std::string text = "\n" + heading + ":\n";
   for (const auto& [term, description] : rows)
-    text += wrap_help("  " + pad_right(term, width + 2), description);
+    text += wrap_words("  " + pad_right(term, width + 2), description, help_columns);
   return text;
 }
 
@@ -76,7 +60,7 @@ std::string format_help(const CLI::App& command, const std::string& name, const 
     statuses.emplace_back(std::to_string(one.status), one.meaning);
 
   return command.get_description() + "\n\n" + usage + "\n" +
-         (page.details.empty() ? "" : "\n" + wrap_help("", page.details)) +
+         (page.details.empty() ? "" : "\n" + wrap_words("", page.details, help_columns)) +
          help_section("Commands", subcommands) + help_section("Arguments", arguments) +
          help_section("Options", options) + help_examples(page.examples) +
          help_section("Exit status", statuses);

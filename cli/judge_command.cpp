@@ -5,6 +5,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/history_folder.h"
+#include "cli/line_wrap.h"
 #include "cli/memory.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
@@ -154,7 +155,11 @@ int judge(const JudgeWords& words) {
     const Status written = write_whole_file("--picture", words.picture, picture.value());
     if (!written) return refuse(written.error());
   }
-  print(words.json ? judged_json(judged) : judged_text(judged, words.order));
+  if (words.json) {
+    print(judged_json(judged));
+  } else {
+    print_report(judged_text(judged, words.order));
+  }
   return exit_status;
 }
 

@@ -4,6 +4,7 @@
 
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/line_wrap.h"
 #include "core/base/hash.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
@@ -157,12 +158,13 @@ int show(const std::string& what, bool as_json) {
   print((scenario.id.empty() ? "" : scenario.id + ": ") +
         (scenario.title.empty() ? label : scenario.title) + "\n");
   if (!scenario.chapter.empty()) print("Chapter " + scenario.chapter + "\n");
-  if (!scenario.summary.empty()) print("\n" + indented(scenario.summary));
-  print("\nProtocol " +
-        (protocol.name == script_protocol ? "\"" + label + "\" (JavaScript)" : label) +
-        (protocol.sentence.empty() ? "" : ": " + protocol.sentence) + "\n" + names_text(protocol));
+  if (!scenario.summary.empty()) print_report("\n" + indented(scenario.summary));
+  print_report("\nProtocol " +
+               (protocol.name == script_protocol ? "\"" + label + "\" (JavaScript)" : label) +
+               (protocol.sentence.empty() ? "" : ": " + protocol.sentence) + "\n" +
+               names_text(protocol));
   if (!protocol.parameters.empty())
-    print("\nParameters\n" + parameters_text(scenario.setup, protocol));
+    print_report("\nParameters\n" + parameters_text(scenario.setup, protocol));
   if (!protocol.requests.empty()) print("\nRequests\n" + requests_text(protocol));
   print("\nNodes\n");
   for (const NodeGroup& group : scenario.setup.nodes) {
@@ -172,11 +174,11 @@ int show(const std::string& what, bool as_json) {
   if (!scenario.setup.script.empty()) {
     print("\nSchedule\n" + indented(write_script(scenario.setup.script, scenario.setup)));
   }
-  print("\nProperties\n" + expectations_text(scenario, *session.value()));
+  print_report("\nProperties\n" + expectations_text(scenario, *session.value()));
   if (!scenario.claims.empty()) print("\nClaims\n" + indented(listed(scenario.claims)));
   if (scenario.fault_model) {
-    print("\nFault model\n" + indented(fault_model_text(*scenario.fault_model)));
-    if (!scenario.fault_model->reason.empty()) print(indented(scenario.fault_model->reason));
+    print_report("\nFault model\n" + indented(fault_model_text(*scenario.fault_model)));
+    if (!scenario.fault_model->reason.empty()) print_report(indented(scenario.fault_model->reason));
   }
   if (!scenario.compare.empty()) print("\nCompare with " + scenario.compare + "\n");
   if (!scenario.next.empty()) print("Next scenario: " + scenario.next + "\n");

@@ -495,8 +495,10 @@ void describe_grade(CLI::App& app, Arguments& arguments) {
               "A share link, a scenario or JavaScript file, a text file with a link, a folder of "
               "such files, or a CSV or TSV file with a column of links")
       ->required();
-  command.option("--csv", "FILE", options.csv, "Write the grades to FILE as a table");
-  command.option("--junit", "FILE", options.junit, "Write the grades to FILE as JUnit XML");
+  command.option("--csv", "FILE", options.csv,
+                 "Write the grades to FILE as CSV, or to standard output if FILE is -");
+  command.option("--junit", "FILE", options.junit,
+                 "Write the grades to FILE as JUnit XML, or to standard output if FILE is -");
   command.option("--time", "DURATION", options.time,
                  "Stop grading a submission after this time, and report it as undecided "
                  "[default: 60s]");
@@ -508,19 +510,23 @@ void describe_grade(CLI::App& app, Arguments& arguments) {
        {{as_expected, "Every submission solves the challenge"},
         {not_as_expected, "A submission fails, breaks the rules or is damaged"},
         {bad_input, bad_input_help},
-        {undecided, "No submission fails, but one reached the time limit"}}});
+        {undecided,
+         "No submission fails, but one reached the time limit or the 1 GiB memory limit"}}});
 }
 
 void describe_solve(CLI::App& app, Arguments& arguments) {
   SolveOptions& options = arguments.solve;
   Subcommand command(app, "solve", "Search for the best solution to a challenge");
   command.option("challenge", "CHALLENGE", options.challenge, challenge_help)->required();
-  command.option("--out", "FILE", options.out, "Write the challenge with that solution to FILE");
+  command.option("--out", "FILE", options.out,
+                 "Write the challenge to FILE, with the best solution stored as its par. The file "
+                 "is a challenge, not a submission");
   command.help(
       {"For a break-it challenge, the command plays random moves; if none succeed, the model "
        "checker tries to show that the goal is impossible. For a fix-it challenge, the command "
        "grades the file's own solution and the combinations of the allowed parameter values.",
-       {{"Find par for a built-in challenge", {"netsplit solve break-lock"}}},
+       {{"Find par, the best known score, for a built-in challenge",
+         {"netsplit solve break-lock"}}},
        {{as_expected, "The challenge has a solution, or is shown to be impossible"},
         {not_as_expected, "No solution was found, or the challenge is solved from the start"},
         {bad_input, bad_input_help}}});

@@ -1,6 +1,7 @@
 // `netsplit shrink`: the smallest run that still violates a property.
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/status_line.h"
@@ -68,11 +69,12 @@ int shrink(const ShrinkWords& words) {
     const Status written = file.write_or_print(smallest);
     if (!written) return refuse(written.error());
   }
-  const std::string text = words.json
-                               ? shrink_json(scenario, property, shrunk.value(), found.value())
-                               : shrink_text(scenario, property, shrunk.value(), found.value());
-  print(text);
-  if (!words.json && !words.out.empty()) print("File   " + words.out + "\n");
+  if (words.json) {
+    print(shrink_json(scenario, property, shrunk.value(), found.value()));
+    return as_expected;
+  }
+  print_report(shrink_text(scenario, property, shrunk.value(), found.value()));
+  if (!words.out.empty()) print("File   " + words.out + "\n");
   return as_expected;
 }
 

@@ -4,6 +4,7 @@
 
 #include "cli/challenge_commands.h"
 #include "cli/common.h"
+#include "cli/line_wrap.h"
 #include "core/base/names.h"
 #include "core/challenge/solver.h"
 #include "core/library/library.h"
@@ -21,10 +22,6 @@ struct Solved {
   bool is_sound = false;
   std::optional<ChallengeSolution> solution;
 };
-
-std::string grade_lines(const challenge::Grade& grade) {
-  return joined(std::vector{grade.reason, grade.witness, grade.coverage}, " ").english() + "\n";
-}
 
 Solved solve_break_it(Scenario reference) {
   const std::optional<ChallengeSolution> own = reference.challenge->solution;
@@ -51,20 +48,24 @@ Solved solve_break_it(Scenario reference) {
     solved.is_sound = proof.outcome == challenge::Outcome::solved;
     solved.verdict = solved.is_sound ? "the challenge is impossible, and the model checker shows it"
                                      : "the search found no solution";
-    solved.details += "The answer \"impossible\" is graded as follows. " + grade_lines(proof);
+    solved.details += "The answer \"impossible\" is graded as follows. " +
+                      joined(std::vector{proof.reason, proof.witness}, " ").english() + "\n";
     return solved;
   }
   solved.is_sound = best->score > 0;
-  solved.verdict = solved.is_sound ? "par is " + counted(static_cast<std::uint64_t>(best->score),
-                                                         "move", "moves")
+  const std::string moves = counted(static_cast<std::uint64_t>(best->score), "move", "moves");
+  solved.verdict = solved.is_sound ? "the best solution found has " + moves
                                    : "the run reaches the goal without any move";
   for (const challenge::PlayedMove& move : best->moves)
     solved.details +=
         pad_left(format_duration(move.input.at_us), 10) + "  " + move.text.english() + "\n";
-  solved.details += pad_left(format_duration(best->finding_us), 10) + "  The goal is reached. " +
-                    best->finding->witness.why + "\n\n" + std::to_string(search.successes) +
-                    " of " + with_commas(static_cast<std::uint64_t>(search.attempts)) +
-                    " random attempts succeeded.\n";
+  solved.details +=
+      pad_left(format_duration(best->finding_us), 10) +
+      "  Goal reached: " + best->finding->witness.why +
+      "\n\nEach injected fault is one move; resuming, restarting and healing do not count.\n" +
+      std::to_string(search.successes) + " of " +
+      with_commas(static_cast<std::uint64_t>(search.attempts)) +
+      " random attempts reached the goal.\n";
   return solved;
 }
 
@@ -86,7 +87,7 @@ std::vector<ChallengeSolution> candidate_fixes(const Challenge& challenge) {
 }
 
 std::string fix_label(const ChallengeSolution& fix, const ProtocolInfo& protocol) {
-  std::string text = fix.code.empty() ? "" : "the solution's code";
+  std::string text = fix.code.empty() ? "" : "new code";
   for (const auto& [name, value] : fix.parameters) {
     const std::size_t index = find_parameter(protocol.parameters, name, value).value();
     text += (text.empty() ? "" : ", ") + name + "=" +
@@ -95,18 +96,30 @@ std::string fix_label(const ChallengeSolution& fix, const ProtocolInfo& protocol
   return text;
 }
 
+std::string attempt_lines(const std::string& label, const challenge::Grade& grade) {
+  return (grade.outcome == challenge::Outcome::solved ? "✓ " : "✗ ") + label + ": " +
+         grade.reason.english() + "\n" +
+         (grade.witness.empty() ? "" : "    " + grade.witness.english() + "\n");
+}
+
 Solved solve_fix_it(const Scenario& reference) {
   const ProtocolInfo& protocol = *protocol_of(reference.setup).value().info;
   const challenge::Grade unchanged = challenge::grade(reference, reference.setup, false);
   Solved solved;
-  solved.details = "Without a change: " + grade_lines(unchanged) + "\n";
+  const CostLimit& cost = *reference.challenge->cost;
+  solved.details = "The cost of a solution is its value of \"" + cost.measure + "\"" +
+                   (cost.per_request ? " per request" : "") +
+                   ". Lower is better.\n\nCandidates tried:\n" +
+                   attempt_lines("no change", unchanged);
   std::optional<challenge::Grade> best;
   const std::vector<ChallengeSolution> fixes = candidate_fixes(*reference.challenge);
   for (const ChallengeSolution& fix : fixes) {
     const challenge::Grade grade =
         challenge::grade(reference, challenge::with_solution(reference, fix), false);
+    const bool is_own = reference.challenge->solution && &fix == &fixes.front();
     const bool works = grade.outcome == challenge::Outcome::solved;
-    solved.details += (works ? "✓ " : "✗ ") + fix_label(fix, protocol) + ": " + grade_lines(grade);
+    solved.details += attempt_lines(
+        fix_label(fix, protocol) + (is_own ? " (the challenge's own solution)" : ""), grade);
     if (!works || (best && best->score <= grade.score)) continue;
     best = grade;
     solved.solution = fix;
@@ -114,11 +127,13 @@ Solved solve_fix_it(const Scenario& reference) {
   if (fixes.size() >= combinations_max)
     solved.details +=
         "Only the first " + std::to_string(combinations_max) + " combinations were tried.\n";
+  if (best)
+    solved.details += "\nHow the best solution was tested: " + best->coverage.english() + "\n";
   const bool is_trivial = unchanged.outcome == challenge::Outcome::solved;
   solved.is_sound = best && !is_trivial;
   solved.verdict =
       is_trivial ? "the challenge is solved without any change"
-      : best     ? "par is a cost of " +
+      : best     ? "the best solution found has a cost of " +
                    challenge::score_text(ChallengeKind::fix_it, best->unit, best->score).english()
              : "no solution was found";
   return solved;
@@ -150,7 +165,7 @@ int solve(const SolveOptions& options) {
   Scenario& scenario = reference.value();
   Solved solved = scenario.challenge->kind == ChallengeKind::break_it ? solve_break_it(scenario)
                                                                       : solve_fix_it(scenario);
-  print("Result: " + solved.verdict + "\n\n" + solved.details);
+  print_report("Result: " + solved.verdict + "\n\n" + solved.details);
   if (!options.out.empty()) {
     Challenge with_best = *scenario.challenge;
     if (solved.solution || solved.is_sound) with_best.solution = std::move(solved.solution);

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/script_warnings.h"
 #include "cli/shard.h"
@@ -199,7 +200,7 @@ int SweepConsole::report(const std::vector<std::string>& warnings) const {
       print(json_with_warnings(sweep_json(header(), totals(), first_failing()), warnings,
                                words_.strict));
     } else {
-      print(report_text(words_.strict && !warnings.empty()));
+      print_report(report_text(words_.strict && !warnings.empty()));
     }
   }
   return exit_status_of(verdict_on(header(), totals()), words_.allow_undecided);
@@ -309,8 +310,8 @@ int merge(const MergeWords& words) {
   } else {
     const Status written = write_whole_file("--out", words.out, text);
     if (!written) return refuse(written.error());
-    print(header_for_people(merged.header) + totals_text(merged.header, totals) + "\n" +
-          failing_seeds_text(merged) + sweep_summary_text(merged.header, totals));
+    print_report(header_for_people(merged.header) + totals_text(merged.header, totals) + "\n" +
+                 failing_seeds_text(merged) + sweep_summary_text(merged.header, totals));
   }
   return exit_status_of(verdict_on(merged.header, totals), words.allow_undecided);
 }

@@ -86,8 +86,8 @@ std::set<NodeId> left_down(const std::vector<Input>& script) {
 
 Phrase budgets_are_not_checked() {
   return phrase(
-      "the model checker does not measure budgets (limits on cost or latency); use "
-      "\"netsplit run\", sweep or fuzz");
+      "the model checker does not measure budgets (limits on cost or latency), but simulated runs, "
+      "sweeps and the fuzzer do");
 }
 
 Phrase reads_untracked_values() {

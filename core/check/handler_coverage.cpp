@@ -14,10 +14,13 @@ Phrase HandlerCoverage::in_words(const ProtocolInfo& info) const {
     if (info.timers[i].name != "never")
       (timers_[i] ? handled : missed).emplace_back(info.timers[i].name);
   }
-  if (handled.empty()) return phrase("no message or timer was handled");
-  if (missed.empty()) return phrase("every kind of message and timer was handled");
-  return phrase("handlers that ran: {}; not reached, and so not tested: {}",
-                {joined(handled, ", "), joined(missed, ", ")});
+  if (handled.empty()) return phrase("no message or timer handler ran");
+  if (missed.empty()) return phrase("every message and timer handler ran");
+  const std::size_t total = handled.size() + missed.size();
+  if (handled.size() < missed.size())
+    return phrase("only {} of {} handlers ran: {}", {handled.size(), total, joined(handled, ", ")});
+  return phrase("{} of {} handlers ran; untested: {}",
+                {handled.size(), total, joined(missed, ", ")});
 }
 
 std::vector<std::string> reached_properties(const Exploration& exploration) {

@@ -27,7 +27,7 @@ class HandlerCoverage {
     timers_ |= other.timers_;
   }
 
-  // "handlers that ran: Acquire, Granted, lease_over; not reached, and so not tested: Rejected"
+  // "3 of 4 handlers ran; untested: Rejected". Lists the handlers that ran if they are fewer.
   Phrase in_words(const ProtocolInfo& info) const;
 
  private:

@@ -229,11 +229,10 @@ Phrase in_words(const NearRuns& near) {
   if (near.lines) changes.push_back(phrase("a moved schedule entry"));
   return plural(
       near.runs,
-      "Netsplit also simulated the scenario {} time with one of these changes: {}. The bounds do "
-      "not limit that run, and the verdicts above include any safety violation in it.",
-      "Netsplit also simulated the scenario {} times, each time with one of these changes: {}. The "
-      "bounds do not limit these runs, and the verdicts above include any safety violation in "
-      "them.",
+      "The checker also searched for safety violations by simulating {} variation of the "
+      "scenario's own run, ignoring the bounds. The variation has one of these changes: {}.",
+      "The checker also searched for safety violations by simulating {} variations of the "
+      "scenario's own run, ignoring the bounds. Each variation has one of these changes: {}.",
       {joined(changes, ", ")});
 }
 

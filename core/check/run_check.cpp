@@ -1,6 +1,7 @@
 #include "core/check/run_check.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -275,8 +276,10 @@ class Check {
     std::vector<std::string> names;
     for (const NodeId id : left_down(setup_.script)) names.push_back(model_.topology().name(id));
     if (names.empty()) return phrase("No later step can satisfy the property.");
-    return phrase("No later step can satisfy the property, because the schedule never restarts {}.",
-                  {listed(names)});
+    return phrase(
+        "No later step can satisfy the property. The scenario's schedule crashes {} permanently, "
+        "so the model checker allows no restart either.",
+        {listed(names)});
   }
 
   // A run in time that violates the property.
@@ -362,6 +365,14 @@ class Check {
     return properties;
   }
 
+  std::vector<std::string> names_of(std::uint64_t property_bits) const {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < found_.size(); ++i) {
+      if ((property_bits >> i & 1) != 0) names.emplace_back(model_.properties()[i].name);
+    }
+    return names;
+  }
+
   bool is_tolerated(std::size_t property) const {
     const auto& names = options_.expected_violations;
     return std::find(names.begin(), names.end(), model_.properties()[property].name) != names.end();
@@ -402,25 +413,23 @@ class Check {
       searched = result.states;
       if (proved != 0) {
         report_.liveness = phrase(
-            "a separate search for liveness violations ({}) found no endless loop that violates a "
-            "liveness property. To find such loops, that search lets a timer keep firing after it "
-            "reaches its firing limit. These extra firings happen only when no message is in "
-            "flight",
-            {plural(searched, "{} state", "{} states")});
+            "a second search ({}) let the timers keep firing, and found no infinite loop that "
+            "violates {}",
+            {plural(searched, "{} state", "{} states"), listed(names_of(proved))});
       }
     }
     // For safety, a lost message is the same as one that is not delivered yet.
     if (sends_after_work_ && options_.faults.crashes > 0) {
       proved = 0;
       return phrase(
-          "liveness cannot be proved, because the model checker does not model messages lost in a "
-          "crash during work");
+          "a node could crash while it is busy and has unsent messages, and the untimed check does "
+          "not model the loss of those messages");
     }
     if (!has_cycles) return {};
     if (searched == 0) return phrase("liveness cannot be proved, because some runs may never end");
     return phrase(
-        "liveness cannot be proved: the search for endless loops gave up after {}. This happens "
-        "if a node's state grows forever, or if the network is never idle",
+        "the search for infinite loops gave up after {}. This happens if a node's state grows "
+        "forever, or if the network is never idle",
         {plural(searched, "{} state", "{} states")});
   }
 
@@ -439,11 +448,11 @@ class Check {
     }
     readers_ = clock_readers(*protocol_.info, model_);
     if (!readers_.empty()) {
-      report_.limits.push_back(phrase(
-          "The passage of time is not modelled: timers can fire at any point, but a node "
-          "that reads its clock always gets the same value. These handlers read the clock: {}. The "
-          "timed check advances the clocks.",
-          {readers_}));
+      report_.limits.push_back(
+          phrase("Time is not modelled. Timers can fire at any point, but a node that reads its "
+                 "clock always gets the same value. These handlers read the clock: {}. To model "
+                 "time, use the timed check (--timed).",
+                 {readers_}));
     }
     HandlerCoverage coverage;
     memory.steps.for_each([&](std::uint64_t, const auto& steps) {
@@ -454,9 +463,9 @@ class Check {
     if (!model_.needs_trace()) report_.handlers = coverage.in_words(*protocol_.info);
     report_.choices_cut_short = cut_short_;
     if (sends_after_work_ && options_.faults.crashes > 0 && model_.keeps_order()) {
-      report_.limits.push_back(
-          phrase("A crash during work loses the messages that the node has not sent yet. This "
-                 "check delivers them instead; the timed check loses them."));
+      report_.limits.push_back(phrase(
+          "If a node crashes while it is busy, its unsent messages are lost in a simulation, but "
+          "this check delivers them. To model their loss, use the timed check (--timed)."));
     }
     if (cut_short_) report_.limits.push_back(too_many_choices());
     if (report_.exploration.stop == Stop::complete && !model_.needs_trace()) return;
@@ -498,18 +507,17 @@ class Check {
         if (for_all && (cut_short_ || given_up)) checked.standing = PropertyStatus::open;
         if (for_all && !readers_.empty())
           checked.provided = phrase(
-              "clock readings never change; a bug that needs a changing clock can be missed");
+              "The check does not advance clocks, so it can miss a bug that depends on clock "
+              "readings.");
       }
       if (checked.kind == PropertyKind::finally && checked.standing == PropertyStatus::holds &&
           (proved >> i & 1) == 0)
         checked.unproven = gap;
       if ((proved >> i & 1) != 0 && checked.standing == PropertyStatus::holds &&
           report_.exploration.held_back > 0) {
-        const Phrase timely =
-            phrase("the network is eventually faster than every timeout (partial synchrony)");
-        checked.provided = checked.provided.empty()
-                               ? timely
-                               : phrase("{}, and that {}", {timely, checked.provided});
+        const Phrase timely = phrase(
+            "The check assumes partial synchrony: eventually, messages arrive before timers fire.");
+        checked.provided = joined(std::array{timely, checked.provided}, " ");
       }
       report_.properties.push_back(std::move(checked));
     }

@@ -168,12 +168,14 @@ Phrase Explainer::why_not(std::int64_t wanted) const {
   if (replaced_by < 0 && seen_by < 0) return {};
   const bool overwritten = replaced_by >= 0;
   const HistoryOperation& newer = operation(overwritten ? replaced_by : seen_by);
+  const std::vector<Phrase> late{client(asked.client), location(asked)};
+  const Phrase own =
+      asked.verb == Verb::read ? phrase("{}'s read ({})", late) : phrase("{}'s cas ({})", late);
   const Phrase evidence =
-      overwritten
-          ? phrase("before this operation was invoked, {} had overwritten it with {} ({}).",
-                   {client(newer.client), value(newer.argument), location(newer)})
-          : phrase("before this operation was invoked, {} had read the newer value {} ({}).",
-                   {client(newer.client), value(newer.result), location(newer)});
+      overwritten ? phrase("{} overwrote it with {} ({}) before {} began.",
+                           {client(newer.client), value(newer.argument), location(newer), own})
+                  : phrase("{} read the newer value {} ({}) before {} began.",
+                           {client(newer.client), value(newer.result), location(newer), own});
   if (writers.empty()) return phrase("The initial value {} is stale: {}", {what, evidence});
   const HistoryOperation& writer = operation(writers.back());
   return phrase("The value {}, written by {} ({}), is stale: {}",
@@ -421,9 +423,11 @@ Phrase possible_values_sentence(const History& history, const PartRuling& part,
     names.push_back(value_name(history, value));
   if (names.empty()) return {};
   return names.size() == 1
-             ? phrase("Given the history so far, the only possible value was {}.", {names.front()})
+             ? phrase("In a linearizable history, the value at that point could only be {}.",
+                      {names.front()})
              : phrase(
-                   "Depending on the order of concurrent operations, the possible values were {}.",
+                   "In a linearizable history, the value at that point would be one of {}, "
+                   "depending on the order of concurrent operations.",
                    {listed(names)});
 }
 

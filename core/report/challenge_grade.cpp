@@ -164,7 +164,7 @@ class Grader {
 
   bool passes_own_run(const Replay& played) {
     if (played.finding) {
-      return fail_with(phrase("The basic run fails, before any random faults are added."),
+      return fail_with(phrase("The scenario's own run fails, even without random faults."),
                        played.finding->sentence, played.finding->witness, scenario_.setup);
     }
     return !played.is_endless ||
@@ -208,18 +208,22 @@ class Grader {
                          property.witness,
                          property.way ? std::optional(property.way->setup) : std::nullopt);
       }
-      if (!why_not_checked(property).empty()) unchecked.push_back(supplied(property.sentence));
+      if (!why_not_checked(property).empty())
+        unchecked.push_back(phrase("“{}”", {supplied(property.sentence)}));
     }
     const Phrase states = count_phrase(report.exploration.distinct);
     grade_.coverage +=
-        " " +
-        (is_exhaustive(report)
-             ? phrase("The model checker found none in all {} states within its bounds.", {states})
-             : phrase("The model checker found none in {} states, and then stopped at its limit.",
-                      {states}));
+        " " + (is_exhaustive(report) ? phrase("The model checker explored all {} states within its "
+                                              "bounds and found no violation.",
+                                              {states})
+                                     : phrase("The model checker found no violation in {} states, "
+                                              "and then stopped at its limit.",
+                                              {states}));
     if (!unchecked.empty())
-      grade_.coverage +=
-          " " + phrase("Only the fuzzer could test this: {}", {joined(unchecked, " ")});
+      grade_.coverage += " " + phrase(
+                                   "The model checker could not check these requirements, so only "
+                                   "the fuzzer tested them: {}",
+                                   {joined(unchecked, " ")});
     return true;
   }
 

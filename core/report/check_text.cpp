@@ -43,6 +43,7 @@ Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploratio
                         : plural(most.crashes, "at most {} crash", "at most {} crashes")};
   Phrase text = joined(faults, ", ");
   if (options.repeats == check::repeats_unbounded) return text;
+  if (options.repeats == 0) return text + phrase("; no timer fires");
   text += plural(options.repeats, "; at most {} firing of each timer",
                  "; at most {} firings of each timer");
   if (explored.held_back == 0) return text + phrase(" (no explored state reached this bound)");
@@ -50,19 +51,16 @@ Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploratio
                        " ({} states reached this bound)");
 }
 
-Phrase undecided_verdict(const check::CheckedProperty& property, const check::CheckReport& report) {
-  if (property.kind == PropertyKind::sometimes) return phrase("undecided: not reached so far");
-  if (!report.whole.empty())
+Phrase why_undecided(const check::CheckedProperty& property, const check::CheckReport& report) {
+  if (property.kind == PropertyKind::sometimes) return phrase("no run has reached it so far");
+  if (!report.whole.empty()) {
     return phrase(
-        "undecided: the search stopped early and found no violation; \"Completed\" below lists "
-        "the runs that it covered completely");
+        "the search stopped early without finding a violation; it was exhaustive only within the "
+        "smaller bounds listed under \"Completed\"");
+  }
   if (!report.near.empty() && property.kind == PropertyKind::always)
-    return phrase("undecided: no violation in variations of the scenario's run");
-  return phrase("undecided: no violation so far");
-}
-
-Phrase assumption_of(const check::CheckedProperty& property) {
-  return property.provided.empty() ? Phrase() : phrase(", assuming that {}", {property.provided});
+    return phrase("no violation was found in variations of the scenario's run");
+  return phrase("no violation was found so far");
 }
 
 Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& property) {
@@ -75,10 +73,50 @@ Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& 
   if (holds_in_time(scenario, property.name) &&
       !(property.way && property.way->kind == check::WayKind::timed))
     return phrase("violated unexpectedly, even with the scenario's own timing");
-  const Phrase text =
-      (sometimes ? phrase("unreachable") : phrase("violated")) + assumption_of(property);
+  const Phrase text = sometimes ? phrase("unreachable") : phrase("violated");
   if (expected) return text + phrase(", as expected");
   return is_as_expected(scenario, property) ? text : text + phrase(", which was not expected");
+}
+
+struct PropertyVerdict {
+  Phrase status;
+  Phrase reason;  // may be empty
+};
+
+PropertyVerdict verdict_of(const Scenario& scenario, const check::CheckedProperty& property,
+                           const check::CheckReport& report) {
+  if (const Phrase why = why_not_checked(property); !why.empty()) {
+    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
+    return {phrase("not checked"),
+            why + (near ? phrase("; no violation in variations of the scenario's run") : Phrase())};
+  }
+  if (property.standing == PropertyStatus::open)
+    return {phrase("undecided"), why_undecided(property, report)};
+  if (property.standing == PropertyStatus::violated)
+    return {violated_verdict(scenario, property), {}};
+  const bool is_bounded = report.exploration.held_back > 0 || report.timed;
+  const bool is_surprising = expected_of(scenario, property.name) == PropertyStatus::violated;
+  return {property.kind == PropertyKind::sometimes ? phrase("reachable")
+          : is_bounded                             ? phrase("holds within the bounds")
+                                                   : phrase("holds"),
+          is_surprising ? phrase("the scenario expects a violation, but the check found none")
+                        : Phrase()};
+}
+
+std::string capitalized(std::string text) {
+  if (text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
+std::string remark_line(const Phrase& remark) {
+  return remark.empty() ? "" : "    " + remark.english() + "\n";
+}
+
+// The largest power of ten for which the bound still holds: "1,000,000".
+Phrase collision_odds(std::uint64_t parts_per_billion) {
+  std::uint64_t odds = 1;
+  while (odds * 10 * parts_per_billion <= 1'000'000'000) odds *= 10;
+  return count_phrase(odds);
 }
 
 const char* path_heading(const check::CheckedProperty& property) {
@@ -128,10 +166,7 @@ std::string path_text(const check::Path& path) {
     text += number + "  " + path.steps[i].english() + "\n";
     if (i < path.changes.size()) text += changes_text(path.changes[i].english());
   }
-  for (const Phrase& remark : {path.afterwards, path.timing}) {
-    if (!remark.empty()) text += "    " + remark.english() + "\n";
-  }
-  return text;
+  return text + remark_line(path.afterwards) + remark_line(path.timing);
 }
 
 const char* status_mark(const check::CheckedProperty& property) {
@@ -183,58 +218,49 @@ std::string check_result(const Scenario& scenario, const check::CheckReport& rep
 
 Phrase check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
                      const check::CheckReport& report) {
-  if (const Phrase why = why_not_checked(property); !why.empty()) {
-    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
-    return phrase("not checked: {}", {why}) +
-           (near ? phrase("; no violation in variations of the scenario's run") : Phrase());
-  }
-  if (property.standing == PropertyStatus::open) return undecided_verdict(property, report);
-  if (property.standing == PropertyStatus::violated) return violated_verdict(scenario, property);
-  Phrase text = property.kind == PropertyKind::sometimes ? phrase("reachable")
-                : report.exploration.held_back > 0 || report.timed
-                    ? phrase("holds within the bounds")
-                    : phrase("holds");
-  text += assumption_of(property);
-  if (expected_of(scenario, property.name) == PropertyStatus::violated)
-    text += phrase("; the scenario expects a violation");
-  return text;
+  const auto [status, reason] = verdict_of(scenario, property, report);
+  return reason.empty() ? status : status + ": " + reason;
 }
 
 std::string check_properties_text(const Scenario& scenario, const check::CheckReport& report) {
   struct Group {
-    std::string heading;
-    std::string assumption;
-    std::vector<std::string> names;
+    std::string label;
+    std::string remarks;
+    std::vector<PropertyState> members;
   };
   std::string text;
   std::vector<Group> groups;
   for (const check::CheckedProperty& property : report.properties) {
-    const std::string verdict = check_verdict(scenario, property, report).english();
-    if (!property.way && property.standing != PropertyStatus::violated) {
-      Group own{status_mark(property) + verdict, {}, {}};
-      if (verdict.starts_with("holds")) {  // the assumption gets a line of its own
-        check::CheckedProperty bare = property;
-        own.assumption = std::exchange(bare.provided, {}).english();
-        own.heading = status_mark(property) +
-                      ("Each of these " + check_verdict(scenario, bare, report).english());
-      }
-      auto group = std::find_if(groups.begin(), groups.end(), [&](const Group& one) {
-        return one.heading == own.heading && one.assumption == own.assumption;
-      });
-      if (group == groups.end()) group = groups.insert(group, std::move(own));
-      group->names.push_back(property.name + " (" + kind_phrase(property.kind).english() + ")");
+    if (property.way || property.standing == PropertyStatus::violated) {
+      text += status_mark(property) + property.name + " (" + kind_phrase(property.kind).english() +
+              "): " + check_verdict(scenario, property, report).english() + "\n" +
+              description_line(property.name, property.sentence);
+      if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
+      if (property.way)
+        text += std::string("    ") + path_heading(property) + "\n" + path_text(*property.way);
+      text += remark_line(property.provided) + "\n";
       continue;
     }
-    text += status_mark(property) + property.name + " (" + kind_phrase(property.kind).english() +
-            "): " + verdict + "\n" + description_line(property.name, property.sentence);
-    if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
-    if (property.way)
-      text += std::string("    ") + path_heading(property) + "\n" + path_text(*property.way);
-    text += "\n";
+    const auto [status, reason] = verdict_of(scenario, property, report);
+    std::string label = capitalized(status.english());
+    if (label.starts_with("Holds")) label.replace(0, 5, "Properties that hold");
+    label = status_mark(property) + label;
+    const std::string remarks =
+        (reason.empty() ? "" : remark_line(capitalized(reason.english()) + ".")) +
+        remark_line(property.provided);
+    auto group = std::find_if(groups.begin(), groups.end(), [&](const Group& one) {
+      return one.label == label && one.remarks == remarks;
+    });
+    if (group == groups.end()) group = groups.insert(group, {label, remarks, {}});
+    PropertyState& member = group->members.emplace_back();
+    member.name = property.name;
+    member.kind = property.kind;
   }
   for (const Group& group : groups) {
-    text += group.heading + "\n    " + listed(group.names) + "\n";
-    if (!group.assumption.empty()) text += "    The check assumes that " + group.assumption + ".\n";
+    std::vector<const PropertyState*> members;
+    members.reserve(group.members.size());
+    for (const PropertyState& member : group.members) members.push_back(&member);
+    text += lines_by_kind(group.label, members) + group.remarks;
   }
   return groups.empty() ? text : text + "\n";
 }
@@ -257,6 +283,10 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
   }
   if (all.frontier > 0)
     explored += plural(all.frontier, ", {} state still queued", ", {} states still queued");
+  if (stop == "states" && all.distinct > options.limits.states_max) {
+    explored += phrase(". The count exceeds the limit of {} because states are explored in batches",
+                       {count_phrase(options.limits.states_max)});
+  }
   std::vector<CoverageLine> lines =
       report.timed ? timed_bounds_lines(scenario, options, report)
                    : std::vector<CoverageLine>{{phrase("Bounds"), bounds_phrase(options, all)}};
@@ -271,8 +301,9 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
   for (const Phrase& sentence : check_omissions(scenario, options, report))
     lines.push_back({phrase("Omitted"), sentence});
   if (all.collision_ppb > 0) {
-    lines.push_back({phrase("Hashing"), phrase("collision probability below {} in a billion",
-                                               {count_phrase(all.collision_ppb)})});
+    lines.push_back({phrase("Hashing"),
+                     phrase("the probability that a hash collision hid a state is below 1 in {}",
+                            {collision_odds(all.collision_ppb)})});
   }
   return lines;
 }

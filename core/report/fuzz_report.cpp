@@ -111,9 +111,14 @@ Phrase fuzz_headline(const FuzzOutcome& outcome) {
                   {count_phrase(outcome.report.runaway_runs), runs});
   }
   if (is_undecided(outcome)) return phrase("Undecided: a limit stopped every run before its end");
-  return outcome.already_violated.empty()
-             ? plural(outcome.report.runs, "No violation in {} run", "No violation in {} runs")
-             : phrase("No unexpected violation in {}", {runs});
+  const fuzz::Report& report = outcome.report;
+  Phrase headline = outcome.already_violated.empty()
+                        ? plural(report.runs, "No violation in {} run", "No violation in {} runs")
+                        : phrase("No unexpected violation in {}", {runs});
+  if (report.checks_liveness && report.complete_runs < report.runs)
+    headline +=
+        phrase("; liveness was checked in {} of them", {count_phrase(report.complete_runs)});
+  return headline;
 }
 
 std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t elapsed_ms) {
@@ -147,8 +152,8 @@ std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t
         {phrase("Liveness"),
          report.complete_runs == report.runs
              ? phrase("checked in every run")
-             : phrase("checked in {} of {} runs; the fuzzer deliberately stops the "
-                      "others early and checks only safety in them",
+             : phrase("checked in {} of {} runs. To save time, the fuzzer stopped the other runs "
+                      "early and checked only safety",
                       {count_phrase(report.complete_runs), count_phrase(report.runs)})});
   }
   lines.push_back({phrase("Not exercised"), handlers_phrase(report.handlers_not_run)});

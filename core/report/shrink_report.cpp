@@ -22,8 +22,7 @@ std::uint64_t nodes_of(const Setup& setup) {
 }
 
 Phrase change(const Phrase& before, const Phrase& after) {
-  return before == after ? phrase("{} (unchanged)", {after})
-                         : phrase("{} (was {})", {after, before});
+  return before == after ? phrase("still {}", {after}) : phrase("{} (was {})", {after, before});
 }
 
 // "2.5%" for 25,000 parts per million.
@@ -114,7 +113,7 @@ std::string describe_setup(const Setup& setup) {
     const std::string clock = describe_clock(group.clock);
     if (!clock.empty()) clocks.push_back(group_names(group) + ": " + clock);
   }
-  if (clocks.empty()) clocks.emplace_back("no drift or offset");
+  if (clocks.empty()) clocks.emplace_back("no drift or offset, unless the schedule sets one");
 
   std::vector<std::string> network = {describe_link(setup.network.link)};
   if (setup.network.on_cut == OnCut::hold)
@@ -130,7 +129,9 @@ std::string describe_setup(const Setup& setup) {
   const std::string text =
       setup_rows("Protocol", {protocol_label(setup)}) + setup_rows("Nodes", {listed(nodes)}) +
       setup_rows("Parameters", {describe_parameters(setup)}) + setup_rows("Network", network) +
-      setup_rows("Clocks", clocks) + setup_rows("Seed", {std::to_string(setup.seed)}) +
+      setup_rows("Clocks", clocks) +
+      setup_rows("Seed", {std::to_string(setup.seed) +
+                          " (determines the random choices within this run)"}) +
       setup_rows("End", {format_duration(setup.until_us)});
   if (setup.script.empty()) return text + setup_rows("Schedule", {"empty"});
   return text + setup_rows("Schedule", {counted(setup.script.size(), "entry", "entries")}) +
@@ -154,8 +155,8 @@ std::string shrunk_title(const Scenario& original, const std::string& property) 
 
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
   return {
-      {phrase("Schedule entries"), change(before.script.size(), after.script.size())},
-      {phrase("Nodes"), change(nodes_of(before), nodes_of(after))},
+      {phrase("Number of schedule entries"), change(before.script.size(), after.script.size())},
+      {phrase("Number of nodes"), change(nodes_of(before), nodes_of(after))},
       {phrase("Non-default parameters"), change(before.parameters.size(), after.parameters.size())},
       {phrase("End time"),
        change(format_duration(before.until_us), format_duration(after.until_us))},
@@ -174,7 +175,8 @@ std::string shrink_text(const Scenario& original, const std::string& property,
     if (state.name == property) text += describe_violation(state);
   }
   text += "\n" + describe_setup(shrunk.setup) + "\nShrinking tried " +
-          counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") + ":\n";
+          counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") +
+          ". Compared with the original:\n";
   for (const CoverageLine& line : shrink_changes(original.setup, shrunk.setup))
     text += "    " + line.label.english() + ": " + line.text.english() + "\n";
   return text + (found.link.empty() ? "\nLink   none: " + found.no_link + "\n"

@@ -90,8 +90,8 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
     return "no unexpected violation" + scope + "; " +
            counted(others.size(), "property", "properties") + " violated, as expected";
   }
-  return "no violation of the checked properties" + scope + "; " +
-         counted(others.size(), "other property", "other properties") + " violated";
+  return "no failure" + scope + "; " + listed(others) + (others.size() == 1 ? " was" : " were") +
+         " violated, which does not fail this sweep";
 }
 
 // For a property that some seed violates, or a reachability property that no seed reaches.
@@ -291,10 +291,10 @@ std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
 }
 
 std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& totals) {
-  std::string text = "Checked   " + checked_text(header);
+  std::string text = "Required  " + checked_text(header);
   text += "\nInjected  " + faults_text(header.faults, header) +
-          "\nRecovery  before each run ends, the sweep stops injecting faults, heals cut links,\n"
-          "          restarts crashed nodes and resumes paused nodes\n";
+          "\nRecovery  before each run ends, the sweep stops injecting faults, heals cut links, "
+          "restarts crashed nodes and resumes paused nodes\n";
   const std::vector<std::string> disk_faults = fault_names(check::disk_faults);
   if (std::find_first_of(header.faults.begin(), header.faults.end(), disk_faults.begin(),
                          disk_faults.end()) != header.faults.end())

@@ -128,11 +128,13 @@ std::vector<CoverageLine> timed_bounds_lines(const Scenario& scenario,
       {phrase("Faults"), faults_phrase(scenario, options)}};
   if (!report.uses_grid) return lines;
   Phrase grid = phrase(
-      "a handler that reads its clock runs only at its earliest and latest possible time, and on "
-      "both sides of each deadline that sampling finds between them");
+      "the checker samples clock readings instead of trying them all. If a handler reads the "
+      "clock, the checker runs that handler at the earliest and the latest possible time. If the "
+      "handler's behaviour changes in between, the checker also runs it just before and just after "
+      "each detected change");
   if (const Time grid_us = options.timed->grid_us; grid_us > 0)
-    grid += phrase("; it also runs at each multiple of {}", {format_duration(grid_us)});
-  lines.push_back({phrase("Grid"), grid});
+    grid += phrase(". Such a handler also runs at each multiple of {}", {format_duration(grid_us)});
+  lines.push_back({phrase("Sampling"), grid});
   return lines;
 }
 

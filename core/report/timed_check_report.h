@@ -11,7 +11,7 @@ namespace netsplit {
 // them up, and one lost or duplicated message if a link has such a rate.
 check::CheckOptions timed_check_options_of(const Scenario& scenario);
 
-// "Timing", "Faults" and, if the search needed one, "Grid". Requires: options.timed is set.
+// "Timing", "Faults" and, if the search needed one, "Sampling". Requires: options.timed is set.
 std::vector<CoverageLine> timed_bounds_lines(const Scenario& scenario,
                                              const check::CheckOptions& options,
                                              const check::CheckReport& report);

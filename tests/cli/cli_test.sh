@@ -91,8 +91,8 @@ prints "; exhaustive within the bounds"
 prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage accepted bob's write with token 1 after a write with token 2."
 prints "     11  storage receives Write(value="
-lists_under all_answered "✓ Each of these holds within the bounds"
-prints "The check assumes that the network is eventually faster than every timeout (partial synchrony)"
+lists_under all_answered "✓ Properties that hold within the bounds"
+prints "The check assumes partial synchrony"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
 expect 0 run "$work/found.json"
 prints "no_stale_write (safety): violated (reproduced)"
@@ -115,11 +115,11 @@ prints "File   not written: no counterexample was found"
 [ ! -e "$work/none.json" ] || fail "a file for nothing"
 expect 3 check lock-fenced --repeats 1 --crashes 1 --states 50000
 prints "state limit reached"
-lists_under no_stale_write '? undecided: the search stopped early and found no violation; "Completed" below lists the runs that it covered completely'
+lists_under no_stale_write "? Undecided" "The search stopped early without finding a violation"
 grep -qE '^Completed    all runs with at most [0-9]+ timer firings? in total and no faults \(.*handle[dr].*\)$' "$work/out" ||
   fail "the report names the smaller bound that was explored exhaustively"
 expect 3 check lamport --states 1000
-lists_under vector_exact "? not checked: the protocol's properties read the trace of a single run"
+lists_under vector_exact "? Not checked" "The protocol's properties read the trace of a single run"
 # With symmetry the same is found among fewer states; what was interrupted goes on as if it had not been.
 cat >"$work/alike.json" <<'JSON'
 {"protocol": "lease_lock",
@@ -131,8 +131,8 @@ JSON
 expect 0 check "$work/alike.json" --repeats 1 --symmetry
 prints "interchangeable nodes: {alice, bob}; one state stands for up to 2 permutations"
 prints "     11  storage receives Write(value="
-lists_under answers_true "✓ Each of these holds within the bounds"
-prints "The check assumes that clock readings never change; a bug that needs a changing clock can be missed."
+lists_under answers_true "✓ Properties that hold within the bounds"
+prints "The check does not advance clocks, so it can miss a bug that depends on clock readings."
 expect 3 check lock-gc-pause --repeats 1 --json --save "$work/kept" --states 20000
 prints '"stop": "states"'
 expect 0 check lock-gc-pause --repeats 1 --json --save "$work/kept" --resume
@@ -210,8 +210,8 @@ printf 'INFO x - 2 :invoke :read nil\nINFO x - 2 :ok :read 3\n' >>"$work/history
 expect 1 judge "$work/history.log" --picture "$work/history.svg"
 prints "Not linearizable."
 prints "  line 7, process 2: read 3"
-prints "The value 3, written by process 0 (line 1), is stale: before this operation was invoked, process 2 had read the newer value 4 (line 5)"
-prints "the only possible value was 4."
+prints "The value 3, written by process 0 (line 1), is stale: process 2 read the newer value 4 (line 5) before process"
+prints "the value at that point could only be 4."
 grep -q 'data-operation="3"' "$work/history.svg" || fail "judge --picture"
 expect 1 judge "$work/history.log" --order
 prints "     2  line 3, process 1: cas 3 to 4"

@@ -6,7 +6,7 @@ scripts=$(dirname "$0")/verdicts
 . "$(dirname "$0")/prelude.sh"
 
 expect 0 check "$scripts/crash-any-node.js" --crashes 2
-lists_under intact "✓ Each of these holds"
+lists_under intact "✓ Properties that hold"
 prints "Fault model  crash (only worker)"
 expect 1 check "$scripts/crash-any-node.js" --ignore-model
 expect 0 sweep "$scripts/crash-any-node.js" --count 1000
@@ -87,7 +87,7 @@ one_call 'claims: ["answered"], faultModel: { cut: true }'
 expect 0 check "$work/call.js"
 prints "Omitted      The fault model allows link cuts"
 expect 3 check redlock --states 200000 --threads 1
-prints "would have to take at least 8.000 s. Without a delay, it takes at most 1.000 s."
+prints "must take at least 8.000 s, but normally takes at most 1.000 s."
 one_call 'claims: ["no_fault"], faultModel: { crash: true, lostDisk: true }'
 expect 0 fuzz "$work/call.js" --runs 20
 prints "A disk fault can hide a violation"

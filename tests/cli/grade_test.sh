@@ -19,7 +19,7 @@ cat >homework.json <<'END'
  "challenge": {"kind": "break_it", "goal": "Break it.", "property": "no_stale_write", "moves": {"pause": {}}}}
 END
 expect 0 solve homework.json --out solved.json
-prints "Result: par is 1 move"
+prints "Result: the best solution found has 1 move"
 grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 
 # link_with MOVES [SED-EXPRESSION]
@@ -35,7 +35,13 @@ weakened=$(link_with '{"at": "515ms", "pause": "alice"}' 's/no_stale_write/all_a
 
 expect 0 grade solved.json "$good"
 prints "Result: 1 of 1 submission solved the challenge"
-prints "Par is 1 move."
+prints "Par, the score of the best known solution, is 1 move."
+expect 0 grade solved.json "$good" --csv -
+[ "$(head -c 20 "$work/out" | grep -c 'name,solved')" = 1 ] || fail "--csv - prints only the table"
+grep -q 'reason,source$' "$work/out" || fail "--csv - ends its lines with a plain line feed"
+expect 0 grade solved.json "$good" --junit -
+[ "$(head -c 5 "$work/out")" = '<?xml' ] || fail "--junit - prints only the XML"
+[ ! -e - ] || fail "a file named - was written"
 
 printf '%s\r\n' 'Time;First name;Last name;Solution' "1;=1+1;<b>;$good" "2;\"Extra; move\";;$extra" "3;Lease;;$short_lease" \
   "4;Weakened;;$weakened" "5;Damaged;;${good:0:80}" '6;Empty;;' "7;\"Stray quote;;$good" >class.csv

@@ -23,12 +23,15 @@ expect() {
 }
 prints() { grep -qF -e "$1" "$work/out" || fail "expected to print: $1"; }
 notes() { grep -qF -e "$1" "$work/err" || fail "expected on standard error: $1"; }
-# lists_under PROPERTY VERDICT: `check` lists the property under a heading that begins with the verdict.
+# lists_under PROPERTY VERDICT [REASON]: `check` lists the property on a line that begins with the
+# verdict, and the next indented line begins with the reason.
 lists_under() {
-  awk -v name="$1" -v verdict="$2" '
-    /^[^ ]/ { in_group = index($0, verdict) == 1; next }
-    in_group { gsub(/,/, " "); for (i = 1; i <= NF; i++) if ($i == name) found = 1 }
-    END { exit !found }' "$work/out" || fail "expected $1 to be listed under: $2"
+  awk -v name="$1" -v verdict="$2" -v reason="${3-}" '
+    listed && /^    / { explained = index($0, "    " reason) == 1; exit }
+    listed && index($0, verdict) != 1 { exit }
+    index($0, verdict) == 1 { gsub(/,/, " "); for (i = 1; i <= NF; i++) if ($i == name) listed = 1 }
+    END { exit !(listed && (reason == "" || explained)) }' "$work/out" ||
+    fail "expected $1 to be listed under: $2 ${3-}"
 }
 # Prints standard error without the failing seeds, which a sweep announces only if it runs for long enough.
 sweep_notes() { grep -v '^netsplit: seed [0-9]* fails; to reproduce: ' "$work/err"; }

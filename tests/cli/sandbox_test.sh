@@ -11,7 +11,7 @@ link=$(sed -n 's/^Link  *//p' "$work/out")
 expect 0 run "$link"
 diff <(grep -v '^Link' "$work/from_file") <(grep -vE '^(Link|Replay)' "$work/out") || fail "a link's run is its file's"
 expect 0 check "$link" --threads 2
-lists_under served "✓ Each of these holds"
+lists_under served "✓ Properties that hold"
 expect 0 link "$scripts/silent-typos.js"
 expect 1 run "$(cat "$work/out")" --strict
 notes "did you mean term?"

@@ -29,7 +29,7 @@ export const scenario = { nodes: { a: Client }, script: [{ at: "1s", request: "g
 END
 expect 0 run timed.js
 expect 3 check timed.js
-lists_under at_once "? not checked: the property reads the time"
+lists_under at_once "? Not checked" "The property reads the time"
 
 # The manual's own.
 awk '/^```/ { if (inside) exit; inside = $0 == "```js"; next } inside' "$manual" >lock.js

@@ -16,7 +16,7 @@ unfenced=(sweep lock-fenced --set fencing=off --count 3000)
 
 # What holds is status 0, what is violated is status 1, with a command and a link that show it.
 expect 0 sweep lock-fenced --count 1000
-prints "Checked   no_stale_write, all_answered"
+prints "Required  no_stale_write, all_answered"
 prints "Total     1,000 seeds, "
 prints "Result: no unexpected violation in 1,000 seeds"
 expect 1 "${unfenced[@]}"

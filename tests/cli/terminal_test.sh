@@ -1,4 +1,5 @@
-# Control characters in a file, or in its name, never reach the terminal.   terminal_test.sh PROGRAM
+# Control characters in a file, or in its name, never reach the terminal, and reports fit its width.
+#   terminal_test.sh PROGRAM
 netsplit=$1
 . "$(dirname "$0")/prelude.sh"
 is_plain() { ! LC_ALL=C grep -qE $'\e|\a|\xc2\x9b' "$work/out" "$work/err" || fail "$1"; }
@@ -23,6 +24,20 @@ prints 'k\u001b[31m'
 is_plain "a file's name in a table"
 expect 2 judge "$work/$key.edn"
 is_plain "a file's name in a refusal"
+
+expect 0 check lock-fenced --repeats 1
+grep -q '^Omitted .*(--timed)\.$' "$work/out" || fail "a pipe gets each statement on one line"
+cp "$work/out" "$work/piped"
+if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's syntax
+  script -qec "stty cols 72; '$netsplit' check lock-fenced --repeats 1 2>/dev/null" /dev/null </dev/null |
+    tr -d '\r' >"$work/out"
+  ! grep -v '^Link ' "$work/out" | LC_ALL=C tr -d '\200-\277' | LC_ALL=C grep -q '^.\{73\}' ||
+    fail "a line is wider than the terminal"
+  grep -A1 '^Omitted ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "a wrapped line starts below its label"
+  words_of() { grep -v '^Link ' "$1" | tr -s ' \n' '\n' | grep -v '^[0-9]*\.[0-9]$'; } # without the elapsed time
+  [ "$(words_of "$work/out")" = "$(words_of "$work/piped")" ] || fail "wrapping changed the words"
+  prints "$(grep '^Link ' "$work/piped")"
+fi
 
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

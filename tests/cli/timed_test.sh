@@ -11,7 +11,7 @@ export netsplit
 # holds PROPERTY ARGUMENTS…
 holds() {
   expect 0 check --timed "${@:2}"
-  lists_under "$1" "✓ Each of these holds within the bounds"
+  lists_under "$1" "✓ Properties that hold within the bounds"
   prints "exhaustive within the bounds"
 }
 # violated STATUS PROPERTY ARGUMENTS…: also replays the counterexample, which must be a timed run.
@@ -35,7 +35,7 @@ violated 1 no_stale_write "$lease" --max-pause 2.1s
 schedule_has 0 '"immediate"'
 holds no_stale_write "$lease" --pauses 1 --set fencing=token
 prints "at most 1 pause of any length"
-lists_under all_answered "? not checked: some runs are still active at 8s"
+lists_under all_answered "? Not checked" "The scenario ends at 8s"
 
 # A slow message does what a pause does.
 holds no_stale_write "$lease" --max-latency 1549999us
@@ -49,9 +49,9 @@ violated 1 at_most_once "$retry" --set key_expiry=2099ms
 violated 1 at_most_once "$retry" --set key_expiry=2100ms
 holds at_most_once "$retry" --set key_expiry=2100001us
 # A state has the order of operations, but not their times.
-lists_under charged_in_time "? not checked: the property reads the time"
+lists_under charged_in_time "? Not checked" "The property reads the time"
 expect 0 check "$retry" --set key_expiry=3s --drops 0 --repeats 0
-lists_under charged_in_time "? not checked: the property reads the time"
+lists_under charged_in_time "? Not checked" "The property reads the time"
 
 violated 1 linearizable raft-lease-margin --set lease=2.9s
 holds linearizable raft-lease-margin
@@ -115,7 +115,7 @@ expect 0 check --timed lock-fenced --pauses 1 --drops 1 --json --threads 2
 cmp -s "$work/out" "$work/one-thread" || fail "two threads give another report"
 
 expect 3 check --timed lock-fenced --pauses 1 --crashes 1 --states 1000
-prints "Completed    all runs without injected faults (handlers that ran: Acquire"
+prints "Completed    all runs without injected faults (7 of 12 handlers ran; untested: Read, ReadReply, Rejected"
 
 # The explorer tests --memory only between batches, so the model has to stop a batch that grows too large.
 expect 3 check --timed "$files/wide.js" --memory 128MiB --json

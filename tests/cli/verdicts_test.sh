@@ -25,7 +25,7 @@ prints "(interrupted)"
 
 # Liveness is violated by a fair loop, and holds only if the search for such loops finishes.
 expect 0 check "$scripts/call.js"
-lists_under answered "✓ Each of these holds"
+lists_under answered "✓ Properties that hold"
 for script in deadlock-heartbeat flicker; do
   expect 1 check "$scripts/$script.js" --out "$work/lasso.json"
   prints "Loop:"
@@ -35,19 +35,19 @@ done
 expect 1 check "$scripts/flicker.js" --json
 prints '"loop_start": 1'
 expect 0 check "$scripts/retry-forever.js"
-lists_under answered "✓ Each of these holds"
+lists_under answered "✓ Properties that hold"
 expect 1 check "$scripts/retry-forever.js" --drops 1
 prints "Loop:"
 expect 0 check "$scripts/retry-forever.js" --drops 1 --set repeats_reply=true
-lists_under answered "✓ Each of these holds"
+lists_under answered "✓ Properties that hold"
 expect 0 check "$scripts/starved-timer.js"
-lists_under healthy "? not checked"
+lists_under healthy "? Not checked"
 expect 1 check "$scripts/starved-timer.js" --repeats 3
 expect 0 check "$scripts/gossip.js"
-lists_under informed "✓ Each of these holds"
+lists_under informed "✓ Properties that hold"
 expect 1 check "$scripts/gossip.js" --set candidates=1
 expect 0 check "$scripts/counts-forever.js"
-lists_under started "? not checked: liveness cannot be proved: the search for endless loops gave up"
+lists_under started "? Not checked" "The search for infinite loops gave up"
 expect 0 check "$scripts/counts-forever.js" --json
 prints '"standing": "open"'
 
@@ -56,11 +56,10 @@ prints "once (safety): violated unexpectedly, even with the scenario's own timin
 expect 0 run "$scripts/holds-in-this-seed.js"
 expect 1 check "$scripts/holds-in-this-seed.js"
 expect 0 check "$scripts/fact-by.js"
-lists_under never_b "? not checked: the property reads the time, a counter or the origin of a fact"
+lists_under never_b "? Not checked" "The property reads the time, a counter or the origin of a fact"
 expect 1 sweep "$scripts/fact-by.js" --count 100
 expect 0 check "$scripts/crash-while-busy.js" --crashes 1
-lists_under published \
-  "? not checked: liveness cannot be proved, because the model checker does not model messages lost in a crash during work"
+lists_under published "? Not checked" "A node could crash while it is busy and has unsent messages"
 expect 3 check "$scripts/many-choices.js"
 expect 1 check "$scripts/abort-at-start.js"
 prints "Why: Not exactly one token."

@@ -59,7 +59,7 @@ strictly 0 '' 'export const eventually = { calm(w) { if (w.first(Server).done) t
 # Correct scripts get none.
 expect 0 run --all --strict
 expect 0 check "$scripts/chatty.js" --strict
-lists_under served "✓ Each of these holds"
+lists_under served "✓ Properties that hold"
 for twin in lease_lock two_phase_commit raft gossip; do
   expect 0 new "$work/$twin.js" --from "$twin"
   "$netsplit" sweep "$work/$twin.js" --count 10 >"$work/out" 2>"$work/err"

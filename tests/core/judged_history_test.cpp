@@ -463,12 +463,12 @@ TEST_CASE("files: why an operation does not fit is said in sentences") {
           edn({"1 read =77"}),
       "77 was written by an operation that failed: line 1, process 0: write 77.");
   says(edn({"0 write 1", "1 read =2"}), "No operation wrote 2.");
-  says(edn({"0 write 1", "1 read =2"}), "the only possible value was 1.");
+  says(edn({"0 write 1", "1 read =2"}), "the value at that point could only be 1.");
   says(edn({"0 read =2", "1 write 2"}),
        "2 was not written until after this operation completed: line 3, process 1: write 2.");
   says(edn({"0 write 1", "0 write 2", "1 read =1"}),
-       "The value 1, written by process 0 (line 1), is stale: before this operation was invoked, "
-       "process 0 had overwritten it with 2 (line 3).");
+       "The value 1, written by process 0 (line 1), is stale: process 0 overwrote it with 2 (line "
+       "3) before process 1's read (line 5) began.");
   says(edn({"0 append \"a\"", "0 append \"b\"", "1 read =\"ba\""}),
        "the value at this point is \"ab\".");
   says(edn({"0 append \"a\"", "0 append \"b\"", "1 read =\"a\""}),

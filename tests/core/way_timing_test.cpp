@@ -31,9 +31,9 @@ Setup setup_of(std::string_view id) { return find_scenario(id)->setup; }
 TEST_CASE("timing of a way: two who hold a lock take a delay, unless messages may be that slow") {
   Setup setup = setup_of("lock-gc-pause");
   CHECK(timing_of(setup, "no_stale_write") ==
-        "This counterexample can occur only with an extra delay, such as a pause or a slow "
-        "network. Granted(token=1, lease=5.000 s) from lock to bob would have to take at least "
-        "5.000 s. Without a delay, it takes at most 180 ms.");
+        "This counterexample needs an unusual delay, such as a pause or a slow network: "
+        "Granted(token=1, lease=5.000 s) from lock to bob must take at least 5.000 s, but normally "
+        "takes at most 180 ms.");
   setup.parameters = {{"lease", milliseconds(500)}, {"fencing", 0}};
   CHECK_FALSE(timing_of(setup, "one_believer").empty());
   setup.network.link.latency.spread_us = seconds(2);
@@ -42,9 +42,9 @@ TEST_CASE("timing of a way: two who hold a lock take a delay, unless messages ma
 
 TEST_CASE("timing of a way: remedies that rest on time, and one that does not") {
   const std::string window = timing_of(setup_of("idem-retry-window"), "at_most_once");
-  CHECK(window.find("have to take at least 24 h") != std::string::npos);
+  CHECK(window.find("at least 24 h") != std::string::npos);
   const std::string suspicion = timing_of(setup_of("partition-passed-on"), "accurate");
-  CHECK(suspicion.find("\"beat due\" would have to take at least 1.500 s") != std::string::npos);
+  CHECK(suspicion.find("\"beat due\" must take at least 1.500 s") != std::string::npos);
   CHECK(timing_of(setup_of("anti-entropy"), "fresh_reads").empty());
 }
 

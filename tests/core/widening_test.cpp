@@ -210,9 +210,9 @@ TEST_CASE("widening: each message late, and each line at another moment, counted
   // without it.
   CHECK(near.runs == 3 + 3 + 3 * 4);
   CHECK(in_words(near).english() ==
-        "Netsplit also simulated the scenario 18 times, each time with one of these changes: a "
-        "lost message, a delayed message, a moved schedule entry. The bounds do not limit these "
-        "runs, and the verdicts above include any safety violation in them.");
+        "The checker also searched for safety violations by simulating 18 variations of the "
+        "scenario's own run, ignoring the bounds. Each variation has one of these changes: a lost "
+        "message, a delayed message, a moved schedule entry.");
   const auto first = check::explore_near_runs(check::checked_protocol<relay::Protocol>(), setup, 0,
                                               [] { return true; });
   CHECK_FALSE(first.lost);

@@ -369,8 +369,8 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
 
   const CheckReport relay = checked<test::relay::Protocol>(nodes_of<test::relay::Protocol>(1));
   CHECK(property(relay, "few_messages").not_judged ==
-        "the model checker does not measure budgets (limits on cost or latency); use \"netsplit "
-        "run\", sweep or fuzz");
+        "the model checker does not measure budgets (limits on cost or latency), but simulated "
+        "runs, sweeps and the fuzzer do");
 }
 
 TEST_CASE("check: neither threads nor their order change a report") {

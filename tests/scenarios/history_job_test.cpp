@@ -60,10 +60,11 @@ TEST_CASE("history job: an operation is asked what it could have found") {
   REQUIRE(first.ok());
   CHECK(first.value().text.english() ==
         "line 5, process 1: read 2. "
-        "Depending on the order of concurrent operations, the possible values were 1, 2.");
+        "In a linearizable history, the value at that point would be one of 1, 2, depending on the "
+        "order of concurrent operations.");
   const Result<HistoryView> second = view_of({"stale.edn", {}, 3, file, {3}});
   REQUIRE(second.ok());
-  CHECK(second.value().text.english().find("possible value was 2.") != std::string::npos);
+  CHECK(second.value().text.english().find("could only be 2.") != std::string::npos);
 }
 
 TEST_CASE("history job: transactions are bars too, and one of them tells what it is part of") {

@@ -291,7 +291,7 @@ TEST_CASE("challenge: a run becomes a challenge of either kind") {
   CHECK(!challenge::challenge_from_run(experiment("2pc-commit"), ChallengeKind::break_it, ""));
   const Scenario fixing = challenge::challenge_from_run(run, ChallengeKind::fix_it, "Go.").value();
   CHECK(fixing.challenge->goal == "Go.");
-  check_grade(fixing, fixing.setup, Outcome::failed, "The basic run fails");
+  check_grade(fixing, fixing.setup, Outcome::failed, "The scenario's own run fails");
   CHECK(parse_scenario(write_scenario(fixing), "made").value() == fixing);
 }
 

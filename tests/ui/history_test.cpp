@@ -37,7 +37,7 @@ TEST_CASE("history: a dropped file is judged and its misfit chosen; Back leads t
     CHECK(seen["ruling"] == "not_linearizable");
     CHECK(seen["misfits"] == 1);
     CHECK(seen["chosen"] == "read 1");
-    CHECK(seen["answer"].get<std::string>().find("possible value was 2") != std::string::npos);
+    CHECK(seen["answer"].get<std::string>().find("could only be 2") != std::string::npos);
     CHECK(Harness::named(window.seen()["controls"], "play").is_null());
     CHECK(window.press("history.back"));
     window.frames(2);

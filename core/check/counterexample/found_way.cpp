@@ -27,14 +27,21 @@ bool is_external(const Event& event) {
          event.kind == EventKind::restart || event.kind == EventKind::join;
 }
 
-// Waiting for a node that is merely busy is too common to be listed.
+// Waiting for a node that is merely busy is too common to be listed. A timed counterexample uses
+// delay entries to choose each latency, so they are not faults; the delivery time shows the choice.
 bool is_step(const Session& session, const Event& event) {
+  if (event.kind == EventKind::tampered) return static_cast<Action>(event.label) != Action::delay;
   if (event.kind == EventKind::wait) return session.node_condition(event.node) == Condition::paused;
   return event.kind == EventKind::deliver || event.kind == EventKind::timer ||
-         event.kind == EventKind::lost;
+         event.kind == EventKind::lost || is_external(event);
 }
 
-std::string exact_time(Time at_us) { return at_us == 0 ? "0s" : format_duration(at_us); }
+// "1.500 s", or "1.500001 s": a counterexample can depend on a single microsecond.
+std::string exact_time(Time at_us) {
+  const std::string fraction = std::to_string(seconds(1) + at_us % seconds(1));
+  return std::to_string(at_us / seconds(1)) + "." +
+         fraction.substr(1, at_us % milliseconds(1) == 0 ? 3 : 6) + " s";
+}
 
 NodeId affected_node(const Event& event) {
   if (event.kind == EventKind::network || event.kind == EventKind::lost) return nobody;
@@ -168,8 +175,8 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
       way.timing = phrase(
           "These steps must all happen at the same instant: the protocol reads its clock, and "
           "behaves differently when time passes between them.");
-      }
-      return way;
+    }
+    return way;
   }
   return std::nullopt;
 }
@@ -186,7 +193,7 @@ Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::strin
   EventIndex next = trace.size();
   for (std::uint64_t step = 0; session.value()->step(&trace); ++step) {
     for (next = std::max(next, trace.first()); next < trace.size(); ++next) {
-      if (is_external(trace[next]) || (is_detailed && is_step(*session.value(), trace[next])))
+      if (is_detailed ? is_step(*session.value(), trace[next]) : is_external(trace[next]))
         events.push_back({next, step, affected_node(trace[next])});
     }
   }

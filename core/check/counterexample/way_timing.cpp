@@ -199,13 +199,13 @@ Phrase WayTiming::sentence_of(const std::vector<Bound>& circle) {
                                       format_time_for_people(most_us)};
   if (late.size() == 1 && late.begin()->second.second == 1) {
     return phrase(
-        "This counterexample can occur only with an extra delay, such as a pause or a slow "
-        "network. {} would have to take at least {}. Without a delay, it takes at most {}.",
+        "This counterexample needs an unusual delay, such as a pause or a slow network: {} must "
+        "take at least {}, but normally takes at most {}.",
         arguments);
   }
   return phrase(
-      "This counterexample can occur only with an extra delay, such as a pause or a slow network. "
-      "{} would together have to take at least {}. Without a delay, they take at most {}.",
+      "This counterexample needs an unusual delay, such as a pause or a slow network: {} must take "
+      "at least {} in total, but normally take at most {}.",
       arguments);
 }
 

@@ -176,8 +176,8 @@ class TimedCheck {
       }
       if (property.standing == PropertyStatus::holds && (caveats.cut_off >> index & 1) != 0) {
         property.unproven = phrase(
-            "some runs are still active at {} and do not satisfy the property yet; use a longer "
-            "run or the untimed check",
+            "the scenario ends at {}, before some runs have satisfied the property; lengthen the "
+            "scenario, or use the untimed check",
             {format_duration(setup_.until_us)});
       }
     }

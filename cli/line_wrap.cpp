@@ -1,0 +1,71 @@
+#include "cli/line_wrap.h"
+
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "cli/common.h"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr std::size_t label_columns_max = 18;
+constexpr std::size_t terminal_columns_min = 40;
+
+// Zero if standard output is not a terminal, or the terminal does not report its size.
+std::size_t terminal_columns() {
+  winsize size{};
+  return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
+// The indentation, with a label or a step number if two spaces follow it, or with a verdict mark.
+std::string_view prefix_of(std::string_view line) {
+  for (const std::string_view mark : {"✓ ", "✗ ", "? "}) {
+    if (line.starts_with(mark)) return mark;
+  }
+  const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
+  const std::size_t body = line.find_first_not_of(' ', line.find("  ", indent));
+  return line.substr(0, body <= label_columns_max ? body : indent);
+}
+
+bool must_stay_whole(std::string_view body) {
+  return body.starts_with("netsplit ") || body.starts_with('{') ||
+         body.find("#v1.") != std::string_view::npos || body.find("  ") != std::string_view::npos;
+}
+
+}  // namespace
+
+std::string wrap_words(std::string_view prefix, std::string_view text, std::size_t columns) {
+  const std::size_t indent = columns_of(prefix);
+  std::string lines;
+  std::string line(prefix);
+  std::istringstream stream{std::string(text)};
+  for (std::string word; stream >> word;) {
+    if (std::string value; word == "[default:" && stream >> value) word += " " + value;
+    if (columns_of(line) > indent && columns_of(line) + 1 + columns_of(word) > columns) {
+      lines += line + "\n";
+      line.assign(indent, ' ');
+    }
+    line += (columns_of(line) > indent ? " " : "") + word;
+  }
+  return lines + line + "\n";
+}
+
+void print_report(std::string_view report) {
+  const std::size_t columns = terminal_columns();
+  if (columns < terminal_columns_min) return print(report);
+  std::string text;
+  std::istringstream stream{std::string(report)};
+  for (std::string line; std::getline(stream, line);) {
+    const std::string_view prefix = prefix_of(line);
+    const std::string_view body = std::string_view(line).substr(prefix.size());
+    text += columns_of(line) <= columns || must_stay_whole(body)
+                ? line + "\n"
+                : wrap_words(prefix, body, columns);
+  }
+  print(text);
+}
+
+}  // namespace netsplit::cli
