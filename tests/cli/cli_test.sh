@@ -31,7 +31,7 @@ lock=$work/lock.json
 expect 0 compare lock-gc-pause
 prints "* no_stale_write"
 prints "* writes             2                    1"
-prints "  message delays: Number of messages in the longest causal chain"
+prints "  message delays: The largest number of messages in the causal chain"
 prints "  unavailable: Total time during which some client was waiting"
 expect 0 compare lock-gc-pause lamport --set lease=2s --set fencing=token,check_lease=true --seed 9
 prints "fencing=token,check_lease=true"
