@@ -27,13 +27,15 @@ bool is_external(const Event& event) {
          event.kind == EventKind::restart || event.kind == EventKind::join;
 }
 
-// Waiting for a node that is merely busy is too common to be listed. A timed counterexample uses
-// delay entries to choose each latency, so they are not faults; the delivery time shows the choice.
+bool is_delay(const Event& event) {
+  return event.kind == EventKind::tampered && static_cast<Action>(event.label) == Action::delay;
+}
+
+// Waiting for a node that is merely busy is too common to be listed.
 bool is_step(const Session& session, const Event& event) {
-  if (event.kind == EventKind::tampered) return static_cast<Action>(event.label) != Action::delay;
   if (event.kind == EventKind::wait) return session.node_condition(event.node) == Condition::paused;
   return event.kind == EventKind::deliver || event.kind == EventKind::timer ||
-         event.kind == EventKind::lost || is_external(event);
+         event.kind == EventKind::lost;
 }
 
 // "1.500 s", or "1.500001 s": a counterexample can depend on a single microsecond.
@@ -182,7 +184,7 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
 }
 
 Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::string_view property,
-                 WayKind kind) {
+                 WayKind kind, std::set<MessageId> normal_latencies) {
   Path way;
   way.kind = kind;
   const bool is_detailed = kind == WayKind::timed;
@@ -193,7 +195,8 @@ Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::strin
   EventIndex next = trace.size();
   for (std::uint64_t step = 0; session.value()->step(&trace); ++step) {
     for (next = std::max(next, trace.first()); next < trace.size(); ++next) {
-      if (is_detailed ? is_step(*session.value(), trace[next]) : is_external(trace[next]))
+      if (is_delay(trace[next]) && normal_latencies.erase(trace[next].message) > 0) continue;
+      if (is_external(trace[next]) || (is_detailed && is_step(*session.value(), trace[next])))
         events.push_back({next, step, affected_node(trace[next])});
     }
   }

@@ -73,7 +73,7 @@ class SteeredRun {
                                     model.handlers().params(), setup_);
   }
 
-  std::optional<Setup> run() {
+  std::optional<SteeredSetup> run() {
     for (std::span<const ConcreteStep> rest = path_; is_valid_ && !rest.empty();) {
       const Time at_us = rest.front().at_us;
       std::size_t count = 1;
@@ -87,7 +87,8 @@ class SteeredRun {
       }
       rest = rest.subspan(count);
     }
-    return is_valid_ ? std::optional(std::move(setup_)) : std::nullopt;
+    if (!is_valid_) return std::nullopt;
+    return SteeredSetup{std::move(setup_), std::move(normal_latencies_)};
   }
 
  private:
@@ -371,14 +372,19 @@ class SteeredRun {
     const MessagePlan plan = plans.front();
     plans.pop_front();
     if (!plans.empty() && plans.front().fate == Fate::duplicate) {
-      delay(duplicate(id), plans.front().extra_latency_us);
+      set_latency(duplicate(id), plans.front());
       plans.pop_front();
     }
     if (plan.fate == Fate::dropped) return add_input(on_message(Action::drop, 0, id));
     const bool is_delayed = plan.entry != nullptr && plan.entry->action == Action::delay;
-    delay(id, plan.extra_latency_us);
+    set_latency(id, plan);
     if (is_delayed) delay(id, plan.entry->duration_us);
     if (plan.entry != nullptr && !is_delayed) duplicate(id);
+  }
+
+  void set_latency(MessageId id, const MessagePlan& plan) {
+    if (plan.extra_latency_us > 0 && plan.fate != Fate::delayed) normal_latencies_.insert(id);
+    delay(id, plan.extra_latency_us);
   }
 
   void delay(MessageId id, Time by_us) {
@@ -407,15 +413,16 @@ class SteeredRun {
   // The entries whose request waits in an inbox until a prescribed instant. The schedule issues
   // such a request at that instant, which makes no difference to the trace.
   std::set<std::uint64_t> deferred_;
+  std::set<MessageId> normal_latencies_;
   EventIndex first_unseen_event_ = 0;
   bool is_valid_ = true;
 };
 
 }  // namespace
 
-std::optional<Setup> steered_setup(const TimedModel& model, const Setup& scenario,
-                                   std::span<const ConcreteStep> path,
-                                   const std::set<Time>& prescribed) {
+std::optional<SteeredSetup> steered_setup(const TimedModel& model, const Setup& scenario,
+                                          std::span<const ConcreteStep> path,
+                                          const std::set<Time>& prescribed) {
   return SteeredRun(model, scenario, path, prescribed).run();
 }
 
