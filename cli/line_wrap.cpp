@@ -4,6 +4,8 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <cstdlib>
 #include <sstream>
 
 #include "cli/common.h"
@@ -16,6 +18,11 @@ constexpr std::size_t terminal_columns_min = 40;
 
 // Zero if standard output is not a terminal, or the terminal does not report its size.
 std::size_t terminal_columns() {
+  if (isatty(STDOUT_FILENO) == 0) return 0;
+  if (const char* text = std::getenv("COLUMNS")) {
+    const Result<std::uint64_t> columns = number_in_range("COLUMNS", text, 1, UINT16_MAX);
+    if (columns) return static_cast<std::size_t>(columns.value());
+  }
   winsize size{};
   return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }

@@ -71,6 +71,8 @@ export function run_cli(words) {
     /** @param {Runtime} runtime */
     preRun({ FS, ENV }) {
       Object.assign(ENV, process.env);
+      // Emscripten cannot ask a terminal for its size.
+      if (isatty(1) && !Number(ENV.COLUMNS)) ENV.COLUMNS = String(process.stdout.columns);
       support_pipes(FS);
     },
     /** @this {Runtime} */

@@ -25,12 +25,17 @@ is_plain "a file's name in a table"
 expect 2 judge "$work/$key.edn"
 is_plain "a file's name in a refusal"
 
-expect 0 check lock-fenced --repeats 1
+COLUMNS=72 expect 0 check lock-fenced --repeats 1
 grep -q '^Omitted .*(--timed)\.$' "$work/out" || fail "a pipe gets each statement on one line"
 cp "$work/out" "$work/piped"
 if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's syntax
-  script -qec "stty cols 72; '$netsplit' check lock-fenced --repeats 1 2>/dev/null" /dev/null </dev/null |
-    tr -d '\r' >"$work/out"
+  on_terminal() {
+    script -qec "unset COLUMNS; $1 '$netsplit' check lock-fenced --repeats 1 2>/dev/null" /dev/null </dev/null |
+      tr -d '\r' >"$work/out"
+  }
+  on_terminal "stty cols 500; COLUMNS=72"
+  grep -A1 '^Omitted ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "COLUMNS overrides the terminal's width"
+  on_terminal "stty cols 72;"
   ! grep -v '^Link ' "$work/out" | LC_ALL=C tr -d '\200-\277' | LC_ALL=C grep -q '^.\{73\}' ||
     fail "a line is wider than the terminal"
   grep -A1 '^Omitted ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "a wrapped line starts below its label"
