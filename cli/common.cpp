@@ -32,7 +32,9 @@ int print_fault = 0;  // the first, as errno says it
 std::string printable(std::string_view text, bool coloured) {
   std::string out;
   out.reserve(text.size());
-  for (const char c : text) {
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text.substr(i, 2) == "\r\n") continue;  // a line end, as in CSV
+    const char c = text[i];
     const auto byte = static_cast<unsigned char>(c);
     const bool is_high = byte >= 0x80 && byte < 0xA0 && out.ends_with('\xC2');  // U+0080 to U+009F
     const bool is_meant = c == '\n' || c == '\t' || (coloured && c == '\033');

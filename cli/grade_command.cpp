@@ -256,9 +256,7 @@ int grade(const GradeOptions& options) {
   }
   progress.clear();
   if (options.csv == "-") {
-    std::string table = grades_csv(all);
-    std::erase(table, '\r');  // print() would escape the carriage returns of the line ends
-    print(table);
+    print(grades_csv(all));
   } else if (options.junit == "-") {
     print(grades_junit(reference.value(), all));
   } else {
