@@ -165,7 +165,8 @@ int solve(const SolveOptions& options) {
   Scenario& scenario = reference.value();
   Solved solved = scenario.challenge->kind == ChallengeKind::break_it ? solve_break_it(scenario)
                                                                       : solve_fix_it(scenario);
-  print_report("Result: " + solved.verdict + "\n\n" + solved.details);
+  print_report("Result: " + solved.verdict + "\nGoal: " + scenario.challenge->goal + "\n\n" +
+               solved.details);
   if (!options.out.empty()) {
     Challenge with_best = *scenario.challenge;
     if (solved.solution || solved.is_sound) with_best.solution = std::move(solved.solution);

@@ -51,8 +51,9 @@ struct Protocol {
             "holder announced."),
         time_parameter<&Params::lease_us>(
             "lease", milliseconds(10), hours(1),
-            "Duration of a lease; a few seconds is typical in practice. Each client shortens its "
-            "own lease by the time that its request and the grant spent in the network."),
+            "Duration of a lease; a few seconds is typical in practice. To be safe, a client does "
+            "not count on the full duration: it subtracts the network delays of its request and of "
+            "the grant."),
         choice_parameter<&Params::lease_clock>(
             "lease_clock",
             "The clock that the lock service uses to decide that a lease has expired."),

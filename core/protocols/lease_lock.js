@@ -269,8 +269,8 @@ export const parameters = {
     sentence: "What storage checks before it accepts a write: nothing, the fencing token, the version that the " +
       "client read (conditional write), or the epoch that the latest lock holder announced." },
   lease: { usual: "5s", from: "10ms", to: "1h",
-    sentence: "Duration of a lease; a few seconds is typical in practice. Each client shortens its own lease " +
-      "by the time that its request and the grant spent in the network." },
+    sentence: "Duration of a lease; a few seconds is typical in practice. To be safe, a client does not count on " +
+      "the full duration: it subtracts the network delays of its request and of the grant." },
   leaseClock: { usual: "monotonic", of: ["monotonic", "wall"],
     sentence: "The clock that the lock service uses to decide that a lease has expired." },
   checkLease: { usual: false,

@@ -157,7 +157,7 @@ class Grader {
                       {cost, format_reading(played.unit, challenge_.cost->max)}));
       return;
     }
-    conclude(Outcome::solved, phrase("Fixed at a cost of {}.", {cost}));
+    conclude(Outcome::solved, phrase("Solved. The cost of this solution is {}.", {cost}));
     grade_.score = played.score;
     grade_.unit = played.unit;
   }

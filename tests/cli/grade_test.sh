@@ -20,6 +20,7 @@ cat >homework.json <<'END'
 END
 expect 0 solve homework.json --out solved.json
 prints "Result: the best solution found has 1 move"
+prints "Goal: Break it."
 grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 
 # link_with MOVES [SED-EXPRESSION]

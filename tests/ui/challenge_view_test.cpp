@@ -160,7 +160,7 @@ TEST_CASE("challenge view: a wrong fix shows its counterexample, and a right one
   CHECK(player.state()["shown"] == "attempt");
   player.choose("Test my fix");
   player.frames(2);
-  CHECK(player.result().starts_with("Fixed at a cost of"));
+  CHECK(player.result().starts_with("Solved. The cost of this solution is "));
   CHECK(player.solved_count() == 1);
 }
 

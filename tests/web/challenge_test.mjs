@@ -38,7 +38,7 @@ lab.test('a script is fixed in the editor, and its link verifies itself', async 
   await other.page.goto(link);
   await other.started();
   const state = await other.shows((seen) => seen.challenge?.solved, 'the link is verified');
-  assert.match(state.challenge.result, /^Fixed at a cost of/);
+  assert.match(state.challenge.result, /^Solved\. The cost of this solution is /);
 }, options);
 
 lab.test('a challenge has an address, and a screen reader can answer it', async (at) => {
