@@ -92,7 +92,8 @@ prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage accepted bob's write with token 1 after a write with token 2."
 prints "     11  storage receives Write(value="
 lists_under all_answered "✓ Properties that hold within the bounds"
-prints "The check assumes partial synchrony"
+prints "The check assumes partial synchrony: eventually, messages arrive before timers fire."
+grep -q '^Liveness .* no infinite loop that violates all_answered$' "$work/out" || fail "Liveness names the proved property"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
 expect 0 run "$work/found.json"
 prints "no_stale_write (safety): violated (reproduced)"
@@ -115,7 +116,7 @@ prints "File   not written: no counterexample was found"
 [ ! -e "$work/none.json" ] || fail "a file for nothing"
 expect 3 check lock-fenced --repeats 1 --crashes 1 --states 50000
 prints "state limit reached"
-lists_under no_stale_write "? Undecided" "The search stopped early without finding a violation"
+lists_under no_stale_write "? Undecided" 'The search stopped early without finding a violation; it was exhaustive only within the smaller bounds listed under "Completed"'
 grep -qE '^Completed    all runs with at most [0-9]+ timer firings? in total and no faults \(.*handle[dr].*\)$' "$work/out" ||
   fail "the report names the smaller bound that was explored exhaustively"
 expect 3 check lamport --states 1000
@@ -210,7 +211,7 @@ printf 'INFO x - 2 :invoke :read nil\nINFO x - 2 :ok :read 3\n' >>"$work/history
 expect 1 judge "$work/history.log" --picture "$work/history.svg"
 prints "Not linearizable."
 prints "  line 7, process 2: read 3"
-prints "The value 3, written by process 0 (line 1), is stale: process 2 read the newer value 4 (line 5) before process"
+prints "The value 3, written by process 0 (line 1), is stale: process 2 read the newer value 4 (line 5) before process 2's read (line 7) began."
 prints "the value at that point could only be 4."
 grep -q 'data-operation="3"' "$work/history.svg" || fail "judge --picture"
 expect 1 judge "$work/history.log" --order

@@ -8,7 +8,7 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$work" || exit 1
 
 expect 0 fuzz lock-fenced --runs 300
-prints "Result: no unexpected violation in 300 runs"
+prints "Result: no unexpected violation in 300 runs; liveness was checked in "
 prints "one_believer (already violated by the scenario's own run, as expected)"
 prints "Liveness"
 
