@@ -14,6 +14,11 @@ std::string counted(std::uint64_t count, std::string_view one, std::string_view 
   return with_commas(count) + " " + std::string(count == 1 ? one : many);
 }
 
+std::string capitalized(std::string text) {
+  if (text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
 std::string listed(std::span<const std::string> names) {
   std::string text;
   for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;

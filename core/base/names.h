@@ -137,6 +137,9 @@ std::string counted(std::uint64_t count, std::string_view one, std::string_view 
 // "drop, crash", or "none".
 std::string listed(std::span<const std::string> names);
 
+// Converts a leading ASCII letter to upper case.
+std::string capitalized(std::string text);
+
 // The candidate nearest to a misspelt name, or "" when none is near (at most a third differs).
 std::string nearest_name(std::string_view name, std::span<const std::string> candidates);
 

@@ -1,7 +1,6 @@
 #include "core/report/check_text.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/base/names.h"
 #include "core/report/run_report.h"
@@ -101,11 +100,6 @@ PropertyVerdict verdict_of(const Scenario& scenario, const check::CheckedPropert
                                                    : phrase("holds"),
           is_surprising ? phrase("the scenario expects a violation, but the check found none")
                         : Phrase()};
-}
-
-std::string capitalized(std::string text) {
-  if (text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
-  return text;
 }
 
 std::string remark_line(const Phrase& remark) {

@@ -1,10 +1,10 @@
 #include "ui/editor/editor.h"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <cmath>
 
+#include "core/base/names.h"
 #include "core/run/random_requests.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -16,7 +16,7 @@ namespace {
 constexpr float label_share = 0.42f;
 
 std::string as_sentence(std::string text) {
-  if (!text.empty()) text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  text = capitalized(std::move(text));
   if (!text.empty() && text.back() != '.' && text.back() != '?' && text.back() != '!') text += '.';
   return text;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/names.h"
 #include "ui/panels/checks.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -226,9 +227,7 @@ void checker_results(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   if (!task.error.empty()) {
     column.begin_card(with_alpha(p.vermilion, 0.55f));
-    std::string sentence = translated_refusal(task.error);
-    if (sentence[0] >= 'a' && sentence[0] <= 'z')
-      sentence[0] = static_cast<char>(sentence[0] - 'a' + 'A');
+    const std::string sentence = capitalized(translated_refusal(task.error));
     signed_text(column, {Icon::cross, p.vermilion}, Type::body, sentence);
     column.end_card();
   }

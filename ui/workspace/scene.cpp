@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/names.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {
@@ -30,8 +31,7 @@ void Scene::read_run() {
 void Scene::say_toast(std::string text, Tone tone) {
   if (tone == Tone::bad) text = translated_refusal(text);
   const bool names_file = text.find('.') < std::min(text.find(' '), text.size()) - 1;
-  if (!names_file && !text.empty() && text[0] >= 'a' && text[0] <= 'z')
-    text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  if (!names_file) text = capitalized(std::move(text));
   toast = {std::move(text), tone, now_s};
 }
 

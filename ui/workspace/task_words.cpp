@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "core/base/names.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/scene.h"
 
@@ -64,8 +65,7 @@ std::string task_words(const Scene& scene, const LessonStep& step) {
     return say(t().guide.task_request, {first, translated_name(input.name)});
   const std::string_view pattern = pattern_of_task(input.action);
   if (!pattern.empty()) return say(pattern, {first, second});
-  std::string words = translated_name(enumerator_name_of(input.action));
-  if (words[0] >= 'a' && words[0] <= 'z') words[0] = static_cast<char>(words[0] - 'a' + 'A');
+  std::string words = capitalized(translated_name(enumerator_name_of(input.action)));
   const bool of_network = input.groups.empty() && input.action != Action::alter;
   if (!of_network) words += ": " + first;
   if (!second.empty()) words += ", " + second;

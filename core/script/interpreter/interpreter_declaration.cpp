@@ -67,7 +67,7 @@ class Reader {
       if (said.exists()) return machine_.text(said.get());
     }
     std::string sentence = words(name) + ".";
-    if (sentence[0] >= 'a' && sentence[0] <= 'z') sentence[0] += 'A' - 'a';
+    sentence = capitalized(std::move(sentence));
     return sentence;
   }
 
