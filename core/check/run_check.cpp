@@ -278,7 +278,7 @@ class Check {
     if (names.empty()) return phrase("No later step can satisfy the property.");
     return phrase(
         "No later step can satisfy the property. The scenario's schedule crashes {} permanently, "
-        "so the model checker allows no restart either.",
+        "so the model checker assumes that there is no restart.",
         {listed(names)});
   }
 

@@ -9,6 +9,7 @@
 #include "core/scenario/meters.h"
 #include "core/scenario/node_names.h"
 #include "core/scenario/registry.h"
+#include "core/sweep/fault_injection.h"
 
 namespace netsplit::challenge {
 namespace {
@@ -60,6 +61,45 @@ std::optional<check::CheckOptions> bounds_covering_moves(const Scenario& scenari
 bool is_exhaustive(const check::CheckReport& report) {
   return report.exploration.stop == check::Stop::complete && !report.time_stops &&
          !report.choices_cut_short;
+}
+
+Phrase fuzzer_coverage(const Scenario& scenario, std::uint64_t run_count) {
+  const Phrase runs = count_phrase(run_count);
+  if (!scenario.fault_model)
+    return phrase("The fuzzer found no violation in {} runs with random faults.", {runs});
+  if (check::kinds_allowed_by(*scenario.fault_model) == 0 &&
+      scenario.fault_model->applies_to.empty()) {
+    return phrase(
+        "The fuzzer found no violation in {} runs. It injected no faults, because this challenge "
+        "does not allow any.",
+        {runs});
+  }
+  return phrase(
+      "The fuzzer found no violation in {} runs with the random faults that this challenge allows.",
+      {runs});
+}
+
+// `unchecked` lists the requirements for which the report has no verdict.
+Phrase model_checker_coverage(const check::CheckReport& report,
+                              const std::vector<Phrase>& unchecked, bool has_checked_any) {
+  if (!has_checked_any) return phrase("The model checker could not check any of the requirements.");
+  const Phrase states = count_phrase(report.exploration.distinct);
+  Phrase coverage =
+      is_exhaustive(report)
+          ? phrase(
+                "The model checker explored all {} states within its bounds and found no "
+                "violation.",
+                {states})
+          : phrase(
+                "The model checker found no violation in {} states, and then stopped at its limit.",
+                {states});
+  if (!unchecked.empty()) {
+    coverage += " " + phrase(
+                          "However, it could not check every requirement. Only the fuzzer tested "
+                          "the following: {}",
+                          {joined(unchecked, " ")});
+  }
+  return coverage;
 }
 
 class Grader {
@@ -164,8 +204,8 @@ class Grader {
 
   bool passes_own_run(const Replay& played) {
     if (played.finding) {
-      return fail_with(phrase("The scenario's own run fails, even without random faults."),
-                       played.finding->sentence, played.finding->witness, scenario_.setup);
+      return fail_with(phrase("The scenario's own run fails."), played.finding->sentence,
+                       played.finding->witness, scenario_.setup);
     }
     return !played.is_endless ||
            conclude(Outcome::failed,
@@ -188,8 +228,7 @@ class Grader {
       return conclude(Outcome::failed,
                       phrase("Under faults, some runs take far too many steps: a livelock."));
     }
-    grade_.coverage = phrase("The fuzzer found no violation in {} runs with random faults.",
-                             {count_phrase(outcome.value().report.runs)});
+    grade_.coverage = fuzzer_coverage(scenario_, outcome.value().report.runs);
     return true;
   }
 
@@ -200,6 +239,7 @@ class Grader {
     if (!checked) return conclude(Outcome::rejected, checked.error());
     const check::CheckReport& report = checked.value();
     std::vector<Phrase> unchecked;
+    bool has_checked_any = false;
     for (const check::CheckedProperty& property : report.properties) {
       if (property.kind == PropertyKind::sometimes || !is_claimed(scenario_, property.name))
         continue;
@@ -208,22 +248,13 @@ class Grader {
                          property.witness,
                          property.way ? std::optional(property.way->setup) : std::nullopt);
       }
-      if (!why_not_checked(property).empty())
+      if (why_not_checked(property).empty()) {
+        has_checked_any = true;
+      } else {
         unchecked.push_back(phrase("“{}”", {supplied(property.sentence)}));
+      }
     }
-    const Phrase states = count_phrase(report.exploration.distinct);
-    grade_.coverage +=
-        " " + (is_exhaustive(report) ? phrase("The model checker explored all {} states within its "
-                                              "bounds and found no violation.",
-                                              {states})
-                                     : phrase("The model checker found no violation in {} states, "
-                                              "and then stopped at its limit.",
-                                              {states}));
-    if (!unchecked.empty())
-      grade_.coverage += " " + phrase(
-                                   "The model checker could not check these requirements, so only "
-                                   "the fuzzer tested them: {}",
-                                   {joined(unchecked, " ")});
+    grade_.coverage += " " + model_checker_coverage(report, unchecked, has_checked_any);
     return true;
   }
 

@@ -124,7 +124,7 @@ Phrase fuzz_headline(const FuzzOutcome& outcome) {
 std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t elapsed_ms) {
   const fuzz::Report& report = outcome.report;
   const fuzz::Options& options = outcome.options;
-  std::vector<CoverageLine> lines{{phrase("Searched for"), names_phrase(options.properties)}};
+  std::vector<CoverageLine> lines{{phrase("Properties"), names_phrase(options.properties)}};
   if (!outcome.already_violated.empty()) {
     lines.push_back(
         {phrase("Skipped"), phrase("{} (already violated by the scenario's own run, as expected)",

@@ -23,6 +23,10 @@ prints "Result: the best solution found has 1 move"
 prints "Goal: Break it."
 grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 
+expect 0 solve fix-slow-page
+prints "The fuzzer found no violation in 100 runs. It injected no faults, because this challenge does not allow any."
+prints "Only the fuzzer tested the following: “Latency: every page loads within 500 ms.”"
+
 # link_with MOVES [SED-EXPRESSION]
 link_with() {
   sed -e "s/\"script\": \[/&$1, /" -e "${2-}" homework.json >attempt.json
