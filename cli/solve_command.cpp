@@ -9,6 +9,7 @@
 #include "core/challenge/solver.h"
 #include "core/library/library.h"
 #include "core/report/challenge_grade.h"
+#include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::cli {
@@ -109,8 +110,9 @@ Solved solve_fix_it(const Scenario& reference) {
   const CostLimit& cost = *reference.challenge->cost;
   solved.details = "The cost of a solution is its value of \"" + cost.measure + "\"" +
                    (cost.per_request ? " per request" : "") +
-                   ". Lower is better.\n\nCandidates tried:\n" +
-                   attempt_lines("no change", unchanged);
+                   ". Lower is better, and the limit is " +
+                   format_reading(challenge::replay(reference, reference.setup).unit, cost.max) +
+                   ".\n\nCandidates tried:\n" + attempt_lines("the original protocol", unchanged);
   std::optional<challenge::Grade> best;
   const std::vector<ChallengeSolution> fixes = candidate_fixes(*reference.challenge);
   for (const ChallengeSolution& fix : fixes) {

@@ -186,7 +186,12 @@ std::string SweepConsole::report_text(bool fails_strict) const {
   std::string text = totals_text(
       header(), totals(), described ? described.value() : std::vector<JudgedProperty>(), preface);
   text += "\n";
-  for (const FoundSeed& found : first_failing()) text += found_seed_text(header(), found) + "\n";
+  const std::vector<FoundSeed>& shown = first_failing();
+  for (const FoundSeed& found : shown) text += found_seed_text(header(), found) + "\n";
+  if (totals().failing > shown.size()) {
+    text += counted(totals().failing - shown.size(), "other seed", "other seeds") +
+            " also failed. To record every failing seed in a file, use --out.\n\n";
+  }
   text += unjudged_seed_text() + sweep_summary_text(header(), totals());
   if (fresh_runs() == 0 || taken_ms_ <= 0) return text;
   return text + "Took      " + format_time_for_people(milliseconds(taken_ms_)) + " (" +

@@ -84,7 +84,7 @@ class ProgramTest {
     }
     if (!stored) return stop_test(test_crashed, stored.error());
     print("\nFiles: " + folder_.string() +
-          "\nOpen in the window: " + shell_quoted((shown / "run.json").string()) + "\n");
+          "\nOpen in the GUI: " + shell_quoted((shown / "run.json").string()) + "\n");
     return print_result(run);
   }
 

@@ -27,7 +27,7 @@ class HandlerCoverage {
     timers_ |= other.timers_;
   }
 
-  // "3 of 4 handlers ran; untested: Rejected". Lists the handlers that ran if they are fewer.
+  // "3 of 4 handlers ran; untested: message No". Lists the handlers that ran if they are fewer.
   Phrase in_words(const ProtocolInfo& info) const;
 
  private:

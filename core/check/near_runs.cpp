@@ -227,13 +227,12 @@ Phrase in_words(const NearRuns& near) {
   }
   if (near.seeds > 0) changes.push_back(phrase("another seed"));
   if (near.lines) changes.push_back(phrase("a moved schedule entry"));
-  return plural(
-      near.runs,
-      "The checker also searched for safety violations by simulating {} variation of the "
-      "scenario's own run, ignoring the bounds. The variation has one of these changes: {}.",
-      "The checker also searched for safety violations by simulating {} variations of the "
-      "scenario's own run, ignoring the bounds. Each variation has one of these changes: {}.",
-      {joined(changes, ", ")});
+  return plural(near.runs,
+                "The checker also tested safety in {} simulated run, which is not limited by the "
+                "bounds. That run follows the scenario, with one of these changes: {}.",
+                "The checker also tested safety in {} simulated runs, which are not limited by the "
+                "bounds. Each run follows the scenario, with one of these changes: {}.",
+                {joined(changes, ", ")});
 }
 
 }  // namespace netsplit::check

@@ -29,10 +29,9 @@ std::string clock_readers(const ProtocolInfo& info, const WorldModel& model) {
   });
   std::string text;
   for (const auto& [role, events] : by_role) {
-    text += (text.empty() ? "" : ", ") + words(info.roles[static_cast<std::size_t>(role)].name);
-    std::string list;
-    for (const std::string& event : events) list += (list.empty() ? "\"" : ", \"") + event + "\"";
-    text += " (" + list + ")";
+    text += (text.empty() ? "" : ", ") +
+            std::string(info.roles[static_cast<std::size_t>(role)].name) + " (" +
+            listed(std::vector(events.begin(), events.end())) + ")";
   }
   return text;
 }
@@ -411,12 +410,6 @@ class Check {
       const LivenessResult result = look_for_lassos(options_.repeats, states_max, progress);
       proved = result.proved;
       searched = result.states;
-      if (proved != 0) {
-        report_.liveness = phrase(
-            "a second search ({}) let the timers keep firing, and found no infinite loop that "
-            "violates {}",
-            {plural(searched, "{} state", "{} states"), listed(names_of(proved))});
-      }
     }
     // For safety, a lost message is the same as one that is not delivered yet.
     if (sends_after_work_ && options_.faults.crashes > 0) {
@@ -426,6 +419,12 @@ class Check {
           "not model the loss of those messages");
     }
     if (!has_cycles) return {};
+    if (proved != 0) {
+      report_.liveness = phrase(
+          "a second search ({}) let the timers keep firing, and found no infinite loop that "
+          "violates {}",
+          {plural(searched, "{} state", "{} states"), listed(names_of(proved))});
+    }
     if (searched == 0) return phrase("liveness cannot be proved, because some runs may never end");
     return phrase(
         "the search for infinite loops gave up after {}. This happens if a node's state grows "

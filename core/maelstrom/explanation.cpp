@@ -76,8 +76,8 @@ void trace_element(Anomaly& anomaly, const Journal& journal, const LostElement& 
   };
   const std::string receivers = lacking.size() == 1 ? "that node" : "those nodes";
   const std::string to_receivers = " the value " + element + " to " + receivers;
-  add(counted(losses.size(), "lost message", "lost messages") + " would have carried" +
-          to_receivers + ":",
+  add(counted(losses.size(), "undelivered message", "undelivered messages") +
+          " would have carried" + to_receivers + ":",
       losses);
   add(counted(deliveries.size(), "delivered message", "delivered messages") + " carried" +
           to_receivers + ":",
@@ -124,8 +124,8 @@ Anomaly explain_lost(const Journal& journal, const std::vector<LostElement>& los
   anomaly.sentence = "The value " + std::to_string(first.element) +
                      " was lost: " + journal.endpoints[addition.node].name +
                      (addition.outcome == Outcome::ok ? " acknowledged it " : " was sent it ") +
-                     at_time(addition.invoked_us) + ", but it is missing from the last read of " +
-                     listed(names) + ".";
+                     at_time(addition.invoked_us) + ", but it is missing from the last " +
+                     (names.size() == 1 ? "read" : "reads") + " on " + listed(names) + ".";
   anomaly.operations = {first.addition, first.misses.front()};
   trace_element(anomaly, journal, first, lacking);
   if (lost.size() > 1)

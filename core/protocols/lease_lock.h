@@ -51,9 +51,8 @@ struct Protocol {
             "holder announced."),
         time_parameter<&Params::lease_us>(
             "lease", milliseconds(10), hours(1),
-            "Duration of a lease; a few seconds is typical in practice. To be safe, a client does "
-            "not count on the full duration: it subtracts the network delays of its request and of "
-            "the grant."),
+            "Duration of a lease; a few seconds is typical in practice. A client's estimate of the "
+            "expiry time is slightly early, to allow for network delays."),
         choice_parameter<&Params::lease_clock>(
             "lease_clock",
             "The clock that the lock service uses to decide that a lease has expired."),
@@ -73,8 +72,8 @@ struct Protocol {
             "conditional writes or epochs, a client always reads first."),
         flag_parameter<&Params::knows_copies>(
             "knows_copies",
-            "When fencing is enabled, storage recognizes a duplicate of a write that it has "
-            "accepted and acknowledges it again."),
+            "If on, and fencing is enabled, storage recognizes a duplicate of an accepted write "
+            "and repeats the acknowledgement."),
     };
   }
   static std::vector<Property<Protocol>> properties() {

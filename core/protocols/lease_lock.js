@@ -269,8 +269,8 @@ export const parameters = {
     sentence: "What storage checks before it accepts a write: nothing, the fencing token, the version that the " +
       "client read (conditional write), or the epoch that the latest lock holder announced." },
   lease: { usual: "5s", from: "10ms", to: "1h",
-    sentence: "Duration of a lease; a few seconds is typical in practice. To be safe, a client does not count on " +
-      "the full duration: it subtracts the network delays of its request and of the grant." },
+    sentence: "Duration of a lease; a few seconds is typical in practice. A client's estimate of the expiry time " +
+      "is slightly early, to allow for network delays." },
   leaseClock: { usual: "monotonic", of: ["monotonic", "wall"],
     sentence: "The clock that the lock service uses to decide that a lease has expired." },
   checkLease: { usual: false,
@@ -284,8 +284,8 @@ export const parameters = {
     sentence: "If on, a client reads storage before it computes its write (read-modify-write). With conditional " +
       "writes or epochs, a client always reads first." },
   knowsCopies: { usual: true,
-    sentence: "When fencing is enabled, storage recognizes a duplicate of a write that it has accepted and " +
-      "acknowledges it again." },
+    sentence: "If on, and fencing is enabled, storage recognizes a duplicate of an accepted write and repeats the" +
+      " acknowledgement." },
 };
 export const linked = [[Client, LockService], [Client, Storage]];
 /** @type {Operations} */

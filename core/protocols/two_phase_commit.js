@@ -261,7 +261,7 @@ export const eventually = {
       const [transaction] = shard.allThatAre("prepared");
       if (transaction === undefined) continue;
       const why = shard.lock.held
-        ? `${shard.name} still holds its lock for transaction ${transaction}.`
+        ? `The shard "${shard.name}" still holds its lock for transaction ${transaction}.`
         : `${shard.name} is down, and its log has transaction ${transaction} prepared but undecided.`;
       return { why, nodes: [shard] };
     }

@@ -204,8 +204,8 @@ class Grader {
 
   bool passes_own_run(const Replay& played) {
     if (played.finding) {
-      return fail_with(phrase("The scenario's own run fails."), played.finding->sentence,
-                       played.finding->witness, scenario_.setup);
+      return fail_with(phrase("The simulated run violates a requirement."),
+                       played.finding->sentence, played.finding->witness, scenario_.setup);
     }
     return !played.is_endless ||
            conclude(Outcome::failed,

@@ -124,10 +124,10 @@ Phrase fuzz_headline(const FuzzOutcome& outcome) {
 std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t elapsed_ms) {
   const fuzz::Report& report = outcome.report;
   const fuzz::Options& options = outcome.options;
-  std::vector<CoverageLine> lines{{phrase("Properties"), names_phrase(options.properties)}};
+  std::vector<CoverageLine> lines{{phrase("Checked"), names_phrase(options.properties)}};
   if (!outcome.already_violated.empty()) {
     lines.push_back(
-        {phrase("Skipped"), phrase("{} (already violated by the scenario's own run, as expected)",
+        {phrase("Skipped"), phrase("{} (already violated without added faults, as expected)",
                                    {names_phrase(outcome.already_violated)})});
   }
   lines.push_back({phrase("Fault model"),

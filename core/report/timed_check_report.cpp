@@ -122,16 +122,16 @@ std::vector<CoverageLine> timed_bounds_lines(const Scenario& scenario,
                                              const check::CheckOptions& options,
                                              const check::CheckReport& report) {
   std::vector<CoverageLine> lines{
-      {phrase("Timing"),
-       phrase("the first {} of the run; each latency and timer can take any value in its range",
-              {format_duration(scenario.setup.until_us)})},
+      {phrase("Timing"), phrase("the check covers the first {} of each run. It tries every latency "
+                                "that the network allows, and every duration of a randomized timer",
+                                {format_duration(scenario.setup.until_us)})},
       {phrase("Faults"), faults_phrase(scenario, options)}};
   if (!report.uses_grid) return lines;
   Phrase grid = phrase(
-      "the checker samples clock readings instead of trying them all. If a handler reads the "
-      "clock, the checker runs that handler at the earliest and the latest possible time. If the "
-      "handler's behaviour changes in between, the checker also runs it just before and just after "
-      "each detected change");
+      "the checker does not try every clock reading. For a handler that reads the clock, the "
+      "checker tries the earliest and the latest time at which the handler can run. If it detects "
+      "a deadline, such as the expiry of a lease, it also tries the times just before and just "
+      "after that deadline");
   if (const Time grid_us = options.timed->grid_us; grid_us > 0)
     grid += phrase(". Such a handler also runs at each multiple of {}", {format_duration(grid_us)});
   lines.push_back({phrase("Sampling"), grid});

@@ -21,8 +21,9 @@ constexpr MeterInfo own_meters[] = {
     {"latency_mean", MeterUnit::time_us, "Mean latency of successful operations."},
     {"latency_max", MeterUnit::time_us, "Maximum latency of successful operations."},
     {"message_delays", MeterUnit::count,
-     "The largest number of messages in the causal chain that leads to a successful response. "
-     "Messages delivered before the operation began do not count. A round trip counts as two."},
+     "The longest chain of messages in any successful operation; a round trip counts as two. The "
+     "count can be too low if a request waits in a queue, because the messages before the wait may "
+     "be left out."},
     {"unavailable", MeterUnit::time_us,
      "Total time during which some client was waiting for an unsuccessful operation: one that "
      "failed, had an unknown outcome or never completed."},

@@ -31,7 +31,7 @@ lock=$work/lock.json
 expect 0 compare lock-gc-pause
 prints "* no_stale_write"
 prints "* writes             2                    1"
-prints "  message delays: The largest number of messages in the causal chain"
+prints "  message delays: The longest chain of messages in any successful operation"
 prints "  unavailable: Total time during which some client was waiting"
 expect 0 compare lock-gc-pause lamport --set lease=2s --set fencing=token,check_lease=true --seed 9
 prints "fencing=token,check_lease=true"
@@ -93,6 +93,7 @@ prints "Why: storage accepted bob's write with token 1 after a write with token 
 prints "     11  storage receives Write(value="
 lists_under all_answered "✓ Properties that hold within the bounds"
 prints "The check assumes partial synchrony: eventually, messages arrive before timers fire."
+prints "These handlers read the clock: lock_service (Acquire, Release, lease_over), client (ask_again, lock_and_write)."
 grep -q '^Liveness .* no infinite loop that violates all_answered$' "$work/out" || fail "Liveness names the proved property"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
 expect 0 run "$work/found.json"

@@ -9,7 +9,7 @@ cd "$work" || exit 1
 
 expect 0 fuzz lock-fenced --runs 300
 prints "Result: no unexpected violation in 300 runs; liveness was checked in "
-prints "one_believer (already violated by the scenario's own run, as expected)"
+prints "one_believer (already violated without added faults, as expected)"
 prints "Liveness"
 
 expect 0 fuzz --property no_stale_write lock-fenced --runs 50

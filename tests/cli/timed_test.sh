@@ -39,6 +39,7 @@ expect 1 check --timed "$lease" --delays 1
   fail "the counterexample lists its one delay fault"
 expect 0 check --timed lock-fenced --pauses 1
 prints "0.680 s: lock receives Acquire from alice" # 60 ms later than the link's minimum allows
+lists_under no_stale_write "✓ Properties that hold within the bounds" "The check tries only some clock readings"
 ! grep -q ' is delayed' "$work/out" || fail "a latency in the link's normal range is listed as a fault"
 holds no_stale_write "$lease" --pauses 1 --set fencing=token
 prints "at most 1 pause of any length"
@@ -122,7 +123,7 @@ expect 0 check --timed lock-fenced --pauses 1 --drops 1 --json --threads 2
 cmp -s "$work/out" "$work/one-thread" || fail "two threads give another report"
 
 expect 3 check --timed lock-fenced --pauses 1 --crashes 1 --states 1000
-prints "Completed    all runs without injected faults (8 of 12 handlers ran; untested: Read, ReadReply, ask_again, give_up)"
+prints "Completed    all runs without injected faults (8 of 12 handlers ran; untested: message Read, message ReadReply, timer ask_again, timer give_up)"
 
 # The explorer tests --memory only between batches, so the model has to stop a batch that grows too large.
 expect 3 check --timed "$files/wide.js" --memory 128MiB --json
@@ -147,6 +148,9 @@ prints "--small"
 expect 0 check lock-fenced --small
 prints "exhaustive within the bounds"
 expect 1 check lock-gc-pause --small
+expect 0 check 2pc-blocking --small
+prints "? Not checked (liveness): locks_released, all_answered"
+! grep -q '^Liveness ' "$work/out" || fail "the Liveness line names properties that were not checked"
 expect 2 check "$(dirname "$0")/verdicts/call.js" --small
 notes "has no small setup; declare one"
 expect 1 check byzantine-four --small

@@ -131,7 +131,7 @@ TEST_CASE("symmetry: nodes that a handler, the script or a link tells apart are 
   const auto refused = check::check_world(check::checked_protocol<ballot::Protocol>(), setup,
                                           options, check::run_in_order, {});
   REQUIRE_FALSE(refused.ok());
-  CHECK(refused.error().find("symmetry: box handles \"vote\" differently when ") == 0);
+  CHECK(refused.error().find("symmetry: box handles \"Vote\" differently when ") == 0);
   CHECK(refused.error().find("not interchangeable") != std::string::npos);
 
   // a points at b, b at a, c at itself: a and b can change places, c with nobody.

@@ -210,9 +210,9 @@ TEST_CASE("widening: each message late, and each line at another moment, counted
   // without it.
   CHECK(near.runs == 3 + 3 + 3 * 4);
   CHECK(in_words(near).english() ==
-        "The checker also searched for safety violations by simulating 18 variations of the "
-        "scenario's own run, ignoring the bounds. Each variation has one of these changes: a lost "
-        "message, a delayed message, a moved schedule entry.");
+        "The checker also tested safety in 18 simulated runs, which are not limited by the bounds. "
+        "Each run follows the scenario, with one of these changes: a lost message, a delayed "
+        "message, a moved schedule entry.");
   const auto first = check::explore_near_runs(check::checked_protocol<relay::Protocol>(), setup, 0,
                                               [] { return true; });
   CHECK_FALSE(first.lost);

@@ -184,7 +184,8 @@ TEST_CASE("challenge: a fix must be safe, make progress and stay within the cost
   const challenge::Grade unchanged = challenge::grade(reference, reference.setup, false);
   CHECK(unchanged.reason.english() == "The fuzzer found a counterexample.");
   CHECK(unchanged.counterexample.has_value());
-  check_grade(reference, with_code(reference, charges_once), Outcome::solved, "cost of 3");
+  check_grade(reference, with_code(reference, charges_once), Outcome::solved,
+              "The cost of this solution is 3.");
   check_grade(reference, with_code(reference, "Order() {}"), Outcome::failed, "“Paid.”");
   check_grade(reference, with_code(reference, R"(Order(ctx, from) { ctx.send(from, "Receipt"); })"),
               Outcome::failed, "“Paid.”");
@@ -291,7 +292,7 @@ TEST_CASE("challenge: a run becomes a challenge of either kind") {
   CHECK(!challenge::challenge_from_run(experiment("2pc-commit"), ChallengeKind::break_it, ""));
   const Scenario fixing = challenge::challenge_from_run(run, ChallengeKind::fix_it, "Go.").value();
   CHECK(fixing.challenge->goal == "Go.");
-  check_grade(fixing, fixing.setup, Outcome::failed, "The scenario's own run fails");
+  check_grade(fixing, fixing.setup, Outcome::failed, "The simulated run violates a requirement");
   CHECK(parse_scenario(write_scenario(fixing), "made").value() == fixing);
 }
 

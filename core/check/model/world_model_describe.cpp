@@ -31,17 +31,16 @@ std::string WorldModel::action(const State& state, std::uint32_t number) const {
 
 // "granted", "lease over", "restart": what comes to a node.
 std::string WorldModel::name_of_event(const Event& event, const Memory& memory) const {
-  const auto named = [](std::string_view type) { return words(snake_case(type)); };
   const HashedNodeState& own = get(&Memory::nodes, event.local, memory);
   switch (event.cause) {
     case Cause::message:
-      return named(handlers_->in_words(get(&Memory::letters, event.detail, memory)).type);
+      return std::string(handlers_->in_words(get(&Memory::letters, event.detail, memory)).type);
     case Cause::timer:
     case Cause::again:
-      return named(
+      return snake_case(
           handlers_->in_words_of_timer(own, static_cast<std::uint32_t>(event.detail)).type);
     case Cause::line:
-      return words(lines_[index(event.node)][own.lines].input.name);
+      return lines_[index(event.node)][own.lines].input.name;
     case Cause::start:
       return "start";
     case Cause::crash:

@@ -207,12 +207,13 @@ Verdict locks_released(const View<P>& view) {
   view.template for_each<Shard>([&](NodeId id, const Shard& shard) {
     const std::optional<Transaction> bound = shard.disk.undecided();
     if (!bound || !verdict.holds) return;
-    verdict = violated(
-        shard.lock.held()
-            ? phrase("{} still holds its lock for transaction {}.", {view.name(id), *bound})
-            : phrase("{} is down, and its log has transaction {} prepared but undecided.",
-                     {view.name(id), *bound}),
-        {id});
+    verdict =
+        violated(shard.lock.held()
+                     ? phrase("The shard \"{}\" still holds its lock for transaction {}.",
+                              {view.name(id), *bound})
+                     : phrase("{} is down, and its log has transaction {} prepared but undecided.",
+                              {view.name(id), *bound}),
+                 {id});
   });
   return verdict;
 }
