@@ -108,11 +108,13 @@ Solved solve_fix_it(const Scenario& reference) {
   const challenge::Grade unchanged = challenge::grade(reference, reference.setup, false);
   Solved solved;
   const CostLimit& cost = *reference.challenge->cost;
-  solved.details = "The cost of a solution is its value of \"" + cost.measure + "\"" +
-                   (cost.per_request ? " per request" : "") +
-                   ". Lower is better, and the limit is " +
-                   format_reading(challenge::replay(reference, reference.setup).unit, cost.max) +
-                   ".\n\nCandidates tried:\n" + attempt_lines("the original protocol", unchanged);
+  const challenge::Replay played = challenge::replay(reference, reference.setup);
+  solved.details = std::string("A solution's cost is the value of the ") +
+                   (played.cost_is_parameter ? "parameter" : "metric") + " \"" + cost.measure +
+                   "\"" + (cost.per_request ? ", divided by the number of requests" : "") +
+                   ". A lower cost is better, and the cost must not exceed " +
+                   format_reading(played.unit, cost.max) + ".\n\nCandidates tried:\n" +
+                   attempt_lines("the original protocol", unchanged);
   std::optional<challenge::Grade> best;
   const std::vector<ChallengeSolution> fixes = candidate_fixes(*reference.challenge);
   for (const ChallengeSolution& fix : fixes) {

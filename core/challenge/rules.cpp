@@ -122,6 +122,7 @@ void measure_cost(const Scenario& reference, const Session& session, const Trace
     result.unit = meter->unit;
   } else {
     const Unit unit = find_named(session.protocol().parameters, cost.measure)->unit;
+    result.cost_is_parameter = true;
     result.score = parameter_value(session.setup(), cost.measure);
     if (unit == Unit::time) result.unit = MeterUnit::time_us;
     if (unit == Unit::ppm) result.unit = MeterUnit::ppm;

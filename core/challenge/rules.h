@@ -51,6 +51,7 @@ struct Replay {
   bool was_stopped = false;  // by `should_stop`
   std::int64_t score = 0;    // the number of moves that are not free, or the cost of a fix
   MeterUnit unit = MeterUnit::count;
+  bool cost_is_parameter = false;  // otherwise a meter measures the cost
 };
 
 // Runs the attempt under the reference's rules. Requires: the reference is valid.

@@ -123,7 +123,7 @@ std::string fault_text(const PlannedFault& fault, const std::vector<std::string>
   for (const Cut& cut : fault.cuts) cuts += (cuts.empty() ? "" : ", ") + cut_text(cut, nodes);
   switch (fault.kind) {
     case FaultKind::partition:
-      return "partition " + cuts;
+      return (fault.cuts.size() > 1 ? "partition that cuts the links " : "partition ") + cuts;
     case FaultKind::one_way:
       return "one-way cut " + cuts;
     case FaultKind::loss:

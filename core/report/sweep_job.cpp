@@ -55,7 +55,7 @@ JobFinding finding_of_seed(const check::Sweep& sweep, const FoundSeed& found, bo
   const check::Violation& first = found.failing.violations.front();
   finding.verdict =
       phrase("{} violated at {}", {listed_words(violated), format_time_for_people(first.at_us)});
-  finding.sentence = phrase("Faults added to the schedule: {}", {listed_words(found.faults)});
+  finding.sentence = phrase("Faults added to the scenario: {}", {listed_words(found.faults)});
   finding.why = found.why;
   show(finding, found.scenario, found.link);
   return finding;

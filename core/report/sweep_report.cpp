@@ -230,7 +230,7 @@ std::string header_for_people(const SweepHeader& header) {
 std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
   std::string text = "Seed " + std::to_string(found.failing.seed) + ": " +
                      violations_text(header, found.failing) + "\n";
-  text += "    Faults added to the schedule: " + faults_text(found.faults, header) + "\n";
+  text += "    Faults added to the scenario: " + faults_text(found.faults, header) + "\n";
   if (!found.why.empty()) text += "    Why: " + found.why.english() + "\n";
   text += "    To reproduce:\n    " + found.command + "\n";
   if (found.link.empty()) return text + "    This run is too long for a share link.\n";
