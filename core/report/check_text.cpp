@@ -77,31 +77,6 @@ Phrase violated_verdict(const Scenario& scenario, const check::CheckedProperty& 
   return is_as_expected(scenario, property) ? text : text + phrase(", which was not expected");
 }
 
-struct PropertyVerdict {
-  Phrase status;
-  Phrase reason;  // may be empty
-};
-
-PropertyVerdict verdict_of(const Scenario& scenario, const check::CheckedProperty& property,
-                           const check::CheckReport& report) {
-  if (const Phrase why = why_not_checked(property); !why.empty()) {
-    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
-    return {phrase("not checked"),
-            why + (near ? phrase("; no violation in variations of the scenario's run") : Phrase())};
-  }
-  if (property.standing == PropertyStatus::open)
-    return {phrase("undecided"), why_undecided(property, report)};
-  if (property.standing == PropertyStatus::violated)
-    return {violated_verdict(scenario, property), {}};
-  const bool is_bounded = report.exploration.held_back > 0 || report.timed;
-  const bool is_surprising = expected_of(scenario, property.name) == PropertyStatus::violated;
-  return {property.kind == PropertyKind::sometimes ? phrase("reachable")
-          : is_bounded                             ? phrase("holds within the bounds")
-                                                   : phrase("holds"),
-          is_surprising ? phrase("the scenario expects a violation, but the check found none")
-                        : Phrase()};
-}
-
 std::string remark_line(const Phrase& remark) {
   return remark.empty() ? "" : "    " + remark.english() + "\n";
 }
@@ -210,10 +185,24 @@ std::string check_result(const Scenario& scenario, const check::CheckReport& rep
   return found + expected + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
 }
 
-Phrase check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
-                     const check::CheckReport& report) {
-  const auto [status, reason] = verdict_of(scenario, property, report);
-  return reason.empty() ? status : status + ": " + reason;
+PropertyVerdict check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
+                              const check::CheckReport& report) {
+  if (const Phrase why = why_not_checked(property); !why.empty()) {
+    const bool near = !report.near.empty() && property.kind == PropertyKind::always;
+    return {phrase("not checked"),
+            why + (near ? phrase("; no violation in variations of the scenario's run") : Phrase())};
+  }
+  if (property.standing == PropertyStatus::open)
+    return {phrase("undecided"), why_undecided(property, report)};
+  if (property.standing == PropertyStatus::violated)
+    return {violated_verdict(scenario, property), {}};
+  const bool is_bounded = report.exploration.held_back > 0 || report.timed;
+  const bool is_surprising = expected_of(scenario, property.name) == PropertyStatus::violated;
+  return {property.kind == PropertyKind::sometimes ? phrase("reachable")
+          : is_bounded                             ? phrase("holds within the bounds")
+                                                   : phrase("holds"),
+          is_surprising ? phrase("the scenario expects a violation, but the check found none")
+                        : Phrase()};
 }
 
 std::string check_properties_text(const Scenario& scenario, const check::CheckReport& report) {
@@ -225,9 +214,10 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
   std::string text;
   std::vector<Group> groups;
   for (const check::CheckedProperty& property : report.properties) {
+    const auto [status, reason] = check_verdict(scenario, property, report);
     if (property.way || property.standing == PropertyStatus::violated) {
       text += status_mark(property) + property.name + " (" + kind_phrase(property.kind).english() +
-              "): " + check_verdict(scenario, property, report).english() + "\n" +
+              "): " + status.english() + (reason.empty() ? "" : ": " + reason.english()) + "\n" +
               description_line(property.name, property.sentence);
       if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
       if (property.way)
@@ -235,7 +225,6 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
       text += remark_line(property.provided) + "\n";
       continue;
     }
-    const auto [status, reason] = verdict_of(scenario, property, report);
     std::string label = capitalized(status.english());
     if (label.starts_with("Holds")) label.replace(0, 5, "Properties that hold");
     label = status_mark(property) + label;

@@ -15,9 +15,12 @@ namespace netsplit {
 std::string check_result(const Scenario& scenario, const check::CheckReport& report,
                          const std::string& stop);
 
-// "holds within the bounds", "violated, as expected", "not checked: " and the reason.
-Phrase check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
-                     const check::CheckReport& report);
+struct PropertyVerdict {
+  Phrase status;  // "holds within the bounds", "violated, as expected", "not checked"
+  Phrase reason;  // may be empty
+};
+PropertyVerdict check_verdict(const Scenario& scenario, const check::CheckedProperty& property,
+                              const check::CheckReport& report);
 
 // Each property that has a counterexample in detail, then the others grouped by verdict.
 std::string check_properties_text(const Scenario& scenario, const check::CheckReport& report);

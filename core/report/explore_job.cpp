@@ -64,14 +64,14 @@ Phrase explored_headline(const Scenario& scenario, const check::CheckReport& rep
 }
 
 JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& property,
-                      Phrase verdict) {
+                      PropertyVerdict verdict) {
   JobFinding finding;
   finding.name = supplied(property.name);
   finding.kind = kind_phrase(property.kind);
   finding.sentence = supplied(property.sentence);
   finding.standing = why_not_checked(property).empty() ? property.standing : PropertyStatus::open;
   finding.expected = is_as_expected(scenario, property);
-  finding.verdict = std::move(verdict);
+  finding.verdict = std::move(verdict.status);
   finding.why = property.witness.why_phrase();
   finding.remark = property.provided;
   if (property.way) {
@@ -84,6 +84,9 @@ JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& pr
     const Result<std::string> link = link_to(found);
     show(finding, found, link ? link.value() : "");
   }
+  if (!verdict.reason.empty())
+    finding.remark =
+        joined(std::array{phrase("Reason: {}.", {verdict.reason}), finding.remark}, " ");
   return finding;
 }
 

@@ -179,6 +179,8 @@ std::string shrink_text(const Scenario& original, const std::string& property,
           ". Compared with the original:\n";
   for (const CoverageLine& line : shrink_changes(original.setup, shrunk.setup))
     text += "    " + line.label.english() + ": " + line.text.english() + "\n";
+  text +=
+      "Shrinking also simplifies the network settings and each schedule entry, where possible.\n";
   return text + (found.link.empty() ? "\nLink   none: " + found.no_link + "\n"
                                     : "\nLink   " + found.link + "\n");
 }

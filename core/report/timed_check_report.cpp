@@ -122,16 +122,16 @@ std::vector<CoverageLine> timed_bounds_lines(const Scenario& scenario,
                                              const check::CheckOptions& options,
                                              const check::CheckReport& report) {
   std::vector<CoverageLine> lines{
-      {phrase("Timing"), phrase("the check covers the first {} of each run. It tries every latency "
-                                "that the network allows, and every duration of a randomized timer",
-                                {format_duration(scenario.setup.until_us)})},
+      {phrase("Timing"),
+       phrase("the check covers the first {} of each run. It explores the orders of events that "
+              "the network's latencies and the timers' durations allow",
+              {format_duration(scenario.setup.until_us)})},
       {phrase("Faults"), faults_phrase(scenario, options)}};
   if (!report.uses_grid) return lines;
   Phrase grid = phrase(
-      "the checker does not try every clock reading. For a handler that reads the clock, the "
-      "checker tries the earliest and the latest time at which the handler can run. If it detects "
-      "a deadline, such as the expiry of a lease, it also tries the times just before and just "
-      "after that deadline");
+      "if a handler reads the clock, the checker tries only selected times for that handler. These "
+      "are the earliest possible time, the latest possible time, and the times just before and "
+      "after each deadline that the checker detects, such as the expiry of a lease");
   if (const Time grid_us = options.timed->grid_us; grid_us > 0)
     grid += phrase(". Such a handler also runs at each multiple of {}", {format_duration(grid_us)});
   lines.push_back({phrase("Sampling"), grid});

@@ -21,8 +21,9 @@ constexpr MeterInfo own_meters[] = {
     {"latency_mean", MeterUnit::time_us, "Mean latency of successful operations."},
     {"latency_max", MeterUnit::time_us, "Maximum latency of successful operations."},
     {"message_delays", MeterUnit::count,
-     "The longest chain of messages in any successful operation; a round trip counts as two. This "
-     "is a lower bound: if a timer triggers the response, the count may omit the request."},
+     "The longest chain of messages in any successful operation; a round trip counts as two. The "
+     "count can be too low. For example, if a server queues a request and responds only when a "
+     "timer fires, that request may not be counted."},
     {"unavailable", MeterUnit::time_us,
      "Total time during which some client was waiting for an unsuccessful operation: one that "
      "failed, had an unknown outcome or never completed."},

@@ -141,7 +141,8 @@ TEST_CASE("job: a limit on time ends an exploration with an honest report") {
   REQUIRE(last.result.has_value());
   const JobFinding& open = named(*last.result, "no_stale_write");
   CHECK(open.standing == PropertyStatus::open);
-  CHECK(open.verdict.english().starts_with("undecided: no violation"));
+  CHECK(open.verdict.english() == "undecided");
+  CHECK(open.remark.english().starts_with("Reason: no violation"));
   CHECK(open.scenario.empty());
   CHECK(last.result->coverage[0].text.english().find("time limit reached") != std::string::npos);
   CHECK(last.result->coverage[0].text.english().find("still queued") != std::string::npos);

@@ -116,7 +116,7 @@ void compare_searches(const Scenario& scenario, Compared& compared) {
     CAPTURE(property.name);
     const bool found = swept.violated[i] > swept.violated_outside[i] || is_violated_in(scenario, i);
     compared.violated += found ? 1 : 0;
-    if (check_verdict(scenario, property, report).english().starts_with("holds")) {
+    if (check_verdict(scenario, property, report).status.english().starts_with("holds")) {
       CHECK_FALSE(found);
       ++compared.held;
     } else if (property.way) {
