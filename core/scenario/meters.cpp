@@ -22,8 +22,8 @@ constexpr MeterInfo own_meters[] = {
     {"latency_max", MeterUnit::time_us, "Maximum latency of successful operations."},
     {"message_delays", MeterUnit::count,
      "The longest chain of messages in any successful operation; a round trip counts as two. The "
-     "count can be too low. For example, if a server queues a request and responds only when a "
-     "timer fires, that request may not be counted."},
+     "count can be too low: if a server queues a message and responds only when a timer fires, the "
+     "chain may start at the response and omit the queued message."},
     {"unavailable", MeterUnit::time_us,
      "Total time during which some client was waiting for an unsuccessful operation: one that "
      "failed, had an unknown outcome or never completed."},
