@@ -26,7 +26,7 @@ grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 expect 0 solve fix-slow-page
 prints "the parameter \"batch\". A lower cost is better, and the cost must not exceed 16."
 prints "The fuzzer found no violation in 100 runs. It injected no faults, because this challenge does not allow any."
-prints "Only the fuzzer tested the following: “Latency: every page loads within 500 ms.”"
+prints 'Only the fuzzer tested the following: “Latency: every page loads within 500 ms.”'
 
 # link_with MOVES [SED-EXPRESSION]
 link_with() {
