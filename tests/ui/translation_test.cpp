@@ -285,7 +285,8 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
       said.push_back(result.headline);
       for (const CoverageLine& line : result.coverage) {
         // These lines list the scenario's keys and property names, which are never translated.
-        if (line.label != "Fault model" && line.label != "Checked") said.push_back(line.text);
+        const bool lists_properties = kind == JobKind::fuzz && line.label == "Checked";
+        if (line.label != "Fault model" && !lists_properties) said.push_back(line.text);
       }
       for (const JobFinding& one : result.findings) {
         said.insert(said.end(), {one.verdict, one.sentence, one.why, one.remark});
