@@ -284,7 +284,7 @@ export const sentences = {
   atomicity:
     "Atomicity: no shard commits a transaction that another shard aborts, and every outcome reported to a client is correct.",
   locksReleased:
-    "Termination: every prepared shard, even a crashed one, eventually commits or aborts and releases its lock.",
+    "Termination: every prepared shard eventually commits or aborts, which releases its lock.",
   allAnswered: "Every client eventually receives a response or times out.",
   lockHeld: "Time spent holding a row lock, summed over shards.",
   blocked: "Time spent blocked in doubt, holding a lock after a timeout or a restart, summed over shards.",

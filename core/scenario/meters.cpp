@@ -1,6 +1,7 @@
 #include "core/scenario/meters.h"
 
 #include <algorithm>
+#include <map>
 
 namespace netsplit {
 namespace {
@@ -21,9 +22,8 @@ constexpr MeterInfo own_meters[] = {
     {"latency_mean", MeterUnit::time_us, "Mean latency of successful operations."},
     {"latency_max", MeterUnit::time_us, "Maximum latency of successful operations."},
     {"message_delays", MeterUnit::count,
-     "The longest chain of messages in any successful operation; a round trip counts as two. The "
-     "count can be too low: if a server queues a message and responds only when a timer fires, the "
-     "chain may start at the response and omit the queued message."},
+     "Length of the longest chain of messages in a successful operation. A round trip counts as "
+     "two."},
     {"unavailable", MeterUnit::time_us,
      "Total time during which some client was waiting for an unsuccessful operation: one that "
      "failed, had an unknown outcome or never completed."},
@@ -81,6 +81,41 @@ std::string in_thousands(std::int64_t value, const char* const (&units)[4]) {
   return text + units[unit];
 }
 
+// For a response whose causes do not lead back to the request, because a node queued one of the
+// operation's messages until a timer fired. A timer that the operation did not set continues the
+// longest chain by which the operation had reached that node. The client is exempt, because its
+// timers start retries.
+std::int64_t delays_across_waits(const OperationRecord& record, const Trace& trace) {
+  struct Chain {
+    std::int64_t delays = 0;
+    bool starts_at_request = false;
+  };
+  const std::uint64_t request_step = trace[record.invoked_event].step;
+  EventIndex first = record.invoked_event;
+  while (first > trace.first() && trace[first - 1].step == request_step) --first;
+  std::vector<Chain> chains;  // by event, from `first`
+  std::map<NodeId, std::int64_t> delays_to_node;
+  for (EventIndex at = first; at <= record.completed_event; ++at) {
+    const Event& event = trace[at];
+    Chain chain;
+    if (event.step == request_step) {
+      chain.starts_at_request = true;
+    } else {
+      if (event.cause >= first) chain = chains[static_cast<std::size_t>(event.cause - first)];
+      if (event.kind == EventKind::deliver) ++chain.delays;
+    }
+    if (event.kind == EventKind::deliver && chain.starts_at_request &&
+        event.node != record.client) {
+      std::int64_t& to_node = delays_to_node[event.node];
+      to_node = std::max(to_node, chain.delays);
+    } else if (event.kind == EventKind::timer && !chain.starts_at_request) {
+      chain.delays = std::max(chain.delays, delays_to_node[event.node]);
+    }
+    chains.push_back(chain);
+  }
+  return chains.back().delays;
+}
+
 }  // namespace
 
 std::int64_t message_delays(const OperationRecord& record, const Trace& trace) {
@@ -90,7 +125,10 @@ std::int64_t message_delays(const OperationRecord& record, const Trace& trace) {
     if (trace[at].kind == EventKind::deliver) ++delays;
     at = trace[at].cause;
   }
-  return delays;
+  if (record.invoked_event < trace.first()) return delays;
+  const bool reaches_request =
+      at >= trace.first() && trace[at].step == trace[record.invoked_event].step;
+  return reaches_request ? delays : delays_across_waits(record, trace);
 }
 
 std::vector<Reading> read_meters(const Session& session, const Trace& trace) {

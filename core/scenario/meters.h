@@ -28,9 +28,11 @@ std::vector<std::string> meter_names(const Session& session);
 // "14", "1.1 kB", "412 ms", "0.0032 ¢": as a person reads it.
 std::string format_reading(MeterUnit unit, std::int64_t value);
 
-// How many messages, one after the other, an answer had to wait for: those on the chain of causes
-// from the operation's beginning to its end. Two are a round trip. (Message delays: Lamport, "Lower
-// bounds for asynchronous consensus", 2003.) Requires: the operation is over, the trace keeps it.
+// The length of the chain of messages from the operation's invocation to its response, so a round
+// trip is two (Lamport, "Lower bounds for asynchronous consensus", 2003). The chain follows causes
+// rather than happens-before, which would add every heartbeat sent in the meantime. It can cross
+// one wait, such as a request that is queued until a timer fires.
+// Requires: the trace contains the response.
 std::int64_t message_delays(const OperationRecord& record, const Trace& trace);
 
 }  // namespace netsplit

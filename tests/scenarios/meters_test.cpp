@@ -45,8 +45,8 @@ TEST_CASE("meters: the engine's counters, the clients' operations and the protoc
   CHECK(reading(run, "latency_max") == std::max(alice_us, bob_us));
   CHECK(reading(run, "latency_mean") == (alice_us + bob_us) / 2);
   CHECK_MESSAGE(message_delays(history[0], run.trace) == 4, "Acquire, Granted, Write, Written");
-  CHECK_MESSAGE(message_delays(history[1], run.trace) == 3,
-                "that Bob asked is not what got him the lock: Granted, Write, Written");
+  CHECK_MESSAGE(message_delays(history[1], run.trace) == 4,
+                "Bob's Acquire counts, although a timer causes his Granted");
   CHECK(reading(run, "message_delays") == 4);
 }
 

@@ -278,8 +278,7 @@ std::vector<Property<P>> commit_properties() {
        "reported to a client is correct.",
        PropertyKind::always, atomicity<Shard, P>},
       {"locks_released",
-       "Termination: every prepared shard, even a crashed one, eventually commits or aborts and "
-       "releases its lock.",
+       "Termination: every prepared shard eventually commits or aborts, which releases its lock.",
        PropertyKind::finally, locks_released<Shard, P>},
       {"all_answered", "Every client eventually receives a response or times out.",
        PropertyKind::finally, all_answered<P>},
