@@ -68,7 +68,11 @@ std::string shrunk_text(const maelstrom::CheckedRun& shrunk, const maelstrom::Ch
   for (std::size_t i = 0; i < std::min(lines.size(), lines_max); ++i)
     text += "    " + lines[i] + "\n";
   if (lines.size() > lines_max) text += "    …\n";
-  return text + anomaly_text(*shrunk.results.find(original.results.anomalies.front().name));
+  const maelstrom::Anomaly& before = original.results.anomalies.front();
+  const std::string after = anomaly_text(*shrunk.results.find(before.name));
+  if (anomaly_text(before).starts_with(after))
+    return text + "The shrunk run has the same anomaly.\n";
+  return text + "The shrunk run has an anomaly of the same kind:\n" + after;
 }
 
 std::string requested_logs(const maelstrom::Journal& journal, const TestWords& words) {

@@ -120,7 +120,7 @@ std::string fault_text(const PlannedFault& fault, const std::vector<std::string>
   const std::string& node = nodes[static_cast<std::size_t>(fault.node)];
   const std::string share = std::to_string(fault.amount / 10'000) + "% of the messages";
   std::string cuts;
-  for (const Cut& cut : fault.cuts) cuts += (cuts.empty() ? "" : ", ") + cut_text(cut, nodes);
+  for (const Cut& cut : fault.cuts) cuts += (cuts.empty() ? "" : "; ") + cut_text(cut, nodes);
   switch (fault.kind) {
     case FaultKind::partition:
       return (fault.cuts.size() > 1 ? "partition that cuts the links " : "partition ") + cuts;
