@@ -2,6 +2,7 @@
 // can do with it.
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "core/base/names.h"
 #include "ui/panels/checks.h"
@@ -167,20 +168,30 @@ bool deeds(Workspace& workspace, Column& column, JobKind kind, const JobFinding&
   if (all.empty()) return false;
   column.skip(8);
   const float gap = px(6);
-  const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 30));
-  float total = gap * static_cast<float>(all.size() - 1);
-  for (const Deed& deed : all) total += button_width(deed.look);
-  const float more = std::max(0.f, row.w - total) / static_cast<float>(all.size());
-  float x = row.x;
-  for (const Deed& deed : all) {
-    const float w = std::min(button_width(deed.look) + more, row.right() - x);
-    const std::string name = "check." + std::string(deed.name) + "." + std::to_string(index);
-    if (button(workspace.controls, name, {x, row.y, w, row.h}, deed.look)) {
-      column.end_card();
-      deed.act(workspace, index);
-      return true;
+  const auto width_of = [&](std::span<const Deed> buttons) {
+    float total = -gap;
+    for (const Deed& deed : buttons) total += button_width(deed.look) + gap;
+    return total;
+  };
+  const std::size_t per_row = width_of(all) <= column.width() ? all.size() : 2;
+  for (std::size_t first = 0; first < all.size(); first += per_row) {
+    if (first > 0) column.skip(6);
+    const auto buttons =
+        std::span<const Deed>(all).subspan(first, std::min(per_row, all.size() - first));
+    const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 30));
+    const float more =
+        std::max(0.f, row.w - width_of(buttons)) / static_cast<float>(buttons.size());
+    float x = row.x;
+    for (const Deed& deed : buttons) {
+      const float w = std::min(button_width(deed.look) + more, row.right() - x);
+      const std::string name = "check." + std::string(deed.name) + "." + std::to_string(index);
+      if (button(workspace.controls, name, {x, row.y, w, row.h}, deed.look)) {
+        column.end_card();
+        deed.act(workspace, index);
+        return true;
+      }
+      x += w + gap;
     }
-    x += w + gap;
   }
   return false;
 }
