@@ -9,6 +9,7 @@
 #include "core/challenge/solver.h"
 #include "core/library/library.h"
 #include "core/report/challenge_grade.h"
+#include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 
@@ -97,6 +98,17 @@ std::string fix_label(const ChallengeSolution& fix, const ProtocolInfo& protocol
   return text;
 }
 
+std::string allowed_parameters_text(const Challenge& challenge, const ProtocolInfo& protocol) {
+  std::string text;
+  for (const AllowedParameter& allowed : challenge.parameters) {
+    for (const ParameterInfo& info : protocol.parameters) {
+      if (info.name == allowed.name)
+        text += "  " + allowed.name + "\n" + description_line(info.name, info.sentence);
+    }
+  }
+  return text.empty() ? text : "A solution may change these parameters:\n" + text + "\n";
+}
+
 std::string attempt_lines(const std::string& label, const challenge::Grade& grade) {
   return (grade.outcome == challenge::Outcome::solved ? "✓ " : "✗ ") + label + ": " +
          grade.reason.english() + "\n" +
@@ -109,7 +121,8 @@ Solved solve_fix_it(const Scenario& reference) {
   Solved solved;
   const CostLimit& cost = *reference.challenge->cost;
   const challenge::Replay played = challenge::replay(reference, reference.setup);
-  solved.details = std::string("A solution's cost is the value of the ") +
+  solved.details = allowed_parameters_text(*reference.challenge, protocol) +
+                   "A solution's cost is the value of the " +
                    (played.cost_is_parameter ? "parameter" : "metric") + " \"" + cost.measure +
                    "\"" + (cost.per_request ? ", divided by the number of requests" : "") +
                    ". A lower cost is better, and the cost must not exceed " +

@@ -24,6 +24,7 @@ prints "Goal: Break it."
 grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 
 expect 0 solve fix-slow-page
+prints "A solution may change these parameters:"
 prints "the parameter \"batch\". A lower cost is better, and the cost must not exceed 16."
 prints "The fuzzer found no violation in 100 runs. It injected no faults, because this challenge does not allow any."
 prints 'Only the fuzzer tested the following: “Latency: every page loads within 500 ms.”'

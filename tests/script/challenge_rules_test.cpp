@@ -196,6 +196,19 @@ TEST_CASE("challenge: a fix must be safe, make progress and stay within the cost
   check_grade(unfuzzed, unfuzzed.setup, Outcome::failed, "The model checker found");
 }
 
+TEST_CASE("challenge: a grade says which faults the fuzzer injected") {
+  const auto coverage = [](const Scenario& reference) {
+    return challenge::grade(reference, with_code(reference, charges_once), false)
+        .coverage.english();
+  };
+  CHECK(
+      coverage(shop()).starts_with("The fuzzer found no violation in 100 runs with the random "
+                                   "faults that this challenge allows."));
+  const Scenario no_faults = shop(R"({"fault_model": {"pause": false, "reorder": false}})");
+  CHECK(coverage(no_faults).starts_with(
+      "The fuzzer found no violation in 100 runs. It injected no faults"));
+}
+
 TEST_CASE("challenge: an endless fix fails within a limit") {
   const Scenario reference = shop();
   check_grade(reference, with_code(reference, "Order() { for (;;); }"), Outcome::failed,
