@@ -80,11 +80,16 @@ std::string expectations_text(const Scenario& scenario, const Session& session) 
   std::string text;
   for (const PropertyState& state : session.properties()) {
     text += "  " + std::string(state.name) + " (" + kind_phrase(state.kind).english() + ")";
-    for (const Expectation& one : scenario.expect) {
-      if (one.property != state.name || one.standing == PropertyStatus::open) continue;
-      text += one.in_time ? ": expected to hold with this scenario's timing"
-              : one.standing == PropertyStatus::holds ? ": expected to hold"
-                                                      : ": expected to be violated";
+    const auto named =
+        std::find_if(scenario.expect.begin(), scenario.expect.end(),
+                     [&](const Expectation& one) { return one.property == state.name; });
+    if (named == scenario.expect.end()) {
+      if (state.kind == PropertyKind::always && is_claimed(scenario, state.name))
+        text += ": expected to hold";
+    } else if (named->standing != PropertyStatus::open) {
+      text += named->in_time ? ": expected to hold with this scenario's timing"
+              : named->standing == PropertyStatus::holds ? ": expected to hold"
+                                                         : ": expected to be violated";
     }
     text += "\n" + description_line(state.name, state.sentence);
   }
@@ -180,8 +185,8 @@ int show(const std::string& what, bool as_json) {
     print_report("\nFault model\n" + indented(fault_model_text(*scenario.fault_model)));
     if (!scenario.fault_model->reason.empty()) print_report(indented(scenario.fault_model->reason));
   }
-  if (!scenario.compare.empty()) print("\nCompare with " + scenario.compare + "\n");
-  if (!scenario.next.empty()) print("Next scenario: " + scenario.next + "\n");
+  if (!scenario.compare.empty()) print("\nScenario to compare with: " + scenario.compare + "\n");
+  if (!scenario.next.empty()) print("Next scenario to try: " + scenario.next + "\n");
   return as_expected;
 }
 

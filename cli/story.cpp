@@ -136,8 +136,8 @@ std::string because(const HeadlessRun& run, const Event& event) {
   const bool kept = event.cause >= run.trace.first() && event.cause < run.trace.size();
   if (!kept || event.cause == event.index - 1) return text;
   const Event& cause = run.trace[event.cause];
-  if (event.kind == EventKind::timer) return text + " " + sentence_of(*run.session, cause);
-  if (cause.at_us != event.at_us) text += " at " + clock_time(cause.at_us);
+  if (event.kind == EventKind::timer) return text + " (" + sentence_of(*run.session, cause) + ")";
+  if (cause.at_us != event.at_us) text += " (at " + clock_time(cause.at_us) + ")";
   return text;
 }
 

@@ -130,7 +130,7 @@ struct CheckedProperty {
   PropertyKind kind{};
   PropertyStatus standing = PropertyStatus::open;
   Phrase not_judged;  // why not; empty when it was judged
-  Phrase provided;    // what was taken for granted where nothing was found; may be empty
+  std::vector<Phrase> provided;  // the assumptions behind a verdict without a counterexample
   // Of a *finally* that holds in all that was explored: why that does not prove it. May be empty.
   Phrase unproven;
   bool violated_in_own_run = false;  // or in the same run with another seed

@@ -505,18 +505,18 @@ class Check {
         const bool given_up = (memory.undecided >> i & 1) != 0;
         if (for_all && (cut_short_ || given_up)) checked.standing = PropertyStatus::open;
         if (for_all && !readers_.empty())
-          checked.provided = phrase(
+          checked.provided = {phrase(
               "The check does not advance clocks, so it can miss a bug that depends on clock "
-              "readings.");
+              "readings.")};
       }
       if (checked.kind == PropertyKind::finally && checked.standing == PropertyStatus::holds &&
           (proved >> i & 1) == 0)
         checked.unproven = gap;
       if ((proved >> i & 1) != 0 && checked.standing == PropertyStatus::holds &&
           report_.exploration.held_back > 0) {
-        const Phrase timely = phrase(
-            "The check assumes partial synchrony: eventually, messages arrive before timers fire.");
-        checked.provided = joined(std::array{timely, checked.provided}, " ");
+        checked.provided.push_back(
+            phrase("For liveness, the check assumes partial synchrony: eventually, messages arrive "
+                   "before timeouts expire."));
       }
       report_.properties.push_back(std::move(checked));
     }

@@ -252,7 +252,7 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
     if (expected && *expected != PropertyStatus::open)
       one["expected"] = enumerator_name_of(*expected);
     one["as_expected"] = is_as_expected(scenario, property);
-    if (!property.provided.empty()) one["provided"] = property.provided.english();
+    if (!property.provided.empty()) one["provided"] = joined(property.provided, " ").english();
     if (!property.witness.why.empty()) one["why"] = property.witness.why;
     if (property.way) {
       one["way"] = enumerator_name_of(property.way->kind);

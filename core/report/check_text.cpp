@@ -54,8 +54,8 @@ Phrase why_undecided(const check::CheckedProperty& property, const check::CheckR
   if (property.kind == PropertyKind::sometimes) return phrase("no run has reached it so far");
   if (!report.whole.empty()) {
     return phrase(
-        "the search stopped early without finding a violation; it was exhaustive only within the "
-        "smaller bounds listed under \"Completed\"");
+        "the search stopped before it could reach a verdict. The lines marked \"Exhaustive\" list "
+        "the runs that it did cover in full");
   }
   if (!report.near.empty() && property.kind == PropertyKind::always)
     return phrase("no violation was found in variations of the scenario's run");
@@ -208,7 +208,8 @@ PropertyVerdict check_verdict(const Scenario& scenario, const check::CheckedProp
 std::string check_properties_text(const Scenario& scenario, const check::CheckReport& report) {
   struct Group {
     std::string label;
-    std::string remarks;
+    std::string reason;
+    std::string assumptions;  // of any member, each stated once
     std::vector<PropertyState> members;
   };
   std::string text;
@@ -222,19 +223,21 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
       if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
       if (property.way)
         text += std::string("    ") + path_heading(property) + "\n" + path_text(*property.way);
-      text += remark_line(property.provided) + "\n";
+      text += remark_line(joined(property.provided, " ")) + "\n";
       continue;
     }
     std::string label = capitalized(status.english());
     if (label.starts_with("Holds")) label.replace(0, 5, "Properties that hold");
     label = status_mark(property) + label;
-    const std::string remarks =
-        (reason.empty() ? "" : remark_line(capitalized(reason.english()) + ".")) +
-        remark_line(property.provided);
+    const std::string why = reason.empty() ? "" : remark_line(capitalized(reason.english()) + ".");
     auto group = std::find_if(groups.begin(), groups.end(), [&](const Group& one) {
-      return one.label == label && one.remarks == remarks;
+      return one.label == label && one.reason == why;
     });
-    if (group == groups.end()) group = groups.insert(group, {label, remarks, {}});
+    if (group == groups.end()) group = groups.insert(group, {label, why, {}, {}});
+    for (const Phrase& assumption : property.provided) {
+      const std::string line = remark_line(assumption);
+      if (group->assumptions.find(line) == std::string::npos) group->assumptions += line;
+    }
     PropertyState& member = group->members.emplace_back();
     member.name = property.name;
     member.kind = property.kind;
@@ -243,7 +246,7 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
     std::vector<const PropertyState*> members;
     members.reserve(group.members.size());
     for (const PropertyState& member : group.members) members.push_back(&member);
-    text += lines_by_kind(group.label, members) + group.remarks;
+    text += lines_by_kind(group.label, members) + group.reason + group.assumptions;
   }
   return groups.empty() ? text : text + "\n";
 }
@@ -279,8 +282,8 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
   if (scenario.fault_model && (report.timed || scenario.fault_model->applies_to.empty()))
     lines.push_back({phrase("Fault model"), fault_model_text(*scenario.fault_model)});
   if (options.symmetry) lines.push_back({phrase("Symmetry"), symmetry_phrase(report)});
-  for (const Phrase& bound : report.whole) lines.push_back({phrase("Completed"), bound});
-  if (!report.near.empty()) lines.push_back({phrase("Variations"), report.near});
+  for (const Phrase& bound : report.whole) lines.push_back({phrase("Exhaustive"), bound});
+  if (!report.near.empty()) lines.push_back({phrase("Simulated"), report.near});
   for (const Phrase& sentence : check_omissions(scenario, options, report))
     lines.push_back({phrase("Omitted"), sentence});
   if (all.collision_ppb > 0) {

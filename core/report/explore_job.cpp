@@ -73,7 +73,7 @@ JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& pr
   finding.expected = is_as_expected(scenario, property);
   finding.verdict = std::move(verdict.status);
   finding.why = property.witness.why_phrase();
-  finding.remark = property.provided;
+  finding.remark = joined(property.provided, " ");
   if (property.way) {
     finding.steps = property.way->steps;
     finding.changes = property.way->changes;

@@ -99,11 +99,9 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
   result.standing = standings[ruling];
   const std::size_t count = history.value().operations.size();
   result.coverage.push_back(
-      {phrase("Checked"),
-       plural(count, "{} operation on a {}", "{} operations on a {}",
-              {supplied(check::object_in_words(history.value()))}) +
-           ", " + plural(judgement.configurations, "{} configuration", "{} configurations") + ", " +
-           taken_text(teller.elapsed_ms(), teller.out_of_time())});
+      {phrase("Checked"), plural(count, "{} operation on a {}", "{} operations on a {}",
+                                 {supplied(check::object_in_words(history.value()))}) +
+                              ", " + taken_text(teller.elapsed_ms(), teller.out_of_time())});
   result.coverage.push_back({phrase("Scope"), teller.out_of_time()
                                                   ? phrase("the first {} steps of this run",
                                                            {count_phrase(session.steps())})

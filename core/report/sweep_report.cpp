@@ -90,8 +90,8 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
     return "no unexpected violation" + scope + "; " +
            counted(others.size(), "property", "properties") + " violated, as expected";
   }
-  return "no failure" + scope + "; " + listed(others) + (others.size() == 1 ? " was" : " were") +
-         " violated, which does not fail this sweep";
+  return "the required properties hold" + scope + "; " + listed(others) +
+         (others.size() == 1 ? " is violated, but is" : " are violated, but are") + " not required";
 }
 
 // For a property that some seed violates, or a reachability property that no seed reaches.
@@ -109,7 +109,7 @@ std::string swept_property_text(const SweepHeader& header, const SweepTotals& to
     if (is_expected_violation(described)) {
       text += ", as expected";
     } else {
-      text += is_among(header.unclaimed, name) ? " (not claimed)" : " (does not fail the sweep)";
+      text += is_among(header.unclaimed, name) ? " (not claimed)" : " (not required to hold)";
     }
   }
   return text + "\n" + (described ? description_line(name, described->state.sentence) : "");
@@ -232,7 +232,8 @@ std::string found_seed_text(const SweepHeader& header, const FoundSeed& found) {
                      violations_text(header, found.failing) + "\n";
   text += "    Faults added to the scenario: " + faults_text(found.faults, header) + "\n";
   if (!found.why.empty()) text += "    Why: " + found.why.english() + "\n";
-  text += "    To reproduce:\n    " + found.command + "\n";
+  text += found.link.empty() ? "    To reproduce:\n" : "    To reproduce, run either command:\n";
+  text += "    " + found.command + "\n";
   if (found.link.empty()) return text + "    This run is too long for a share link.\n";
   return text + "    netsplit run '" + found.link + "'\n";
 }

@@ -159,7 +159,7 @@ Phrase event_phrase(const Session& session, const Event& event) {
       return phrase("{}: timer {} fires", {node, quoted_name(protocol.timers)});
     case EventKind::wait:
       if (event.peer == nobody)
-        return phrase("{}: timer {} is due and is queued", {node, quoted_name(protocol.timers)});
+        return phrase("{}: timer {} is due, but has to wait", {node, quoted_name(protocol.timers)});
       return phrase("{} from {} is queued at {}", {message(), peer, node});
     case EventKind::request:
       return phrase("{} gets the request {}", {node, quoted_name(protocol.requests)});

@@ -31,7 +31,7 @@ lock=$work/lock.json
 expect 0 compare lock-gc-pause
 prints "* no_stale_write"
 prints "* writes             2                    1"
-prints "  message delays: The longest chain of messages in any successful operation"
+prints "  message delays: Length of the longest chain of messages in a successful operation"
 prints "  unavailable: Total time during which some client was waiting"
 expect 0 compare lock-gc-pause lamport --set lease=2s --set fencing=token,check_lease=true --seed 9
 prints "fencing=token,check_lease=true"
@@ -92,7 +92,8 @@ prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage accepted bob's write with token 1 after a write with token 2."
 prints "     11  storage receives Write(value="
 lists_under all_answered "✓ Properties that hold within the bounds"
-prints "The check assumes partial synchrony: eventually, messages arrive before timers fire."
+prints "For liveness, the check assumes partial synchrony: eventually, messages arrive before timeouts expire."
+[ "$(grep -c "does not advance clocks" "$work/out")" = 1 ] || fail "the verdicts share one note about clocks"
 prints "These handlers read the clock: lock_service (Acquire, Release, lease_over), client (ask_again, lock_and_write)."
 grep -q '^Liveness .* no infinite loop that violates all_answered$' "$work/out" || fail "Liveness names the proved property"
 found=$(sed -n 's/^Link   no_stale_write: //p' "$work/out")
@@ -117,8 +118,8 @@ prints "File   not written: no counterexample was found"
 [ ! -e "$work/none.json" ] || fail "a file for nothing"
 expect 3 check lock-fenced --repeats 1 --crashes 1 --states 50000
 prints "state limit reached"
-lists_under no_stale_write "? Undecided" 'The search stopped early without finding a violation; it was exhaustive only within the smaller bounds listed under "Completed"'
-grep -qE '^Completed    all runs with at most [0-9]+ timer firings? in total and no faults \(.*handle[dr].*\)$' "$work/out" ||
+lists_under no_stale_write "? Undecided" 'The search stopped before it could reach a verdict. The lines marked "Exhaustive" list the runs that it did cover in full'
+grep -qE '^Exhaustive   all runs with at most [0-9]+ timer firings? in total and no faults \(.*handle[dr].*\)$' "$work/out" ||
   fail "the report names the smaller bound that was explored exhaustively"
 expect 3 check lamport --states 1000
 lists_under vector_exact "? Not checked" "The protocol's properties read the trace of a single run"

@@ -123,7 +123,7 @@ expect 0 check --timed lock-fenced --pauses 1 --drops 1 --json --threads 2
 cmp -s "$work/out" "$work/one-thread" || fail "two threads give another report"
 
 expect 3 check --timed lock-fenced --pauses 1 --crashes 1 --states 1000
-prints "Completed    all runs without injected faults (8 of 12 handlers ran; untested: message Read, message ReadReply, timer ask_again, timer give_up)"
+prints "Exhaustive   all runs without injected faults (8 of 12 handlers ran; untested: message Read, message ReadReply, timer ask_again, timer give_up)"
 
 # The explorer tests --memory only between batches, so the model has to stop a batch that grows too large.
 expect 3 check --timed "$files/wide.js" --memory 128MiB --json

@@ -29,7 +29,7 @@ std::string WorldModel::action(const State& state, std::uint32_t number) const {
   return text;
 }
 
-// "granted", "lease over", "restart": what comes to a node.
+// The name of the message, timer, request or fault: "Granted", "lease_over", "restart".
 std::string WorldModel::name_of_event(const Event& event, const Memory& memory) const {
   const HashedNodeState& own = get(&Memory::nodes, event.local, memory);
   switch (event.cause) {

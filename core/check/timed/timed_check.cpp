@@ -177,15 +177,15 @@ class TimedCheck {
       if (property.standing == PropertyStatus::holds && (caveats.cut_off >> index & 1) != 0) {
         property.unproven = phrase(
             "the scenario ends at {}, before some runs have satisfied the property. Use the "
-            "untimed check instead, or lengthen the scenario. A longer scenario helps only if "
-            "every pause and delay has a maximum duration (--max-pause, --max-latency)",
+            "untimed check instead. Alternatively, limit the length of every pause and delay "
+            "(--max-pause, --max-latency), and lengthen the scenario",
             {format_duration(setup_.until_us)});
       }
       if (report_.uses_grid && property.standing != PropertyStatus::open &&
           property.unproven.empty())
-        property.provided = phrase(
-            "The check tries only some clock readings, so it can miss a bug that needs one "
-            "particular reading.");
+        property.provided = {
+            phrase("The check tries only some clock readings, so it can miss a bug that needs one "
+                   "particular reading.")};
     }
   }
 
