@@ -142,9 +142,14 @@ std::string on_one_line(std::string text) {
 }
 
 std::string grades_text(const Scenario& reference, const std::vector<Graded>& all) {
-  std::string text = "Result: " + std::to_string(count_with(all, challenge::Outcome::solved)) +
-                     " of " + counted(all.size(), "submission", "submissions") +
-                     " solved the challenge\n\n";
+  const auto solved = count_with(all, challenge::Outcome::solved);
+  std::string text = "Result: ";
+  if (all.size() == 1) {
+    text += solved == 1 ? "the submission solved" : "the submission did not solve";
+  } else {
+    text += std::to_string(solved) + " of " + std::to_string(all.size()) + " submissions solved";
+  }
+  text += " the challenge\n\n";
   std::size_t columns = 0;
   for (const Graded& one : all) columns = std::max(columns, columns_of(one.submission.name));
   for (const Graded& one : all) {

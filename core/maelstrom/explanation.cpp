@@ -164,8 +164,8 @@ std::vector<std::string> outline_of(const Journal& journal, const TestOptions& o
       what = operation_text(journal, entry.index);
     } else if (entry.kind == Entry::Kind::begin_fault) {
       const PlannedFault& fault = journal.plan.faults[entry.index];
-      what = "until " + format_time_for_people(journal.origin_us + fault.until_us) + ": " +
-             fault_text(fault, options.nodes);
+      what = fault_text(fault, options.nodes) + " (lasts until " +
+             format_time_for_people(journal.origin_us + fault.until_us) + ")";
     } else if (entry.kind == Entry::Kind::lose && ++losses <= lost_messages_shown) {
       what = loss_text(journal, entry);
     } else {

@@ -85,6 +85,20 @@ std::string cut_text(const Cut& cut, const std::vector<std::string>& nodes) {
   return "between " + names(cut.from) + " and " + names(cut.to);
 }
 
+// "n0–n3, n1–n4", for a partition that does not split the nodes into two groups.
+std::string links_text(const std::vector<Cut>& cuts, const std::vector<std::string>& nodes) {
+  std::set<std::pair<std::size_t, std::size_t>> links;
+  for (const Cut& cut : cuts) {
+    for (const std::int32_t from : cut.from) {
+      for (const std::int32_t to : cut.to) links.emplace(std::min(from, to), std::max(from, to));
+    }
+  }
+  std::vector<std::string> names;
+  names.reserve(links.size());
+  for (const auto& [low, high] : links) names.push_back(nodes[low] + "–" + nodes[high]);
+  return listed(names);
+}
+
 }  // namespace
 
 const std::vector<std::string>& fault_names() {
@@ -120,10 +134,12 @@ std::string fault_text(const PlannedFault& fault, const std::vector<std::string>
   const std::string& node = nodes[static_cast<std::size_t>(fault.node)];
   const std::string share = std::to_string(fault.amount / 10'000) + "% of the messages";
   std::string cuts;
-  for (const Cut& cut : fault.cuts) cuts += (cuts.empty() ? "" : "; ") + cut_text(cut, nodes);
+  for (const Cut& cut : fault.cuts) cuts += (cuts.empty() ? "" : ", ") + cut_text(cut, nodes);
   switch (fault.kind) {
     case FaultKind::partition:
-      return (fault.cuts.size() > 1 ? "partition that cuts the links " : "partition ") + cuts;
+      return fault.cuts.size() > 1
+                 ? "partition that cuts the links " + links_text(fault.cuts, nodes)
+                 : "partition " + cuts;
     case FaultKind::one_way:
       return "one-way cut " + cuts;
     case FaultKind::loss:

@@ -45,9 +45,9 @@ Phrase bounds_phrase(const check::CheckOptions& options, const check::Exploratio
   if (options.repeats == 0) return text + phrase("; no timer fires");
   text += plural(options.repeats, "; at most {} firing of each timer",
                  "; at most {} firings of each timer");
-  if (explored.held_back == 0) return text + phrase(" (no explored state reached this bound)");
-  return text + plural(explored.held_back, " ({} state reached this bound)",
-                       " ({} states reached this bound)");
+  if (explored.held_back == 0) return text + phrase(" (this bound never blocked a timer)");
+  return text + plural(explored.held_back, " (this bound blocked a timer in {} state)",
+                       " (this bound blocked a timer in {} states)");
 }
 
 Phrase why_undecided(const check::CheckedProperty& property, const check::CheckReport& report) {
@@ -285,7 +285,7 @@ std::vector<CoverageLine> check_coverage(const Scenario& scenario,
   for (const Phrase& bound : report.whole) lines.push_back({phrase("Exhaustive"), bound});
   if (!report.near.empty()) lines.push_back({phrase("Simulated"), report.near});
   for (const Phrase& sentence : check_omissions(scenario, options, report))
-    lines.push_back({phrase("Omitted"), sentence});
+    lines.push_back({phrase("Limitation"), sentence});
   if (all.collision_ppb > 0) {
     lines.push_back({phrase("Hashing"),
                      phrase("the probability that a hash collision hid a state is below 1 in {}",

@@ -81,13 +81,15 @@ std::string describe_parameters(const Setup& setup) {
   if (protocol.value().info->parameters.empty()) return "none";
   std::vector<std::string> parts;
   for (const ParameterInfo& info : protocol.value().info->parameters) {
-    for (const auto& [name, value] : setup.parameters) {
-      if (name != info.name || value == info.usual) continue;
-      parts.push_back(name + "=" + format_parameter(info, value) + " (default " +
-                      format_parameter(info, info.usual) + ")");
+    std::int64_t value = info.usual;
+    for (const auto& [name, set] : setup.parameters) {
+      if (name == info.name) value = set;
     }
+    parts.push_back(std::string(info.name) + "=" + format_parameter(info, value));
+    if (value != info.usual)
+      parts.back() += " (default " + format_parameter(info, info.usual) + ")";
   }
-  return parts.empty() ? "every parameter has the protocol's default value" : listed(parts);
+  return listed(parts);
 }
 
 // One row for each value, with the label on the first.
@@ -154,13 +156,17 @@ std::string shrunk_title(const Scenario& original, const std::string& property) 
 }
 
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
-  return {
+  std::vector<CoverageLine> lines{
       {phrase("Number of schedule entries"), change(before.script.size(), after.script.size())},
-      {phrase("Number of nodes"), change(nodes_of(before), nodes_of(after))},
-      {phrase("Non-default parameters"), change(before.parameters.size(), after.parameters.size())},
-      {phrase("End time"),
-       change(format_duration(before.until_us), format_duration(after.until_us))},
-      {phrase("Seed"), change(before.seed, after.seed)}};
+      {phrase("Number of nodes"), change(nodes_of(before), nodes_of(after))}};
+  if (!before.parameters.empty()) {
+    lines.push_back({phrase("Non-default parameters"),
+                     change(before.parameters.size(), after.parameters.size())});
+  }
+  lines.push_back({phrase("End time"),
+                   change(format_duration(before.until_us), format_duration(after.until_us))});
+  lines.push_back({phrase("Seed"), change(before.seed, after.seed)});
+  return lines;
 }
 
 std::string shrink_text(const Scenario& original, const std::string& property,

@@ -91,7 +91,8 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
            counted(others.size(), "property", "properties") + " violated, as expected";
   }
   return "the required properties hold" + scope + "; " + listed(others) +
-         (others.size() == 1 ? " is violated, but is" : " are violated, but are") + " not required";
+         (others.size() == 1 ? " is violated, but is" : " are violated, but are") +
+         " not required to hold";
 }
 
 // For a property that some seed violates, or a reachability property that no seed reaches.

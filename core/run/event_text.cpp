@@ -159,7 +159,8 @@ Phrase event_phrase(const Session& session, const Event& event) {
       return phrase("{}: timer {} fires", {node, quoted_name(protocol.timers)});
     case EventKind::wait:
       if (event.peer == nobody)
-        return phrase("{}: timer {} is due, but has to wait", {node, quoted_name(protocol.timers)});
+        return phrase("{}: timer {} is postponed (node is paused or busy)",
+                      {node, quoted_name(protocol.timers)});
       return phrase("{} from {} is queued at {}", {message(), peer, node});
     case EventKind::request:
       return phrase("{} gets the request {}", {node, quoted_name(protocol.requests)});
@@ -167,7 +168,7 @@ Phrase event_phrase(const Session& session, const Event& event) {
     case EventKind::complete:
       return operation_event(session, event, node);
     case EventKind::lease_begin:
-      return phrase("{}: a lease begins (the timer {} is set)",
+      return phrase("{} starts a lease by setting the timer {}",
                     {node, quoted_name(protocol.timers)});
     case EventKind::lease_end:
       return phrase("{}: a lease ends", {node});

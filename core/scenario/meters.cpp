@@ -25,8 +25,8 @@ constexpr MeterInfo own_meters[] = {
      "Length of the longest chain of messages in a successful operation. A round trip counts as "
      "two."},
     {"unavailable", MeterUnit::time_us,
-     "Total time during which some client was waiting for an unsuccessful operation: one that "
-     "failed, had an unknown outcome or never completed."},
+     "Total time during which some client was waiting for an operation that did not succeed in the "
+     "end."},
     {"violations", MeterUnit::count, "Number of violated properties."},
 };
 

@@ -85,7 +85,7 @@ one_call 'claims: ["answered"], faultModel: { others: true }'
 expect 1 check "$work/call.js"
 one_call 'claims: ["answered"], faultModel: { cut: true }'
 expect 0 check "$work/call.js"
-prints "Omitted      The fault model allows link cuts"
+prints "Limitation   The fault model allows link cuts"
 expect 3 check redlock --states 200000 --threads 1
 prints "must take at least 8.000 s, but normally takes at most 1.000 s."
 one_call 'claims: ["no_fault"], faultModel: { crash: true, lostDisk: true }'

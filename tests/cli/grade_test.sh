@@ -41,7 +41,7 @@ short_lease=$(link_with "$pause" 's/"5s"/"4s"/')
 weakened=$(link_with '{"at": "515ms", "pause": "alice"}' 's/no_stale_write/all_answered/')
 
 expect 0 grade solved.json "$good"
-prints "Result: 1 of 1 submission solved the challenge"
+prints "Result: the submission solved the challenge"
 prints "Par, the score of the best known solution, is 1 move."
 expect 0 grade solved.json "$good" --csv -
 [ "$(head -c 20 "$work/out" | grep -c 'name,solved')" = 1 ] || fail "--csv - prints only the table"

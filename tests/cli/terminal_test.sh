@@ -26,7 +26,7 @@ expect 2 judge "$work/$key.edn"
 is_plain "a file's name in a refusal"
 
 COLUMNS=72 expect 0 check lock-fenced --repeats 1
-grep -q '^Omitted .*(--timed)\.$' "$work/out" || fail "a pipe gets each statement on one line"
+grep -q '^Limitation .*(--timed)\.$' "$work/out" || fail "a pipe gets each statement on one line"
 cp "$work/out" "$work/piped"
 if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's syntax
   on_terminal() {
@@ -34,11 +34,11 @@ if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's sy
       tr -d '\r' >"$work/out"
   }
   on_terminal "stty cols 500; COLUMNS=72"
-  grep -A1 '^Omitted ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "COLUMNS overrides the terminal's width"
+  grep -A1 '^Limitation ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "COLUMNS overrides the terminal's width"
   on_terminal "stty cols 72;"
   ! grep -v '^Link ' "$work/out" | LC_ALL=C tr -d '\200-\277' | LC_ALL=C grep -q '^.\{73\}' ||
     fail "a line is wider than the terminal"
-  grep -A1 '^Omitted ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "a wrapped line starts below its label"
+  grep -A1 '^Limitation ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "a wrapped line starts below its label"
   words_of() { grep -v '^Link ' "$1" | tr -s ' \n' '\n' | grep -v '^[0-9]*\.[0-9]$'; } # without the elapsed time
   [ "$(words_of "$work/out")" = "$(words_of "$work/piped")" ] || fail "wrapping changed the words"
   prints "$(grep '^Link ' "$work/piped")"
