@@ -86,9 +86,10 @@ std::string in_thousands(std::int64_t value, const char* const (&units)[4]) {
 // longest chain by which the operation had reached that node. The client is exempt, because its
 // timers start retries.
 std::int64_t delays_across_waits(const OperationRecord& record, const Trace& trace) {
+  enum class Origin : std::uint8_t { unrelated, request, wait };
   struct Chain {
     std::int64_t delays = 0;
-    bool starts_at_request = false;
+    Origin origin = Origin::unrelated;
   };
   const std::uint64_t request_step = trace[record.invoked_event].step;
   EventIndex first = record.invoked_event;
@@ -99,17 +100,19 @@ std::int64_t delays_across_waits(const OperationRecord& record, const Trace& tra
     const Event& event = trace[at];
     Chain chain;
     if (event.step == request_step) {
-      chain.starts_at_request = true;
+      chain.origin = Origin::request;
     } else {
       if (event.cause >= first) chain = chains[static_cast<std::size_t>(event.cause - first)];
       if (event.kind == EventKind::deliver) ++chain.delays;
     }
-    if (event.kind == EventKind::deliver && chain.starts_at_request &&
-        event.node != record.client) {
-      std::int64_t& to_node = delays_to_node[event.node];
-      to_node = std::max(to_node, chain.delays);
-    } else if (event.kind == EventKind::timer && !chain.starts_at_request) {
-      chain.delays = std::max(chain.delays, delays_to_node[event.node]);
+    const auto reached = delays_to_node.find(event.node);
+    const bool was_reached = reached != delays_to_node.end();
+    if (event.kind == EventKind::timer && was_reached && chain.origin != Origin::request) {
+      chain = {std::max(chain.delays, reached->second), Origin::wait};
+    } else if (event.kind == EventKind::deliver && event.node != record.client) {
+      // After a wait, only the first arrival counts. Later ones may be replies to heartbeats.
+      if (chain.origin == Origin::request || (chain.origin == Origin::wait && !was_reached))
+        delays_to_node[event.node] = std::max(delays_to_node[event.node], chain.delays);
     }
     chains.push_back(chain);
   }

@@ -30,8 +30,8 @@ std::string format_reading(MeterUnit unit, std::int64_t value);
 
 // The length of the chain of messages from the operation's invocation to its response, so a round
 // trip is two (Lamport, "Lower bounds for asynchronous consensus", 2003). The chain follows causes
-// rather than happens-before, which would add every heartbeat sent in the meantime. It can cross
-// one wait, such as a request that is queued until a timer fires.
+// rather than happens-before, which would add every heartbeat sent in the meantime. If a node
+// queues a message until a timer fires, the trace does not link the two, so the count assumes it.
 // Requires: the trace contains the response.
 std::int64_t message_delays(const OperationRecord& record, const Trace& trace);
 

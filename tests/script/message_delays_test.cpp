@@ -8,7 +8,7 @@
 namespace netsplit::test::message_delays_test {
 namespace {
 
-TEST_CASE("meters: message delays count a queued request, but not the heartbeats meanwhile") {
+TEST_CASE("meters: message delays count queued messages, but not the heartbeats meanwhile") {
   script::run_scripts();
   Json json = Json::parse(R"({"netsplit": 2, "until": "3s",
     "nodes": [{"name": "alice", "role": "client"}, {"name": "server", "role": "server"},
@@ -25,15 +25,18 @@ TEST_CASE("meters: message delays count a queued request, but not the heartbeats
       Done(ctx) { ctx.complete(this.operation, "ok"); }
     }
     export class Server {
-      start(ctx) { ctx.send(ctx.first(Backup), "Ping"); ctx.after("2s", "flush"); }
-      Pong(ctx, from) { ctx.send(from, "Ping"); }
+      start(ctx) { this.beat(ctx); ctx.after("2s", "flush"); }
+      beat(ctx) { ctx.send(ctx.first(Backup), "Ping"); ctx.after("30ms", "beat"); }
+      Pong() {}
       Write() {}
       flush(ctx) { ctx.send(ctx.first(Backup), "Copy"); }
       Copied(ctx) { ctx.send(ctx.first(Client), "Done"); }
     }
     export class Backup {
       Ping(ctx, from) { ctx.send(from, "Pong"); }
-      Copy(ctx, from) { ctx.send(from, "Copied"); }
+      start(ctx) { ctx.after("2500ms", "flush"); }
+      Copy() {}
+      flush(ctx) { ctx.send(ctx.first(Server), "Copied"); }
     })";
   const Result<Scenario> scenario = parse_scenario(json.dump(), "test");
   REQUIRE_MESSAGE(scenario.ok(), scenario.error());
