@@ -1,5 +1,5 @@
-# A sweep as a Kubernetes Indexed Job, one shard a pod. Kubernetes gives each its
-# JOB_COMPLETION_INDEX; JOB_COMPLETIONS must say what `completions` says.
+# Runs a sweep as a Kubernetes Indexed Job, with one shard per pod. Kubernetes sets
+# JOB_COMPLETION_INDEX in each pod. JOB_COMPLETIONS must equal `completions`.
 #
 #   kubectl apply -f netsplit-sweep.job.yaml
 #   kubectl wait --for=condition=complete --timeout=2h job/netsplit-sweep
