@@ -186,7 +186,8 @@ int show(const std::string& what, bool as_json) {
     if (!scenario.fault_model->reason.empty()) print_report(indented(scenario.fault_model->reason));
   }
   if (!scenario.compare.empty()) print("\nScenario to compare with: " + scenario.compare + "\n");
-  if (!scenario.next.empty()) print("Next scenario to try: " + scenario.next + "\n");
+  if (!scenario.next.empty() && scenario.next != scenario.compare)
+    print("Next scenario to try: " + scenario.next + "\n");
   return as_expected;
 }
 

@@ -251,7 +251,9 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
   return groups.empty() ? text : text + "\n";
 }
 
-Phrase elapsed_phrase(std::int64_t ms) { return phrase("in {}.{} s", {ms / 1000, ms / 100 % 10}); }
+Phrase elapsed_phrase(std::int64_t ms) {
+  return ms < 1000 ? phrase("in {} ms", {ms}) : phrase("in {}.{} s", {ms / 1000, ms / 100 % 10});
+}
 
 std::vector<CoverageLine> check_coverage(const Scenario& scenario,
                                          const check::CheckOptions& options,

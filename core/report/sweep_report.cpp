@@ -90,9 +90,9 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
     return "no unexpected violation" + scope + "; " +
            counted(others.size(), "property", "properties") + " violated, as expected";
   }
-  return "the required properties hold" + scope + "; " + listed(others) +
-         (others.size() == 1 ? " is violated, but is" : " are violated, but are") +
-         " not required to hold";
+  const std::string verdict = "the required properties hold" + scope + "; ";
+  if (others.size() == 1) return verdict + others[0] + " is violated, but is not required to hold";
+  return verdict + std::to_string(others.size()) + " other properties are violated";
 }
 
 // For a property that some seed violates, or a reachability property that no seed reaches.

@@ -39,7 +39,7 @@ if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's sy
   ! grep -v '^Link ' "$work/out" | LC_ALL=C tr -d '\200-\277' | LC_ALL=C grep -q '^.\{73\}' ||
     fail "a line is wider than the terminal"
   grep -A1 '^Limitation ' "$work/out" | grep -q '^ \{13\}[a-z]' || fail "a wrapped line starts below its label"
-  words_of() { grep -v '^Link ' "$1" | tr -s ' \n' '\n' | grep -v '^[0-9]*\.[0-9]$'; } # without the elapsed time
+  words_of() { grep -v '^Link ' "$1" | tr -s ' \n' ' ' | sed -E 's/ in [0-9.]+ m?s;/;/'; } # without the elapsed time
   [ "$(words_of "$work/out")" = "$(words_of "$work/piped")" ] || fail "wrapping changed the words"
   prints "$(grep '^Link ' "$work/piped")"
 fi

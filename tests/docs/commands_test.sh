@@ -20,7 +20,7 @@ if [ $# = 0 ]; then
     "$root"/docs/{tutorial,checking,counterexamples,searching,fuzzing,judging,judging-workloads}.md
 fi
 
-normalize() { sed -E 's/ +/ /g; s/^ //; s/ $//; s/, in [0-9.]+ s;/, in TIME;/; s/^Took .*/Took TIME/'; }
+normalize() { sed -E 's/ +/ /g; s/^ //; s/ $//; s/, in [0-9.]+ m?s;/, in TIME;/; s/^Took .*/Took TIME/'; }
 
 run_command() {
   local command=$1 wanted=0 link word words=()

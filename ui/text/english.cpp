@@ -208,7 +208,7 @@ constexpr Strings in_english{
     .without_input = "without: {}",
     .with_seed = "seed {}",
 
-    .link_copied = "Link copied. It reproduces this exact run.",
+    .link_copied = "Share link copied. It reproduces this exact run.",
     .link_ready = "The share link is in the address bar.",
     .new_branch = "Created a new branch. The previous run is still available.",
     .run_over = "The run ends here.",

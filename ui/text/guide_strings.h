@@ -42,7 +42,7 @@ inline constexpr GuideStrings guide_in_english{
     .undecided = "Undecided",
     .share_embed = "Embed the lesson with its questions",
     .dropped_parts =
-        "The link's changes do not fit these parts of the experiment, so they were "
+        "The share link's changes do not fit these parts of the experiment, so they were "
         "left out: {}.",
     .step_number = "Step {}",
     .draw_everything = "Show all details in the lesson view",
