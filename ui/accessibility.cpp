@@ -323,7 +323,7 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   out.key("frontier").number(static_cast<std::int64_t>(task.progress.frontier));
   out.key("depth").number(static_cast<std::int64_t>(task.progress.depth));
   out.key("failing").number(static_cast<std::int64_t>(task.progress.failing));
-  out.key("error").text(translated_refusal(task.error));
+  out.key("error").text(error_text(task));
   out.key("headline").text(task.result ? translated(task.result->headline) : "");
   out.key("coverage").open('[');
   if (task.result) {

@@ -82,4 +82,7 @@ std::string encode_phrase(const Phrase& whole);
 // Errors: the text is not the result of encode_phrase.
 Result<Phrase> decode_phrase(std::string_view text);
 
+// An error whose message the window translates by its format string.
+inline Error error_of(const Phrase& message) { return {message.english(), encode_phrase(message)}; }
+
 }  // namespace netsplit

@@ -12,13 +12,14 @@ namespace netsplit {
 
 struct Error {
   std::string message;
+  std::string encoded_phrase = {};  // set by error_of (phrase.h), so the window can translate it
 };
 
 template <class T>
 class [[nodiscard]] Result {
  public:
   Result(T value) : value_(std::move(value)) {}
-  Result(Error error) : error_(std::move(error.message)) {}
+  Result(Error error) : error_(std::move(error)) {}
 
   bool ok() const { return value_.has_value(); }
   explicit operator bool() const { return ok(); }
@@ -38,14 +39,16 @@ class [[nodiscard]] Result {
   }
 
   // Requires: !ok().
-  const std::string& error() const {
+  const std::string& error() const { return failure().message; }
+  // The same with its phrase, for passing on to the caller.
+  const Error& failure() const {
     NETSPLIT_ASSERT(!ok());
     return error_;
   }
 
  private:
   std::optional<T> value_;
-  std::string error_;
+  Error error_;
 };
 
 // Work that yields nothing but may fail.

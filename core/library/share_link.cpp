@@ -26,7 +26,7 @@ constexpr std::size_t checksum_bytes = 4;
 Error damaged(const char* how) {
   return Error{"the link is damaged: " + std::string(how) + "; ask for it again"};
 }
-Error cut_off() { return Error{"the link is cut off: its end is missing; copy all of it"}; }
+Error cut_off() { return Error{"the link is truncated; copy the whole link"}; }
 
 std::string to_base64url(std::string_view bytes) {
   std::string text;

@@ -51,8 +51,10 @@ Result<History> history_of_run(const std::vector<OperationRecord>& records,
       }
     }
     if (!found) {
-      return Error{"the run's operation \"" + std::string(record.operation.name) +
-                   "\" is not supported by any model; " + expected_names("", known)};
+      return error_of(
+          phrase("the run's operation \"{}\" is not supported by any model; the supported "
+                 "operations are {}",
+                 {record.operation.name, listed(known)}));
     }
     made.client = record.client.value;
     made.key = record.operation.key;

@@ -42,6 +42,8 @@ std::string run_job(std::string_view text, const JobHelp& help) {
   Result<JobResult> result = carry_out(request.value(), help, teller);
   if (!result) {
     news.error = result.error();
+    if (Result<Phrase> message = decode_phrase(result.failure().encoded_phrase))
+      news.error_phrase = std::move(message).value();
   } else {
     news.result = std::move(result).value();
     news.result->kind = request.value().kind;

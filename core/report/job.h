@@ -90,6 +90,7 @@ struct JobNews {
   JobProgress progress;
   std::optional<JobResult> result;
   std::string error;
+  Phrase error_phrase;   // the same message, if it has a format string
   bool goes_on = false;  // the result is not the last word
   bool over() const { return !error.empty() || (result.has_value() && !goes_on); }
 };

@@ -50,7 +50,7 @@ class Teller {
  private:
   void tell() {
     next_ms_ = last_.elapsed_ms + tell_every_ms;
-    cancelled_ = cancelled_ || !help_.tell(write_news({last_, so_far_, {}, true}));
+    cancelled_ = cancelled_ || !help_.tell(write_news({last_, so_far_, {}, {}, true}));
   }
 
   const JobHelp& help_;

@@ -252,6 +252,7 @@ Result<JobRequest> parse_job(std::string_view text) {
 std::string write_news(const JobNews& news) {
   Json json = Json::object();
   if (!news.error.empty()) json["error"] = news.error;
+  if (!news.error_phrase.empty()) json["error_phrase"] = encode_phrase(news.error_phrase);
   if (news.error.empty() && news.result) json["result"] = result_json(*news.result);
   if (!news.over()) json["progress"] = progress_json(news.progress);
   // Names may hold any bytes; JSON may not.
@@ -269,6 +270,7 @@ Result<JobNews> parse_news(std::string_view text) {
     news.goes_on = true;
   }
   take(root, "error", news.error);
+  take(root, "error_phrase", news.error_phrase);
   if (const auto at = root.find("result")) news.result = read_result(*at);
   if (root.failed()) return Error{fault.message};
   return news;

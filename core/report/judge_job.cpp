@@ -84,7 +84,7 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
     names.push_back(session.node_name(NodeId{i}));
   const std::vector<OperationRecord> records = session.history();
   const Result<check::History> history = check::history_of_run(records, names);
-  if (!history) return Error{history.error()};
+  if (!history) return history.failure();
   check::JudgeLimits limits;
   limits.bytes_max = request.bytes_max / 2;
   const check::Judgement judgement = check::judge(history.value(), limits);

@@ -26,7 +26,7 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
                       at.left = smallest.script.size();
                       return teller.go_on(at);
                     });
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   const check::Shrunk& shrunk = made.value();
   const auto found =
       found_scenario(request.scenario, shrunk.setup, shrunk_title(request.scenario, property),

@@ -126,7 +126,7 @@ Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& 
   if (!names) return Error{names.error()};
   const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
                                        make_session, false, request.scenario.fault_model);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   const check::Sweep& sweep = made.value();
   const SweepHeader header = sweep_header(request.scenario, sweep, request.seeds, {});
   SweepDriver driver({request.scenario, sweep, header, names.value().expected});

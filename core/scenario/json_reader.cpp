@@ -29,13 +29,13 @@ std::string shown(const Json& json) {
 
 // What a word processor or a habit from JavaScript has put at the start of `rest`; else empty.
 std::string_view common_mistake(std::string_view rest) {
-  if (rest.starts_with("//") || rest.starts_with("/*")) return "a comment; JSON has none";
+  if (rest.starts_with("//") || rest.starts_with("/*")) return "this is a comment; JSON has none";
   if (rest.starts_with("\u201C") || rest.starts_with("\u201D") || rest.starts_with("\u201E"))
-    return "a curly quotation mark; expected a straight one (\")";
+    return "this is a curly quotation mark; expected a straight one (\")";
   if (rest.starts_with("'") || rest.starts_with("\u2018"))
-    return "a single quotation mark; expected a double one (\")";
+    return "this is a single quotation mark; expected a double one (\")";
   if (rest.starts_with("\u00A0") || rest.starts_with("\u202F"))
-    return "a no-break space; expected an ordinary space";
+    return "this is a no-break space; expected an ordinary space";
   return {};
 }
 
@@ -90,7 +90,7 @@ class Gate : public nlohmann::json_sax<Json> {
     fault += "not JSON: ";
     const std::string_view mistake = common_mistake(text_.substr(std::min(read - 1, text_.size())));
     if (!mistake.empty()) {
-      fault += "this is " + std::string(mistake);
+      fault += mistake;
       return false;
     }
     for (const char c : text) fault += c >= ' ' && c <= '~' ? c : '?';

@@ -63,7 +63,7 @@ class Shrinker {
 
   Result<Shrunk> shrink(const Setup& setup) {
     const Status first = begin(setup);
-    if (!first) return Error{first.error()};
+    if (!first) return first.failure();
     while (round()) {
     }
     return Shrunk{std::move(best_), runs_, !stopped_};
@@ -118,15 +118,16 @@ Status Shrinker::begin(const Setup& setup) {
   }
   kind_ = find_property(*original_, property_)->kind;
   if (kind_ == PropertyKind::sometimes) {
-    return Error{"\"" + property_ +
-                 "\" is a reachability property, which a single run cannot violate; choose a "
-                 "safety, liveness or budget property"};
+    return error_of(
+        phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
+               "safety, liveness or budget property",
+               {supplied(property_)}));
   }
   original_->run_unrecorded(std::make_shared<const Setup>(setup));
   best_ = setup;
   if (!violates(setup)) {
-    return Error{"\"" + property_ +
-                 "\" is not violated in this run, so there is nothing to shrink"};
+    return error_of(phrase("\"{}\" is not violated in this run, so there is nothing to shrink",
+                           {supplied(property_)}));
   }
   return Done{};
 }

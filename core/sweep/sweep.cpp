@@ -24,9 +24,10 @@ Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& stat
   for (const PropertyState& state : states) {
     const bool named = std::find(judged.begin(), judged.end(), state.name) != judged.end();
     if (named && !is_judged_in_each_run(state.kind)) {
-      return Error{"\"" + std::string(state.name) +
-                   "\" is a reachability property, which a single run cannot violate; choose a "
-                   "safety, liveness or budget property"};
+      return error_of(
+          phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
+                 "safety, liveness or budget property",
+                 {supplied(state.name)}));
     }
     properties.push_back({state.name, state.kind, named, properties.size()});
     known.emplace_back(state.name);
@@ -53,7 +54,7 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   if (!made) return Error{made.error()};
   Sweep sweep;
   Result<std::vector<SweptProperty>> properties = choose(made.value()->properties(), judged);
-  if (!properties) return Error{properties.error()};
+  if (!properties) return properties.failure();
   sweep.setup_ = setup;
   sweep.make_session_ = make_session;
   sweep.properties_ = std::move(properties).value();

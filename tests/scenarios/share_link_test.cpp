@@ -40,7 +40,7 @@ std::string error_of(const std::string& text) {
   return link.ok() ? "no error" : link.error();
 }
 
-constexpr const char* cut_off = "the link is cut off: its end is missing; copy all of it";
+constexpr const char* cut_off = "the link is truncated; copy the whole link";
 
 }  // namespace
 

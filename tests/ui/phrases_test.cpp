@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "core/base/phrase.h"
 #include "core/base/row_text.h"
@@ -50,30 +51,42 @@ void add_formats(const std::string& code, const std::string& call, int literals,
   }
 }
 
-std::set<std::string> formats_in_sources() {
-  std::set<std::string> formats;
+std::vector<std::string> sources() {
+  std::vector<std::string> all;
   const std::filesystem::path top = NETSPLIT_SOURCE_DIR;
   for (const char* folder : {"core", "ui", "cli"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(top / folder)) {
       const std::filesystem::path& file = entry.path();
-      if ((file.extension() != ".cpp" && file.extension() != ".h") || file.stem() == "phrase")
-        continue;
-      const std::string code = code_without_comment_lines(file);
-      add_formats(code, "phrase(", 1, formats);
-      add_formats(code, "plural(", 2, formats);
+      if ((file.extension() == ".cpp" || file.extension() == ".h") && file.stem() != "phrase")
+        all.push_back(code_without_comment_lines(file));
     }
+  }
+  return all;
+}
+
+std::set<std::string> formats_in_sources() {
+  std::set<std::string> formats;
+  for (const std::string& code : sources()) {
+    add_formats(code, "phrase(", 1, formats);
+    add_formats(code, "plural(", 2, formats);
   }
   return formats;
 }
 
-std::map<std::string, std::string> german_formats() {
+// Makes text comparable however its string literal is split and escaped.
+std::string without_spaces_or_quotes(std::string text) {
+  std::erase_if(text, [](char c) { return c == ' ' || c == '"' || c == '\\'; });
+  return text;
+}
+
+std::map<std::string, std::string> german_texts(std::string_view file_suffix) {
   std::map<std::string, std::string> catalogue;
   bool in_catalogue = false;
   std::istringstream lines{std::string(embedded_german())};
   for (std::string line; std::getline(lines, line);) {
     const std::size_t tab = line.find('\t');
     if (line.starts_with('\x1e')) {
-      in_catalogue = line.ends_with("phrases");
+      in_catalogue = line.ends_with(file_suffix);
     } else if (in_catalogue && tab != std::string::npos) {
       CHECK_MESSAGE(catalogue.emplace(line.substr(0, tab), line.substr(tab + 1)).second,
                     "translated twice: ", line);
@@ -86,7 +99,7 @@ std::map<std::string, std::string> german_formats() {
 
 TEST_CASE("phrases: every format string has German with the same arguments, and none is stale") {
   const std::set<std::string> formats = formats_in_sources();
-  const std::map<std::string, std::string> catalogue = german_formats();
+  const std::map<std::string, std::string> catalogue = german_texts("phrases");
   REQUIRE(formats.contains("{} sends {} to {}"));
   REQUIRE(formats.contains("{} states"));
   for (const std::string& format : formats)
@@ -101,6 +114,23 @@ TEST_CASE("phrases: every format string has German with the same arguments, and 
                     format);
     CHECK_MESSAGE(entry.second.find("{" + std::to_string(count + 1) + "}") == std::string::npos,
                   format);
+  }
+}
+
+TEST_CASE("phrases: the sources still contain the words of every translated error message") {
+  std::string code;
+  for (const std::string& source : sources()) code += without_spaces_or_quotes(source);
+  const std::map<std::string, std::string> patterns = german_texts("refusals");
+  REQUIRE(patterns.size() > 50);
+  for (const auto& entry : patterns) {
+    const std::string pattern = without_spaces_or_quotes(entry.first);
+    // A message is assembled at its arguments and at its colons.
+    for (std::size_t begin = 0; begin < pattern.size();) {
+      const std::size_t end = std::min(pattern.find_first_of("{}:", begin), pattern.size());
+      const bool is_used = code.find(pattern.substr(begin, end - begin)) != std::string::npos;
+      CHECK_MESSAGE(is_used, "no source builds this message of refusals.json: ", entry.first);
+      begin = end + 1;
+    }
   }
 }
 

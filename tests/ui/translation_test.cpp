@@ -279,7 +279,11 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
       request.seeds = {1, 100};
       const Result<JobNews> news = parse_news(run_job(write_job(request), help));
       REQUIRE(news);
-      errors.insert(news.value().error);
+      if (news.value().error_phrase.empty()) {
+        errors.insert(news.value().error);
+      } else {
+        said.push_back(news.value().error_phrase);
+      }
       if (!news.value().result) continue;
       const JobResult& result = *news.value().result;
       said.push_back(result.headline);
@@ -306,6 +310,23 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
   CHECK(translated(phrase("Violated") + plural(11, " in {} step", " in {} steps") + ": " +
                    supplied("alice and bob both believe that they hold the lock")) ==
         "Verletzt in 11 Schritten: alice und bob glauben beide, dass sie die Sperre halten");
+  set_language(Language::english);
+}
+
+TEST_CASE("translation: a job's error is translated by its format string") {
+  set_language(Language::german);
+  JobHelp help;
+  help.now_ms = [] { return 0; };
+  help.tell = [](const std::string&) { return true; };
+  JobRequest request;
+  request.kind = JobKind::shrink;
+  request.scenario = *find_scenario("lock-fenced");
+  request.property = "no_stale_write";
+  const Result<JobNews> news = parse_news(run_job(write_job(request), help));
+  REQUIRE(news);
+  CHECK(news.value().error ==
+        "\"no_stale_write\" is not violated in this run, so there is nothing to shrink");
+  CHECK(translated(news.value().error_phrase).ends_with("also gibt es nichts zu verkleinern"));
   set_language(Language::english);
 }
 

@@ -238,7 +238,7 @@ void checker_results(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   if (!task.error.empty()) {
     column.begin_card(with_alpha(p.vermilion, 0.55f));
-    const std::string sentence = capitalized(translated_refusal(task.error));
+    const std::string sentence = capitalized(error_text(task));
     signed_text(column, {Icon::cross, p.vermilion}, Type::body, sentence);
     column.end_card();
   }

@@ -30,7 +30,7 @@ bool is_shown(const Workspace& workspace) {
 
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
   if (is_shown(workspace) && workspace.checker.shown == kind) return;
-  if (!task.result) return workspace.say_toast(translated_refusal(task.error), Tone::bad);
+  if (!task.result) return workspace.say_toast(error_text(task), Tone::bad);
   const PropertyStatus standing = task.result->standing;
   workspace.say_toast(translated(task.result->headline) + ".",
                       standing == PropertyStatus::violated ? Tone::bad
@@ -59,6 +59,7 @@ void follow(Workspace& workspace, JobKind kind) {
     task.error = news.error();
   } else {
     task.error = news.value().error;
+    task.error_phrase = news.value().error_phrase;
     task.result = std::move(news.value().result);
   }
   if (task.error.empty() && !task.result) task.error = std::string(t().check_no_answer);
@@ -78,6 +79,10 @@ void begin(Workspace& workspace, JobRequest request) {
 }
 
 }  // namespace
+
+std::string error_text(const CheckerTask& task) {
+  return task.error_phrase.empty() ? translated_refusal(task.error) : translated(task.error_phrase);
+}
 
 void forget_checks(Workspace& workspace) {
   for (std::size_t i = 0; i < job_kinds; ++i) cancel_check(workspace, static_cast<JobKind>(i));
