@@ -273,11 +273,12 @@ class Check {
 
   Phrase afterwards() const {
     std::vector<std::string> names;
-    for (const NodeId id : left_down(setup_.script)) names.push_back(model_.topology().name(id));
+    for (const NodeId id : left_down(setup_.script))
+      names.push_back("\"" + model_.topology().name(id) + "\"");
     if (names.empty()) return phrase("No later step can satisfy the property.");
     return phrase(
-        "No later step can satisfy the property. The scenario's schedule crashes {} permanently, "
-        "so the model checker assumes that there is no restart.",
+        "No later step can satisfy the property. The model checker treats a crash of {} as "
+        "permanent, because it is permanent in the scenario's schedule.",
         {listed(names)});
   }
 

@@ -51,7 +51,7 @@ TEST_CASE("doomed: a lock is held for ever once its coordinator is down for good
   // Asked, begun, one vote asked for, and down: with less, something could still release it.
   CHECK(found.way->steps.size() == 4);
   CHECK(found.way->steps.back() == "coordinator crashes");
-  CHECK(found.way->afterwards.english().find("coordinator permanently") != std::string::npos);
+  CHECK(found.way->afterwards.english().find("\"coordinator\" as permanent") != std::string::npos);
 }
 
 TEST_CASE("doomed: a coordinator that the script restarts can still decide") {
