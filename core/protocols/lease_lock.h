@@ -63,9 +63,9 @@ struct Protocol {
         time_parameter<&Params::retry_us>(
             "retry", milliseconds(10), hours(1),
             "How long a client waits for the lock before it resends its request."),
-        time_parameter<&Params::give_up_us>(
-            "give_up", milliseconds(10), hours(10),
-            "How long after acquiring the lock a client gives up if its write has not completed."),
+        time_parameter<&Params::give_up_us>("give_up", milliseconds(10), hours(10),
+                                            "How long a client waits for its write to complete, "
+                                            "counted from when it acquires the lock."),
         flag_parameter<&Params::read_first>(
             "read_first",
             "If on, a client reads storage before it computes its write (read-modify-write). With "

@@ -279,7 +279,7 @@ export const parameters = {
   retry: { usual: "10s", from: "10ms", to: "1h",
     sentence: "How long a client waits for the lock before it resends its request." },
   giveUp: { usual: "20s", from: "10ms", to: "10h",
-    sentence: "How long after acquiring the lock a client gives up if its write has not completed." },
+    sentence: "How long a client waits for its write to complete, counted from when it acquires the lock." },
   readFirst: { usual: false,
     sentence: "If on, a client reads storage before it computes its write (read-modify-write). With conditional " +
       "writes or epochs, a client always reads first." },
