@@ -6,6 +6,7 @@
 #include "cli/common.h"
 #include "cli/line_wrap.h"
 #include "core/base/hash.h"
+#include "core/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
@@ -36,10 +37,7 @@ std::string parameters_text(const Setup& setup, const ProtocolInfo& protocol) {
   }
   std::string text;
   for (const ParameterInfo& info : protocol.parameters) {
-    std::int64_t value = info.usual;
-    for (const auto& [name, set] : setup.parameters) {
-      if (name == info.name) value = set;
-    }
+    const std::int64_t value = challenge::parameter_value(setup, std::string(info.name));
     std::string shown = format_parameter(info, value);
     if (value != info.usual) shown += " (default: " + format_parameter(info, info.usual) + ")";
     std::string offers;

@@ -5,6 +5,7 @@
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/base/phrase.h"
+#include "core/challenge/rules.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
@@ -81,10 +82,7 @@ std::string describe_parameters(const Setup& setup) {
   if (protocol.value().info->parameters.empty()) return "none";
   std::vector<std::string> parts;
   for (const ParameterInfo& info : protocol.value().info->parameters) {
-    std::int64_t value = info.usual;
-    for (const auto& [name, set] : setup.parameters) {
-      if (name == info.name) value = set;
-    }
+    const std::int64_t value = challenge::parameter_value(setup, std::string(info.name));
     parts.push_back(std::string(info.name) + "=" + format_parameter(info, value));
     if (value != info.usual)
       parts.back() += " (default " + format_parameter(info, info.usual) + ")";
