@@ -15,7 +15,7 @@ fails() {
 fails "lost: The value" broadcast no-retry "${partitioned_broadcast[@]}"
 prints "to 1 operation and 1 fault (not counting the final reads):"
 prints "would have carried"
-prints "The shrunk run has "
+prints "The shrunk run has the same anomaly."
 prints "was lost: the link was cut"
 cp store/latest/history.edn many-threads.edn
 shrunk=$(readlink -f store/latest)/shrunk/run.json
