@@ -44,6 +44,7 @@ class Harness {
       files[path] = bytes;
       return Done{};
     };
+    host.file_exists = [this](const std::string& path) { return files.contains(path); };
     host.language = std::move(language);
     host.touch = touch;
     host.copy_text = [this](const std::string& text) { copied = text; };

@@ -339,9 +339,11 @@ int main_with(const Options& options) {
     if (written && path.ends_with(".js")) followed.follow_new(path);
     return written;
   };
-  host.code_to_begin_with = [](std::string_view what) {
-    return script::text_to_begin_with(what, "mine.js");
+  host.file_exists = [](const std::string& path) {
+    std::error_code error;
+    return std::filesystem::exists(path, error);
   };
+  host.code_to_begin_with = script::text_to_begin_with;
   host.folder = folder_of_program();
   host.jobs = jobs_in_threads(glfwPostEmptyEvent);
   host.prefers_light = options.light;

@@ -158,8 +158,9 @@ void path_overlay(Workspace& workspace, Panels& panels, float width, float heigh
   refusal(state.fields, "path", column);
   if (state.fields.refused.empty())
     column.paragraph(Type::caption, palette().muted, saving ? t().path_save : t().path_open);
-  const bool enter =
-      ImGui::IsKeyPressed(ImGuiKey_Enter) || ImGui::IsKeyPressed(ImGuiKey_KeypadEnter);
+  // Key repeat is ignored, so that holding Enter does not confirm the replacement of a file.
+  const bool enter = ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
+                     ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false);
   if (!fresh && enter) {
     const std::string path = changed ? entered : shown;
     const Status done =

@@ -477,7 +477,7 @@ constexpr Strings in_english{
     .save_png = "Save the picture as PNG",
     .path_hint = "File path",
     .path_open = "Enter the path of a JSON scenario, or drop a file on the window.",
-    .path_save = "Press Enter to save. An existing file is overwritten.",
+    .path_save = "Press Enter to save.",
     .saved_as = "Saved as {}.",
     .scenario_copied = "Copied the scenario as JSON.",
     .no_files = "Drop a file on the window to open it.",

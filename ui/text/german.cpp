@@ -500,7 +500,7 @@ constexpr Strings in_german{
     .path_hint = "Dateipfad",
     .path_open =
         "Geben Sie den Pfad eines JSON-Szenarios ein oder ziehen Sie eine Datei auf das Fenster.",
-    .path_save = "Die Eingabetaste speichert. Eine vorhandene Datei wird überschrieben.",
+    .path_save = "Die Eingabetaste speichert.",
     .saved_as = "Gesichert als {}.",
     .scenario_copied = "Das Szenario wurde als JSON kopiert.",
     .no_files = "Zum Öffnen eine Datei auf das Fenster ziehen.",

@@ -1,10 +1,12 @@
 // Files and links: what is open goes out as a scenario, and comes in again. The host has the disk,
 // or a page its downloads.
+#include <algorithm>
 #include <cctype>
 #include <utility>
 
 #include "core/library/share_link_check.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/workspace.h"
 
@@ -40,10 +42,19 @@ Status Workspace::open_path(const std::string& path) {
   return open_file(text.value(), path.substr(path.find_last_of('/') + 1));
 }
 
+std::string Workspace::unused_file_name(const std::string& name) const {
+  const std::size_t dot = std::min(name.rfind('.'), name.size());
+  std::string unused = name;
+  for (int number = 2; host.file_exists(host.folder + unused); ++number)
+    unused = name.substr(0, dot) + "-" + std::to_string(number) + name.substr(dot);
+  return unused;
+}
+
 void Workspace::save_bytes(std::string name, std::string bytes) {
   // Who writes paths is asked for one.
   if (host.write_file) {
-    saving_name = host.folder + name;
+    saving_name = host.folder + unused_file_name(name);
+    may_replace_file = false;
     saving_bytes = std::move(bytes);
     overlay = Overlay::save_file;
   } else if (host.save_file) {
@@ -54,6 +65,13 @@ void Workspace::save_bytes(std::string name, std::string bytes) {
 }
 
 Status Workspace::save_as(const std::string& path) {
+  const bool confirmed = may_replace_file && path == saving_name;
+  saving_name = path;
+  may_replace_file = host.file_exists(path);
+  if (may_replace_file && !confirmed) {
+    return Error{translated(
+        phrase("This file already exists. Press Enter again to replace it, or change the name."))};
+  }
   const Status done = host.write_file(path, saving_bytes);
   if (!done) return done;
   say_toast(say(t().saved_as, {path}), Tone::good);

@@ -47,7 +47,7 @@ struct Host {
   // A page opens its editor: on "new", "lesson", the twin of a protocol, or ("") the open script.
   // What is written there goes to App::change_code. A desktop has the text to save as a file.
   std::function<void(const std::string& what)> edit_code;
-  std::function<std::string(std::string_view what)> code_to_begin_with;
+  std::function<std::string(std::string_view what, std::string_view file_name)> code_to_begin_with;
   // A page fetches the library's scripts, and then gives this command for the experiment. Without a
   // command: what waits for them is no longer wanted.
   void (*after_scripts)(const char* command, std::string_view id) = [](const char*,
@@ -55,6 +55,7 @@ struct Host {
   // A desktop reads and writes paths that a person types. Errors: one sentence.
   std::function<Result<std::string>(const std::string& path)> read_file;
   std::function<Status(const std::string& path, const std::string& bytes)> write_file;
+  std::function<bool(const std::string& path)> file_exists;  // required with `write_file`
   std::string folder;  // where a path is offered, with its last slash; empty for a page
   std::shared_ptr<Jobs> jobs;
   bool reduced_motion = false;

@@ -23,6 +23,7 @@ struct Workspace : Lab {
 
   SavedSession saved;                     // for the next visit
   std::string saving_name, saving_bytes;  // what waits for a path
+  bool may_replace_file = false;          // the user was warned that `saving_name` exists
   bool recording = false;                 // until playing stops
   std::string last_link;
 
@@ -67,7 +68,10 @@ struct Workspace : Lab {
   void save_picture(bool png);
   // Under this name, or where a person then says.
   void save_bytes(std::string name, std::string bytes);
+  // Refuses the path of an existing file once; a second call with the same path replaces the file.
   Status save_as(const std::string& path);
+  // Returns "mine.js", or "mine-2.js" if the host's folder already contains "mine.js", and so on.
+  std::string unused_file_name(const std::string& name) const;
 
   // Simulates as much as the link needs at once; share() takes as many frames as that takes.
   Result<std::string> share_link();
