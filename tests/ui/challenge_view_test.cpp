@@ -18,9 +18,9 @@ class Player : public Harness {
       : Harness(width, height, false, true, {}, width < 500, [](Host& host) {
           host.jobs = std::make_shared<JobsAtOnce>();
           host.keep = [](const std::string& text) { kept() = text; };
-        }) {
-    kept().clear();
-  }
+          host.kept_now = [] { return kept(); };
+          kept().clear();
+        }) {}
 
   static std::string& kept() {
     static std::string text;
@@ -177,6 +177,84 @@ TEST_CASE("challenge view: code with an error is not tested as if it were the ea
   player.choose("Test my fix");
   player.frames(2);
   CHECK(player.state()["shown"] == "counterexample");
+}
+
+TEST_CASE("challenge view: edited code survives another challenge, a link and a new visit") {
+  std::string original, edited, storage;
+  {
+    Player player;
+    player.open("fix-lamport-clock");
+    player.act("share");
+    edited = original = *player.app->code();
+    edited.insert(edited.find("  // END your code"), "// my idea\n");
+    REQUIRE(player.app->change_code(edited, CodeChange::typed));
+    REQUIRE(player.app->open_link(player.copied));
+    CHECK(*player.app->code() == original);
+    CHECK(player.seen()["toast"] ==
+          "You have a different attempt at this challenge. A change here replaces it.");
+    player.open("fix-double-charge");
+    player.open("fix-lamport-clock");
+    CHECK(player.seen()["toast"] == "Restored your last attempt.");
+    CHECK(*player.app->code() == edited);
+    player.open("break-lock");
+    player.app->keep();
+    storage = Player::kept();
+  }
+  Player player;
+  Player::kept() = storage;
+  player.open("fix-lamport-clock");
+  CHECK(*player.app->code() == edited);
+  player.act("reset");
+  player.open("break-lock");
+  player.open("fix-lamport-clock");
+  CHECK(*player.app->code() == original);
+}
+
+TEST_CASE("challenge view: an unfinished attack is continued, and a solved one starts again") {
+  Player player;
+  player.open("break-lock");
+  player.step_until(milliseconds(850));
+  player.choose("Pause × 1");
+  player.choose("Pause alice");
+  player.open("fix-lock");
+  player.open("break-lock");
+  CHECK(player.node("alice")["condition"] == "paused");
+  player.step_until(seconds(7));
+  player.choose("Resume alice");
+  player.act("seek=12s");
+  CHECK(player.solved_count() == 1);
+  player.open("break-lock");
+  CHECK(player.seen()["time_us"] == 0);
+}
+
+TEST_CASE("challenge view: playing somebody's attack to its end keeps the player's own attempt") {
+  Player player;
+  player.open("break-lock");
+  player.step_until(milliseconds(850));
+  player.choose("Pause × 1");
+  player.choose("Pause bob");
+  const Scenario& reference = netsplit::test::experiment("break-lock");
+  ShareLink link;
+  link.scenario = reference;
+  link.scenario.setup = challenge::with_solution(reference, *reference.challenge->solution);
+  link.cursor_us = milliseconds(1);
+  REQUIRE(player.app->open_link(encode_share_link(link).value()));
+  player.act("seek=12s");
+  REQUIRE(player.solved_count() == 1);
+  player.open("break-lock");
+  CHECK(player.node("bob")["condition"] == "paused");
+}
+
+TEST_CASE("challenge view: tabs keep the newer draft, and drafts never make a session unreadable") {
+  SavedSession saved, other;
+  saved.drafts = {{"a", {2, "#v1.new"}}, {"b", {1, "#v1.old"}}};
+  other.drafts = {{"a", {1, "#v1.old"}}, {"b", {2, ""}}};
+  saved.merge_progress(read_saved_session(write_saved_session(other)).value());
+  CHECK(saved.drafts["a"].link == "#v1.new");
+  CHECK(saved.drafts["b"].link.empty());
+  CHECK(saved.done.empty());
+  for (int i = 0; i < 50; ++i) saved.drafts[std::to_string(i)] = {1, std::string(32'000, 'x')};
+  CHECK(read_saved_session(write_saved_session(saved)).ok());
 }
 
 TEST_CASE("challenge view: only an impossible challenge accepts that answer") {

@@ -41,6 +41,27 @@ lab.test('a script is fixed in the editor, and its link verifies itself', async 
   assert.match(state.challenge.result, /^Solved\. The cost of this solution is /);
 }, options);
 
+lab.test('a draft survives a visit to another challenge, even if its last edit has an error', async (at) => {
+  const edit = async (id) => {
+    await at.command('learn', id);
+    await at.shows((state) => state.view === 'challenge' && state.scenario.id === id, `${id} is open`);
+    await at.press('challenge.code');
+    await at.page.locator('.cm-content').waitFor();
+  };
+  const text = () => at.page.evaluate(() => netsplit.editor.text());
+  await edit('fix-lamport-clock');
+  const valid = (await text()).replace('  // END your code', '// my idea\n$&');
+  await write(at, valid);
+  await at.shows((state) => state.controls.some(({ name }) => name === 'challenge.reset'), 'the window has the edit');
+  const unfinished = valid.replace('// my idea', '$&\nif (');
+  await write(at, unfinished);
+  await at.page.locator('#editor #status p').first().waitFor();
+  await edit('fix-double-charge');
+  await at.until(async () => !(await text()).includes('my idea'), 'the editor shows the other challenge');
+  await edit('fix-lamport-clock');
+  await at.until(async () => await text() === unfinished, 'the draft is back');
+}, options);
+
 lab.test('a challenge has an address, and a screen reader can answer it', async (at) => {
   const next = await at.new_page();
   await next.open('#break-fenced-lock');

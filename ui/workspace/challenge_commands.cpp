@@ -8,6 +8,8 @@
 #include "core/library/library.h"
 #include "core/scenario/meters.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/challenge_drafts.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/workspace.h"
 
@@ -54,12 +56,18 @@ void examine(Workspace& workspace, ShownRun shown, const Setup& setup, Time curs
   put_on_stage(workspace, shown, setup, cursor_us);
 }
 
-void change_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
+void load_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
   ChallengePlay& play = workspace.challenge;
   play.attempt = std::move(attempt);
   play.answers_impossible = false;
   play.earns_credit = true;
   examine(workspace, ShownRun::attempt, play.attempt, cursor_us);
+}
+
+// Only the player's own changes replace the draft; opening somebody's link does not.
+void change_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
+  load_attempt(workspace, std::move(attempt), cursor_us);
+  save_draft(workspace);
 }
 
 // The attempt, or the solution while that is shown.
@@ -234,6 +242,8 @@ void record_success(Workspace& workspace) {
   if (built_in == nullptr || !built_in->challenge || !link) return;
   workspace.saved.record({play.reference.id, play.answers_impossible ? 0 : play.replay.score,
                           play.par.value_or(-1), play.replay.unit, link.value()});
+  // A finished attack cannot be continued, but the player may want to improve a fix.
+  if (play.breaks() && !has_different_draft(workspace)) discard_draft(workspace);
   workspace.changed();
 }
 
@@ -258,7 +268,7 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
   play.reference = reference;
   play.par = challenge::par_of(reference);
   const Phrase rejection = challenge::replay(reference, setup).rejection;
-  change_attempt(workspace, rejection.empty() ? setup : reference.setup, cursor_us.value_or(0));
+  load_attempt(workspace, rejection.empty() ? setup : reference.setup, cursor_us.value_or(0));
   play.rejection = rejection;
   play.answers_impossible = answers_impossible && rejection.empty();
   if (play.breaks() && play.replay.finding && !cursor_us)
@@ -267,6 +277,11 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
   play.earns_credit = play.breaks() && !play.answers_impossible && !is_solved(workspace);
   if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
     (void)start_searches(workspace);
+  if (has_different_draft(workspace)) {
+    workspace.say_toast(translated(
+        phrase("You have a different attempt at this challenge. A change here replaces it.")));
+    workspace.toast.stays = true;
+  }
   return Done{};
 }
 

@@ -94,14 +94,15 @@ void Workspace::save_picture(bool png) {
   save_bytes(stem + ".png", bytes.value());
 }
 
+void Workspace::merge_progress_of_other_tabs() {
+  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : ""))
+    saved.merge_progress(other.value());
+}
+
 void Workspace::keep() {
   if (!host.keep || embedded) return;
   note_finished_lesson();
-  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : "")) {
-    for (const std::string& id : other.value().done)
-      if (!saved.has_read(id)) saved.done.push_back(id);
-    for (const SolvedChallenge& solved : other.value().solved) saved.record(solved);
-  }
+  merge_progress_of_other_tabs();
   if (const std::string address = lesson_address(); !address.empty()) {
     saved.work = address;
   } else if (open()) {  // A run that no link holds is saved as the file that opens it.

@@ -1,7 +1,8 @@
 // The text is a head, "netsplit 2 0123456789abcdef", with version and checksum of what follows; a
 // line each for theme, language, reading pace and the lessons that were read; and the work up to
 // the end. Version 1 had neither pace nor lessons. The line of lessons also lists the solved
-// challenges, as "id:score:par:unit:link", which earlier releases keep as unknown lessons.
+// challenges, as "id:score:par:unit:link", and the drafts, as "id:draft:revision:link". Earlier
+// releases keep both as unknown lessons.
 #include "ui/workspace/saved_session.h"
 
 #include <algorithm>
@@ -15,6 +16,7 @@ namespace {
 constexpr std::string_view name = "netsplit ";
 constexpr std::string_view version = "2";
 constexpr std::size_t bytes_max = 512 * 1024;
+constexpr std::size_t settings_bytes_max = 256;  // the head, theme, language and reading pace
 
 std::string checksum(std::string_view body) {
   Hasher hasher;
@@ -34,8 +36,23 @@ bool is_number(std::string_view text) {
          text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-// A word that is not a well-formed solution is a lesson's id.
+void merge_draft(SavedSession& saved, const std::string& id, const ChallengeDraft& draft) {
+  ChallengeDraft& known = saved.drafts[id];
+  if (draft.revision > known.revision) known = draft;
+}
+
+// Returns false if the word is not a draft.
+bool read_draft(std::string_view word, SavedSession& saved) {
+  const std::string id(take_until(word, ':'));
+  if (take_until(word, ':') != "draft") return false;
+  const Result<std::int64_t> revision = parse_integer(take_until(word, ':'), 1, INT32_MAX);
+  if (revision) merge_draft(saved, id, {revision.value(), std::string(word)});
+  return revision.ok();
+}
+
+// A word that is not a well-formed draft or solution is a lesson's id.
 void read_progress(std::string_view word, SavedSession& saved) {
+  if (read_draft(word, saved)) return;
   std::string_view rest = word;
   const std::string id(take_until(rest, ':'));
   const Result<std::int64_t> score = parse_integer(take_until(rest, ':'), INT64_MIN, INT64_MAX);
@@ -62,6 +79,14 @@ void SavedSession::record(const SolvedChallenge& solution) {
   solved.push_back(solution);
 }
 
+void SavedSession::merge_progress(const SavedSession& other) {
+  for (const std::string& id : other.done) {
+    if (!has_read(id)) done.push_back(id);
+  }
+  for (const SolvedChallenge& solution : other.solved) record(solution);
+  for (const auto& [id, draft] : other.drafts) merge_draft(*this, id, draft);
+}
+
 std::string write_saved_session(const SavedSession& saved) {
   std::string done;
   for (const std::string& id : saved.done) done += (done.empty() ? "" : " ") + id;
@@ -69,6 +94,12 @@ std::string write_saved_session(const SavedSession& saved) {
     done += (done.empty() ? "" : " ") + one.id + ":" + std::to_string(one.score) + ":" +
             std::to_string(one.par) + ":" + std::to_string(static_cast<int>(one.unit)) + ":" +
             one.link;
+  }
+  for (const auto& [id, draft] : saved.drafts) {
+    const std::string word = id + ":draft:" + std::to_string(draft.revision) + ":" + draft.link;
+    // A text that is too long would be rejected as a whole at the next visit.
+    if (settings_bytes_max + done.size() + word.size() + saved.work.size() <= bytes_max)
+      done += (done.empty() ? "" : " ") + word;
   }
   const std::string body =
       saved.theme + "\n" + saved.language + "\n" + saved.reading + "\n" + done + "\n" + saved.work;

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +24,12 @@ struct SolvedChallenge {
   std::string link;
 };
 
+// The player's latest attempt at a built-in challenge.
+struct ChallengeDraft {
+  std::int64_t revision = 0;  // increases with each change, so that tabs agree on the latest draft
+  std::string link;           // empty after the player has discarded the draft
+};
+
 struct SavedSession {
   std::string theme;              // "light" or "dark"; "" as the system has it
   std::string language;           // "en", "de"; "" as the system has it
@@ -33,7 +41,10 @@ struct SavedSession {
   std::string work;  // a link, a lesson's "#ID/PAGE", or a scenario file; "" none
   std::vector<SolvedChallenge> solved = {};
   const SolvedChallenge* solution_of(std::string_view id) const;
-  void record(const SolvedChallenge& solution);  // unless a better one is known
+  void record(const SolvedChallenge& solution);       // unless a better one is known
+  std::map<std::string, ChallengeDraft> drafts = {};  // by the challenge's id
+  // Adds the finished lessons, the better solutions and the newer drafts of another tab.
+  void merge_progress(const SavedSession& other);
 };
 
 std::string write_saved_session(const SavedSession& saved);

@@ -13,6 +13,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_commands.h"
+#include "ui/workspace/challenge_drafts.h"
 #include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
@@ -133,6 +134,7 @@ Status Workspace::open_scenario(std::string_view id) {
     return Error{"There is no scenario \"" + std::string(id.substr(0, 60)) + "\"; " +
                  expected_names(id, known)};
   }
+  if (found->challenge && open_draft(*this, found->id)) return Done{};
   const Status started = start(*found);
   if (started) changed();
   return started;

@@ -55,6 +55,7 @@ struct Workspace : Lab {
   void choose_theme(ThemeChoice choice);
   // Hands what outlasts this visit to the host, with the work as it stands.
   void keep();
+  void merge_progress_of_other_tabs();
   void tell_link();  // to the host, if it is due to learn of a change
   // The run that the lesson is about, in place of the changed one.
   void show_original();
