@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <atomic>
+#include <list>
 #include <memory>
-#include <system_error>
 #include <thread>
-#include <vector>
+
+#include "core/threads/thread.h"
 
 namespace netsplit {
 namespace {
@@ -16,10 +17,10 @@ using Work = std::function<void(std::int32_t)>;
 class Crew {
  public:
   explicit Crew(int others) {
-    try {
-      for (int i = 0; i < others; ++i) threads_.emplace_back([this] { serve(); });
-    } catch (const std::system_error&) {
-      // The system gives no more: those that there are do the work.
+    for (int i = 0; i < others; ++i) {
+      if (threads_.emplace_back([this] { serve(); }).started()) continue;
+      threads_.pop_back();  // the threads that did start do all the work
+      break;
     }
   }
   Crew(const Crew&) = delete;
@@ -27,7 +28,7 @@ class Crew {
   ~Crew() {
     work_ = nullptr;
     call();
-    for (std::thread& thread : threads_) thread.join();
+    threads_.clear();
   }
 
   void run(std::int32_t count, const Work& work) {
@@ -64,7 +65,7 @@ class Crew {
   std::atomic<std::int32_t> next_{0};
   std::atomic<int> busy_{0};
   std::atomic<std::uint64_t> calls_{0};
-  std::vector<std::thread> threads_;
+  std::list<Thread> threads_;
 };
 
 }  // namespace

@@ -5,10 +5,10 @@
 #include <map>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <utility>
 
 #include "core/report/job.h"
+#include "core/threads/thread.h"
 #include "core/threads/threads.h"
 
 namespace netsplit::ui {
@@ -16,15 +16,13 @@ namespace {
 
 class Job {
  public:
-  Job(std::string request, const std::function<void()>& wake) : wake_(wake) {
-    thread_ = std::thread([this, text = std::move(request)] { work(text); });
+  Job(const std::string& request, const std::function<void()>& wake)
+      : wake_(wake), thread_([this, request] { work(request); }) {
+    if (!thread_.started()) work(request);  // the window then waits for the result
   }
   Job(const Job&) = delete;
   Job& operator=(const Job&) = delete;
-  ~Job() {
-    stop();
-    thread_.join();
-  }
+  ~Job() { stop(); }
   void stop() { stopped_ = true; }
   // Nothing of it will be asked for any more.
   bool done_with() {
@@ -64,7 +62,7 @@ class Job {
   std::atomic<bool> ended_{false};
   std::mutex mutex_;
   std::string news_;
-  std::thread thread_;
+  Thread thread_;  // declared last, so that it runs only while the other members exist
 };
 
 class ThreadJobs : public Jobs {
