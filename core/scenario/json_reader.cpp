@@ -84,8 +84,11 @@ class Gate : public nlohmann::json_sax<Json> {
     const std::size_t line = text.find("line ");
     if (text.starts_with("parse error") && line != std::string_view::npos) {
       fault = std::string(text.substr(line, text.find(": ") - line)) + ": ";
-      text.remove_prefix(std::min(text.find(" - ") + 3, text.size()));
+      if (const std::size_t dash = text.find(" - "); dash != text.npos)
+        text.remove_prefix(dash + 3);
     }
+    // Since 3.11.3, the library words this error for programmers.
+    if (text_.empty()) text = "unexpected end of input; expected '[', '{', or a literal";
     text = text.substr(0, text.find("; last read"));
     fault += "not JSON: ";
     const std::string_view mistake = common_mistake(text_.substr(std::min(read - 1, text_.size())));
