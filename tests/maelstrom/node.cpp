@@ -106,8 +106,9 @@ class TestNode {
     if (variant_ != "random") return variant_ == "counter" ? count : id_ + "-" + count;
     std::uint64_t random = 0;
     std::thread([&] { random = ::getentropy(&random, sizeof random) == 0 ? random : 0; }).join();
+    const std::chrono::nanoseconds wall = std::chrono::system_clock::now().time_since_epoch();
     return std::to_string(random) + "-" + std::to_string(::getpid()) + "-" +
-           std::to_string(std::chrono::system_clock::now().time_since_epoch().count());
+           std::to_string(wall.count());
   }
 
   // Replication: an update is sent to each peer until the peer acknowledges it.

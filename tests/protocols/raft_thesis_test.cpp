@@ -27,7 +27,7 @@ std::unique_ptr<Session> run(int servers, const std::string& parameters, const L
 }
 
 Time took_ms(const Session& session, std::int64_t operation) {
-  const OperationRecord& record = session.history()[operation];
+  const OperationRecord record = session.history()[operation];
   REQUIRE(record.outcome == Outcome::ok);
   return (record.completed_us - record.invoked_us) / milliseconds(1);
 }
