@@ -8,9 +8,9 @@ namespace netsplit::cli {
 namespace {
 
 #if defined(_WIN32)
-constexpr std::array told{SIGINT, SIGTERM};
+constexpr std::array handled_signals{SIGINT, SIGTERM};
 #else
-constexpr std::array told{SIGINT, SIGTERM, SIGHUP};
+constexpr std::array handled_signals{SIGINT, SIGTERM, SIGHUP};
 #endif
 
 volatile std::sig_atomic_t received = 0;
@@ -23,14 +23,14 @@ extern "C" void on_told(int signal) {
 }  // namespace
 
 Interruptible::Interruptible() {
-  for (const int signal : told) {
+  for (const int signal : handled_signals) {
     // Under nohup, and in the background of a script, some are not to be heard.
     if (std::signal(signal, on_told) == SIG_IGN) std::signal(signal, SIG_IGN);
   }
 }
 
 Interruptible::~Interruptible() {
-  for (const int signal : told) {
+  for (const int signal : handled_signals) {
     if (std::signal(signal, SIG_DFL) == SIG_IGN) std::signal(signal, SIG_IGN);
   }
 }

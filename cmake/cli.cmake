@@ -8,7 +8,6 @@ set_source_files_properties(${version_source} PROPERTIES SKIP_UNITY_BUILD_INCLUS
 
 add_executable(netsplit ${cli_sources} ${version_source})
 add_dependencies(netsplit netsplit_version)
-set_source_files_properties(cli/interrupt.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # shares a name with story.cpp
 netsplit_runs_seldom(netsplit)
 set(cli_libraries netsplit_test_command netsplit_ui netsplit_script netsplit_threads netsplit_cli11 netsplit_json)
 

@@ -1,6 +1,7 @@
 // Histories as tables: a header that names the columns, and a row for each line of a history.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "core/base/names.h"
+#include "core/base/phrase.h"
 #include "core/linearizability/object_names.h"
 
 namespace netsplit::check {

@@ -17,7 +17,7 @@
 namespace netsplit {
 namespace {
 
-constexpr std::size_t text_bytes_max = 1 << 20;
+constexpr std::size_t job_text_bytes_max = 1 << 20;
 constexpr std::size_t items_max = 100'000;
 
 template <class Number>
@@ -26,11 +26,11 @@ void take(const JsonCursor& root, const char* key, Number& value) {
 }
 
 void take(const JsonCursor& root, const char* key, std::string& value) {
-  if (const auto at = root.find(key)) value = at->text(text_bytes_max, true);
+  if (const auto at = root.find(key)) value = at->text(job_text_bytes_max, true);
 }
 
 Phrase read_phrase(const JsonCursor& at) {
-  Result<Phrase> decoded = decode_phrase(at.text(text_bytes_max, true));
+  Result<Phrase> decoded = decode_phrase(at.text(job_text_bytes_max, true));
   if (decoded) return std::move(decoded).value();
   at.fail(decoded.error());
   return {};
@@ -218,7 +218,7 @@ Result<JobRequest> parse_job(std::string_view text) {
   JobRequest request;
   if (const auto at = root.require("kind")) request.kind = at->choice<JobKind>();
   std::string scenario;
-  if (const auto at = root.require("scenario")) scenario = at->text(text_bytes_max, true);
+  if (const auto at = root.require("scenario")) scenario = at->text(job_text_bytes_max, true);
   take(root, "time_ms", request.time_ms_max);
   take(root, "bytes", request.bytes_max);
   const auto count = [&](const char* key, std::uint32_t& value) {

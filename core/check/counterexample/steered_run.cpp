@@ -15,7 +15,6 @@ namespace netsplit::check {
 namespace {
 
 using Fate = TimedStep::Fate;
-using StepKind = TimedStep::Kind;
 
 // A run that has left the path may loop without any time passing. These bound its steps.
 constexpr std::uint64_t spare_steps = 10'000;
@@ -40,16 +39,16 @@ std::vector<Input> injected_inputs(const TimedModel& model, const ConcreteStep& 
   const auto add = [&](Action action) -> Input& {
     return inputs.emplace_back(on_nodes(action, one.at_us, {step.node}));
   };
-  if (step.kind == StepKind::start) {
+  if (step.kind == TimedStep::Kind::start) {
     const std::int64_t drift_ppm = one.after.node(step.node).drift_ppm;
     if (drift_ppm != model.timetable().drift_ppm(step.node))
       add(Action::clock_drift).ppm = drift_ppm;
   }
   if (step.pauses) add(Action::pause);
   if (step.clock_step_us != 0) add(Action::clock_step).duration_us = step.clock_step_us;
-  if (step.kind == StepKind::resume) add(Action::resume);
-  if (step.kind == StepKind::crash) add(Action::crash);
-  if (step.kind == StepKind::restart) add(Action::restart).choices = step.choices;
+  if (step.kind == TimedStep::Kind::resume) add(Action::resume);
+  if (step.kind == TimedStep::Kind::crash) add(Action::crash);
+  if (step.kind == TimedStep::Kind::restart) add(Action::restart).choices = step.choices;
   return inputs;
 }
 
@@ -133,9 +132,9 @@ class SteeredRun {
     plan_timers(one);
     if (!prescribed_.contains(one.at_us)) return;
     // Only a `join` entry can give choices to a start handler.
-    if (step.kind == StepKind::start && !step.choices.empty())
+    if (step.kind == TimedStep::Kind::start && !step.choices.empty())
       group_of(step.node).joins_later = true;
-    if (step.kind == StepKind::handle && step.event.kind == PendingEvent::Kind::request &&
+    if (step.kind == TimedStep::Kind::handle && step.event.kind == PendingEvent::Kind::request &&
         !applies_entry(one))
       deferred_.insert(step.event.content);
   }
@@ -204,7 +203,7 @@ class SteeredRun {
     const TimedStep& step = one.step;
     if (applies_entry(one) && !entries_[one.before.position].continues) run_until(one.at_us);
     std::optional<Input> handler;
-    if (step.kind == StepKind::handle && !applies_entry(one)) {
+    if (step.kind == TimedStep::Kind::handle && !applies_entry(one)) {
       handler = handler_input(step.event);
       is_valid_ = is_valid_ && handler && is_available(step.node);
     }
@@ -213,7 +212,7 @@ class SteeredRun {
     plan_timers(one);
     for (Input& input : injected_inputs(model_, one)) add_input(std::move(input));
     for (const MessageId id : lost) add_input(made_immediate(on_message(Action::deliver, 0, id)));
-    if (step.kind == StepKind::start) start_node(step);
+    if (step.kind == TimedStep::Kind::start) start_node(step);
     if (applies_entry(one)) apply_entry(one);
     if (handler) {
       handler->choices = step.choices;
@@ -232,8 +231,8 @@ class SteeredRun {
   std::vector<MessageId> lost_on_arrival(const ConcreteStep& one) const {
     const TimedStep& step = one.step;
     std::vector<PendingEvent> events;
-    if (step.kind == StepKind::crash) events = one.before.inbox;
-    if (step.kind == StepKind::internal && step.event.node != nobody &&
+    if (step.kind == TimedStep::Kind::crash) events = one.before.inbox;
+    if (step.kind == TimedStep::Kind::internal && step.event.node != nobody &&
         is_gone(one.before.node(step.node).condition))
       events = {step.event};
     std::set<MessageId> taken;
