@@ -74,6 +74,7 @@ if(TARGET glfw AND TARGET OpenGL::GL)
   add_library(imgui_glfw STATIC
     ${imgui_SOURCE}/backends/imgui_impl_glfw.cpp ${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp)
   target_include_directories(imgui_glfw SYSTEM PUBLIC ${imgui_SOURCE}/backends)
+  target_compile_definitions(imgui_glfw PUBLIC $<$<PLATFORM_ID:Darwin>:GL_SILENCE_DEPRECATION>)
   netsplit_borrowed(imgui_glfw)
   target_link_libraries(imgui_glfw PUBLIC imgui glfw OpenGL::GL ${CMAKE_DL_LIBS})
 elseif(NOT EMSCRIPTEN)

@@ -64,6 +64,11 @@ if(NETSPLIT_SANITIZE)
   add_link_options(-fsanitize=${NETSPLIT_SANITIZE})
 endif()
 
+# CI keeps the code free of warnings from Debian 12's compilers. Another compiler's warnings must not stop a user's build.
+if(NETSPLIT_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12\\.2|Clang 14)\\.")
+  set(NETSPLIT_WERROR OFF)
+endif()
+
 add_library(netsplit_flags INTERFACE)
 target_compile_options(netsplit_flags INTERFACE
   -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=  # messages name files as the repository does

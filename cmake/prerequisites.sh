@@ -38,9 +38,12 @@ tests    package                     -                    coreutils            G
 tests    package                     -                    gnu-sed              GNU sed
 lint     command:clang-tidy          clang-tidy           llvm                 clang-tidy
 lint     command:shellcheck          shellcheck           shellcheck           ShellCheck
-lint     package                     pyflakes3            pyflakes             Pyflakes
+lint     package                     pyflakes3            flake8               Pyflakes
 sanitize command:clang++             clang                llvm                 Clang
 sanitize package                     libclang-rt-dev      llvm                 Clang's sanitizer runtimes
+make     command:make                make                 -                    Make
+matrix   command:firefox             firefox-esr          -                    Firefox
+matrix   command:WebKitWebDriver     webkit2gtk-driver    -                    WebKitGTK and its WebDriver
 bench    header:benchmark/benchmark.h libbenchmark-dev    google-benchmark     Google Benchmark
 format   command:clang-format        clang-format         clang-format         clang-format
 package  package                     dpkg-dev             -                    dpkg-shlibdeps

@@ -15,10 +15,10 @@ else()
 endif()
 
 # Programs of Emscripten before 3.1.14 call the global fetch of newer Nodes on a file name, and fail.
-find_program(NODE NAMES node nodejs REQUIRED NO_CMAKE_FIND_ROOT_PATH)
+find_program(NODE NAMES node nodejs REQUIRED NO_CMAKE_FIND_ROOT_PATH NO_CACHE)  # follows a change of PATH
 set(CMAKE_CROSSCOMPILING_EMULATOR ${NODE})
 if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.14)
-  list(APPEND CMAKE_CROSSCOMPILING_EMULATOR --no-experimental-fetch)
+  list(APPEND CMAKE_CROSSCOMPILING_EMULATOR --require ${CMAKE_CURRENT_LIST_DIR}/hide_fetch.cjs)
 endif()
 
 # Debian's Emscripten expects its JavaScript modules where only Debian's own Node looks.

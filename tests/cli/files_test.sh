@@ -38,7 +38,7 @@ same "$work/whole" "$work/two" "two writers of one file leave it whole"
 for signal in KILL TERM INT; do
   rm -f "$work/killed"
   # In the background of a script Ctrl-C is not heard.
-  setsid env --default-signal=INT "$netsplit" "${long[@]}" --out "$work/killed" >/dev/null 2>"$work/err" &
+  env --default-signal=INT "$netsplit" "${long[@]}" --out "$work/killed" >/dev/null 2>"$work/err" &
   wait_for=$!
   until_there "$work/killed" '"block":20,' "$wait_for"
   kill -"$signal" "$wait_for"

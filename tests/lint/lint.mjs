@@ -13,7 +13,7 @@ import { eslint, pyflakes, shellcheck, typescript } from './scripts.mjs';
 const baseline = 'tests/lint/baseline.txt';
 
 const is_cpp = (file) => /\.(cpp|h|inl)$/.test(file);
-const is_script = (file) => /\.m?js$/.test(file);
+const is_script = (file) => /\.[cm]?js$/.test(file);
 const is_shell = (file) => file.endsWith('.sh');
 const is_python = (file) => file.endsWith('.py');
 const is_test = (file) => file.startsWith('tests/');

@@ -24,6 +24,7 @@ export function shellcheck(files) {
 export function pyflakes(files) {
   let run = spawnSync('pyflakes3', files, { encoding: 'utf8' });  // Debian's name
   if (run.error) run = spawnSync('pyflakes', files, { encoding: 'utf8' });
+  if (run.error) run = spawnSync('flake8', ['--select=F,E9', ...files], { encoding: 'utf8' });  // includes Pyflakes
   if (run.error) throw new Error(`pyflakes stopped: ${run.error}`);
   return (run.stdout + run.stderr).split('\n').filter(Boolean);
 }
@@ -46,7 +47,7 @@ const protocol_types = relative('', here('../../core/script/netsplit.d.ts'));
 
 // Modules run in Node, the core's and the library's scripts in the interpreter, everything else in the page or its workers.
 export function typescript(files) {
-  const is_module = (file) => file.endsWith('.mjs');
+  const is_module = (file) => /\.[cm]js$/.test(file);
   const in_core = (file) => /^(core|scenarios)\//.test(file);
   return [
     ...type_errors(files.filter(is_module), in_node),
