@@ -49,6 +49,12 @@ function(netsplit_program_test name target)
   netsplit_list_test(${name} ${tier} ${target} ${name})
 endfunction()
 
+# Stands in for tests that cannot run on this machine, so that ctest and `./dev test` report them.
+function(netsplit_skipped_test name reason)
+  netsplit_program_test(${name} - ${CMAKE_COMMAND} -E echo "SKIPPED: ${reason}")
+  set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED)
+endfunction()
+
 # Node gets the real file system and a generous stack; natively there is nothing to do.
 function(netsplit_runs_in_node target)
   if(EMSCRIPTEN)

@@ -376,6 +376,8 @@ for shell in bash zsh fish; do
   prints "no-run"
   if command -v "$shell" >/dev/null; then
     "$shell" -n "$work/out" 2>"$work/err" || fail "the completion script for $shell"
+  else
+    echo "SKIPPED: the completion script for $shell, which is not installed"
   fi
 done
 

@@ -13,6 +13,8 @@ fail() {
   sed 's/^/    err: /' "$work/err" | head -15
   failures=$((failures + 1))
 }
+# skip WHAT: ./dev test lists these lines at its end.
+skip() { echo "SKIPPED: $1"; }
 # expect STATUS arguments…: runs the program and keeps what it printed.
 expect() {
   local wanted=$1 status

@@ -29,6 +29,8 @@ children() {
 if [ -r /proc/self/status ]; then
   children "$link" | grep -q '^Seccomp:[[:space:]]*2' || fail "a link's code runs under a seccomp filter"
   [ -z "$(children "$scripts/chatty.js")" ] || fail "a file's code runs in the program itself"
+else
+  skip "the check of the seccomp filter, which needs /proc"
 fi
 
 [ "$failures" = 0 ] && echo "all as expected"

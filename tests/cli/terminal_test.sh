@@ -42,6 +42,8 @@ if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's sy
   words_of() { grep -v '^Link ' "$1" | tr -s ' \n' ' ' | sed -E 's/ in [0-9.]+ m?s;/;/'; } # without the elapsed time
   [ "$(words_of "$work/out")" = "$(words_of "$work/piped")" ] || fail "wrapping changed the words"
   prints "$(grep '^Link ' "$work/piped")"
+else
+  skip "wrapping on a terminal, which needs the script command of util-linux"
 fi
 
 [ "$failures" = 0 ] && echo "all as expected"

@@ -19,14 +19,11 @@ expect() {
   failures=$((failures + 1))
 }
 
-# block LANGUAGE PAGE: the first in that language.
-block() { awk -v first='```'"$1" '/^```/ { if (inside) exit; inside = $0 == first; next } inside' "$2"; }
 must() { "$@" >"$work/out" 2>&1 || { echo "FAILED: $*"; tail -40 "$work/out"; exit 1; }; }
 cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
 
-block cpp docs/protocols-cpp.md >"$work/echo.h"
-block json docs/protocols-cpp.md >"$work/echo-lost.json"
-block cmake docs/own-repository.md >"$work/CMakeLists.txt"
+. tests/docs/own_project.sh
+write_own_project "$work"
 must cmake --install "$build" --component netsplit-dev --prefix "$work/installed"
 mv "$work/installed" "$work/moved here"
 must cmake -S "$work" -B "$work/build" -G "$(cached CMAKE_GENERATOR)" -DCMAKE_PREFIX_PATH="$work/moved here" \

@@ -9,7 +9,7 @@ export default [
     languageOptions: { globals: globals.node },
   },
   {
-    files: ['tests/web/**'],  // functions that a test hands to the page run there
+    files: ['tests/web/**', 'tests/matrix/**'],  // functions that a test hands to the page run there
     languageOptions: { globals: globals.browser },
   },
   {

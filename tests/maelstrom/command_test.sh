@@ -60,6 +60,6 @@ if [ -d /proc/self ]; then
   leaves_no_process
   leaves_no_process --real-time
 else
-  echo "not tested without /proc: that no process outlives the command"
+  skip "the check that no process outlives the command, which needs /proc"
 fi
 finish

@@ -22,7 +22,7 @@ require_virtual_time() {
     fail "virtual time does not work, although the system permits it"
     finish
   fi
-  echo "SKIPPED: there is no virtual time on this machine"
+  skip "virtual time, which this machine does not support"
   exit 77
 }
 

@@ -1,0 +1,93 @@
+// The page in Firefox and WebKit: a lesson, share links from the command line, and a check in a Worker.
+// Requires: a display, geckodriver and WebKitWebDriver on PATH, build/web/site and build/dev/netsplit.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { after, before, describe, test } from 'node:test';
+import { Builder } from 'selenium-webdriver';
+import { findFreePort } from 'selenium-webdriver/net/portprober.js';
+import { DriverService } from 'selenium-webdriver/remote/index.js';
+import { serve } from '../../web/serve.mjs';
+
+const screenshots = 'build/web/screenshots';
+const browsers = [
+  { name: 'firefox', program: 'geckodriver', capabilities: { browserName: 'firefox' } },
+  { name: 'webkit', program: 'WebKitWebDriver', capabilities: { browserName: 'MiniBrowser' } },
+];
+
+const link_to = (...words) => execFileSync('build/dev/netsplit', ['link', ...words], { encoding: 'utf8' }).match(/#v1\.\S+/)[0];
+
+// Runs in the page.
+function count_colours() {
+  const canvas = document.getElementById('canvas');
+  const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+  copy.drawImage(canvas, 0, 0);
+  return new Set(new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer)).size;
+}
+
+for (const { name, program, capabilities } of browsers) {
+  describe(name, { timeout: 300_000 }, () => {
+    let server, service, driver;
+    before(async () => {
+      server = await serve('build/web/site', 0);
+      const port = await findFreePort('127.0.0.1');
+      service = new DriverService(program, { hostname: '127.0.0.1', port, args: [`--port=${port}`] });
+      driver = await new Builder().disableEnvironmentOverrides().usingServer(await service.start())
+        .withCapabilities(capabilities).build();
+      await driver.manage().window().setRect({ width: 1366, height: 768 });
+      console.log(`${name} ${(await driver.getCapabilities()).getBrowserVersion()}`);
+    });
+    after(async () => {
+      await driver?.quit().catch(console.error);
+      await service?.kill();
+      await server?.close();
+    });
+
+    // Waits until `select` finds something in the window's state, and returns it.
+    const shown = (select, description) => driver.wait(async () => {
+      const state = await driver.executeScript('return window.netsplit?.running && JSON.stringify(netsplit.mirror())');
+      return state && select(JSON.parse(state));
+    }, 40_000, `expected ${description}`);
+
+    async function open(fragment) {
+      await driver.get('about:blank');
+      await driver.get(server.url + fragment);
+    }
+
+    async function press(control) {
+      const { x, y, w, h } = await shown(({ controls }) => controls.find((one) => one.name === control && one.enabled), control);
+      await driver.actions().move({ x: Math.round(x + w / 2), y: Math.round(y + h / 2) }).click().perform();
+    }
+
+    async function expect_picture(subject) {
+      assert.ok(await driver.executeScript(count_colours) > 100, 'the canvas is painted');
+      mkdirSync(screenshots, { recursive: true });
+      writeFileSync(`${screenshots}/${name}-${subject}.png`, await driver.takeScreenshot(), 'base64');
+    }
+
+    test('a lesson opens, and a click advances it', async () => {
+      await open('#lock-gc-pause');
+      await shown((state) => state.view === 'lesson' && state.page === 0, 'the lesson');
+      await press('guide.next');
+      await shown((state) => state.page === 1 && !state.moving, 'the first step');
+      await expect_picture('lesson');
+    });
+
+    for (const [subject, words] of Object.entries({
+      'built-in': ['lock-fenced', '--set', 'fencing=off'],
+      JavaScript: ['core/script/starter.js'],
+    })) {
+      test(`a share link to a ${subject} protocol reproduces the native trace hash`, async () => {
+        await open(link_to(...words));
+        await shown((state) => /^Reproduced/.test(state.toast), 'the run to be reproduced');
+        await expect_picture(subject);
+      });
+    }
+
+    test('a Worker finds the counterexample of a challenge', async () => {
+      await open('#fix-double-charge');
+      await press('challenge.test');
+      await shown((state) => state.challenge.shown === 'counterexample', 'the counterexample');
+    });
+  });
+}

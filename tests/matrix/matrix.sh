@@ -1,0 +1,132 @@
+# ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
+# ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
+
+matrix_entries=(current clang node fetch sources browsers screens sanitizers)
+toolchains=$PWD/.cache/toolchains
+current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
+
+# use_toolchain NAME PACKAGE…: installs these packages from conda-forge, and puts their programs first on PATH.
+use_toolchain() {
+  local prefix=$toolchains/$1 packages="${*:2}"
+  if [[ $(cat "$prefix/packages.txt" 2>/dev/null) != "$packages" ]]; then
+    [[ $(uname -sm) == 'Linux x86_64' ]] || die "this entry of the matrix needs Linux on x86-64."
+    has_command micromamba || die "this entry of the matrix needs micromamba, to install $packages from conda-forge."
+    say "Installing $packages"
+    micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:2}"
+    echo "$packages" >"$prefix/packages.txt"
+  fi
+  PATH=$prefix/bin:$PATH
+}
+
+# enter_clone NAME: changes to a separate clone, whose last commit holds the working tree with its uncommitted changes.
+# The clone is reused, so that a second run rebuilds only what has changed.
+enter_clone() {
+  local top=$PWD clone=$PWD/build/matrix/$1 tree commit
+  [[ -e .git ]] || die "this entry of the matrix needs a git clone of Netsplit."
+  mkdir -p .cache/deps
+  [[ -d $clone ]] || git clone --quiet . "$clone"
+  tree=$(export GIT_DIR=$clone/.git GIT_WORK_TREE=$top GIT_INDEX_FILE=$clone/.git/snapshot && git add --all && git write-tree)
+  cd "$clone" || exit
+  commit=$(git -c user.name=matrix -c user.email=matrix@example.org commit-tree -p HEAD -m 'Working tree' "$tree")
+  git checkout --quiet --force -B matrix "$commit"
+  mkdir -p .cache
+  ln -sfn "$top/.cache/deps" .cache/deps
+}
+
+# Starts ./dev run on a free port, and downloads the page and its program from it.
+check_dev_run() {
+  local server url status=0
+  : >"$(log run)"
+  ./dev run --port 0 >>"$(log run)" 2>&1 &
+  server=$!
+  until url=$(grep '^http://127' "$(log run)"); do
+    kill -0 "$server" 2>/dev/null || { cat "$(log run)"; die "./dev run failed."; }
+    sleep 1
+  done
+  curl --fail --silent --show-error --noproxy '*' --fail-early "$url" "${url}netsplit.wasm" >/dev/null || status=$?
+  kill "$server"
+  return "$status"
+}
+
+matrix_current() {
+  unset EMSDK  # the build prefers an activated emsdk to the Emscripten on PATH
+  use_toolchain emscripten emscripten=4 nodejs=26
+  use_toolchain gcc gxx_impl_linux-64=16 cmake=4 "${current_libraries[@]}"
+  export CC=x86_64-conda-linux-gnu-gcc CXX=x86_64-conda-linux-gnu-g++ CMAKE_PREFIX_PATH=$toolchains/gcc
+  enter_clone current
+  DISPLAY='' WAYLAND_DISPLAY='' check_dev_run
+  test_quick
+}
+
+matrix_clang() {
+  use_toolchain clang clangxx=22 libcxx-devel=22 cmake=4 "${current_libraries[@]}"
+  export CC=clang CXX=clang++ CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=$toolchains/clang
+  enter_clone clang
+  test_tier dev quick
+}
+
+matrix_node() {
+  use_toolchain node nodejs=26
+  DISPLAY='' WAYLAND_DISPLAY='' check_dev_run
+  test_quick_wasm
+}
+
+matrix_fetch() {
+  need make  # the recipe uses CMake's default generator
+  enter_clone fetch
+  bash tests/matrix/fetch_content_test.sh "file://$PWD" "$(git rev-parse HEAD)" "$PWD/build/own-project"
+}
+
+matrix_sources() {
+  need bench
+  configure dev
+  configure web-quick
+  check_sources --all
+}
+
+matrix_browsers() {
+  need matrix
+  use_toolchain geckodriver geckodriver
+  build dev --target netsplit
+  build web --target site
+  (cd tests/matrix && cmake -D NPM=npm -P ../../cmake/npm_ci.cmake)
+  xvfb-run -a -s '-screen 0 1600x1000x24' node --test --test-reporter=spec tests/matrix/browsers_test.mjs
+}
+
+# This entry also repeats the quick page tests, which ./dev test runs before wasm-opt.
+matrix_screens() {
+  build dev --target netsplit-desktop
+  build web --target site
+  NETSPLIT_REPETITIONS=1 run_ctest web -L web
+}
+
+matrix_sanitizers() {
+  need sanitize
+  NETSPLIT_REPETITIONS=1 build asan
+  run_ctest asan -L '^ui$'
+}
+
+# test_matrix PATTERN: runs the entries whose name matches, and continues after a failure.
+test_matrix() {
+  local entry selected=() results=() started_s status failed=0
+  for entry in "${matrix_entries[@]}"; do
+    if [[ $entry =~ ${1:-.} ]]; then selected+=("$entry"); fi
+  done
+  ((${#selected[@]})) || refuse "no entry of the matrix matches '$1'; expected one of: ${matrix_entries[*]}"
+  need build native web browser tests
+  for entry in "${selected[@]}"; do
+    say "Matrix: $entry"
+    started_s=$SECONDS
+    # Bash ignores `set -e` inside a command whose status is tested, so the status is read afterwards.
+    set +e
+    (set -e; "matrix_$entry")
+    status=$?
+    set -e
+    if ((status)); then status=FAILED failed=1; else status=passed; fi
+    results+=("$entry: $status in $((SECONDS - started_s)) s")
+  done
+  say "Results of the matrix"
+  printf '  %s\n' "${results[@]}"
+  list_skipped
+  return "$failed"
+}

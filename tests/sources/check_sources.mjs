@@ -1,0 +1,92 @@
+// Finds the two kinds of error that a unity build hides: a file that does not compile by itself, and two sources of one
+// target that clash when they end up in the same batch.
+//
+//   node tests/sources/check_sources.mjs [--all] BUILD_FOLDER...
+//
+// Run it in the project's top folder, after a build. A file is checked with the first build that has it.
+// Without --all, only recent changes are checked: uncommitted changes, the commits of the six hours up to HEAD, and all
+// commits after the one in NETSPLIT_SINCE.
+
+import { exec, execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { read_build } from './build_commands.mjs';
+
+const recent_s = 6 * 3600;
+const unchanged_files_max = 20;  // a central header reaches nearly every file
+
+const git = (...words) => execFileSync('git', words, { encoding: 'utf8' }).split('\n').filter(Boolean);
+const includes_all = (list, items) => items.every((item) => list.includes(item));
+
+// Returns nothing if the history does not go back far enough.
+function base_commit() {
+  const [head_s] = git('log', '-1', '--format=%ct');
+  const [recent] = git('rev-list', '-1', '--first-parent', `--before=@${head_s - recent_s}`, 'HEAD');
+  const [since] = git('rev-list', '-1', '--ignore-missing', process.env.NETSPLIT_SINCE || 'HEAD');
+  return recent && git('merge-base', recent, since ?? 'HEAD')[0];
+}
+
+// The changed files and then the files that include them, nearest first.
+function reached_by(changed, builds) {
+  const reached = new Set(changed);
+  for (const file of reached) {
+    for (const includer of builds.flatMap(({ includers }) => includers.get(file) ?? [])) reached.add(includer);
+  }
+  return reached;
+}
+
+// A source that begins by including its own header shows that the header compiles by itself.
+function is_covered_by_source(header, files) {
+  const source = header.replace(/\.h$/, '.cpp');
+  return source !== header && files.includes(source) &&
+    readFileSync(source, 'utf8').match(/^#.*/m)?.[0] === `#include "${header}"`;
+}
+
+// Compiles the sources as one translation unit, and resolves to whether that succeeded.
+function compile({ command, sources, failure }) {
+  return new Promise((done) => {
+    const compiler = exec(`${command} -fsyntax-only -w -x c++ -`, { maxBuffer: 2 ** 28 }, (error, _, messages) => {
+      if (error) console.log(`FAILED: ${failure}\n${messages.split('\n').slice(0, 40).join('\n')}`);
+      done(!error);
+    });
+    compiler.stdin.end(sources.map((source) => `#include "${resolve(source)}"\n`).join(''));
+  });
+}
+
+const all = process.argv[2] === '--all';
+const builds = process.argv.slice(all ? 3 : 2).map(read_build);
+const base = existsSync('.git') && (all ? 'HEAD' : base_commit());
+if (!base) {
+  console.log('SKIPPED: compiling each file by itself, because the git history is missing or too short');
+  process.exit(all ? 1 : 0);
+}
+
+const command_of = (file) => builds.map(({ commands }) => commands.get(file)).find(Boolean);
+const untracked = git('ls-files', '--others', '--exclude-standard');
+const ours = new Set([...git('ls-files'), ...untracked]);
+const is_checkable = (file) => ours.has(file) && /\.(cpp|h)$/.test(file) && command_of(file);
+if (![...ours].some(is_checkable)) throw new Error('The builds compile no file of this repository.');
+const changed = all ? [...ours] : [...git('diff', '--name-only', base), ...untracked];
+const candidates = [...reached_by(changed, builds)].filter(is_checkable);
+const files = candidates.slice(0, changed.filter(is_checkable).length + unchanged_files_max);
+const targets = builds.flatMap((build) => build.targets)
+  .filter((target, index, list) => !list.slice(0, index).some((earlier) => includes_all(earlier.sources, target.sources)))
+  .filter(({ sources }) => sources.length > 1 && (all || sources.some((source) => changed.includes(source))));
+
+const jobs = [
+  ...targets.map((target) => ({ ...target, failure: `the sources of ${target.name} do not compile as one batch` })),
+  ...files.filter((file) => !is_covered_by_source(file, files))
+    .map((file) => ({ command: command_of(file), sources: [file], failure: `${file} does not compile by itself` })),
+];
+let failures = 0;
+await Promise.all(Array.from({ length: availableParallelism() }, async () => {
+  while (jobs.length > 0) if (!await compile(jobs.shift())) ++failures;
+}));
+
+console.log(`Files compiled by themselves: ${files.length}. Targets compiled as one batch: ${targets.length}. Failures: ${failures}.`);
+if (files.length < candidates.length) {
+  console.log(`SKIPPED: compiling ${candidates.length - files.length} unchanged files that include a changed header ` +
+    '(./dev test --matrix sources)');
+}
+process.exitCode = failures ? 1 : 0;
