@@ -14,7 +14,7 @@ foreach(script IN LISTS scripts)
     ENVIRONMENT NETSPLIT_SITE=${NETSPLIT_SITE} TIMEOUT 900)
 endforeach()
 # The longest one begins first, so that both processors are busy until the end.
-set_tests_properties(web/rows_test PROPERTIES COST 100)
+set_tests_properties(web/code_test PROPERTIES COST 100)
 
 if(TARGET npm_package)
   netsplit_shell_tests(npm npm_package ${NETSPLIT_NPM_TARBALL})

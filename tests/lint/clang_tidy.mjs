@@ -9,7 +9,7 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
-const largest_group = 24;
+const largest_group = 96;
 
 // Where headers are and what is defined, by any command of the build: that may compile many sources as one, and compiles
 // no header. Words stay quoted as they are.

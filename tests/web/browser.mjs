@@ -10,7 +10,7 @@
 // error, no console error, no failed request, no request to any other place, no breach of its security policy.
 //
 // Environment: NETSPLIT_SITE (the folder; default build/web/site), CHROMIUM (the browser; default from PATH),
-// NETSPLIT_SCREENSHOTS (where pictures go; default next to the site).
+// NETSPLIT_SCREENSHOTS (where pictures go; default next to the site), NETSPLIT_REPETITIONS (1 also runs the repetitions).
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -45,11 +45,23 @@ function browser_path() {
 }
 
 // The system's Chromium, without a window and without a graphics card.
-export const launch = () => chromium.launch({
+export const launch = (more_arguments = []) => chromium.launch({
   executablePath: browser_path(),
   args: ['--no-sandbox', '--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--disable-quic',
-    '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+    '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', ...more_arguments],
 });
+
+// These arguments halve the processor time of opening a page. Without them, Chromium composites on an emulated graphics
+// card, and loads two hidden pages for each window's address bar. The list of features replaces Playwright's own list,
+// so its last two lines repeat the entries that keep the browser off the network and its tabs predictable.
+const test_arguments = ['--disable-gpu-compositing', `--disable-features=${[
+  'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess',
+  'DialMediaRouteProvider', 'MediaRouter', 'GlobalMediaControls', 'OptimizationHints', 'Translate', 'LensOverlay', 'HttpsUpgrades',
+  'PaintHolding', 'RenderDocument', 'DestroyProfileOnBrowserClose', 'AvoidUnnecessaryBeforeUnloadCheckSync',
+]}`];
+
+// Warnings about the blocked service worker, and about the compositor, which reads the canvas back.
+const caused_by_the_tests = /registration blocked by Playwright|GPU stall due to ReadPixels/;
 
 // One page under test. Places are CSS pixels from its top left.
 export class At {
@@ -232,7 +244,7 @@ class Tab {
     const say = (problem) => this.problems.push(problem);
     page.on('pageerror', (error) => say(`uncaught: ${error.message}`));
     page.on('console', (message) => ['error', 'warning'].includes(message.type()) &&
-      !/registration blocked by Playwright/.test(message.text()) && say(`console: ${message.text()}`));
+      !caused_by_the_tests.test(message.text()) && say(`console: ${message.text()}`));
     // Chromium calls a request aborted when its last byte was read before it noticed its own end.
     page.on('requestfailed', (request) => request.failure()?.errorText !== 'net::ERR_ABORTED' &&
       say(`failed: ${request.url()} (${request.failure()?.errorText})`));
@@ -263,7 +275,7 @@ export function laboratory() {
   const tabs = new Map();  // by what they were asked for
   before(async () => {
     server = await serve(site, 0, prefix);
-    browser = await launch();
+    browser = await launch(test_arguments);
   });
   after(async () => {
     await browser?.close();
@@ -277,9 +289,12 @@ export function laboratory() {
   //   closed    true: the test opens the page itself (at.page.goto(at.url)), in a tab of its own;
   //   offline   true: the page may keep itself for use without a network, and the test may stop the server;
   //   expected  problems that belong to the test, as a pattern;
-  //   limit_ms  for a test that does much.
+  //   limit_ms  for a test that does much;
+  //   repeats   true: the test repeats another test on a different screen, or repeats a native test of the window.
+  //             Only ./dev test --matrix runs it.
   function run(sentence, story, options = {}) {
-    const { fragment = '', alone = false, closed = false, expected = /^$/, limit_ms = 120_000, ...rest } = options;
+    const { fragment = '', alone = false, closed = false, expected = /^$/, limit_ms = 120_000, repeats = false, ...rest } = options;
+    if (repeats && !process.env.NETSPLIT_REPETITIONS) return;
     const own = alone || closed || rest.offline;
     const asked = JSON.stringify(rest);
     test(sentence, { timeout: limit_ms }, async () => {

@@ -32,7 +32,8 @@ async function complete_course(at, press) {
   assert.deepEqual(acted, visited);
 }
 
-const whole = { closed: true, reducedMotion: 'reduce', limit_ms: 500_000 };
+// tests/ui/course_test.cpp completes the course without a browser.
+const whole = { closed: true, reducedMotion: 'reduce', limit_ms: 500_000, repeats: true };
 
 lab.test('the course is completed with a mouse on a laptop', (at) => complete_course(at, (point) => at.click(point)),
   { ...whole, viewport: { width: 1366, height: 768 } });

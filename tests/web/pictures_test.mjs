@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { test } from 'node:test';
 import { laboratory, picture_path, pixels, source } from './browser.mjs';
 
 const lab = laboratory();
@@ -21,7 +20,7 @@ for (const [name, screen] of Object.entries(screens)) {
       await at.rests();
       await at.page.screenshot({ path: picture_path(`${name}-${colorScheme}`) });
       assert.ok(await at.colours() > 150);
-    }, { ...screen, colorScheme, seen: true });
+    }, { ...screen, colorScheme, seen: true, repeats: name !== 'phone' || colorScheme !== 'light' });
   }
 }
 
@@ -35,7 +34,7 @@ const run_desktop = (...options) => xvfb
   : execFileSync(desktop, options, { timeout: 60_000 });
 
 if (!desktop) {
-  test('the desktop program is not built: its picture is not compared', () => {});
+  console.log('SKIPPED: the comparison with the desktop app, which is not built');
 } else {
   for (const theme of ['dark', 'light']) {
     lab.test(`the page and the desktop program draw the same ${theme} picture`, async (at) => {
@@ -60,6 +59,6 @@ if (!desktop) {
       const advice = `compare ${theirs}; is ${desktop} as new as the page?`;
       assert.ok(sum / cells < 3, `the mean difference is ${(sum / cells).toFixed(2)} of 255: ${advice}`);
       assert.ok(off / cells < 0.02, `${off} of ${cells} cells differ plainly: ${advice}`);
-    }, { viewport: { width: 1440, height: 900 }, colorScheme: theme, seen: true });
+    }, { viewport: { width: 1440, height: 900 }, colorScheme: theme, seen: true, repeats: theme === 'light' });
   }
 }

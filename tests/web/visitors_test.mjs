@@ -38,7 +38,7 @@ for (const [width, height] of [[390, 844], [844, 390]]) {
     const state = await at.shows((seen) => seen.lesson.waits, 'a question');
     assert.ok(state.controls.some(({ name }) => name.startsWith('answer.')), 'its answers are in view');
     assert.ok(state.nodes.every((node) => node.x > 0 && node.x < width && node.y > 0 && node.y < height));
-  }, phone(width, height));
+  }, { ...phone(width, height), repeats: width > height });
 }
 
 for (const [width, height] of [[800, 450], [480, 320]]) {
@@ -50,7 +50,7 @@ for (const [width, height] of [[800, 450], [480, 320]]) {
     const opened = at.page.waitForEvent('popup');
     await at.press('full');
     await (await opened).waitForURL(/\/some\/dir\/#(lock-gc-pause|v1\..*)$/);
-  }, { viewport: { width, height } });
+  }, { viewport: { width, height }, repeats: width === 800 });
 }
 
 lab.test('share offers a link, code for a page, a picture and a video', async (at) => {

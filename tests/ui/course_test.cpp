@@ -1,0 +1,69 @@
+// The whole course in the lesson view, from the first screen to the recap.
+#include <doctest/doctest.h>
+
+#include <set>
+#include <string>
+
+#include "core/library/course.h"
+#include "tests/ui/harness.h"
+
+namespace netsplit::ui::course_test {
+namespace {
+
+bool offers(const nlohmann::json& seen, const std::string& control) {
+  return !Harness::named(seen["controls"], control).is_null();
+}
+
+// A reader presses the target of a task, or else an answer, or else Next.
+std::string control_to_press(const nlohmann::json& seen) {
+  for (const char* control : {"guide.target", "guide.task", "guide.answer.0"}) {
+    if (offers(seen, control)) return control;
+  }
+  return "guide.next";
+}
+
+nlohmann::json press_and_wait(Harness& window, const std::string& control) {
+  REQUIRE(window.press(control));
+  window.frames(2, 0.5);
+  for (int i = 0; i < 300 && window.seen()["moving"] == true; ++i) window.frames(1, 0.1);
+  return window.seen();
+}
+
+void complete_course(Harness& window) {
+  window.app->start();
+  window.frames(3);
+  std::set<std::string> visited, acted_in;
+  nlohmann::json seen = press_and_wait(window, "start.course");
+  while (seen["overlay"] != "start") {
+    const std::string id = seen["scenario"]["id"];
+    const int page = seen["page"];
+    const std::string control = control_to_press(seen);
+    INFO(id << "/" << page << ": " << control);
+    visited.insert(id);
+    if (control == "guide.target" || control == "guide.task") acted_in.insert(id);
+    seen = press_and_wait(window, control);
+    REQUIRE((seen["overlay"] == "start" || seen["page"] > page ||
+             !visited.contains(seen["scenario"]["id"])));
+    CHECK(seen["toast"] == "");
+    if (control != "guide.answer.0") continue;
+    const std::string note = seen["lesson"]["note"];
+    CHECK((note.starts_with("Correct. ") || note.starts_with("Not quite. ")));
+  }
+  CHECK(offers(seen, "start.search"));  // offered when every lesson is done
+  CHECK(visited.size() == course().size());
+  CHECK(acted_in == visited);
+}
+
+}  // namespace
+
+TEST_CASE("course: a reader completes every lesson on a laptop") {
+  Harness window(1366, 768, false, true);
+  complete_course(window);
+}
+
+TEST_CASE("course: a reader completes every lesson on a phone") {
+  Harness window(390, 844, false, true, {}, true);
+  complete_course(window);
+}
+
+}  // namespace netsplit::ui::course_test
