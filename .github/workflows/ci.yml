@@ -14,14 +14,24 @@ jobs:
     steps:
       - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4
-      - uses: actions/cache@v4
-        with:
-          path: .cache/deps
-          key: sources-${{ hashFiles('cmake/fetch.cmake') }}
+        with: { fetch-depth: 0 }  # the tests compile the changed files by themselves
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/caches
       - run: .ci/run
+        env:
+          NETSPLIT_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - uses: actions/upload-pages-artifact@v3
         if: github.event_name == 'push'
         with: { path: build/web/site }
+
+  # GCC 13, and a user who is not root.
+  ubuntu:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/caches
+      - run: ./dev test
 
   # Homebrew has the newest Emscripten, so publishing does not wait for this job.
   macos:
@@ -29,6 +39,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/caches
       - run: ./dev test
 
   # The page by emsdk's newest Emscripten. What breaks shows here; publishing does not wait for it.

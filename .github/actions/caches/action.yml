@@ -1,0 +1,19 @@
+name: caches
+description: Keeps the fetched sources and each job's ccache between runs.
+runs:
+  using: composite
+  steps:
+    - shell: bash
+      run: |
+        echo "CCACHE_DIR=$GITHUB_WORKSPACE/.cache/ccache" >>"$GITHUB_ENV"
+        echo "CCACHE_MAXSIZE=1G" >>"$GITHUB_ENV"
+    - uses: actions/cache@v4
+      with:
+        path: .cache/deps
+        key: sources-${{ hashFiles('cmake/fetch.cmake') }}
+    # A saved cache cannot be updated, so each commit saves a new one and restores the latest.
+    - uses: actions/cache@v4
+      with:
+        path: .cache/ccache
+        key: ccache-${{ github.job }}-${{ github.sha }}
+        restore-keys: ccache-${{ github.job }}-
