@@ -15,7 +15,7 @@ const browsers = [
   { name: 'webkit', program: 'WebKitWebDriver', capabilities: { browserName: 'MiniBrowser' } },
 ];
 
-const link_to = (...words) => execFileSync('build/dev/netsplit', ['link', ...words], { encoding: 'utf8' }).match(/#v1\.\S+/)[0];
+const link_to = (scenario) => execFileSync('build/dev/netsplit', ['link', scenario], { encoding: 'utf8' }).match(/#v1\.\S+/)[0];
 
 // Runs in the page.
 function count_colours() {
@@ -73,12 +73,9 @@ for (const { name, program, capabilities } of browsers) {
       await expect_picture('lesson');
     });
 
-    for (const [subject, words] of Object.entries({
-      'built-in': ['lock-fenced', '--set', 'fencing=off'],
-      JavaScript: ['core/script/starter.js'],
-    })) {
+    for (const [subject, scenario] of [['built-in', 'raft-election'], ['JavaScript', 'core/script/starter.js']]) {
       test(`a share link to a ${subject} protocol reproduces the native trace hash`, async () => {
-        await open(link_to(...words));
+        await open(link_to(scenario));
         await shown((state) => /^Reproduced/.test(state.toast), 'the run to be reproduced');
         await expect_picture(subject);
       });
