@@ -326,8 +326,8 @@ bool App::restore() {
   const Status done = work.front() == '{' ? workspace.open_file(work, "")
                       : of_lesson         ? workspace.open_lesson(work.substr(1))
                                           : workspace.open_link(work);
-  workspace.say_toast(done ? std::string(t().work_restored) : say(t().work_refused, {done.error()}),
-                      done ? Tone::plain : Tone::bad);
+  if (!done) workspace.say_toast(say(t().work_refused, {done.error()}), Tone::bad);
+  if (done && !workspace.toast.stays) workspace.say_toast(std::string(t().work_restored));
   if (done) workspace.changed();  // the host learns its link
   return done.ok();
 }

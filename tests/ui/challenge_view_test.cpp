@@ -191,7 +191,7 @@ TEST_CASE("challenge view: edited code survives another challenge, a link and a 
     REQUIRE(player.app->open_link(player.copied));
     CHECK(*player.app->code() == original);
     CHECK(player.seen()["toast"] ==
-          "You have a different attempt at this challenge. A change here replaces it.");
+          "A change here replaces your saved attempt. To continue yours, use All challenges.");
     player.open("fix-double-charge");
     player.open("fix-lamport-clock");
     CHECK(player.seen()["toast"] == "Restored your last attempt.");

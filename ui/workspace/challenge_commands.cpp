@@ -67,6 +67,7 @@ void load_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
 // Only the player's own changes replace the draft; opening somebody's link does not.
 void change_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
   load_attempt(workspace, std::move(attempt), cursor_us);
+  workspace.toast.stays = false;  // the warning about the draft no longer applies
   save_draft(workspace);
 }
 
@@ -278,8 +279,8 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
   if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
     (void)start_searches(workspace);
   if (has_different_draft(workspace)) {
-    workspace.say_toast(translated(
-        phrase("You have a different attempt at this challenge. A change here replaces it.")));
+    workspace.say_toast(translated(phrase(
+        "A change here replaces your saved attempt. To continue yours, use All challenges.")));
     workspace.toast.stays = true;
   }
   return Done{};

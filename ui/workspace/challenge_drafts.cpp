@@ -21,6 +21,7 @@ void replace_draft(Workspace& workspace, std::string link) {
 }
 
 std::optional<ShareLink> find_draft(Workspace& workspace, const std::string& id) {
+  if (workspace.embedded) return std::nullopt;  // an embedded page saves nothing
   workspace.merge_progress_of_other_tabs();
   const auto draft = workspace.saved.drafts.find(id);
   if (draft == workspace.saved.drafts.end()) return std::nullopt;
@@ -56,7 +57,8 @@ bool has_different_draft(Workspace& workspace) {
 bool open_draft(Workspace& workspace, const std::string& id) {
   const std::optional<ShareLink> draft = find_draft(workspace, id);
   if (!draft || !start_challenge(workspace, draft->scenario, draft->cursor_us)) return false;
-  workspace.say_toast(translated(phrase("Restored your last attempt.")));
+  if (workspace.challenge.rejection.empty())
+    workspace.say_toast(translated(phrase("Restored your last attempt.")));
   return true;
 }
 
