@@ -162,7 +162,9 @@ expect 0 check lock-gc-pause --repeats 1 --json --save "$work/before" --resume
 cmp -s "$work/out" "$work/one.json" || fail "what began anew can be gone on with"
 [ ! -s "$work/err" ] || fail "there is nothing to say of it"
 # So does what was kept of a protocol that comes to something else today: whole, and yet it does not fit.
-if command -v python3 >/dev/null; then
+if ! command -v python3 >/dev/null; then
+  skip "the checkpoint of a changed protocol, which needs python3"
+else
   expect 3 check lock-gc-pause --repeats 1 --json --save "$work/other" --states 20000
   python3 - "$work/other" <<'PYTHON'
 import struct, sys
@@ -377,7 +379,7 @@ for shell in bash zsh fish; do
   if command -v "$shell" >/dev/null; then
     "$shell" -n "$work/out" 2>"$work/err" || fail "the completion script for $shell"
   else
-    echo "SKIPPED: the completion script for $shell, which is not installed"
+    skip "the completion script for $shell, which is not installed"
   fi
 done
 

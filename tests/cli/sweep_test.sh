@@ -172,7 +172,7 @@ if parallel --version 2>/dev/null | grep -q "GNU parallel"; then
   expect 1 merge "$work"/part-{1,2}.jsonl
   same "$work/whole" "$work/out" "two shards through GNU parallel"
 else
-  echo "GNU parallel was not found: its part is left out"
+  skip "shards through GNU parallel, which is not installed"
 fi
 # The Slurm script, with the machine's part played by this one.
 mkdir "$work/slurm"

@@ -1,6 +1,7 @@
 # tests/sources/check_sources.mjs finds the errors that a unity build hides, in a small project that builds cleanly.
 # shellcheck source=tests/cli/prelude.sh
 . "$(dirname "$0")/../cli/prelude.sh"
+command -v node >/dev/null || { skip "this test needs Node"; exit 77; }
 netsplit=node
 check=$PWD/tests/sources/check_sources.mjs
 unset NETSPLIT_SINCE
@@ -23,7 +24,7 @@ cmake -S "$PWD" -B build -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DCMAKE_UNI
 expect 0 "$check" --all build
 prints 'Files compiled by themselves: 5. Targets compiled as one batch: 1.'
 expect 0 "$check" build
-prints 'SKIPPED: '
+prints 'SKIPPED: compiling committed files'
 
 echo 'static int limit;' >c.cpp
 commit && builds

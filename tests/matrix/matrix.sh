@@ -67,6 +67,7 @@ matrix_clang() {
 
 matrix_node() {
   use_toolchain node nodejs=26
+  configure web-quick -U NODE  # a build folder of an earlier release has cached its Node
   DISPLAY='' WAYLAND_DISPLAY='' check_dev_run
   test_quick_wasm
 }

@@ -7,7 +7,7 @@
 // Without --all, only recent changes are checked: uncommitted changes, the commits of the six hours up to HEAD, and all
 // commits after the one in NETSPLIT_SINCE.
 
-import { exec, execFileSync } from 'node:child_process';
+import { exec, execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
@@ -19,12 +19,15 @@ const unchanged_files_max = 20;  // a central header reaches nearly every file
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8' }).split('\n').filter(Boolean);
 const includes_all = (list, items) => items.every((item) => list.includes(item));
 
-// Returns nothing if the history does not go back far enough.
+// The older of NETSPLIT_SINCE and the last commit that is not recent, as far as the history has them.
 function base_commit() {
+  const named = process.env.NETSPLIT_SINCE;
   const [head_s] = git('log', '-1', '--format=%ct');
-  const [recent] = git('rev-list', '-1', '--first-parent', `--before=@${head_s - recent_s}`, 'HEAD');
-  const [since] = git('rev-list', '-1', '--ignore-missing', process.env.NETSPLIT_SINCE || 'HEAD');
-  return recent && git('merge-base', recent, since ?? 'HEAD')[0];
+  const [earlier] = git('rev-list', '-1', '--first-parent', `--before=@${head_s - recent_s}`, 'HEAD');
+  const [since] = named ? git('rev-list', '-1', '--ignore-missing', named) : [];
+  if (named && !since) console.log(`SKIPPED: the changes since ${named} (NETSPLIT_SINCE), because there is no such commit`);
+  if (!earlier && !since) console.log('SKIPPED: compiling committed files by themselves, because the git history is too short');
+  return git('merge-base', earlier ?? 'HEAD', since ?? 'HEAD')[0];
 }
 
 // The changed files and then the files that include them, nearest first.
@@ -56,9 +59,8 @@ function compile({ command, sources, failure }) {
 
 const all = process.argv[2] === '--all';
 const builds = process.argv.slice(all ? 3 : 2).map(read_build);
-const base = existsSync('.git') && (all ? 'HEAD' : base_commit());
-if (!base) {
-  console.log('SKIPPED: compiling each file by itself, because the git history is missing or too short');
+if (!existsSync('.git') || spawnSync('git', ['rev-parse', 'HEAD']).status !== 0) {
+  console.log('SKIPPED: compiling each file by itself, because git cannot read this folder as a repository');
   process.exit(all ? 1 : 0);
 }
 
@@ -67,7 +69,7 @@ const untracked = git('ls-files', '--others', '--exclude-standard');
 const ours = new Set([...git('ls-files'), ...untracked]);
 const is_checkable = (file) => ours.has(file) && /\.(cpp|h)$/.test(file) && command_of(file);
 if (![...ours].some(is_checkable)) throw new Error('The builds compile no file of this repository.');
-const changed = all ? [...ours] : [...git('diff', '--name-only', base), ...untracked];
+const changed = all ? [...ours] : [...git('diff', '--name-only', base_commit()), ...untracked];
 const candidates = [...reached_by(changed, builds)].filter(is_checkable);
 const files = candidates.slice(0, changed.filter(is_checkable).length + unchanged_files_max);
 const targets = builds.flatMap((build) => build.targets)

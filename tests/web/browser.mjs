@@ -271,7 +271,7 @@ class Tab {
 
 // A browser and a server for the tests of one file.
 export function laboratory() {
-  let browser, server;
+  let browser, server, left_out = 0;
   const tabs = new Map();  // by what they were asked for
   before(async () => {
     server = await serve(site, 0, prefix);
@@ -280,6 +280,7 @@ export function laboratory() {
   after(async () => {
     await browser?.close();
     await server?.close();
+    if (left_out > 0) console.log(`SKIPPED: repetitions (${left_out}), which ./dev test --matrix screens runs`);
   });
 
   // `options` go to the browser's context (viewport, deviceScaleFactor, colorScheme, …), and besides:
@@ -294,7 +295,10 @@ export function laboratory() {
   //             Only ./dev test --matrix runs it.
   function run(sentence, story, options = {}) {
     const { fragment = '', alone = false, closed = false, expected = /^$/, limit_ms = 120_000, repeats = false, ...rest } = options;
-    if (repeats && !process.env.NETSPLIT_REPETITIONS) return;
+    if (repeats && !process.env.NETSPLIT_REPETITIONS) {
+      ++left_out;
+      return;
+    }
     const own = alone || closed || rest.offline;
     const asked = JSON.stringify(rest);
     test(sentence, { timeout: limit_ms }, async () => {
