@@ -195,7 +195,7 @@ std::string coverage_of(const Scenario& scenario, const check::CheckReport& repo
 }  // namespace
 
 int check(const CheckWords& words) {
-  Result<Source> source = open_source(words.what, words.set);
+  Result<Source> source = open_source_to_search(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
   const Result<std::string> code_file =

@@ -157,6 +157,7 @@ int compare(const CompareWords& words);
 
 // Those that `words` find, or all.
 int list(const std::vector<std::string>& words, bool ids_only);
+int list_playgrounds(bool ids_only);
 int list_coverage();
 int show(const std::string& what, bool as_json);
 

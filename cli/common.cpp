@@ -21,6 +21,7 @@
 #include "core/library/share_link_check.h"
 #include "core/report/compare.h"
 #include "core/run/steps_limit.h"
+#include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 
@@ -121,6 +122,7 @@ Result<Source> find_source(const std::string& what) {
   std::vector<std::string> known;
   for (const Scenario& scenario : catalogue()) known.push_back(scenario.id);
   for (const Scenario& scenario : challenges()) known.push_back(scenario.id);
+  for (const Scenario& scenario : playgrounds()) known.push_back(scenario.id);
   const std::string near = nearest_name(what, known);
   return Error{
       "there is no scenario and no file \"" + what.substr(0, 80) + "\"; " +
@@ -142,6 +144,13 @@ Result<Source> open_source(const std::string& what, const std::vector<std::strin
       source && source.value().link ? link_mismatch(*source.value().link) : "";
   if (!mismatch.empty()) note(mismatch);
   return source;
+}
+
+Result<Source> open_source_to_search(const std::string& what, const std::vector<std::string>& set) {
+  Result<Source> source = open_source(what, set);
+  if (!source) return source;
+  const Status listed = list_generated_inputs(source.value().scenario);
+  return listed ? source : Error{listed.error()};
 }
 
 Result<Source> open_source_unverified(const std::string& what,

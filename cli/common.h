@@ -37,6 +37,8 @@ struct Source {
 // parameters that each --set gives, as "key=value" or several with commas between them.
 // Errors: what was wrong with it, or the nearest id when it is none of the three.
 Result<Source> open_source(const std::string& what, const std::vector<std::string>& set = {});
+// The same for a search, which needs what Traffic and Chaos generate as entries of the schedule.
+Result<Source> open_source_to_search(const std::string& what, const std::vector<std::string>& set);
 // The same, but a link's run is not replayed. `open_source` reports a link that does not reproduce;
 // the caller of this one has to.
 Result<Source> open_source_unverified(const std::string& what,

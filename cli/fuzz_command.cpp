@@ -87,7 +87,7 @@ std::string fuzz_text(const FuzzWords& words, const Scenario& scenario, const Fu
 }  // namespace
 
 int fuzz(const FuzzWords& words) {
-  Result<Source> source = open_source(words.what, words.set);
+  Result<Source> source = open_source_to_search(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
   if (words.ignore_model) scenario = without_model(std::move(scenario));

@@ -139,6 +139,17 @@ int list(const std::vector<std::string>& words, bool ids_only) {
   return library_errors().empty() ? as_expected : bad_input;
 }
 
+int list_playgrounds(bool ids_only) {
+  std::size_t id_columns = 0;
+  for (const Scenario& scenario : playgrounds())
+    id_columns = std::max(id_columns, columns_of(scenario.id));
+  for (const Scenario& scenario : playgrounds())
+    print((ids_only ? scenario.id : pad_right(scenario.id, id_columns) + "  " + scenario.title) +
+          "\n");
+  for (const std::string& error : playground_errors()) refuse(error);
+  return playground_errors().empty() ? as_expected : bad_input;
+}
+
 int list_coverage() {
   const Result<std::string> page = coverage_page();
   if (!page) return refuse(page.error());

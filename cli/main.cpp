@@ -95,6 +95,7 @@ int run_one_or_many(RunOptions options) {
 int dispatch(const CLI::App& app, const Arguments& arguments) {
   const std::string name = chosen(app)->get_name();
   if (name == "list" && arguments.challenges) return list_challenges(arguments.ids_only);
+  if (name == "list" && arguments.playgrounds) return list_playgrounds(arguments.ids_only);
   if (name == "list")
     return arguments.coverage ? list_coverage() : list(arguments.list_words, arguments.ids_only);
   if (name == "show") return show(arguments.shown, arguments.shown_as_json);

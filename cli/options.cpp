@@ -69,6 +69,9 @@ void describe_list(CLI::App& app, Arguments& arguments) {
   command.flag("--ids", arguments.ids_only, "Print only the ids, one per line");
   command.flag("--challenges", arguments.challenges, "List the challenges instead")
       ->excludes("words");
+  command.flag("--playgrounds", arguments.playgrounds, "List the playgrounds instead")
+      ->excludes("words")
+      ->excludes("--challenges");
   command.flag("--coverage", arguments.coverage,
                "Run every scenario and print its verdicts and costs as Markdown, grouped by claim "
                "(docs/coverage.md)");

@@ -29,6 +29,7 @@ struct Arguments {
   bool shown_as_json = false;
   std::vector<std::string> list_words;
   bool ids_only = false;
+  bool playgrounds = false;
   bool coverage = false;
   bool challenges = false;
   std::string link_text;

@@ -30,7 +30,7 @@ check::OnShrink progress_on(StatusLine& line) {
 }  // namespace
 
 int shrink(const ShrinkWords& words) {
-  Result<Source> source = open_source(words.what, words.set);
+  Result<Source> source = open_source_to_search(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
   if (is_recording(scenario.setup)) return refuse(recording_is_fixed().message);

@@ -227,7 +227,7 @@ Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepWords& words,
 }  // namespace
 
 int sweep(SweepWords words) {
-  Result<Source> source = open_source(words.what, words.set);
+  Result<Source> source = open_source_to_search(words.what, words.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
   if (words.ignore_model) scenario = without_model(std::move(scenario));

@@ -49,28 +49,37 @@ Row row_of_integer(std::string_view name, const Schema& schema, const void* valu
 }
 
 // Of a list, an array or a set.
-Row row_of_list(std::string_view name, const Schema& schema, const void* value, NodeNames names) {
-  Row row{std::string(name), Hint::list, {}, 0, {}};
-  const auto add = [&](const void* element) {
+Row row_of_list(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+                std::size_t items_max) {
+  const std::size_t count = count_in(schema, value);
+  const std::size_t skipped = count - std::min(count, items_max);
+  Row row{std::string(name), Hint::list, {}, static_cast<std::int64_t>(count), {}};
+  const auto add = [&](std::size_t index, const void* element) {
     row.children.push_back(
-        inspect("[" + std::to_string(row.number++) + "]", *schema.element, element, names));
+        inspect("[" + std::to_string(index) + "]", *schema.element, element, names, items_max));
   };
   if (schema.kind == Kind::set) {
-    schema.holder->each(value, [&](const void* key, const void*) { add(key); });
+    std::size_t index = 0;
+    schema.holder->each(value, [&](const void* key, const void*) {
+      if (index >= skipped) add(index, key);
+      ++index;
+    });
   } else {
     const void* first = first_in(schema, value);
-    for (std::size_t i = 0, count = count_in(schema, value); i < count; ++i)
-      add(part(first, i * schema.element->size));
+    for (std::size_t i = skipped; i < count; ++i) add(i, part(first, i * schema.element->size));
   }
   if (row.number == 0) row.text = "empty";
   return row;
 }
 
-Row row_of_map(std::string_view name, const Schema& schema, const void* value, NodeNames names) {
+Row row_of_map(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+               std::size_t items_max) {
   Row row{std::string(name), Hint::group, {}, 0, {}};
+  std::size_t left = count_in(schema, value);
   schema.holder->each(value, [&](const void* key, const void* element) {
-    row.children.push_back(
-        inspect(inspect({}, *schema.key, key, names).text, *schema.element, element, names));
+    if (left-- > items_max) return;
+    row.children.push_back(inspect(inspect({}, *schema.key, key, names).text, *schema.element,
+                                   element, names, items_max));
   });
   if (row.children.empty()) row.text = "empty";
   return row;
@@ -92,9 +101,10 @@ std::int64_t last_of_log(const Schema& schema, const void* value) {
          static_cast<std::int64_t>(count_in(*entries.schema, part(value, entries.offset)));
 }
 
-Row row_of_log(std::string_view name, const Schema& schema, const void* value, NodeNames names) {
+Row row_of_log(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+               std::size_t items_max) {
   const Member& entries = schema.members[0];
-  Row row = inspect(name, *entries.schema, part(value, entries.offset), names);
+  Row row = inspect(name, *entries.schema, part(value, entries.offset), names, items_max);
   row.hint = Hint::log;
   row.number = last_of_log(schema, value);
   std::int64_t index = row.number - static_cast<std::int64_t>(row.children.size());
@@ -102,13 +112,15 @@ Row row_of_log(std::string_view name, const Schema& schema, const void* value, N
   return row;
 }
 
-Row row_of_group(std::string_view name, const Schema& schema, const void* value, NodeNames names) {
+Row row_of_group(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+                 std::size_t items_max) {
   if (schema.hint == Hint::lock) return row_of_lock(name, schema, value, names);
-  if (schema.hint == Hint::log) return row_of_log(name, schema, value, names);
+  if (schema.hint == Hint::log) return row_of_log(name, schema, value, names, items_max);
   Row row{std::string(name), Hint::group, {}, 0, {}};
   for (const Member& member : schema.members) {
     if (member.schema->kind == Kind::hidden) continue;
-    row.children.push_back(inspect(member.name, *member.schema, part(value, member.offset), names));
+    row.children.push_back(
+        inspect(member.name, *member.schema, part(value, member.offset), names, items_max));
   }
   return row;
 }
@@ -248,7 +260,8 @@ std::string brief(const Row& row) {
   return in_line ? "[" + text + "]" : text;
 }
 
-Row inspect(std::string_view name, const Schema& schema, const void* value, NodeNames names) {
+Row inspect(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+            std::size_t items_max) {
   switch (schema.kind) {
     case Kind::flag: {
       const std::int64_t set = integer_in(schema, value);
@@ -266,23 +279,41 @@ Row inspect(std::string_view name, const Schema& schema, const void* value, Node
       return {
           std::string(name), Hint::text, quoted(*static_cast<const std::string*>(value)), 0, {}};
     case Kind::hidden:
-      return inspect(name, *schema.element, value, names);
+      return inspect(name, *schema.element, value, names, items_max);
     case Kind::optional:
     case Kind::variant: {
       const auto held = held_by(schema, value);
       if (held.value == nullptr) return {std::string(name), Hint::none, "none", 0, {}};
-      return inspect(name, *held.schema, held.value, names);
+      return inspect(name, *held.schema, held.value, names, items_max);
     }
     case Kind::array:
     case Kind::list:
     case Kind::set:
-      return row_of_list(name, schema, value, names);
+      return row_of_list(name, schema, value, names, items_max);
     case Kind::map:
-      return row_of_map(name, schema, value, names);
+      return row_of_map(name, schema, value, names, items_max);
     case Kind::group:
-      return row_of_group(name, schema, value, names);
+      return row_of_group(name, schema, value, names, items_max);
     case Kind::packed:
       return inspect_packed(name, packed_in(value), names);
+  }
+  return {};
+}
+
+std::string first_word_among(const Schema& schema, const void* group,
+                             std::span<const std::string_view> fields) {
+  constexpr std::size_t word_bytes_max = 24;
+  const std::optional<PackedTree> tree =
+      schema.kind == Kind::packed ? packed_tree(packed_in(group)) : std::nullopt;
+  for (const std::string_view field : fields) {
+    const Member* member = member_named(schema, field);
+    if (member != nullptr && member->schema->kind == Kind::choice)
+      return words(choice_in(*member->schema, part(group, member->offset)));
+    for (std::size_t i = 0; tree && i < tree->names.size(); ++i) {
+      const PackedTree& value = tree->parts[i];
+      const bool is_word = value.kind == PackedKind::text && value.text.size() <= word_bytes_max;
+      if (is_word && tree->names[i] == field) return value.text;
+    }
   }
   return {};
 }

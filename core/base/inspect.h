@@ -2,6 +2,7 @@
 // back: a field set from text as a person writes it.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -37,7 +38,9 @@ inline std::string name_of(NodeId id, NodeNames names) {
 // The values of a row on one line: `alice, 33` or `2, [1 2 3]`; what a message's label shows.
 std::string brief(const Row& row);
 
-Row inspect(std::string_view name, const Schema& schema, const void* value, NodeNames names);
+// Of a compiled list, log or map with more than `items_max` items, only the last ones get rows.
+Row inspect(std::string_view name, const Schema& schema, const void* value, NodeNames names,
+            std::size_t items_max = SIZE_MAX);
 template <class T>
 Row inspect(std::string_view name, const T& value, NodeNames names) {
   return inspect(name, schema_of<T>, &value, names);
@@ -51,6 +54,11 @@ template <class T>
 std::optional<std::int64_t> number_at(const T& group, std::string_view path) {
   return number_at(schema_of<T>, &group, path);
 }
+
+// The first of these fields of a group that holds an enumerator or a short text, in words. Empty if
+// there is none.
+std::string first_word_among(const Schema& schema, const void* group,
+                             std::span<const std::string_view> fields);
 
 // Sets one value that is no group, as below. `field`: what errors call it.
 Status assign_value(std::string_view field, const Schema& schema, void* value,

@@ -66,10 +66,16 @@ const Scenario* find_among(std::span<const Scenario> scenarios, std::string_view
   return nullptr;
 }
 
-Library read_library(bool of_challenges) {
+// The folder of the challenges or of the playgrounds; empty for an experiment.
+std::string_view collection_of(const EmbeddedFile& file) {
+  const std::string_view folder = file.name.substr(0, file.name.find('/'));
+  return folder == "challenges" || folder == "playgrounds" ? folder : std::string_view();
+}
+
+Library read_library(std::string_view collection) {
   Library made;
   for (const EmbeddedFile& file : embedded_scenarios()) {
-    if (file.name.starts_with("challenges/") != of_challenges) continue;
+    if (collection_of(file) != collection) continue;
     Result<Scenario> scenario = file.name.ends_with(".head")
                                     ? head_of(file)
                                     : parse_scenario(file.text, file.name, format_version);
@@ -96,12 +102,12 @@ Library read_library(bool of_challenges) {
 }
 
 const Library& the_library() {
-  static const Library made = read_library(false);
+  static const Library made = read_library({});
   return made;
 }
 
 Library read_challenges() {
-  Library made = read_library(true);
+  Library made = read_library("challenges");
   const auto key = [](const Scenario& s) { return std::pair(is_fix_it(s.id), s.order); };
   std::vector<Scenario>& all = made.scenarios;
   for (auto at = all.begin(); at != all.end(); ++at) {
@@ -114,6 +120,11 @@ Library read_challenges() {
 
 const Library& the_challenges() {
   static const Library made = read_challenges();
+  return made;
+}
+
+const Library& the_playgrounds() {
+  static const Library made = read_library("playgrounds");
   return made;
 }
 
@@ -162,6 +173,10 @@ std::span<const std::string> library_errors() { return the_library().errors; }
 std::span<const Scenario> challenges() { return the_challenges().scenarios; }
 
 std::span<const std::string> challenge_errors() { return the_challenges().errors; }
+
+std::span<const Scenario> playgrounds() { return the_playgrounds().scenarios; }
+
+std::span<const std::string> playground_errors() { return the_playgrounds().errors; }
 
 const Scenario* find_listed(std::string_view id) {
   const Scenario* experiment = find_among(catalogue(), id);

@@ -21,6 +21,10 @@ std::span<const Scenario> catalogue();
 std::span<const Scenario> challenges();
 std::span<const std::string> challenge_errors();
 
+// The playgrounds, which are not in the catalogue either, in the order of their topics.
+std::span<const Scenario> playgrounds();
+std::span<const std::string> playground_errors();
+
 // The id of a built-in challenge begins with "break-" or "fix-", because a head has no kind.
 inline bool is_fix_it(std::string_view challenge_id) { return challenge_id.starts_with("fix-"); }
 

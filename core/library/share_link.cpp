@@ -200,6 +200,7 @@ Json link_json(const ShareLink& link) {
   if (link.hash_events != 0) json["events"] = link.hash_events;
   if (!link.marks.empty()) json["marks"] = to_base64url(link.marks);
   if (link.unfinished) json["unfinished"] = true;
+  if (!link.compared.empty()) json["compared"] = link.compared;
   return json;
 }
 
@@ -257,9 +258,9 @@ Result<Scenario> read_link_scenario(const JsonCursor& root, std::string& dropped
 }
 
 Result<ShareLink> read_link(const Json& json) {
-  static const std::vector<std::string> keys = {"id",    "changes",   "scenario", "cursor",
-                                                "step",  "hash",      "steps",    "events",
-                                                "marks", "unfinished"};
+  static const std::vector<std::string> keys = {"id",    "changes",    "scenario", "cursor",
+                                                "step",  "hash",       "steps",    "events",
+                                                "marks", "unfinished", "compared"};
   Fault fault{"link", {}};
   const JsonCursor root(json, "", fault);
   root.only_keys(keys);
@@ -274,6 +275,10 @@ Result<ShareLink> read_link(const Json& json) {
   if (const auto at = root.find("steps")) link.hash_steps = at->integer(0, INT64_MAX);
   read_marks(root, link);
   if (const auto at = root.find("unfinished")) link.unfinished = at->flag();
+  if (const auto at = root.find("compared")) {
+    for (const JsonCursor& one : at->items(compared_runs_max))
+      link.compared.push_back(one.text(200));
+  }
   if (root.failed()) return Error{fault.message};
   return link;
 }

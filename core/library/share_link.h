@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/scenario/scenario.h"
 
@@ -13,6 +14,7 @@ namespace netsplit {
 
 inline constexpr std::int64_t share_link_encoded_max = 32 << 10;
 inline constexpr std::int64_t share_link_decoded_max = 64 << 10;
+inline constexpr std::size_t compared_runs_max = 3;
 
 struct ShareLink {
   // A scenario of the library is carried as its id and what was changed; any other one whole.
@@ -24,6 +26,8 @@ struct ShareLink {
   std::int64_t hash_events = 0;       // … and how many events; 0 when the link does not say
   std::string marks = {};             // PrefixHashes of so many events
   bool unfinished = false;            // that run went on after them
+  // The runs shown beside this one: scenario ids, or changes such as "fencing=token".
+  std::vector<std::string> compared = {};
   // The keys of the library's scenario that were left out because they do not fit the link's
   // changes, such as "lesson, stagings". Only decoding sets it.
   std::string dropped = {};

@@ -329,7 +329,7 @@ inline void add_views(const View<Protocol>& world, viz::Views& views) {
   world.for_each_message<Call>(in_flight);
   world.for_each_message<Answer>(in_flight);
   world.for_each<Server>([&](NodeId, const Server& server) {
-    for (const Server::Order& order : server.disk.orders)
+    for (const Server::Order& order : viz::recent_items(server.disk.orders))
       ++fates[{order.client, order.number}].executed;
   });
   viz::DataView& table =
@@ -337,9 +337,9 @@ inline void add_views(const View<Protocol>& world, viz::Views& views) {
   std::int64_t answered = 0;
   for (std::int64_t i = world.history().first(); i < world.history().size(); ++i) {
     const OperationRecord& call = world.history()[i];
-    const Fate& fate = fates[{call.client, call.operation.key}];
     answered += call.outcome == Outcome::ok ? 1 : 0;
     if (call.invoked_event < views.events - viz::recent_events_max) continue;  // attempts unknown
+    const Fate& fate = fates[{call.client, call.operation.key}];
     if (fate.lost == nullptr && fate.attempts < 2 && fate.executed < 2) continue;
     const bool stuck =
         call.outcome == Outcome::pending && !fate.in_flight && world.params().retry == Retry::none;

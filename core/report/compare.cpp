@@ -118,7 +118,7 @@ std::string what_differs(const Setup& first, const Setup& other,
   if (first.protocol != other.protocol || first.nodes != other.nodes) return {};
   std::string text;
   for (const ParameterInfo* info : differing(first, other)) {
-    text += (text.empty() ? "" : ", ") + in_words(info->name) + " " +
+    text += (text.empty() ? "" : ", ") + in_words(info->name) + " = " +
             in_words(format_parameter(*info, value_of(other, *info)));
   }
   return text;

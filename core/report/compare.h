@@ -20,7 +20,7 @@ Setup beside(const Setup& first, const Setup& other);
 // there is none of the name. Requires: the setup's protocol is registered.
 Result<Setup> with_parameters(const Setup& setup, std::string_view assignments);
 
-// In a few words, what sets `other` apart from `first`: "fencing token", "lease 2s, …"; empty when
+// In a few words, what sets `other` apart from `first`: "fencing = token, lease = 2s"; empty when
 // they differ in more than parameters, or in nothing. `in_words` is how names are told.
 std::string what_differs(const Setup& first, const Setup& other,
                          std::string (*in_words)(std::string_view name) = words);

@@ -12,6 +12,7 @@
 #include "core/report/sweep_file.h"
 #include "core/report/timed_check_report.h"
 #include "core/scenario/json_reader.h"
+#include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit {
@@ -246,6 +247,8 @@ Result<JobRequest> parse_job(std::string_view text) {
   Result<Scenario> read = parse_scenario(scenario, "job");
   if (!read) return Error{read.error()};
   request.scenario = std::move(read).value();
+  if (Status listed = list_generated_inputs(request.scenario); !listed)
+    return Error{listed.error()};
   return request;
 }
 

@@ -133,13 +133,21 @@ struct UnsavedField {
   std::string path;  // "disk.voted_for", or "disk" for all of it
 };
 
+// What is drawn in a node, in place of the field that the window would pick: a word whose status
+// tints the node, a bar that is drawn as a row of votes, or a clock.
+struct NodeState {
+  NodeId node;
+  Cell cell;
+};
+
 struct Views {
   std::deque<DataView> all;  // the most important first
   std::vector<Stamp> stamps;
   // The messages that show their sender's stamp; by default, all.
   std::optional<std::vector<std::string>> stamped_messages;
   bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
-  std::vector<NodeId> leaders;  // drawn filled
+  std::vector<NodeId> leaders;   // drawn filled
+  std::vector<NodeState> states;
   std::vector<UnsavedField> unsaved;
   // The protocol keeps logical clocks of its own, so the window hides those of the engine.
   bool own_logical_clocks = false;

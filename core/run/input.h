@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,8 @@ enum class Action : std::uint8_t {
   wipe,           // crashes the nodes in groups[0] and erases their disks
   buffer_writes,  // from now on, a crash loses the disk writes that the node has not synced
   flush_writes,   // makes the buffered writes durable, and ends the buffering
+  traffic,        // sets the rate of generated requests; see core/run/generator_switch.h
+  chaos,          // sets the rate of generated faults
 };
 
 inline bool takes_node_down(Action action) {
@@ -58,6 +61,13 @@ struct MessageChoice {
   friend bool operator==(const MessageChoice&, const MessageChoice&) = default;
 };
 
+struct GeneratorSpec;  // core/run/generator_switch.h
+
+// What a generator produces, shared by all copies of an input and compared by value.
+struct SharedGeneratorSpec : std::shared_ptr<const GeneratorSpec> {
+  bool operator==(const SharedGeneratorSpec& other) const;
+};
+
 struct Input {
   Action action{};
   Time at_us = 0;
@@ -72,6 +82,7 @@ struct Input {
   std::vector<std::pair<std::string, std::string>> arguments;
   std::vector<std::uint32_t> choices;  // what choose(n) yields while this input's step runs
   LinkSpec link;
+  SharedGeneratorSpec generated;
   friend bool operator==(const Input&, const Input&) = default;
 };
 

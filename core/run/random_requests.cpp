@@ -19,13 +19,6 @@ const Item& any_of_items(const std::vector<Item>& items, Rng& rng) {
   return items[rng.below(static_cast<std::uint32_t>(items.size()))];
 }
 
-std::string draw_argument(const RandomArgument& argument, std::int64_t requests_before, Rng& rng) {
-  if (argument.kind == RandomArgument::Kind::one_of) return any_of_items(argument.values, rng);
-  return std::to_string(argument.kind == RandomArgument::Kind::range
-                            ? rng.between(argument.low, argument.high)
-                            : argument.low + requests_before);
-}
-
 void draw_requests(const RandomRequests& entry, Rng rng, std::vector<Input>& requests) {
   const Latency interval{LatencyModel::exponential, 0, entry.period_us / entry.count};
   Time at_us = entry.from_us + draw_latency(interval, rng);
@@ -57,6 +50,13 @@ std::vector<Input> merged_by_time(const std::vector<Input>& listed,
 }
 
 }  // namespace
+
+std::string draw_argument(const RandomArgument& argument, std::int64_t requests_before, Rng& rng) {
+  if (argument.kind == RandomArgument::Kind::one_of) return any_of_items(argument.values, rng);
+  return std::to_string(argument.kind == RandomArgument::Kind::range
+                            ? rng.between(argument.low, argument.high)
+                            : argument.low + requests_before);
+}
 
 std::int64_t mean_request_count(const RandomRequests& entry) {
   return (entry.until_us - entry.from_us) / (entry.period_us / entry.count);

@@ -8,9 +8,11 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/rng.h"
 #include "core/run/setup.h"
 
 namespace netsplit {
@@ -18,6 +20,9 @@ namespace netsplit {
 // Limits on one workload: the mean number of its requests, and the shortest mean interval.
 inline constexpr std::int64_t random_requests_max = 20'000;
 inline constexpr Time request_interval_min_us = 100;
+
+// The argument's value in the request that follows `requests_before` others of its kind.
+std::string draw_argument(const RandomArgument& argument, std::int64_t requests_before, Rng& rng);
 
 std::int64_t mean_request_count(const RandomRequests& entry);
 

@@ -14,6 +14,12 @@ void Session::run_unrecorded(std::shared_ptr<const Setup> setup) {
   }
 }
 
+std::vector<OperationRecord> Session::history_since(Time from_us) const {
+  std::vector<OperationRecord> records = history();
+  std::erase_if(records, [&](const OperationRecord& one) { return one.invoked_us < from_us; });
+  return records;
+}
+
 PropertyState detail::unjudged(std::string_view name, std::string_view sentence, PropertyKind kind,
                                bool of_history) {
   PropertyState state;

@@ -112,6 +112,10 @@ class Session {
   // Replaces the inputs that have not yet been applied. script_applied() of them have.
   virtual void set_script(std::vector<Input> script, std::int64_t applied) = 0;
   virtual std::int64_t script_applied() const = 0;
+  // What Traffic or Chaos injected in the last step; null after any other step.
+  virtual const Input* last_generated() const { return nullptr; }
+  // Counts the applied inputs other than generated requests. Links change only when it does.
+  virtual std::int64_t inputs_applied() const { return script_applied(); }
   virtual void set_until(Time until_us) = 0;
   // Errors: names what the input refers to that this run does not have.
   virtual Status check_input(const Input& input) const = 0;
@@ -122,6 +126,10 @@ class Session {
   virtual std::int32_t node_role(NodeId id) const = 0;
   virtual Condition node_condition(NodeId id) const = 0;
   virtual NodeView node(NodeId id) const = 0;
+  // The same with only the last `items_max` items of each list, log and map, for drawing.
+  virtual NodeView node_excerpt(NodeId id, std::size_t /*items_max*/) const { return node(id); }
+  // The value of the node's field `state`, `role`, `status` or `phase`, in words; may be empty.
+  virtual std::string node_state_name(NodeId /*id*/) const { return {}; }
   virtual NodeId find_node(std::string_view name) const = 0;     // nobody when there is none
   virtual std::vector<MessageView> messages() const = 0;         // by number
   virtual Row message_content(MessageId id) const = 0;           // of one that has not arrived
@@ -142,6 +150,9 @@ class Session {
   // The part of each node; empty when the meter does not go by nodes.
   virtual std::vector<std::int64_t> meter_by_node(std::int64_t index) const = 0;
   virtual std::vector<OperationRecord> history() const = 0;
+  // The operations that were invoked at or after `from_us`, at a cost in proportion to their
+  // number.
+  virtual std::vector<OperationRecord> history_since(Time from_us) const;
   virtual const std::vector<PropertyState>& properties() const = 0;
   // Likely mistakes in a script, as found by this program's runs of it so far. Each begins with
   // "line 3, column 9: ".

@@ -5,6 +5,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/run/generator_switch.h"
 
 namespace netsplit {
 
@@ -33,6 +34,29 @@ void Timeline::add_branch(std::unique_ptr<Session> head, BranchId parent, std::s
   cursor_ = current().head->clone();
   traveller_.reset();
   cursor_us_ = 0;
+  decide_open_end();
+}
+
+void Timeline::decide_open_end() {
+  Branch& branch = current();
+  const std::vector<Input>& schedule = branch.head->setup().script;
+  const auto opens_end = [&](const Input& input) {
+    return is_switch(input) && (input.by_hand || limits_.open_end == OpenEnd::always);
+  };
+  branch.open_ended = limits_.open_end != OpenEnd::never && !branch.head->setup().manual &&
+                      std::any_of(schedule.begin(), schedule.end(), opens_end);
+}
+
+// The run before `time_us` must not depend on where the end is, so the end moves before the
+// generators would stop for it.
+void Timeline::keep_end_beyond(Time time_us) {
+  constexpr Time margin_us = settling_time_max_us * 3 / 2;
+  constexpr Time until_limit_us = time_max_us / 1000;
+  Branch& branch = current();
+  if (!branch.open_ended || branch.head->setup().until_us - margin_us > time_us) return;
+  const Time wanted_us = std::min(time_us, until_limit_us) + margin_us;
+  const Time until_us = std::min((wanted_us / minutes(1) + 1) * minutes(1), until_limit_us);
+  if (until_us != branch.head->setup().until_us) branch.head->set_until(until_us);
 }
 
 // Requires: there is one of that number.
@@ -54,7 +78,15 @@ Setup Timeline::setup() const { return current().head->setup(); }
 // One step at the far end of the branch, recorded; false when the run is over.
 bool Timeline::advance_head() {
   Branch& branch = current();
+  if (branch.open_ended) {
+    // A generated input may be due just beyond the present end.
+    if (branch.head->next_due_us() == never_us) keep_end_beyond(branch.head->now_us() + minutes(1));
+    if (branch.head->next_due_us() == never_us) return false;
+    keep_end_beyond(branch.head->next_due_us());
+  }
+  const std::int64_t applied = branch.head->script_applied();
   if (!branch.head->step(&branch.trace)) return false;
+  branch.journal.note_step(*branch.head, branch.trace, applied);
   infos_[place_of(branch_)].end_us = branch.head->now_us();
   const Keyframe& last = branch.keyframes.back();
   // A keyframe costs about what a step does for each 128 bytes: it is never most of the work.
@@ -138,7 +170,13 @@ const Timeline::Keyframe& Timeline::nearest(NotAfter not_after) const {
 std::unique_ptr<Session> Timeline::start_from(const Keyframe& keyframe) const {
   std::unique_ptr<Session> session = keyframe.session->clone();
   session->set_script(current().head->setup().script, keyframe.session->script_applied());
+  adopt_end(*session);
   return session;
+}
+
+void Timeline::adopt_end(Session& session) const {
+  const Time until_us = current().head->setup().until_us;
+  if (session.setup().until_us != until_us) session.set_until(until_us);
 }
 
 // Puts the cursor on the nearest keyframe, unless it is between that and the target already.
@@ -157,6 +195,7 @@ void Timeline::load_nearest(NotAfter not_after) {
 template <class Wanted>
 bool Timeline::replay_while(Session& session, Wanted wanted, std::uint64_t steps_max) {
   const Branch& branch = current();
+  adopt_end(session);
   auto next = std::partition_point(
       branch.keyframes.begin(), branch.keyframes.end(),
       [&](const Keyframe& keyframe) { return keyframe.session->steps() <= session.steps(); });
@@ -222,6 +261,7 @@ bool Timeline::travel_to_step(std::uint64_t step, std::uint64_t steps_max) {
 }
 
 bool Timeline::travel_to_time(Time time_us, std::uint64_t steps_max) {
+  keep_end_beyond(time_us);
   const Time target_us = std::clamp<Time>(time_us, 0, current().head->setup().until_us);
   const std::uint64_t before = current().head->steps();
   if (!run_ahead_to(target_us, steps_max)) return false;
@@ -241,11 +281,8 @@ std::uint64_t Timeline::replayed_steps(std::uint64_t step) const {
 
 std::unique_ptr<Session> Timeline::at(Time time_us) const {
   const Branch& branch = current();
-  const auto next = std::partition_point(
-      branch.keyframes.begin() + 1, branch.keyframes.end(),
-      [&](const Keyframe& keyframe) { return keyframe.session->now_us() <= time_us; });
-  std::unique_ptr<Session> session = (next - 1)->session->clone();
-  session->set_script(branch.head->setup().script, session->script_applied());
+  std::unique_ptr<Session> session =
+      start_from(nearest([&](const Session& kept) { return kept.now_us() <= time_us; }));
   while (session->steps() < branch.head->steps() && session->next_due_us() <= time_us) {
     if (!session->step(nullptr)) break;
   }
@@ -268,6 +305,7 @@ bool Timeline::seek_step(std::uint64_t step) {
 
 bool Timeline::seek_time(Time time_us) {
   const Time wanted_us = std::max<Time>(time_us, 0);
+  keep_end_beyond(wanted_us);
   const Time target_us = std::min(wanted_us, current().head->setup().until_us);
   run_ahead_to(target_us, UINT64_MAX);
   load_nearest([&](const Session& session) { return session.now_us() <= target_us; });
@@ -296,6 +334,7 @@ bool Timeline::run_ahead(std::uint64_t steps_max) {
 }
 
 bool Timeline::run_ahead_to(Time time_us, std::uint64_t steps_max) {
+  keep_end_beyond(time_us);
   const Session& head = *current().head;
   const Time target_us = std::min(time_us, head.setup().until_us);
   for (std::uint64_t i = 0; head.next_due_us() <= target_us; ++i) {
@@ -331,6 +370,8 @@ Status Timeline::push(Input input) {
   }
   current().head->set_script(script, static_cast<std::int64_t>(applied));
   cursor_->set_script(std::move(script), static_cast<std::int64_t>(applied));
+  decide_open_end();
+  keep_end_beyond(cursor_us_);
   const Time looking_us = cursor_us_;
   seek_step(cursor_->steps() + 1);
   cursor_us_ = std::max(looking_us, cursor_->now_us());
@@ -349,6 +390,8 @@ void Timeline::fork() {
   branch.head = cursor_->clone();
   branch.trace = from.trace;
   branch.trace.truncate(cursor_->events());
+  branch.journal = from.journal;
+  branch.journal.rewind_to(*cursor_);
   branch.spacing = from.spacing;
   BranchInfo info;
   info.id = next_id_++;

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "core/run/journal.h"
 #include "core/run/session.h"
 
 namespace netsplit {
@@ -28,9 +29,14 @@ struct BranchInfo {
   Time end_us = 0;  // how far it has been simulated
 };
 
+// Which runs with a Traffic or Chaos switch are open-ended. The end of an open-ended run recedes as
+// the run approaches it, so its generators never stop and its liveness is never judged.
+enum class OpenEnd : std::uint8_t { if_switched_by_hand, always, never };
+
 struct TimelineLimits {
   std::int64_t keyframe_bytes_max = 64 << 20;  // of all branches together
   std::int64_t events_max = 1 << 19;
+  OpenEnd open_end = OpenEnd::if_switched_by_hand;
 };
 
 class Timeline {
@@ -47,12 +53,17 @@ class Timeline {
 
   // Everything recorded on this branch, also beyond the cursor.
   const Trace& trace() const;
+  const RunJournal& journal() const { return current().journal; }
+  bool is_open_ended() const { return current().open_ended; }
   // The session at the far end of what was simulated on this branch.
   const Session& head() const;
 
   // The world as it stood at the time, on this branch, without moving the cursor.
   // Requires: it has been simulated as far as that.
   std::unique_ptr<Session> at(Time time_us) const;
+
+  // Gives a copy of the run the present end of this branch, which may have moved since.
+  void adopt_end(Session& session) const;
 
   // Moves the cursor, simulating as far as needed; false when the run ended before.
   bool seek_time(Time time_us);
@@ -97,6 +108,7 @@ class Timeline {
   // Another branch as far as it has been simulated. Requires: there is one of that number.
   const Trace& trace(BranchId id) const;
   const Session& head(BranchId id) const;
+  bool is_open_ended(BranchId id) const { return branches_[place_of(id)].open_ended; }
   // As run_ahead_to, on another branch.
   bool run_branch_ahead_to(BranchId id, Time time_us, std::uint64_t steps_max);
 
@@ -116,6 +128,8 @@ class Timeline {
     std::vector<Keyframe> keyframes;  // by step
     std::unique_ptr<Session> head;
     Trace trace;
+    RunJournal journal;
+    bool open_ended = false;
     std::uint64_t spacing = 256;  // steps between keyframes
     std::int64_t own_bytes = 0;   // of the keyframes that this branch counts
   };
@@ -125,6 +139,8 @@ class Timeline {
   Branch& current() { return branches_[place_of(branch_)]; }
   const Branch& current() const { return branches_[place_of(branch_)]; }
   bool advance_head();
+  void decide_open_end();
+  void keep_end_beyond(Time time_us);
   void keep_keyframe();
   bool thin_out();
   void give_up(Branch& owner, const Keyframe& keyframe);

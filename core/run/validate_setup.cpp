@@ -46,6 +46,8 @@ std::pair<std::size_t, std::size_t> groups_needed(Action action) {
     case Action::deliver:
     case Action::delay:
     case Action::alter:
+    case Action::traffic:
+    case Action::chaos:
       return {0, 0};
     default:
       return {1, 1};

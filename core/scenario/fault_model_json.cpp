@@ -40,25 +40,6 @@ std::vector<std::string> bound_keys(FaultKind kind) {
   }
 }
 
-bool names_nodes(const std::string& name, const SetupNames& names) {
-  const std::vector<NodeGroup>& groups = names.setup.nodes;
-  return names.nodes.find(name) != nobody ||
-         std::any_of(groups.begin(), groups.end(), [&](const NodeGroup& group) {
-           return group.name == name || group.role == name;
-         });
-}
-
-std::vector<std::string> read_struck_nodes(const JsonCursor& at, const SetupNames& names) {
-  std::vector<std::string> nodes;
-  const bool is_one = at.json().is_string();
-  for (const JsonCursor& item : is_one ? std::vector{at} : at.items(listed_names_max)) {
-    nodes.push_back(item.text(80));
-    if (!names_nodes(nodes.back(), names)) item.fail(names.nodes.unknown(nodes.back()).message);
-  }
-  if (nodes.empty()) at.fail("expected at least one node, group or role");
-  return nodes;
-}
-
 FaultBounds read_bounds(const JsonCursor& at, FaultKind kind, const SetupNames& names) {
   FaultBounds bounds;
   if (!at.json().is_object()) {
@@ -66,7 +47,7 @@ FaultBounds read_bounds(const JsonCursor& at, FaultKind kind, const SetupNames& 
     return bounds;
   }
   at.only_keys(bound_keys(kind));
-  if (const auto nodes = at.find("nodes")) bounds.nodes = read_struck_nodes(*nodes, names);
+  if (const auto nodes = at.find("nodes")) bounds.nodes = read_node_selection(*nodes, names);
   if (const auto count = at.find("max_count"))
     bounds.max_count = count->integer(0, fault_count_max);
   if (const auto count = at.find("max_at_once")) bounds.max_at_once = count->integer(1, nodes_max);
@@ -97,6 +78,25 @@ std::string bounds_text(const FaultBounds& bounds) {
 }
 
 }  // namespace
+
+bool names_nodes(const std::string& name, const SetupNames& names) {
+  const std::vector<NodeGroup>& groups = names.setup.nodes;
+  return names.nodes.find(name) != nobody ||
+         std::any_of(groups.begin(), groups.end(), [&](const NodeGroup& group) {
+           return group.name == name || group.role == name;
+         });
+}
+
+std::vector<std::string> read_node_selection(const JsonCursor& at, const SetupNames& names) {
+  std::vector<std::string> nodes;
+  const bool is_one = at.json().is_string();
+  for (const JsonCursor& item : is_one ? std::vector{at} : at.items(listed_names_max)) {
+    nodes.push_back(item.text(80));
+    if (!names_nodes(nodes.back(), names)) item.fail(names.nodes.unknown(nodes.back()).message);
+  }
+  if (nodes.empty()) at.fail("expected at least one node, group or role");
+  return nodes;
+}
 
 FaultModel read_fault_model(const JsonCursor& at, const SetupNames& names) {
   std::vector<std::string> keys = {"reason", "applies_to", "others"};

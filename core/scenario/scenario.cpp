@@ -5,11 +5,13 @@
 
 #include "core/base/plain_text.h"
 #include "core/recording/recorded_run.h"
+#include "core/run/generator_switch.h"
 #include "core/run/random_requests.h"
 #include "core/scenario/challenge_json.h"
 #include "core/scenario/earlier_formats.h"
 #include "core/scenario/fault_model_json.h"
 #include "core/scenario/lesson_json.h"
+#include "core/scenario/playground_json.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
@@ -24,11 +26,11 @@ constexpr std::int64_t speed_max_ppm = 1'000'000'000'000;
 
 const std::vector<std::string>& scenario_keys() {
   static const std::vector<std::string> keys = {
-      "netsplit",    "id",         "title",    "chapter",  "order",    "summary",     "protocol",
-      "code",        "parameters", "nodes",    "network",  "links",    "seed",        "until",
-      "manual",      "script",     "expect",   "lesson",   "stagings", "positions",   "compare",
-      "next",        "speed",      "original", "views",    "takeaway", "lesson_view", "claims",
-      "fault_model", "zones",      "workload", "challenge", "recording"};
+      "netsplit",    "id",         "title",    "chapter",   "order",     "summary",     "protocol",
+      "code",        "parameters", "nodes",    "network",   "links",     "seed",        "until",
+      "manual",      "script",     "expect",   "lesson",    "stagings",  "positions",   "compare",
+      "next",        "speed",      "original", "views",     "takeaway",  "lesson_view", "claims",
+      "fault_model", "zones",      "workload", "challenge", "recording", "playground"};
   return keys;
 }
 
@@ -125,6 +127,7 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
   if (const auto at = root.find("lesson_view")) scenario.lesson_view = read_lesson_detail(*at);
   if (const auto at = root.find("challenge"))
     scenario.challenge = share_challenge(read_challenge(*at, names));
+  if (const auto at = root.find("playground")) scenario.playground = read_playground(*at, names);
   if (const auto at = root.find("stagings")) scenario.stagings = read_stagings(*at, names);
   if (const auto at = root.find("positions")) scenario.positions = read_positions(*at, names);
   if (const auto at = root.find("views")) {
@@ -187,6 +190,13 @@ bool is_claimed(const Scenario& scenario, std::string_view property) {
          std::find(claims.begin(), claims.end(), property) != claims.end();
 }
 
+SharedGeneratorSpec chaos_spec_of(const Scenario& scenario) {
+  if (!scenario.fault_model || !scenario.fault_model->applies_to.empty()) return {};
+  GeneratorSpec spec{{}, *scenario.fault_model};
+  spec.faults.reason.clear();
+  return share_spec(std::move(spec));
+}
+
 Json merge_patch_between(const Json& from, const Json& to) {
   Json patch = Json::object();
   for (auto entry = from.begin(); entry != from.end(); ++entry) {
@@ -222,6 +232,11 @@ Result<Scenario> scenario_of_json(const Json& json, std::string_view where, int 
     if (!root.failed()) read_around(root, names, scenario);
   }
   if (root.failed()) return Error{fault.message};
+  std::vector<Input>& schedule = scenario.setup.script;
+  const auto chaos = std::find_if(schedule.begin(), schedule.end(),
+                                  [](const Input& input) { return input.action == Action::chaos; });
+  if (chaos != schedule.end() && chaos->generated == nullptr)
+    chaos->generated = chaos_spec_of(scenario);
   if (version == 1) read_as_format_1(root, scenario);
   const auto original = root.find("original");
   if (!original) return scenario;
@@ -281,6 +296,7 @@ Json scenario_json(const Scenario& scenario) {
   if (scenario.lesson_view != LessonDetail{})
     json["lesson_view"] = lesson_detail_json(scenario.lesson_view);
   if (scenario.challenge) json["challenge"] = challenge_json(*scenario.challenge, names);
+  if (scenario.playground) json["playground"] = playground_json(*scenario.playground, names);
   if (!scenario.stagings.empty()) json["stagings"] = stagings_json(scenario.stagings, names);
   for (const Position& one : scenario.positions) {
     json["positions"][one.node] = Json::array({one.x, one.y});

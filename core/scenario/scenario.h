@@ -15,6 +15,7 @@
 #include "core/run/property.h"
 #include "core/run/setup.h"
 #include "core/scenario/lesson_step.h"
+#include "core/scenario/playground.h"
 
 namespace netsplit {
 
@@ -64,6 +65,7 @@ struct Scenario {
   Takeaway takeaway;
   LessonDetail lesson_view;
   SharedChallenge challenge;  // null in an ordinary scenario
+  std::optional<Playground> playground;
   std::vector<Staging> stagings;
   std::vector<Position> positions;
   std::vector<Zone> zones;
@@ -79,6 +81,10 @@ struct Scenario {
 
 // `no_fault`, which reports a script's errors, is always claimed.
 bool is_claimed(const Scenario& scenario, std::string_view property);
+
+// What Chaos injects unless its switch names a model: the scenario's fault model, if that model
+// applies to every property. Null means the default faults.
+SharedGeneratorSpec chaos_spec_of(const Scenario& scenario);
 
 // Reads a scenario written by a person. Unknown keys are refused with their path and the nearest
 // known key; names of nodes, parameters and requests are checked against the protocol.

@@ -7,6 +7,7 @@
 
 #include "core/run/input_options.h"
 #include "core/scenario/setup_json.h"
+#include "core/scenario/switch_json.h"
 
 namespace netsplit {
 namespace {
@@ -28,6 +29,7 @@ enum class Target : std::uint8_t {
   all,          // "all"
   message,      // a number, or {"from", "to", "label"}
   named,        // a timer's or request's name, at "node"
+  rate,         // "2/s" or "off"
 };
 
 struct ActionForm {
@@ -36,7 +38,7 @@ struct ActionForm {
   std::array<const char*, 3> keys;  // beyond those of every line
 };
 
-constexpr std::array<ActionForm, 25> forms{{
+constexpr std::array<ActionForm, 27> forms{{
     {Action::cut, Target::pair, {"one_way"}},
     {Action::heal, Target::pair_or_all, {"one_way"}},
     {Action::partition, Target::groups, {"one_way"}},
@@ -62,6 +64,8 @@ constexpr std::array<ActionForm, 25> forms{{
     {Action::wipe, Target::nodes, {}},
     {Action::buffer_writes, Target::nodes, {}},
     {Action::flush_writes, Target::nodes, {}},
+    {Action::traffic, Target::rate, {"requests"}},
+    {Action::chaos, Target::rate, {"fault_model"}},
 }};
 
 // Keys that any line may have besides its action's.
@@ -202,6 +206,8 @@ void read_target(const JsonCursor& line, const JsonCursor& at, SetupNames& names
       return;
     case Target::named:
       return read_named(line, at, names, input);
+    case Target::rate:
+      return read_switch(line, at, names, input);
   }
 }
 
@@ -346,6 +352,8 @@ Json target_json(const Input& input, const SetupNames& names, const ActionForm& 
       return message_json(input.message, names);
     case Target::named:
       return input.name;
+    case Target::rate:
+      return switch_rate_json(input);
   }
   return nullptr;
 }
@@ -377,6 +385,7 @@ Json input_json(const Input& input, const SetupNames& names, Timing timing) {
     json["field"] = input.name;
     json["value"] = plain_json(input.arguments.empty() ? "" : input.arguments[0].second);
   }
+  write_switch_spec(json, input, names);
   if (!input.choices.empty()) json["choices"] = input.choices;
   if (timing != Timing::none && input.by_hand) json["by_hand"] = true;
   return json;

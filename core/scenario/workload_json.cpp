@@ -23,28 +23,59 @@ struct RateUnit {
 constexpr std::array<RateUnit, 3> rate_units{
     {{"/s", seconds(1)}, {"/min", seconds(60)}, {"/h", hours(1)}}};
 
-void read_rate(const JsonCursor& at, RandomRequests& entry) {
-  const std::string text = at.json().is_string() ? at.text(40) : compact_json(at.json());
-  std::int64_t count = 0;
-  const std::string_view suffix =
-      std::from_chars(text.c_str(), text.c_str() + text.size(), count).ptr;
-  for (const RateUnit& unit : rate_units) {
-    if (suffix != unit.suffix || count < 1 || count > unit.period_us / request_interval_min_us)
-      continue;
-    entry.count = count;
-    entry.period_us = unit.period_us;
-    return;
-  }
-  at.fail(
-      R"(expected a rate such as "15/s", "2/min" or "10/h", with a whole number and at most )"
-      R"("10000/s"; found )" +
-      in_quotes(text));
+RandomRequests read_random_requests(const JsonCursor& at, SetupNames& names) {
+  at.only_keys(std::vector<std::string>{"request", "node", "rate", "from", "until", "arguments"});
+  RandomRequests entry;
+  entry.until_us = names.setup.until_us;
+  const auto request = at.require("request");
+  const auto nodes = at.require("node");
+  const auto rate = at.require("rate");
+  if (!request || !nodes || !rate) return entry;
+  entry.request = request->text(80);
+  entry.nodes = read_node_list(*nodes, names);
+  const Rate mean = read_rate(*rate);
+  entry.count = mean.count;
+  entry.period_us = mean.period_us;
+  if (const auto until = at.find("until")) entry.until_us = until->duration(1, until_max_us);
+  if (const auto from = at.find("from")) entry.from_us = from->duration(0, entry.until_us);
+  if (at.failed()) return entry;
+  const RequestInfo* info = find_request(at, *request, entry.nodes, names);
+  const auto arguments = at.find("arguments");
+  if (info == nullptr || !arguments) return entry;
+  arguments->only_keys(info->arguments);
+  for (const auto& [name, value] : arguments->members())
+    entry.arguments.push_back(read_random_argument(name, value));
+  return entry;
 }
 
-std::string rate_text(const RandomRequests& entry) {
-  std::string text = std::to_string(entry.count);
+}  // namespace
+
+Result<Rate> parse_rate(std::string_view text) {
+  std::int64_t count = 0;
+  const char* end = text.data() + text.size();
+  const std::string_view suffix(std::from_chars(text.data(), end, count).ptr, end);
   for (const RateUnit& unit : rate_units) {
-    if (unit.period_us == entry.period_us) text += unit.suffix;
+    if (suffix == unit.suffix && count >= 1 && count <= unit.period_us / request_interval_min_us)
+      return Rate{count, unit.period_us};
+  }
+  return Error{
+      R"(expected a rate such as "15/s", "2/min" or "10/h", with a whole number and at most )"
+      R"("10000/s"; found )" +
+      in_quotes(text)};
+}
+
+Rate read_rate(const JsonCursor& at) {
+  const Result<Rate> rate =
+      parse_rate(at.json().is_string() ? at.text(40) : compact_json(at.json()));
+  if (rate) return rate.value();
+  at.fail(rate.error());
+  return {1, seconds(1)};
+}
+
+std::string rate_text(Rate rate) {
+  std::string text = std::to_string(rate.count);
+  for (const RateUnit& unit : rate_units) {
+    if (unit.period_us == rate.period_us) text += unit.suffix;
   }
   return text;
 }
@@ -86,31 +117,6 @@ Json random_argument_json(const RandomArgument& argument) {
   return json;
 }
 
-RandomRequests read_random_requests(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"request", "node", "rate", "from", "until", "arguments"});
-  RandomRequests entry;
-  entry.until_us = names.setup.until_us;
-  const auto request = at.require("request");
-  const auto nodes = at.require("node");
-  const auto rate = at.require("rate");
-  if (!request || !nodes || !rate) return entry;
-  entry.request = request->text(80);
-  entry.nodes = read_node_list(*nodes, names);
-  read_rate(*rate, entry);
-  if (const auto until = at.find("until")) entry.until_us = until->duration(1, until_max_us);
-  if (const auto from = at.find("from")) entry.from_us = from->duration(0, entry.until_us);
-  if (at.failed()) return entry;
-  const RequestInfo* info = find_request(at, *request, entry.nodes, names);
-  const auto arguments = at.find("arguments");
-  if (info == nullptr || !arguments) return entry;
-  arguments->only_keys(info->arguments);
-  for (const auto& [name, value] : arguments->members())
-    entry.arguments.push_back(read_random_argument(name, value));
-  return entry;
-}
-
-}  // namespace
-
 std::vector<RandomRequests> read_workload(const JsonCursor& at, SetupNames& names) {
   if (names.setup.manual) at.fail("a scenario in manual mode has no time, so it has no rates");
   std::vector<RandomRequests> workload;
@@ -134,7 +140,7 @@ Json workload_json(const std::vector<RandomRequests>& workload, const SetupNames
     Json item = Json::object();
     item["request"] = entry.request;
     item["node"] = node_list_json(entry.nodes, names);
-    item["rate"] = rate_text(entry);
+    item["rate"] = rate_text({entry.count, entry.period_us});
     if (entry.from_us != 0) item["from"] = format_duration(entry.from_us);
     if (entry.until_us != names.setup.until_us) item["until"] = format_duration(entry.until_us);
     for (const RandomArgument& argument : entry.arguments)

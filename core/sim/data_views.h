@@ -3,8 +3,10 @@
 #pragma once
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "core/base/encode.h"
 #include "core/run/data_view.h"
@@ -14,6 +16,18 @@ namespace netsplit::viz {
 
 // How far back for_each_event looks. Views are recomputed after every step.
 inline constexpr EventIndex recent_events_max = 2'000;
+
+// Likewise for the clients' operations and for the lists in nodes that grow with them.
+inline constexpr std::int64_t recent_items_max = 256;
+
+inline std::int64_t first_recent_operation(const RunView& world) {
+  return std::max(world.history().first(), world.history().size() - recent_items_max);
+}
+
+template <class Item>
+std::span<const Item> recent_items(const std::vector<Item>& items) {
+  return std::span(items).last(std::min<std::size_t>(items.size(), recent_items_max));
+}
 
 // Calls visit(const Event&, const M&), oldest first, for each recent event of this kind (send,
 // deliver or lost) whose message is an M. A view can so show what no node remembers, such as a

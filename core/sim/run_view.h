@@ -49,6 +49,9 @@ class RunView {
   Time now_us() const { return has_more() ? world_->now_us() : 0; }
   std::int32_t node_count() const { return topology().node_count(); }
   std::string name(NodeId id) const { return topology().name(id); }
+  std::int64_t wall_drift_ppm(NodeId id) const {
+    return has_more() ? world_->wall_drift_ppm(id) : 0;
+  }
   Time wall(NodeId id) const { return has_more() ? world_->wall(id) : 0; }
   Time monotonic(NodeId id) const { return has_more() ? world_->monotonic(id) : 0; }
   Condition condition(NodeId id) const {

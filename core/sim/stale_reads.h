@@ -18,25 +18,28 @@ namespace netsplit {
 
 // visit(const OperationRecord&) for each of the clients' operations of this name, in order.
 template <class P, class Visit>
-void each_operation(const View<P>& view, std::string_view name, Visit visit) {
+void each_operation(const View<P>& view, std::string_view name, Visit visit,
+                    std::int64_t from = 0) {
   const auto& history = view.history();
-  for (std::int64_t i = history.first(); i < history.size(); ++i)
+  for (std::int64_t i = std::max(from, history.first()); i < history.size(); ++i)
     if (history[i].operation.name == name) visit(history[i]);
 }
 
 // The writes of a history, so that each read is judged in a blink.
 class KnownWrites {
  public:
+  // Operations before the index `from` are ignored.
   template <class P>
-  explicit KnownWrites(const View<P>& view) {
-    each_operation(view, "write", [&](const OperationRecord& one) {
+  explicit KnownWrites(const View<P>& view, std::int64_t from = 0) {
+    const auto add = [&](const OperationRecord& one) {
       if (one.outcome == Outcome::failed) return;
       Key& key = keys_[one.operation.key];
       const Time over_us = one.outcome == Outcome::ok ? one.completed_us : never_us;
       Time& last_us = key.over_us.try_emplace(one.operation.argument, over_us).first->second;
       last_us = std::max(last_us, over_us);
       if (one.outcome == Outcome::ok) key.done.emplace_back(one.completed_us, one.invoked_us);
-    });
+    };
+    each_operation(view, "write", add, from);
     for (auto& [number, key] : keys_) {
       std::sort(key.done.begin(), key.done.end());
       for (std::size_t i = 1; i < key.done.size(); ++i)

@@ -146,6 +146,10 @@ class WorldBase {
   const void* state(NodeId id) const { return nodes_.value(index(id)); }
   Time condition_since_us(NodeId id) const;
   std::int32_t waiting(NodeId id) const;
+  bool has_pending_operation(NodeId id) const {
+    const auto first = pending_operations_.lower_bound({id.value, 0});
+    return first != pending_operations_.end() && first->first.first == id.value;
+  }
   const LinkTable& links() const { return links_; }
   const Counters& counters() const { return counters_; }
   const AppendLog<OperationRecord, 64>& history() const { return history_; }
@@ -389,7 +393,7 @@ class WorldBase {
   // For each node whose writes are buffered: the state to which a crash returns it.
   std::map<std::int32_t, std::shared_ptr<const void>> synced_states_;
   std::set<std::int32_t> wiped_;  // nodes that have not started since their disks were erased
-  std::vector<Input> armed_;  // message actions that wait for their message
+  std::vector<Input> armed_;      // message actions that wait for their message
   AppendLog<OperationRecord, 64> history_;
   std::map<std::pair<std::int32_t, std::uint32_t>, std::int64_t> pending_operations_;
   std::uint64_t operations_answered_ = 0;

@@ -1,6 +1,7 @@
 #include "core/sim/world_session.h"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 #include "core/base/encode.h"
@@ -58,9 +59,8 @@ void WorldSession::open(std::vector<PropertyState> properties) {
 
 Time WorldSession::next_due_us() const {
   if (ending_ != Ending::running) return never_us;
-  const Time world_us = world().next_due_us();
   const auto& script = setup_->script;
-  Time due_us = world_us;
+  Time due_us = std::min(world().next_due_us(), next_generated_us());
   if (applied_ < static_cast<std::int64_t>(script.size())) {
     due_us = std::min(due_us, script[static_cast<std::size_t>(applied_)].at_us);
   }
@@ -76,6 +76,12 @@ bool WorldSession::step(Trace* trace) {
 void WorldSession::restart(std::shared_ptr<const Setup> setup) {
   setup_ = std::move(setup);
   applied_ = 0;
+  if (std::exchange(generates_, false)) {
+    traffic_ = {};
+    chaos_ = {};
+    generated_.reset();
+    chaos_inputs_ = 0;
+  }
   ending_ = Ending::running;
   world().restart(*setup_);
   open(unjudged());
@@ -101,24 +107,55 @@ const Input* WorldSession::due_input(Time world_us) const {
   return due && next.at_us <= setup_->until_us ? &next : nullptr;
 }
 
+Time WorldSession::next_generated_us() const {
+  if (!generates_) return never_us;
+  const Time end_us = generators_end_us(setup_->until_us);
+  const Time request_us = traffic_.next_due_us(world());
+  const Time due_us =
+      std::min(chaos_.next_due_us(end_us), request_us < end_us ? request_us : never_us);
+  return std::max(due_us, world().now_us());
+}
+
+const Input& WorldSession::generate(Time now_us) {
+  if (chaos_.next_due_us(generators_end_us(setup_->until_us)) > now_us)
+    return generated_.emplace(traffic_.take_next(world(), now_us));
+  ++chaos_inputs_;
+  return generated_.emplace(chaos_.take_next(*this, now_us));
+}
+
+void WorldSession::apply_scheduled(const Input& input, Recorder* recorder) {
+  ++applied_;
+  world().advance_to(input.at_us);
+  world().apply(input, recorder);
+  if (setup_->manual) return;  // no time passes, so nothing is generated
+  generates_ = generates_ || is_switch(input);
+  chaos_.note_scheduled(input, *setup_);
+  if (input.action == Action::traffic) traffic_.apply_switch(input, *setup_, protocol());
+}
+
+// At one instant, the world's own events come first, then generated inputs, then the schedule.
 bool WorldSession::step_with(Recorder* recorder) {
   if (ending_ != Ending::running) return false;
   WorldBase& world = this->world();
-  const Time world_us = world.next_due_us();
-  const Input* input = due_input(world_us);
-  if (input == nullptr && world_us > setup_->until_us) {
-    finish(world_us == never_us ? Ending::quiet : Ending::end_of_time);
+  const Time event_us = world.next_due_us();
+  const Time due_us = std::min(event_us, next_generated_us());
+  const Input* input = due_input(due_us);
+  if (input == nullptr && due_us > setup_->until_us) {
+    finish(due_us == never_us ? Ending::quiet : Ending::end_of_time);
     return false;
   }
   if (world.steps() >= (steps_asked_for != 0 ? steps_asked_for : rules_->steps_max)) {
     finish(Ending::too_many_steps);
     return false;
   }
-  if (recorder != nullptr) watch(input != nullptr ? input->at_us : world_us, stopwatches_);
+  if (recorder != nullptr) watch(input != nullptr ? input->at_us : due_us, stopwatches_);
+  generated_.reset();
   if (input != nullptr) {
-    ++applied_;
-    world.advance_to(input->at_us);
-    world.apply(*input, recorder);
+    apply_scheduled(*input, recorder);
+  } else if (due_us < event_us) {
+    const Input& generated = generate(due_us);
+    world.advance_to(due_us);
+    world.apply(generated, recorder);
   } else {
     world.step(recorder);
   }
@@ -251,6 +288,7 @@ Status WorldSession::check_input(const Input& input) const {
   const Status shape = validate_input_shape(input, topology, protocol());
   const bool is_fire = input.action == Action::fire;
   if (shape && input.action == Action::alter && input.message.id != 0) return check_alter(input);
+  if (shape && input.action == Action::traffic) return check_traffic(input);
   if (!shape || (input.action != Action::request && !is_fire)) return shape;
   const WorldTypes& types = world().types();
   const ValueType& type = is_fire ? types.timer : types.request;
@@ -262,6 +300,25 @@ Status WorldSession::check_input(const Input& input) const {
                                  topology.names());
   const std::string action = is_fire ? "fire." : "request.";
   return made.ok() ? made : Error{action + input.name + ": " + made.error()};
+}
+
+// Tries each listed value of each argument, and both ends of each range.
+Status WorldSession::check_traffic(const Input& input) const {
+  if (input.generated == nullptr) return Done{};
+  for (const TrafficRequest& request : input.generated->requests) {
+    Input sample = on_nodes(Action::request, 0, {NodeId{0}});
+    sample.name = request.request;
+    if (Status known = check_input(sample); !known) return known;
+    for (const RandomArgument& argument : request.arguments) {
+      std::vector<std::string> values = argument.values;
+      if (values.empty()) values = {std::to_string(argument.low), std::to_string(argument.high)};
+      for (const std::string& value : values) {
+        sample.arguments = {{argument.name, value}};
+        if (Status known = check_input(sample); !known) return known;
+      }
+    }
+  }
+  return Done{};
 }
 
 // A message that is there can be asked whether it has the field and takes the value.
@@ -279,7 +336,7 @@ Status WorldSession::check_alter(const Input& input) const {
 
 // Looking.
 
-NodeView WorldSession::node(NodeId id) const {
+NodeView WorldSession::node_excerpt(NodeId id, std::size_t items_max) const {
   const WorldBase& world = this->world();
   const WorldBase::NodeRecord& record = world.node(id);
   NodeView view;
@@ -289,8 +346,8 @@ NodeView WorldSession::node(NodeId id) const {
   view.condition = record.condition;
   view.since_us = world.condition_since_us(id);
   view.busy_until_us = record.busy_until_us;
-  view.state =
-      inspect("state", *world.types().node.schema, world.state(id), world.topology().names());
+  view.state = inspect("state", *world.types().node.schema, world.state(id),
+                       world.topology().names(), items_max);
   view.caption = caption(id);
   const ClockSpec clock = world.clock_spec(id);
   view.drift_ppm = clock.drift_ppm;
@@ -308,6 +365,12 @@ NodeView WorldSession::node(NodeId id) const {
   }
   view.waiting = world.waiting(id);
   return view;
+}
+
+std::string WorldSession::node_state_name(NodeId id) const {
+  constexpr std::array<std::string_view, 4> fields{"state", "role", "status", "phase"};
+  const auto role = held_by(*world().types().node.schema, world().state(id));
+  return first_word_among(*role.schema, role.value, fields);
 }
 
 std::vector<MessageView> WorldSession::messages() const {
@@ -386,10 +449,12 @@ std::vector<std::int64_t> WorldSession::field_numbers(std::string_view path) con
   return numbers;
 }
 
-std::vector<OperationRecord> WorldSession::history() const {
+std::vector<OperationRecord> WorldSession::history_since(Time from_us) const {
   const auto& history = world().history();
+  std::int64_t first = history.size();
+  while (first > 0 && history[first - 1].invoked_us >= from_us) --first;
   std::vector<OperationRecord> records;
-  for (std::int64_t i = 0; i < history.size(); ++i) records.push_back(history[i]);
+  for (std::int64_t i = first; i < history.size(); ++i) records.push_back(history[i]);
   return records;
 }
 

@@ -3,12 +3,15 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "core/run/session.h"
+#include "core/sim/chaos_generator.h"
 #include "core/sim/recorder.h"
 #include "core/sim/stopwatches.h"
+#include "core/sim/traffic_generator.h"
 #include "core/sim/world_base.h"
 
 namespace netsplit {
@@ -48,6 +51,8 @@ class WorldSession : public Session {
 
   void set_script(std::vector<Input> script, std::int64_t applied) override;
   std::int64_t script_applied() const override { return applied_; }
+  const Input* last_generated() const override { return generated_ ? &*generated_ : nullptr; }
+  std::int64_t inputs_applied() const override { return applied_ + chaos_inputs_; }
   void set_until(Time until_us) override;
   Status check_input(const Input& input) const override;
 
@@ -56,7 +61,9 @@ class WorldSession : public Session {
   NodeId find_node(std::string_view name) const override { return world().topology().find(name); }
   std::int32_t node_role(NodeId id) const override { return world().topology().role(id); }
   Condition node_condition(NodeId id) const override { return world().node(id).condition; }
-  NodeView node(NodeId id) const override;
+  NodeView node(NodeId id) const override { return node_excerpt(id, SIZE_MAX); }
+  NodeView node_excerpt(NodeId id, std::size_t items_max) const override;
+  std::string node_state_name(NodeId id) const override;
   std::vector<MessageView> messages() const override;
   Row message_content(MessageId id) const override;
   std::vector<TimerView> timers() const override;
@@ -74,7 +81,8 @@ class WorldSession : public Session {
   const Counters& counters() const override { return world().counters(); }
   std::int64_t meter(std::int64_t index) const override;
   std::vector<std::int64_t> meter_by_node(std::int64_t index) const override;
-  std::vector<OperationRecord> history() const override;
+  std::vector<OperationRecord> history() const override { return history_since(0); }
+  std::vector<OperationRecord> history_since(Time from_us) const override;
   const std::vector<PropertyState>& properties() const override { return properties_; }
   viz::Views views(const Trace* trace, std::span<const std::string> chosen) const override;
   Row describe_payload(const Event& event) const override;
@@ -105,6 +113,10 @@ class WorldSession : public Session {
  private:
   bool step_with(Recorder* recorder);
   const Input* due_input(Time world_us) const;
+  Time next_generated_us() const;
+  const Input& generate(Time now_us);
+  void apply_scheduled(const Input& input, Recorder* recorder);
+  Status check_traffic(const Input& input) const;
   bool asks_of_history(bool at_end);
   void check_properties(bool at_end);
   void finish(Ending ending);
@@ -120,6 +132,11 @@ class WorldSession : public Session {
   const SessionRules* rules_;
   std::shared_ptr<const Setup> setup_;
   std::int64_t applied_ = 0;
+  bool generates_ = false;  // a switch has been applied
+  TrafficGenerator traffic_;
+  ChaosGenerator chaos_;
+  std::optional<Input> generated_;  // in the last step
+  std::int64_t chaos_inputs_ = 0;
   Recorder recorder_;
   Trace own_trace_;
   std::vector<PropertyState> properties_;

@@ -126,6 +126,11 @@ class Draw {
         return;
       case Action::request:
         return request(made);
+      case Action::traffic:
+      case Action::chaos:
+        made.ppm = below(8);
+        made.duration_us = seconds(1);
+        return;
       default:
         made.groups = {some()};
         made.ppm = made.action == Action::clock_ntp ? below(2) : between(-300'000, 300'000);

@@ -45,6 +45,7 @@ void check_seek(const Setup& setup, const Hashes& hashes, Rng& rng) {
   TimelineLimits limits;
   // Sometimes so little that keyframes are thinned out again and again.
   limits.keyframe_bytes_max = rng.below(2) == 0 ? 20'000 : 64 << 20;
+  limits.open_end = OpenEnd::never;
   Timeline timeline = Timeline::open(setup, make_any, limits).value();
   for (int i = 0; i < 6; ++i) {
     const std::uint64_t step = rng.below(static_cast<std::uint32_t>(hashes.state.size()));
@@ -113,7 +114,7 @@ TEST_CASE("replay: gestures at random moments make branches that replay from the
     Setup setup = random_setup("lease_lock", seed);
     setup.manual = false;
     const Setup other = random_setup("lease_lock", seed + 1'000);
-    Timeline timeline = Timeline::open(setup, make_any).value();
+    Timeline timeline = Timeline::open(setup, make_any, {.open_end = OpenEnd::never}).value();
     Rng rng(seed, 6, 6);
     for (int i = 0; i < 8 && i < static_cast<int>(other.script.size()); ++i) {
       if (rng.below(2) == 0) {

@@ -86,7 +86,7 @@ TEST_CASE("compare: variants of a protocol run the first's script, others their 
   CHECK(fenced.network == first.network);
   CHECK(fenced.seed == 99);
   CHECK(fenced.parameters == setup_of("lock-fenced").parameters);
-  CHECK(what_differs(first, fenced) == "fencing token");
+  CHECK(what_differs(first, fenced) == "fencing = token");
 
   const Setup other = beside(first, setup_of("lamport"));
   CHECK(other.script == setup_of("lamport").script);
@@ -103,7 +103,7 @@ TEST_CASE("compare: parameters are changed by name, several at once") {
   const Setup& first = setup_of("lock-gc-pause");
   const Result<Setup> changed = with_parameters(first, "fencing=token,lease=2s");
   REQUIRE(changed.ok());
-  CHECK(what_differs(first, changed.value()) == "fencing token, lease 2s");
+  CHECK(what_differs(first, changed.value()) == "fencing = token, lease = 2s");
   CHECK(with_parameters(first, "leese=2s").error().find("did you mean \"lease\"?") !=
         std::string::npos);
   CHECK(with_parameters(first, "lease").error() ==

@@ -13,7 +13,8 @@ namespace netsplit::test::library_test {
 
 TEST_CASE("library: every embedded file is a scenario") {
   for (const std::string& error : library_errors()) FAIL_CHECK(error);
-  CHECK(catalogue().size() + challenges().size() == embedded_scenarios().size());
+  CHECK(catalogue().size() + challenges().size() + playgrounds().size() ==
+        embedded_scenarios().size());
 }
 
 TEST_CASE("library: chapters and orders go upwards, and every scenario is found by its id") {

@@ -143,6 +143,11 @@ class RandomScenario {
         return;
       case Action::cut_random:
         return;
+      case Action::traffic:
+      case Action::chaos:
+        made.ppm = info_->requests.empty() ? 0 : below(8);
+        made.duration_us = seconds(1);
+        return;
       case Action::drop:
       case Action::duplicate:
       case Action::deliver:

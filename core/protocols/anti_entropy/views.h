@@ -47,6 +47,7 @@ inline void add_register(const std::vector<Started>& replicas, viz::Views& views
   const Cell newest = newest_at(replicas, 0);
   for (const Started& one : replicas) {
     const Cell& cell = one.replica->disk.cells[0];
+    views.states.push_back({one.id, replica_state(cell, newest)});
     // Neither of two conflicting values is the wrong one, so the note speaks for both.
     table.row(one.id, {value_of(cell, versions_conflict(cell, newest) ? cell : newest),
                        viz::number(cell.version.value)});
@@ -127,7 +128,7 @@ inline const OperationRecord* lost_write(const RunView& world,
   const auto& history = world.history();
   const OperationRecord* last = nullptr;
   Time others_end_us = -1;
-  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+  for (std::int64_t i = viz::first_recent_operation(world); i < history.size(); ++i) {
     if (history[i].operation.name != "write") continue;
     if (last != nullptr) {
       others_end_us =
@@ -177,7 +178,7 @@ void add_operations(const View<P>& world, const std::vector<Started>& replicas, 
   const bool one_key = world.params().keys == 1;
   viz::DataView& table = views.table("Operations", {"client", "operation", "result"});
   if (!one_key) table.columns.insert(table.columns.begin() + 1, "key");
-  const KnownWrites writes(world);
+  const KnownWrites writes(world, viz::first_recent_operation(world));
   const OperationRecord* lost = lost_write(world, replicas);
   const auto& history = world.history();
   for (std::int64_t i = std::max(history.first(), history.size() - (one_key ? 5 : 2));

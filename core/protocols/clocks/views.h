@@ -144,6 +144,12 @@ void add_views(const View<P>& world, viz::Views& views) {
   for (const char* clock : {"disk.lamport", "disk.vector", "disk.hybrid"})
     views.saved_only_if(world.params().durable, "process", clock);
   views.own_logical_clocks = true;
+  if (!views.chosen.empty() && views.wants("wall_clocks")) {
+    world.template for_each<Process>([&](NodeId id, const Process&) {
+      const std::int64_t rate_ppm = viz::real_time_ppm + world.wall_drift_ppm(id);
+      views.states.push_back({id, viz::clock(world.wall(id), rate_ppm)});
+    });
+  }
   constexpr std::array names{"vector", "lamport", "hybrid", "wall_stamps"};
   bool first = true;
   for (std::size_t i = 0; i < names.size(); ++i) {

@@ -31,7 +31,7 @@ template <class P>
 void explain_deduplication(const View<P>& world, const PaymentProvider& provider,
                            const viz::Views& views, viz::DataView& table) {
   std::map<std::pair<NodeId, std::int64_t>, std::int64_t> charges;
-  for (const PaymentProvider::Entry& charge : provider.disk.charges)
+  for (const PaymentProvider::Entry& charge : viz::recent_items(provider.disk.charges))
     ++charges[{charge.intent.value.client, charge.intent.value.order}];
   std::set<std::pair<NodeId, std::int64_t>> answered;  // by sender and receipt
   const auto visit = [&](const Event& event, const auto& m) {
@@ -65,7 +65,7 @@ void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider
     time_to_live[timer.key] = std::move(left);
   });
   std::set<std::pair<NodeId, std::int64_t>> charged;
-  for (const PaymentProvider::Entry& charge : provider.disk.charges) {
+  for (const PaymentProvider::Entry& charge : viz::recent_items(provider.disk.charges)) {
     const Intent& intent = charge.intent.value;
     const bool again = !charged.emplace(intent.client, intent.order).second;
     const std::string order = world.name(intent.client) + " #" + std::to_string(intent.order);
@@ -114,8 +114,12 @@ void add_views(const View<P>& world, viz::Views& views) {
   std::set<std::pair<NodeId, std::int64_t>> charged;
   world.template for_each<PaymentProvider>([&](NodeId id, const PaymentProvider& provider) {
     add_ledger(world, id, provider, views);
-    for (const PaymentProvider::Entry& charge : provider.disk.charges)
-      charged.emplace(charge.intent.value.client, charge.intent.value.order);
+    for (const PaymentProvider::Entry& charge : provider.disk.charges) {
+      const Intent& intent = charge.intent.value;
+      const Client* client = world.template as<Client>(intent.client);
+      if (client != nullptr && client->disk.orders == intent.order)
+        charged.emplace(intent.client, intent.order);
+    }
   });
   if (OrderService::looks_up(world.params(), Token{1})) {
     world.template for_each<OrderService>([&](NodeId id, const OrderService& service) {

@@ -158,7 +158,9 @@ template <class P>
 void add_lease(const View<P>& world, viz::Views& views) {
   viz::DataView& table = views.table("Lease, as each node sees it");
   const Time lease_us = world.params().lease_us;
+  NodeId holder = nobody;
   world.template for_each<LockService>([&](NodeId id, const LockService& service) {
+    holder = service.holder;
     if (service.holder == nobody) {
       table.row(id, {"", viz::muted(service.disk.leased ? "waits for an old lease" : "free")});
       return;
@@ -173,6 +175,8 @@ void add_lease(const View<P>& world, viz::Views& views) {
       table.row(id, {"", viz::muted(client.state == Client::State::idle ? "idle" : "waiting")});
       return;
     }
+    const viz::Cell state = client.state == Client::State::holding ? "holding" : "writing";
+    views.states.push_back({id, id == holder ? viz::good(state) : viz::warning(state)});
     viz::Row& row = table.row(id, {viz::token(client.token),
                                    client.state == Client::State::holding ? "holds it" : "writes"});
     const Time left_us = client.lease_until_us - world.monotonic(id);

@@ -87,8 +87,11 @@ struct Tracking {
   }
   std::string caption(NodeNames) const {
     std::string text;
-    for (const auto& [parcel, latest] : disk.latest)
-      text += (text.empty() ? "" : ", ") + std::to_string(parcel) + " " + text_of(latest.status);
+    const std::int64_t shown = std::min<std::int64_t>(std::ssize(disk.latest), 3);
+    for (auto at = std::prev(disk.latest.end(), shown); at != disk.latest.end(); ++at) {
+      text +=
+          (text.empty() ? "" : ", ") + std::to_string(at->first) + " " + text_of(at->second.status);
+    }
     return text;
   }
   FIELDS(disk)

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,7 +33,11 @@ inline viz::Cell entry_of(const Event& event, bool committed) {
 template <class P>
 void add_partitions(const View<P>& world, viz::Views& views) {
   PerEvent alive;
-  for (const Event& event : effects(world)) ++alive[key_of(event)];
+  // Only the recent effects are looked at, so an older event cannot be called lost.
+  const std::span<const Event> recent = viz::recent_items(effects(world));
+  const Time judged_from_us =
+      recent.size() < effects(world).size() ? recent[recent.size() / 2].stamp_us : INT64_MIN;
+  for (const Event& event : recent) ++alive[key_of(event)];
   world.template for_each_message<Apply>(
       [&](NodeId, NodeId, const Apply& m) { ++alive[key_of(m.event)]; });
   world.template for_each_message<Batch>([&](NodeId, NodeId, const Batch& m) {
@@ -53,12 +58,15 @@ void add_partitions(const View<P>& world, viz::Views& views) {
   world.template for_each<Partition>([&](NodeId id, const Partition& partition) {
     viz::Row& row = log.row(id);
     row.note = readers[id];
-    for (const Event& event : partition.disk.log.entries) {
-      const bool committed = std::ssize(row.cells) < partition.disk.committed.value;
+    const std::span<const Event> entries = viz::recent_items(partition.disk.log.entries);
+    row.first_index = std::ssize(partition.disk.log.entries) - std::ssize(entries) + 1;
+    for (const Event& event : entries) {
+      const std::int64_t offset = row.first_index + std::ssize(row.cells);
+      const bool committed = offset <= partition.disk.committed.value;
       row.add(entry_of(event, committed));
-      if (!committed || alive.contains(key_of(event))) continue;
+      if (!committed || event.stamp_us < judged_from_us || alive.contains(key_of(event))) continue;
       row.cells.back().status = viz::Status::bad;
-      log.say("Offset " + std::to_string(row.cells.size()) + " of " + world.name(id) +
+      log.say("Offset " + std::to_string(offset) + " of " + world.name(id) +
                   " is committed, but was never applied.",
               viz::Status::bad);
     }
@@ -74,7 +82,7 @@ void add_effects(const View<P>& world, viz::Views& views) {
   if (by_timestamp) table.columns.insert(table.columns.begin() + 2, "timestamp");
   PerEvent published_us, deliveries, applied, seen;
   const auto& history = world.history();
-  for (std::int64_t i = history.first(); i < history.size(); ++i)
+  for (std::int64_t i = viz::first_recent_operation(world); i < history.size(); ++i)
     published_us[{history[i].client, history[i].number}] = history[i].invoked_us;
   viz::for_each_event<Apply>(
       world, views, EventKind::deliver,
@@ -83,7 +91,7 @@ void add_effects(const View<P>& world, viz::Views& views) {
     if (a.id.producer == b.id.producer) return a.id.number < b.id.number;
     return published_us[key_of(a)] < published_us[key_of(b)];
   };
-  const std::vector<Event>& events = effects(world);
+  const std::span<const Event> events = viz::recent_items(effects(world));
   for (const Event& event : events) ++applied[key_of(event)];
   std::map<std::int64_t, Event> current;  // by parcel
   for (const Event& event : events) {

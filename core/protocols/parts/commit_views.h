@@ -23,24 +23,13 @@ struct Progress {
   bool is_split() const { return committed > 0 && aborted > 0; }
 };
 
-// The transactions in the order in which clients began them.
+// The recent transactions, and older ones that still hold a lock, in the order in which clients
+// began them.
 template <class Client, class Shard, class P>
 std::vector<Progress> progress_of_all(const View<P>& world) {
-  std::map<Transaction, Progress> logged;
-  world.template for_each<Shard>([&](NodeId, const Shard& shard) {
-    std::map<Transaction, bool> locked;
-    shard.disk.for_each([&](auto record, Transaction transaction) {
-      using Record = decltype(record);
-      Progress& progress = logged[transaction];
-      if (record == Record::prepared) {
-        ++progress.locked;
-        locked[transaction] = true;
-      }
-      if (record != Record::committed && record != Record::aborted) return;
-      ++(record == Record::committed ? progress.committed : progress.aborted);
-      if (locked.erase(transaction) > 0) --progress.locked;
-    });
-  });
+  constexpr std::int64_t recent_transactions_max = 32;
+  std::vector<const Shard*> shards;
+  world.template for_each<Shard>([&](NodeId, const Shard& shard) { shards.push_back(&shard); });
   std::map<NodeId, Transaction> base;
   world.template for_each<Client>(
       [&](NodeId id, const Client&) { base.emplace(id, std::ssize(base) * own_numbers); });
@@ -48,9 +37,19 @@ std::vector<Progress> progress_of_all(const View<P>& world) {
   const auto& history = world.history();
   for (std::int64_t i = history.first(); i < history.size(); ++i) {
     const Transaction transaction = base[history[i].client] + history[i].number;
-    all.push_back(logged[transaction]);
-    all.back().transaction = transaction;
-    all.back().told = history[i].outcome;
+    const auto locks = [&](const Shard* shard) { return shard->lock.held_by(transaction); };
+    const bool is_recent = i >= history.size() - recent_transactions_max;
+    if (!is_recent && std::none_of(shards.begin(), shards.end(), locks)) continue;
+    Progress& progress = all.emplace_back(Progress{transaction, history[i].outcome});
+    for (const Shard* shard : shards) {
+      using Record = decltype(shard->disk.of(transaction));
+      const bool committed = shard->disk.has(Record::committed, transaction);
+      const bool aborted = shard->disk.has(Record::aborted, transaction);
+      progress.committed += committed ? 1 : 0;
+      progress.aborted += aborted ? 1 : 0;
+      if (!committed && !aborted && shard->disk.has(Record::prepared, transaction))
+        ++progress.locked;
+    }
   }
   return all;
 }
@@ -86,10 +85,22 @@ inline viz::DataView& add_transaction_table(const std::string& protocol, const P
                      {"", "vote", "log", "lock"});
 }
 
+// How far a shard has got with the transaction, as it is drawn in the shard.
+template <class Shard>
+viz::Cell shard_state(const Shard& shard, Transaction transaction) {
+  using Record = decltype(shard.disk.of(transaction));
+  if (shard.blocked()) return viz::bad("in doubt");
+  const Record last = shard.disk.of(transaction);
+  if (shard.disk.has(Record::committed, transaction)) return viz::good("committed");
+  if (last == Record::aborted) return "aborted";
+  if (last == Record::none) return viz::muted("idle");
+  return viz::warning(last == Record::prepared ? "prepared" : "pre-commit");
+}
+
 // Adds a row for each shard. A log does not tell a no vote from an abort that came before the
 // request, so no votes are taken from the messages of type `Refusal`.
 template <class Shard, class Refusal, class P>
-void add_shards(const View<P>& world, const Progress& shown, const viz::Views& views,
+void add_shards(const View<P>& world, const Progress& shown, viz::Views& views,
                 viz::DataView& table) {
   std::map<NodeId, bool> refused;
   viz::for_each_event<Refusal>(world, views, EventKind::send, [&](const Event& event, Refusal m) {
@@ -98,6 +109,7 @@ void add_shards(const View<P>& world, const Progress& shown, const viz::Views& v
   world.template for_each<Shard>([&](NodeId id, const Shard& shard) {
     using Record = decltype(shard.disk.of(0));
     const Record last = shard.disk.of(shown.transaction);
+    views.states.push_back({id, shard_state(shard, shown.transaction)});
     viz::Row& row = table.row(id);
     if (shard.disk.has(Record::prepared, shown.transaction)) {
       row.add("yes");

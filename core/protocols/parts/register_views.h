@@ -17,12 +17,20 @@ inline bool versions_conflict(const VersionedCell& a, const VersionedCell& b) {
   return a.version == b.version && a.value != b.value;
 }
 
+// A replica's value, marked while another replica has a newer or a conflicting value.
+inline viz::Cell replica_state(const VersionedCell& cell, const VersionedCell& newest) {
+  if (!cell.value) return viz::muted("empty");
+  const viz::Cell value = viz::number(*cell.value);
+  const bool differs = newest.is_newer_than(cell) || versions_conflict(cell, newest);
+  return differs ? viz::warning(value) : value;
+}
+
 // Whether a read that completed before this one began had already returned a newer value.
 inline bool is_read_inversion(const RunView& world, const OperationRecord& read) {
   const auto& history = world.history();
   Time written_us = -1;                   // when the last write of the returned value completed
   std::map<std::int64_t, Time> begun_us;  // of each value, when its first write began
-  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+  for (std::int64_t i = viz::first_recent_operation(world); i < history.size(); ++i) {
     const OperationRecord& write = history[i];
     if (write.operation.name != "write" || write.operation.key != read.operation.key) continue;
     begun_us.try_emplace(write.operation.argument, write.invoked_us);
@@ -30,7 +38,7 @@ inline bool is_read_inversion(const RunView& world, const OperationRecord& read)
     written_us = std::max(written_us, write.outcome == Outcome::ok ? write.completed_us : never_us);
   }
   if (written_us < 0 && read.result != nothing) return false;
-  for (std::int64_t i = history.first(); i < history.size(); ++i) {
+  for (std::int64_t i = viz::first_recent_operation(world); i < history.size(); ++i) {
     const OperationRecord& other = history[i];
     if (other.operation.name != "read" || other.operation.key != read.operation.key) continue;
     if (other.outcome != Outcome::ok || other.completed_us >= read.invoked_us) continue;

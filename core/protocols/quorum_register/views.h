@@ -71,6 +71,7 @@ void add_replicas(const View<P>& world, std::int64_t key, viz::Views& views) {
     const Replica& replica = *world.template as<Replica>(id);
     const Cell cell = cell_at(replica, key);
     const bool is_spare = std::ssize(ring.rows) >= params.copies;
+    if (!is_spare) views.states.push_back({id, replica_state(cell, newest)});
     viz::Row& row = ring.row(id);
     row.note = is_spare ? "spare" : value_and_version(cell);
     if (is_spare) {
@@ -118,7 +119,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   if (views.wants("replicas")) add_replicas(world, key, views);
   if (!views.wants("operations")) return;
   viz::DataView& table = views.table("Operations", {"client", "operation", "responses", "result"});
-  const KnownWrites writes(world);
+  const KnownWrites writes(world, viz::first_recent_operation(world));
   for (std::int64_t i = std::max(history.first(), history.size() - operations_shown);
        i < history.size(); ++i) {
     const OperationRecord& record = history[i];

@@ -133,7 +133,7 @@ inline void add_logs(const RunView& world, const std::vector<Listed>& servers, E
     const Server& server = *one.server;
     const Log<Entry>& log = server.disk.log;
     viz::Row& row = grid.row(one.id);
-    row.first_index = first.value;
+    row.first_index = std::min(first.value, log.last().value + 1);
     row.note = role_of(world, servers, one);
     if (one.leads()) row.note = "leader, term " + std::to_string(server.disk.term.value);
     if (row.note == "catching up" && grid.note.empty())

@@ -295,15 +295,24 @@ template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   views.saved_only_if(world.params().save_vote, "server", "disk.voted_for");
   std::vector<Listed> servers;
+  std::vector<Listed> candidates;
+  std::int64_t server_count = 0;
   bool all_listed = true;
   bool reconfigured = false;
   world.template for_each<Server>([&](NodeId id, const Server& server) {
     if (server.state == Server::State::leader) views.leaders.push_back(id);
+    if (server.state == Server::State::candidate) candidates.push_back({id, &server});
+    ++server_count;
     reconfigured |= !server.configuration.outside.empty() || server.configuration.joint != nobody;
     all_listed = servers.size() < listed_servers_max;
     if (all_listed) servers.push_back({id, &server});
     if (!all_listed && server.state == Server::State::leader) servers.back() = {id, &server};
   });
+  for (const auto& [id, candidate] : candidates) {
+    const std::int64_t voters = server_count - std::ssize(candidate->configuration.outside);
+    views.states.push_back(
+        {id, viz::warning(viz::bar(std::ssize(candidate->votes), voters, "candidate"))});
+  }
   // Unless the scenario chooses, the parameters tell which views matter.
   const auto shows = [&](const char* name, bool by_default) {
     return views.wants(name) && (by_default || !views.chosen.empty()) && !servers.empty();

@@ -1,0 +1,80 @@
+#include "core/scenario/playground.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace netsplit {
+namespace {
+
+const ParameterInfo& latency_setting() {
+  static const ParameterInfo info{"network.latency",
+                                  "Minimum time that a message takes to reach its receiver.",
+                                  Unit::time,
+                                  0,
+                                  seconds(60),
+                                  0,
+                                  {}};
+  return info;
+}
+
+const ParameterInfo& loss_setting() {
+  static const ParameterInfo info{"network.loss",
+                                  "Probability that the network loses a message.",
+                                  Unit::ppm,
+                                  0,
+                                  1'000'000,
+                                  0,
+                                  {}};
+  return info;
+}
+
+}  // namespace
+
+const ParameterInfo* find_setting(const ProtocolInfo& protocol, std::string_view name) {
+  for (const ParameterInfo& info : protocol.parameters) {
+    if (info.name == name) return &info;
+  }
+  if (name == latency_setting().name) return &latency_setting();
+  return name == loss_setting().name ? &loss_setting() : nullptr;
+}
+
+std::int64_t setting_value(const Setup& setup, const ParameterInfo& info) {
+  if (&info == &latency_setting()) return setup.network.link.latency.base_us;
+  if (&info == &loss_setting()) return setup.network.link.loss_ppm;
+  for (const auto& [name, value] : setup.parameters) {
+    if (name == info.name) return value;
+  }
+  return info.usual;
+}
+
+void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value) {
+  if (&info == &latency_setting()) {
+    setup.network.link.latency.base_us = value;
+  } else if (&info == &loss_setting()) {
+    setup.network.link.loss_ppm = value;
+  } else {
+    std::erase_if(setup.parameters, [&](const auto& entry) { return entry.first == info.name; });
+    if (value != info.usual) setup.parameters.emplace_back(info.name, value);
+  }
+}
+
+std::optional<Input> end_of_fault(const Input& fault, std::int32_t node_count) {
+  if (fault.action == Action::pause) return on_nodes(Action::resume, 0, fault.groups[0]);
+  if (takes_node_down(fault.action)) return on_nodes(Action::restart, 0, fault.groups[0]);
+  const bool separates = fault.action == Action::partition || fault.action == Action::isolate;
+  if (fault.action != Action::cut && !separates) return std::nullopt;
+  Input heal;
+  heal.action = Action::heal;
+  if (fault.groups.size() > 2) return heal;
+  heal.groups = fault.groups;
+  if (!separates) return heal;
+  const std::vector<NodeId>& inside = fault.groups[0];
+  std::vector<NodeId> others;
+  for (NodeId node{0}; node.value < node_count; ++node.value) {
+    if (std::find(inside.begin(), inside.end(), node) == inside.end()) others.push_back(node);
+  }
+  heal.groups = {inside, std::move(others)};
+  return heal;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,51 @@
+// What turns a scenario into a playground: the window starts it at once, lets it run without an
+// end, and offers its controls and suggestions. docs/playgrounds.md describes the keys.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/run/parameter.h"
+#include "core/run/protocol_info.h"
+#include "core/run/setup.h"
+
+namespace netsplit {
+
+// A setting that is always visible: a parameter, or "network.latency" or "network.loss".
+struct Knob {
+  std::string name;
+  std::string label;
+  std::vector<std::int64_t> values;  // to choose from; empty means a range around the scenario's
+  friend bool operator==(const Knob&, const Knob&) = default;
+};
+
+// A fault that the user can inject with one click.
+struct Suggestion {
+  std::string title;
+  std::string when;              // waits until a node that is up has this state; empty means now
+  std::optional<Action> strike;  // what then happens to that node
+  std::vector<Input> then;       // `at_us` and `by_hand` mean nothing here
+  Time for_us = 0;               // the faults are ended after this time; 0 means that they stay
+  friend bool operator==(const Suggestion&, const Suggestion&) = default;
+};
+
+struct Playground {
+  Time start_us = 0;  // the window skips the system's start-up before this time
+  std::vector<Knob> knobs;
+  std::vector<Suggestion> suggestions;
+  friend bool operator==(const Playground&, const Playground&) = default;
+};
+
+// The protocol's parameters and the two network settings can be read and set alike.
+// Returns null for an unknown name.
+const ParameterInfo* find_setting(const ProtocolInfo& protocol, std::string_view name);
+std::int64_t setting_value(const Setup& setup, const ParameterInfo& info);
+void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value);
+
+// The input that ends this fault; nothing if the fault has no end.
+std::optional<Input> end_of_fault(const Input& fault, std::int32_t node_count);
+
+}  // namespace netsplit

@@ -1,0 +1,94 @@
+// What every playground promises, and the trace hashes that its share links rely on.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "core/base/hash.h"
+#include "core/library/library.h"
+#include "core/report/run_report.h"
+#include "core/run/generator_switch.h"
+
+namespace netsplit::test::playgrounds_test {
+
+TEST_CASE("playgrounds: each has a few controls and suggestions, traffic and no scheduled fault") {
+  CHECK(playground_errors().empty());
+  CHECK(playgrounds().size() >= 12);
+  for (const Scenario& scenario : playgrounds()) {
+    CAPTURE(scenario.id);
+    REQUIRE(scenario.playground);
+    CHECK(*find_scenario(scenario.id) == scenario);
+    CHECK(scenario.playground->knobs.size() >= 2);
+    CHECK(scenario.playground->knobs.size() <= 4);
+    CHECK(scenario.playground->suggestions.size() >= 2);
+    CHECK(scenario.playground->suggestions.size() <= 3);
+    REQUIRE(scenario.setup.script.size() == 1);
+    CHECK(scenario.setup.script[0].action == Action::traffic);
+    CHECK(parse_scenario(write_scenario(scenario), "").value() == scenario);
+  }
+}
+
+TEST_CASE("playgrounds: left alone for ten minutes, no request fails and no claim is violated") {
+  for (Scenario scenario : playgrounds()) {
+    CAPTURE(scenario.id);
+    scenario.setup.until_us = minutes(10);
+    const auto run = run_headless(scenario);
+    REQUIRE(run.ok());
+    CHECK(all_as_expected(run.value().properties));
+    CHECK(run.value().session->now_us() > minutes(9));
+    const auto history = run.value().session->history();
+    CHECK(std::all_of(history.begin(), history.end(), [](const OperationRecord& operation) {
+      return operation.outcome == Outcome::ok;
+    }));
+  }
+}
+
+// A changed hash breaks the share links that were made from that playground.
+TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in every build") {
+  const std::map<std::string, std::string> golden{
+      {"play-cp", "b7b9661c87297e89"},
+      {"play-idempotency", "c653812704b4fa2f"},
+      {"play-2pc", "6a05896267ad5eb9"},
+      {"play-fencing", "6f0352aba730b1e9"},
+      {"play-clocks", "55bc4fd0571dcd83"},
+      {"play-network", "718ce4d8bd410851"},
+      {"play-ap", "ede2101fee8cb3e9"},
+      {"play-saga", "b05022d7533ec974"},
+      {"play-logical-clocks", "4c53b7bfed8db062"},
+      {"play-raft", "645fcd460f84010c"},
+      {"play-quorums", "7034b54898ac9b5a"},
+      {"play-gossip", "10673178cc514f51"},
+      {"play-log", "c9659e08bfe08776"},
+  };
+  CHECK(golden.size() == playgrounds().size());
+  for (Scenario scenario : playgrounds()) {
+    scenario.setup.until_us = minutes(3);
+    scenario.setup.script.push_back(switch_input(Action::chaos, {8, minutes(1)}));
+    scenario.setup.script.back().at_us = seconds(20);
+    const std::string hash = format_hash(run_headless(scenario).value().session->trace_hash());
+    const bool is_golden = golden.contains(scenario.id) && golden.at(scenario.id) == hash;
+    CHECK_MESSAGE(is_golden, "{\"", scenario.id, "\", \"", hash, "\"},");
+  }
+}
+
+TEST_CASE("playgrounds: a wrong control or suggestion is refused with its place") {
+  for (const auto& [playground, place] : {
+           std::pair{R"({"controls": [{"name": "laese"}]})", "controls[0].name"},
+           {R"({"controls": [{"name": "lease", "values": ["long"]}]})", "controls[0].values[0]"},
+           {R"({"suggestions": [{"title": "Nothing"}]})", "suggestions[0]"},
+           {R"({"suggestions": [{"title": "A", "strike": "crash"}]})", "suggestions[0]"},
+           {R"({"suggestions": [{"title": "A", "then": [{"crash": "carol"}]}]})", "then[0].crash"},
+       }) {
+    const Result<Scenario> scenario =
+        parse_scenario(std::string(R"({"netsplit": 2, "protocol": "lease_lock", "until": "9s",
+            "nodes": [{"name": "alice", "role": "client"}], "playground": )") +
+                           playground + "}",
+                       "mine.json");
+    REQUIRE_FALSE(scenario.ok());
+    CHECK_MESSAGE(scenario.error().find(place) != std::string::npos, scenario.error());
+  }
+}
+
+}  // namespace netsplit::test::playgrounds_test
