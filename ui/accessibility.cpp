@@ -6,12 +6,15 @@
 #include "core/base/hash.h"
 #include "core/run/event_text.h"
 #include "core/run/faulty_property.h"
+#include "core/scenario/workload_json.h"
 #include "ui/analysis/handler_calls.h"
+#include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_page.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 namespace {
@@ -61,6 +64,8 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
     out.key("role").text(
         session.protocol().roles[static_cast<std::size_t>(session.node_role(id))].name);
     out.key("condition").text(condition_word(node.condition)).key("caption").text(node.caption);
+    if (const viz::Cell* state = workspace.views.state_of(id))
+      out.key("state").text(cell_text(*state, 0));
     out.key("drift_ppm").number(node.drift_ppm).key("wall_error_us").number(node.wall_error_us);
     out.key("ntp").flag(node.ntp).key("waiting").number(node.waiting);
     if (i < workspace.network.words.size() && workspace.network.words[i].w > 0) {
@@ -456,6 +461,38 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
 }
 
 }  // namespace
+
+void write_live_state(JsonBuilder& out, Workspace& workspace) {
+  if (!workspace.open()) return;
+  out.key("live").open('{').key("open_ended").flag(workspace.is_live());
+  out.key("at_violation").flag(is_paused_at_violation(workspace));
+  out.key("chart").text(workspace.shows_clients_chart() ? "clients" : "space_time");
+  for (const Action generator : {Action::traffic, Action::chaos}) {
+    const Rate rate = rate_at_cursor(workspace, generator);
+    out.key(enumerator_name_of(generator));
+    out.text(!can_generate(workspace, generator) ? "" : rate.is_on() ? rate_text(rate) : "off");
+  }
+  const auto write_button = [&](std::string_view label, std::string_view command,
+                                const std::string& argument, bool is_on) {
+    out.open('{').key("label").text(label).key("command").text(command);
+    out.key("argument").text(argument).key("on").flag(is_on).close('}');
+  };
+  out.key("buttons").open('[');
+  const std::optional<Playground>& playground = workspace.scenario.playground;
+  for (std::size_t i = 0; playground && i < playground->suggestions.size(); ++i) {
+    write_button(translated(workspace.scenario, playground->suggestions[i].title), "suggestion",
+                 std::to_string(i), workspace.live.waiting == i);
+  }
+  for (const Action generator : {Action::traffic, Action::chaos}) {
+    if (!can_generate(workspace, generator)) continue;
+    write_button(action_word(generator), enumerator_name_of(generator), {},
+                 rate_at_cursor(workspace, generator).is_on());
+  }
+  out.close(']').key("feed_title").text(translated(phrase("What just happened")));
+  out.key("feed").open('[');
+  for (const FeedLine& line : feed_lines(workspace, 8)) out.text(line.time + " " + line.text);
+  out.close(']').close('}');
+}
 
 void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("open").flag(workspace.open());

@@ -10,4 +10,7 @@ namespace netsplit::ui {
 // Adds members to the object that `out` has open.
 void write_ui_state(JsonBuilder& out, const Workspace& workspace);
 
+// The feed, the switches and the suggestions.
+void write_live_state(JsonBuilder& out, Workspace& workspace);
+
 }  // namespace netsplit::ui

@@ -9,8 +9,7 @@
 #include "ui/accessibility.h"
 #include "ui/challenge/challenge_view.h"
 #include "ui/lesson/lesson_view.h"
-#include "ui/network/lesson_highlight.h"
-#include "ui/panels/checks.h"
+#include "ui/panels/lab_columns.h"
 #include "ui/panels/panels.h"
 #include "ui/run_picture.h"
 #include "ui/text/strings.h"
@@ -51,63 +50,6 @@ void splitter(Workspace& workspace, const char* name, const Rect& grip, bool upr
   end_region();
 }
 
-void border(const Rect& rect, bool left_edge) {
-  const float x = left_edge ? rect.x + px(0.5f) : rect.right() - px(0.5f);
-  draw::line(ImGui::GetWindowDrawList(), {x, rect.y}, {x, rect.bottom()}, palette().line, px(1));
-}
-
-// A scrolling column inside `rect`.
-template <class Fill>
-void side_column(const char* name, const Rect& rect, float margin_css, Fill fill,
-                 Region kind = Region::scrolls) {
-  begin_region(name, rect, palette().panel, kind);
-  const float top = rect.y + px(14) - ImGui::GetScrollY();
-  Column column(rect.x + px(margin_css), top, rect.w - 2 * px(margin_css));
-  fill(column);
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(6)});
-  ImGui::Dummy({1, 1});
-}
-
-void run_panels(Workspace& workspace, Panels& panels, Column& column) {
-  if (workspace.check_open && workspace.places.form != Form::narrow)
-    return checker_panel(workspace, column);
-  if (std::exchange(panels.opened, workspace.opened) != workspace.opened && !workspace.coding)
-    ImGui::SetScrollY(0);
-  compare_panel(workspace, workspace.controls, column);
-  // Whoever picks a node wants to look inside it, not to scroll for it.
-  const bool picked = workspace.open() && workspace.selected_node != nobody;
-  const NodeId before = std::exchange(panels.inspected, workspace.selected_node);
-  if (picked && before != workspace.selected_node) ImGui::SetScrollY(0);
-  if (picked) inspector_panel(workspace, column);
-  if (workspace.places.views.w <= 0 && workspace.places.form != Form::narrow && !workspace.editing)
-    views_panel(workspace, workspace.controls, panels, column, px(360));
-  properties_panel(workspace, column);
-  checks_link(workspace, column);
-  if (!picked) inspector_panel(workspace, column);
-  clients_panel(workspace, panels.clients, column);
-  parameters_panel(workspace, column);
-  costs_panel(workspace, panels.price, column);
-  bring_into_view(workspace, column);
-}
-
-void told_panels(Workspace& workspace, Column& column) {
-  challenge_return_panel(workspace, column);
-  carried_code_panel(workspace, column);
-  lesson_panel(workspace, column);
-  twin_panel(workspace, column);
-}
-
-// The host's editor lies over all that the window draws, so it gives way to what the window lays
-// over its place.
-bool leave_to_code(Workspace& workspace, const Rect& place) {
-  if (!shows_code(workspace) || workspace.overlay != Overlay::none) return false;
-  if (workspace.places.form == Form::narrow &&
-      (workspace.editing || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)))
-    return false;
-  workspace.places.code = place;
-  return true;
-}
-
 bool legend_is_beside(const Places& at) { return at.legend.h > 0 && at.legend.y == at.canvas.y; }
 
 // The network, or several side by side.
@@ -122,8 +64,10 @@ void network(Workspace& workspace, Panels& panels, const Rect& rect) {
 
 void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
   panels.canvas.overlay(workspace, rect);
+  if (!workspace.open()) return;
   const float views = workspace.places.views.w;
-  panels.compare.overlay(workspace, {rect.x, rect.y, rect.w - views, rect.h});
+  panels.compare.overlay(workspace, {rect.x, rect.y, rect.w - views, rect.h},
+                         panels.canvas.view_bar(workspace, rect));
 }
 
 void narrow_frame(Workspace& workspace, Panels& panels) {
@@ -137,9 +81,11 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   begin_region("tabs", tabs, palette().panel);
   constexpr std::array<std::string_view, 5> names{"tab.time", "tab.lesson", "tab.inspect",
                                                   "tab.check", "tab.data"};
-  const std::array<std::string_view, 5> labels{
-      t().time_tab, shows_code(workspace) ? t().code.heading : t().network_tab, t().run_tab,
-      t().check_tab, t().views.tab};
+  const std::string first_label = shows_code(workspace)           ? std::string(t().code.heading)
+                                  : workspace.scenario.playground ? translated(phrase("Try"))
+                                                                  : std::string(t().network_tab);
+  const std::array<std::string_view, 5> labels{t().time_tab, first_label, t().run_tab,
+                                               t().check_tab, t().views.tab};
   std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect};
   if (is_available(workspace, "checks")) sheets.push_back(Sheet::check);
   if (!workspace.views.empty())
@@ -167,27 +113,8 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
     legend_below(workspace, sheet);
   } else if (workspace.sheet == Sheet::time) {
     panels.space_time.frame(workspace, sheet);
-  } else if (workspace.sheet == Sheet::lesson) {
-    side_column("sheet lesson", sheet, 16, [&](Column& column) {
-      if (leave_to_code(workspace, sheet)) return;
-      told_panels(workspace, column);
-      library_panel(workspace, panels.library, column);
-    });
-    end_region();
-  } else if (workspace.sheet == Sheet::data) {
-    side_column("sheet data", sheet, 10, [&](Column& column) {
-      column.skip(-8);
-      views_panel(workspace, workspace.controls, panels, column, sheet.h - px(26));
-    });
-    end_region();
-  } else if (workspace.sheet == Sheet::check) {
-    side_column("sheet check", sheet, 16,
-                [&](Column& column) { checker_panel(workspace, column); });
-    end_region();
   } else {
-    side_column("sheet inspect", sheet, 16,
-                [&](Column& column) { run_panels(workspace, panels, column); });
-    end_region();
+    phone_sheet(workspace, panels, sheet);
   }
 }
 
@@ -212,18 +139,7 @@ void staged_command(Workspace& workspace, const std::string& command) {
 
 void wide_frame(Workspace& workspace, Panels& panels) {
   const Places at = workspace.places;
-  if (at.left.w > px(40)) {
-    side_column("left", at.left, 14, [&](Column& column) {
-      if (leave_to_code(workspace, {at.left.x, at.left.y, at.left.w - px(4), at.left.h})) return;
-      library_panel(workspace, panels.library, column);
-      told_panels(workspace, column);
-      if (!workspace.editing) return;
-      properties_panel(workspace, column);  // the editor covers its place, and that of the views
-      if (at.views.w <= 0) views_panel(workspace, workspace.controls, panels, column, px(360));
-    });
-    border(at.left, false);
-    end_region();
-  }
+  if (at.left.w > px(40)) left_column(workspace, panels, at.left);
   const bool beside = legend_is_beside(at);
   Rect rest = at.canvas;
   if (beside) {
@@ -240,20 +156,18 @@ void wide_frame(Workspace& workspace, Panels& panels) {
   if (beside) legend_beside(workspace, at.legend);
   network_overlays(workspace, panels, at.canvas);
   network_stops(workspace);
-  if (at.right.w > px(40)) {
-    side_column("right", at.right, 14,
-                [&](Column& column) { run_panels(workspace, panels, column); });
-    border(at.right, true);
-    end_region();
-  }
+  if (at.right.w > px(40) && !workspace.editing) right_column(workspace, panels, at.right);
   const float grip = px(7);
-  splitter(workspace, "split left", {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h},
-           true, workspace.left_share, usual_left(workspace, at.top.w), 1);
+  if (has_left_column(workspace)) {
+    splitter(workspace, "split left",
+             {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h}, true,
+             workspace.left_share, usual_left(workspace, at.top.w), 1);
+  }
   splitter(workspace, "split time", {at.canvas.x, at.time.y - grip / 2, at.canvas.w, grip}, false,
-           workspace.time_share, usual_time(workspace, at.time.bottom()), -1);
+           workspace.time_share, usual_time(at.time.bottom()), -1);
   if (at.form == Form::wide) {
     splitter(workspace, "split right", {at.right.x - grip / 2, at.top.bottom(), grip, at.right.h},
-             true, workspace.right_share, px(336), -1);
+             true, workspace.right_share, usual_right(workspace, at.top.w), -1);
   }
 }
 
@@ -287,8 +201,8 @@ App::App(Host host)
       lesson_view_(std::make_unique<LessonView>()),
       challenge_view_(std::make_unique<ChallengeView>()) {
   workspace_->host = std::move(host);
-  workspace_->draw_run = [](Scene& scene) {
-    return run_picture(scene, PicturePart::both, 1200, 800);
+  workspace_->draw_run = [panels = panels_.get()](Scene& scene) {
+    return run_picture(scene, PicturePart::both, 1200, 800, panels->compare.scenes());
   };
   workspace_->touch = workspace_->host.touch;
   workspace_->reduced_motion = workspace_->host.reduced_motion;
@@ -418,7 +332,11 @@ void App::frame(double dt_seconds) {
   if (width < px(200) || height < px(200)) return;
   workspace.places = arrange(workspace, width, height);
   const Form form = workspace.places.form;
-  if (panels_->history.follow(workspace)) {
+  const bool shows_history = panels_->history.follow(workspace);
+  if (!workspace.shows_home()) panels_->home.close();
+  if (workspace.shows_home()) {
+    panels_->home.frame(workspace, {0, 0, width, height}, std::clamp(dt_seconds, 0.0, 0.25));
+  } else if (shows_history) {
     panels_->history.frame(workspace, {0, 0, width, height});
   } else if (workspace.guide.open) {
     staged_command(workspace,
@@ -434,7 +352,8 @@ void App::frame(double dt_seconds) {
     else
       wide_frame(workspace, *panels_);
   }
-  if (!workspace.staged()) editor_drawer(workspace, panels_->editor, width, height);
+  if (!workspace.staged() && !workspace.shows_home())
+    editor_drawer(workspace, panels_->editor, width, height);
   overlays(workspace, *panels_, width, height);
   workspace.refused.clear();
   for (const Inputs* fields : {&panels_->editor.fields, &panels_->path.fields}) {
@@ -457,7 +376,7 @@ bool App::animating() const {
   if (workspace.guide.moving() || workspace.challenge.hop) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
-  if (panels_->compare.moving()) return true;
+  if (panels_->compare.moving() || panels_->home.moving()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;
   if (!workspace.toast.text.empty() && workspace.now_s - workspace.toast.born_s <= toast_life_s)
     return true;
@@ -480,6 +399,8 @@ void App::leave(bool for_another_run) {
 std::string App::mirror() const {
   JsonBuilder out;
   write_ui_state(out.open('{'), *workspace_);
+  write_live_state(out, *workspace_);
+  panels_->home.write_state(out);
   panels_->history.write_state(out);
   return out.close('}').dump();
 }
@@ -488,7 +409,7 @@ std::string App::picture() {
   if (!workspace_->open()) return {};
   const Theme before = theme();
   apply_theme(Theme::light);
-  std::string svg = picture::to_svg(run_picture(*workspace_, PicturePart::both, 1200, 800));
+  std::string svg = picture::to_svg(workspace_->draw_run(*workspace_));
   apply_theme(before);
   return svg;
 }

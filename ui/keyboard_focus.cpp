@@ -25,7 +25,7 @@ bool escape(Workspace& workspace) {
   if (menu_open()) {
     ImGui::ClosePopupsExceptModals();
   } else if (workspace.overlay != Overlay::none) {
-    workspace.overlay = Overlay::none;
+    workspace.close_overlay();
   } else if (!workspace.controls.focus.empty()) {
     workspace.controls.focus.clear();
   } else if (workspace.editing) {

@@ -1,8 +1,10 @@
 #include "ui/run_picture.h"
 
+#include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
@@ -74,9 +76,36 @@ float draw_violation(const Scene& scene, const Rect& rect, Surface surface) {
                                  Type::strong, palette().vermilion, sentence);
 }
 
+// One pane for each run, under its name and its violation.
+void draw_compared_networks(Scene& scene, std::span<Scene* const> variants, const Rect& stage,
+                            Surface surface) {
+  std::vector<Scene*> runs{&scene};
+  runs.insert(runs.end(), variants.begin(), variants.end());
+  const std::vector<std::string>& names = scene.compared_shown.names;
+  Rect pane{stage.x, stage.y, stage.w / static_cast<float>(runs.size()), stage.h};
+  for (std::size_t i = 0; i < std::min(runs.size(), names.size()); ++i, pane.x += pane.w) {
+    Scene& run = *runs[i];
+    if (i > 0) surface.line({pane.x, pane.y}, {pane.x, pane.bottom()}, palette().line, px(1));
+    const Rect heading{pane.x + px(16), pane.y + px(4), pane.w - px(32), px(22)};
+    draw::text_in(surface, heading, Type::strong, palette().text, names[i]);
+    const Rect below{pane.x, heading.bottom() + px(4), pane.w,
+                     pane.bottom() - heading.bottom() - px(4)};
+    if (i > 0) draw_violation(run, below, surface);  // the title has the first run's violation
+    const Places places = std::exchange(run.places, scene.places);
+    NetworkPlaces network = std::exchange(run.network, {});
+    NetworkDrawing drawing;
+    drawing.alone = true;
+    drawing.arrange(run, {below.x, below.y + px(24), below.w, below.h - px(24)}, run.network, true);
+    drawing.draw(run, surface, run.network);
+    run.network = std::move(network);
+    run.places = places;
+  }
+}
+
 }  // namespace
 
-picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height) {
+picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height,
+                             std::span<Scene* const> variants) {
   picture::Picture picture;
   picture.width = width;
   picture.height = height;
@@ -94,7 +123,10 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   if (part != PicturePart::space_time) {
     Rect room = rest;
     if (part == PicturePart::both) room.h = std::round(whole.h * network_share) - room.y;
-    draw_stage(scene, room, surface);
+    if (variants.empty())
+      draw_stage(scene, room, surface);
+    else
+      draw_compared_networks(scene, variants, room, surface);
     rest = {0, room.bottom(), whole.w, whole.h - room.bottom()};
     surface.line({0, rest.y}, {whole.w, rest.y}, palette().line, px(1));
     picture.description = std::string(t().network) + ", ";

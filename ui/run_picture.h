@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 
 #include "core/picture/picture.h"
 #include "ui/workspace/scene.h"
@@ -12,8 +13,10 @@ namespace netsplit::ui {
 enum class PicturePart : std::uint8_t { network, space_time, both };
 
 // In the window's theme, scale and language; lengths are CSS pixels. The scene is left as it was.
+// The networks of `variants`, the runs that are compared with it, take the place of its data views.
 // Requires: a run is open, and an ImGui context has the window's fonts.
-picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height);
+picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height,
+                             std::span<Scene* const> variants = {});
 
 // What a picture needs where there is no window: fonts to measure words with, and a theme.
 // Requires: there is no other ImGui context.

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "ui/editor/editor.h"
+#include "ui/panels/lab_columns.h"
 #include "ui/panels/panels.h"
 #include "ui/workspace/code_edit.h"
 
@@ -72,15 +73,18 @@ Places embedded(float width, float height) {
 
 }  // namespace
 
-// Less while two rows of networks are above it.
-float usual_time(const Scene& scene, float height) {
-  const bool rows = scene.compared.size() == 3;
-  return std::clamp(height * (rows ? 0.27f : 0.345f), px(190), px(310));
-}
+// On a laptop, this leaves the network and its data half of the window.
+float usual_time(float height) { return std::clamp(height * 0.285f, px(190), px(310)); }
 
 float usual_left(const Scene& scene, float width) {
   if (shows_code(scene)) return std::clamp(width * 0.38f, px(400), px(760));
   return px(width >= px(1100) ? 268 : 232);
+}
+
+float usual_right(const Scene& scene, float width) {
+  const float css = width / scale();
+  if (css < 1100 || (shows_code(scene) && css < 1500)) return px(288);
+  return px(css < 1500 ? 312 : 348);
 }
 
 Places arrange(const Scene& scene, float width, float height) {
@@ -97,20 +101,18 @@ Places arrange(const Scene& scene, float width, float height) {
   at.form = css >= 1100 ? Form::wide : Form::medium;
   const float top = px(48);
   const bool wide = at.form == Form::wide;
-  float left = std::round(usual_left(scene, width) * scene.left_share);
+  float left = has_left_column(scene) ? std::round(usual_left(scene, width) * scene.left_share) : 0;
   if (shows_code(scene))
     left = std::clamp(left, px(280), std::max(px(280), width - px(wide ? 660 : 380)));
   // The editor lies where the right column is, and what it changes stays in view beside it.
-  const float wanted = scene.editing ? editor_width_css
-                       : wide
-                           ? (shows_code(scene) && css < 1500 ? 288.f : 336.f) * scene.right_share
-                       : scene.drawer_open ? 336
-                                           : 0;
-  const float right = std::round(px(wanted));
+  const bool has_right = wide || left == 0 || scene.drawer_open;
+  const float right = std::round(scene.editing ? px(editor_width_css)
+                                 : has_right   ? usual_right(scene, width) * scene.right_share
+                                               : 0);
   // Where not all three have room, what stands at the left gives way.
   if (!wide && right > 0 && width - left - right < px(360)) left = 0;
-  const float time = std::round(
-      std::clamp(usual_time(scene, height) * scene.time_share, 0.f, height - top - px(160)));
+  const float time =
+      std::round(std::clamp(usual_time(height) * scene.time_share, 0.f, height - top - px(160)));
   at.top = {0, 0, width, top};
   at.left = {0, top, left, height - top};
   at.canvas = {left, top, width - left - right, height - top - time};

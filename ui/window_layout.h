@@ -7,9 +7,12 @@
 namespace netsplit::ui {
 
 // How high the diagram below the network is in a window of this height.
-float usual_time(const Scene& scene, float height);
+float usual_time(float height);
 // The same of the left column's width.
 float usual_left(const Scene& scene, float width);
+
+// The same of the right column's width.
+float usual_right(const Scene& scene, float width);
 
 Places arrange(const Scene& scene, float width, float height);
 

@@ -223,6 +223,17 @@
     });
   }
 
+  // Only the latest line of the feed is announced.
+  function show_live({ buttons, feed_title, feed }) {
+    set_list(by_id('mirror-live-buttons'), buttons, () => element('li', element('button')), (item, button) => {
+      set_button(item.children[0], button.label, button.command, button.argument);
+      item.children[0].ariaPressed = String(button.on);
+    });
+    set_text(by_id('mirror-feed-title'), feed_title);
+    set_text(by_id('mirror-feed-latest'), feed[0] ?? '');
+    set_list(by_id('mirror-feed'), feed.slice(1), () => element('li'), set_text);
+  }
+
   function show_views(views) {
     set_list(by_id('mirror-views'), views, () => element('li', element('span'), element('ul')), (item, { title, lines }) => {
       set_text(item.children[0], title);
@@ -356,6 +367,7 @@
     show_branches(state.branches, state.branch);
     show_challenge(state.challenge);
     show_lesson(state.lesson);
+    show_live(state.live);
     show_properties(state.properties);
     show_checks(state.checker);
     show_views(state.views);

@@ -401,11 +401,13 @@ EMSCRIPTEN_KEEPALIVE const char* page_library() {
   static std::string text;
   netsplit::ui::JsonBuilder out;
   out.open('[');
-  for (const netsplit::Scenario& scenario : netsplit::catalogue()) {
+  const auto write = [&](const netsplit::Scenario& scenario) {
     out.open('{').key("id").text(scenario.id);
     out.key("title").text(netsplit::ui::translated(scenario, scenario.title));
     out.key("chapter").text(netsplit::ui::translated(scenario, scenario.chapter)).close('}');
-  }
+  };
+  for (const netsplit::Scenario& scenario : netsplit::catalogue()) write(scenario);
+  for (const netsplit::Scenario& scenario : netsplit::playgrounds()) write(scenario);
   text = out.close(']').dump();
   return text.c_str();
 }

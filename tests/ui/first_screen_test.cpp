@@ -79,12 +79,11 @@ TEST_CASE(
   Harness window(1280, 800);
   window.app->command("free_play:raft");
   window.frames(3);
-  window.app->command("seek:3000000");
-  window.frames(3);
   const auto nodes = window.seen()["nodes"];
   CHECK(std::any_of(nodes.begin(), nodes.end(),
                     [](const auto& node) { return node["caption"] == "follows s1"; }));
-  CHECK(window.seen()["speed_ppm"] < 1'000'000);
+  window.app->command("edit:nodes");
+  window.frames(2);
   REQUIRE(window.press("check"));
   window.frames(2);
   CHECK(window.seen()["editing"] == "");
@@ -199,8 +198,7 @@ TEST_CASE("first screen: who looks for a topic can type at once") {
 TEST_CASE("first screen: an empty network begins with one node of any role") {
   Harness window;
   window.app->command("start:free_play");
-  for (const char* control :
-       {"start.protocol.lease_lock", "start.role.storage", "node.add.client"}) {
+  for (const char* control : {"start.build.lease_lock", "start.role.storage", "node.add.client"}) {
     window.frames(3);
     REQUIRE(window.press(control));
   }
@@ -225,7 +223,8 @@ TEST_CASE("layout: a very large screen draws everything larger, a presenter's si
 
 TEST_CASE("free play: nodes are added and given requests on the canvas, without branches") {
   Harness window(1366, 768);
-  window.app->command("free_play:lease_lock");
+  for (const char* command : {"free_play:lease_lock", "pause", "seek:0"})
+    window.app->command(command);
   window.frames(3);
   const std::size_t nodes = window.seen()["nodes"].size();
   for (int i = 0; i < 2; ++i) {

@@ -241,7 +241,8 @@ TEST_CASE("lesson: the node that a step has opened closes with it, one of the re
 }
 
 TEST_CASE("clients: each operation is a bar, and clicking it goes to its answer") {
-  Harness window(1440, 1200);
+  Harness window(1440, 1600);
+  window.app->command("details:on");
   window.app->command("open", "lock-gc-pause");
   window.app->command("seek", "9500000");
   window.frames(4);
@@ -258,6 +259,7 @@ TEST_CASE("clients: each operation is a bar, and clicking it goes to its answer"
 TEST_CASE(
     "clients: beside what a client was told stands what truly happened, once it may be told") {
   Harness window(1440, 1200);  // all four verdicts and the operation below them are in sight
+  window.app->command("details:on");
   window.app->command("open", "idem-naive-retry");
   window.app->command("seek", "60000000");
   window.frames(4);
@@ -275,7 +277,7 @@ TEST_CASE("compare: a variant runs beside the run, at the same moment, and says 
   window.frames(6);
   auto seen = window.seen();
   REQUIRE(seen["compare"]["runs"].size() == 2);
-  CHECK(seen["compare"]["runs"][1] == "fencing token");
+  CHECK(seen["compare"]["runs"][1] == "fencing = token");
   const auto stale = Harness::named(seen["compare"]["rows"], "no stale write");
   CHECK(stale["values"] == nlohmann::json::array({"violated", "holds"}));
   CHECK(stale["differs"] == true);
@@ -451,6 +453,7 @@ TEST_CASE("lesson: the panel that a step points at is brought into view") {
 
 TEST_CASE("clients: what stayed unknown was never answered") {
   Harness window(1440, 1600);
+  window.app->command("details:on");
   REQUIRE(window.app->open_scenario("idem-ambiguous").ok());
   bool found = false;
   for (int i = 0; i < 8; ++i) {

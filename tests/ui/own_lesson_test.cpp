@@ -23,13 +23,10 @@ void write_step(Harness& window, const char* at_us, std::string_view title, std:
 // Five servers, the leader crashes, and a lesson of three steps about it.
 void write_lesson(Harness& window) {
   window.app->command("free_play", "raft");
-  window.frames(3);
-  REQUIRE(window.press("node.add.server"));
-  window.frames(3);
-  REQUIRE(window.press("node.add.server"));
+  window.app->command("pause");
   window.frames(3);
   write_step(window, "500000", "All wait.", "Nobody leads yet.");
-  window.app->command("seek", "4000000");
+  window.app->command("seek", "8000000");
   window.frames(3);
   std::string leader;
   const nlohmann::json nodes = window.seen()["nodes"];
@@ -39,8 +36,8 @@ void write_lesson(Harness& window) {
   window.app->command("crash_node", leader);
   window.app->command("select", leader == "s1" ? "s2" : "s1");
   window.frames(3);
-  write_step(window, "4100000", "The leader is gone.", "The others notice it soon.");
-  write_step(window, "9000000", "Another leads.", "Its term is higher.");
+  write_step(window, "8100000", "The leader is gone.", "The others notice it soon.");
+  write_step(window, "20000000", "Another leads.", "Its term is higher.");
 }
 
 nlohmann::json lesson_at(Harness& window, const char* at_us) {
@@ -56,9 +53,9 @@ TEST_CASE("own lesson: three steps on five servers of one's own, written by keyb
   write_lesson(window);
   CHECK(window.seen()["nodes"].size() == 6);
   CHECK(lesson_at(window, "600000")["text"] == "Nobody leads yet.");
-  CHECK(lesson_at(window, "5000000")["title"] == "The leader is gone.");
-  CHECK(lesson_at(window, "9000000")["title"] == "Another leads.");
-  CHECK_MESSAGE(lesson_at(window, "9000000")["note"] == "", "the crash belongs to the lesson");
+  CHECK(lesson_at(window, "9000000")["title"] == "The leader is gone.");
+  CHECK(lesson_at(window, "20000000")["title"] == "Another leads.");
+  CHECK_MESSAGE(lesson_at(window, "20000000")["note"] == "", "the crash belongs to the lesson");
   window.app->command("undo");
   window.frames(3);
   CHECK(window.seen()["lesson"]["text"] == "");
@@ -133,16 +130,16 @@ TEST_CASE("own lesson: steps move, go and get another moment; what does not fit 
   write_lesson(window);
   REQUIRE(window.press("lesson.2.up"));
   window.frames(3);
-  CHECK(lesson_at(window, "4200000")["title"] == "Another leads.");
+  CHECK(lesson_at(window, "8200000")["title"] == "Another leads.");
   REQUIRE(window.press("lesson.1.down"));
   window.frames(3);
   REQUIRE(window.enter("lesson.2.at", "soon"));
   CHECK(window.seen()["refused"].dump().find("lesson.2.at") != std::string::npos);
   window.control_key(ImGuiKey_A);
-  window.type("8s");
+  window.type("12s");
   window.key(ImGuiKey_Enter);
   window.frames(3);
-  CHECK(lesson_at(window, "8100000")["title"] == "Another leads.");
+  CHECK(lesson_at(window, "12100000")["title"] == "Another leads.");
   REQUIRE(window.press("lesson.0.remove"));
   window.frames(3);
   CHECK(window.seen()["lesson"]["steps"] == 2);

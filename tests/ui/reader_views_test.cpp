@@ -40,7 +40,7 @@ std::string axis_labels(Scene& scene) {
   const picture::Picture drawn = run_picture(scene, PicturePart::space_time, 1200, 400);
   std::string labels;
   for (const picture::Item& item : drawn.items) {
-    if (item.kind == picture::Item::Kind::text && item.points[0].y == 400 - 48)
+    if (item.kind == picture::Item::Kind::text && item.points[0].y == 400 - 28)
       labels += item.text + ";";
   }
   return labels;
@@ -82,6 +82,7 @@ TEST_CASE("reader's plots: only meters and numeric fields are accepted") {
 
 TEST_CASE("reader's plots: a toggle adds a plot, and its close button or another run removes it") {
   Harness window(1366, 768);
+  window.app->command("details:on");
   window.app->command("select", "storage");
   window.frames(2);
   CHECK_FALSE(has_control(window, "plot.storage,disk.value"));  // a node, not a number

@@ -52,6 +52,7 @@ TEST_CASE("recording: the controls that need a simulation disappear, and return 
   const Names on_phone{"tool.cut", "view.by_hand", "compare", "tab.check", "action.crash"};
   for (const bool phone : {false, true}) {
     Harness window(phone ? 390 : 1440, phone ? 844 : 1400);
+    window.app->command("details:on");
     open_recording(window);
     window.app->command("select", "n0");
     window.frames(3);

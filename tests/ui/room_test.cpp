@@ -104,18 +104,15 @@ TEST_CASE("room: on a tablet a click on a node opens what is inside it, beside t
   window.click(s3["x"], s3["y"]);
   window.frames(3);
   CHECK(window.node("s3")["selected"] == true);
-  constexpr double column = 336;
+  constexpr double column = 288;
   const auto opened = window.seen();
   for (const auto& node : opened["nodes"]) CHECK(node["x"].get<double>() + 16 < 1024 - column);
-  const auto below = Harness::named(window.seen()["controls"], "unfold.available");
-  REQUIRE_FALSE(below.is_null());
-  CHECK_MESSAGE(below["y"].get<double>() > 400, "the column shows its top: the inspector");
+  const auto inspector = Harness::named(opened["controls"], "plot.s3,disk.kept");
+  REQUIRE_FALSE(inspector.is_null());
+  CHECK(inspector["x"].get<double>() > 1024 - column);
   window.key(ImGuiKey_Escape);
   window.frames(2);
-  const auto views = Harness::named(window.seen()["controls"], "views");  // back beside the network
-  REQUIRE_FALSE(views.is_null());
-  CHECK(views["x"].get<double>() < 1024 - column);
-  CHECK(views["x"].get<double>() + views["w"].get<double>() > 1024 - 20);
+  CHECK(Harness::named(window.seen()["controls"], "plot.s3,disk.kept").is_null());
 }
 
 TEST_CASE("room: the chosen node says all, also where there is little room") {
@@ -181,8 +178,7 @@ TEST_CASE("room: an inbox is as wide as what waits in it") {
   CHECK(row["w"].get<double>() - 28 >= words + 1);
 }
 
-TEST_CASE(
-    "room: four networks are two rows of the same height, and the diagram gives some of its") {
+TEST_CASE("room: four networks are two rows of the same height") {
   Harness window(1280, 800);
   REQUIRE(window.app->open_scenario("commit-compare").ok());
   window.frames(2);
@@ -191,12 +187,10 @@ TEST_CASE(
     REQUIRE(!control.is_null());
     return control["y"].get<double>();
   };
-  const double alone = y_of("split time");
   for (const char* other : {"commit-compare-3pc", "commit-compare-saga", "commit-compare-paxos"})
     window.app->command("compare", other);
   window.frames(6);
   const double bottom = y_of("split time");
-  CHECK(bottom > alone + 20);
   // Of a row the height is what is left below its headings.
   const double upper = y_of("verdict.0.atomicity");
   const double lower = y_of("verdict.3.atomicity");

@@ -72,6 +72,10 @@ std::set<std::string> lesson_keys(const Scenario& scenario) {
   add("takeaway.used_in", scenario.takeaway.used_in);
   for (std::size_t i = 0; i < scenario.stagings.size(); ++i)
     add("staging." + std::to_string(i + 1), scenario.stagings[i].title);
+  const Playground playground = scenario.playground.value_or(Playground{});
+  for (const Knob& knob : playground.knobs) add("control." + knob.name, knob.label);
+  for (std::size_t i = 0; i < playground.suggestions.size(); ++i)
+    add("suggestion." + std::to_string(i + 1), playground.suggestions[i].title);
   return keys;
 }
 
@@ -98,6 +102,10 @@ void take_experiments(Told& told) {
     told["protocols"].insert(scenario.chapter);
     told[scenario.id] = lesson_keys(scenario);
   }
+  for (const Scenario& scenario : playgrounds()) {
+    told["protocols"].insert(scenario.chapter);
+    told[scenario.id] = lesson_keys(scenario);
+  }
   for (const GlossaryEntry& entry : glossary()) {
     const std::string term(entry.term);
     told["glossary"].insert({term, term + ".definition " + fingerprint(entry.definition)});
@@ -110,6 +118,8 @@ void take_protocols(std::set<std::string>& texts) {
   for (const Scenario& scenario : netsplit::test::scripted_experiments())
     entries.push_back(protocol_of(scenario.setup).value());
   entries.push_back({&recording_info(), nullptr});
+  for (const char* name : {"network.latency", "network.loss"})
+    add(find_setting(recording_info(), name)->sentence);
   add(recording_property), add(recording_property_sentence);
   for (const ProtocolEntry& entry : entries) {
     const ProtocolInfo& info = *entry.info;

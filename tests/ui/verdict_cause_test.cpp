@@ -33,6 +33,7 @@ void answered(Harness& window) {
 
 TEST_CASE("why: a violated property names its witness, and leads to the first bad event") {
   Harness window(1440, 1500);  // the lesson's last step scrolls to the parameters where it must
+  window.app->command("details:on");
   window.app->command("end");
   window.frames(2);
   REQUIRE(standing(window, "no_stale_write") == "violated");
@@ -261,6 +262,7 @@ TEST_CASE("why: a verdict beyond an unread step is told neither ahead of it nor 
 
 TEST_CASE("why: what is violated, and what the step speaks of, stand above the other properties") {
   Harness window;
+  window.app->command("details:on");
   REQUIRE(window.app->open_scenario("clock-order").ok());
   window.app->command("end");
   window.frames(4);
@@ -287,6 +289,7 @@ TEST_CASE("why: what is violated, and what the step speaks of, stand above the o
 
 TEST_CASE("why: all of Raft's properties are in sight, and a click tells one in full") {
   Harness window(1280, 800);
+  window.app->command("details:on");
   REQUIRE(window.app->open_scenario("raft-election").ok());
   window.app->command("end");
   window.frames(4);
@@ -323,6 +326,7 @@ TEST_CASE("why: a verdict that came with the question is told, of whatever prope
 
 TEST_CASE("what if: fencing off is what breaks the fenced lock, found by running it") {
   Harness window;
+  window.app->command("details:on");
   REQUIRE(window.app->open_scenario("lock-fenced").ok());
   window.app->command("end");
   window.frames(2);
@@ -345,6 +349,7 @@ TEST_CASE("what if: fencing off is what breaks the fenced lock, found by running
 
 TEST_CASE("what if: a violated property is told what would have saved it") {
   Harness window(1440, 1500);
+  window.app->command("details:on");
   window.app->command("end");
   window.frames(2);
   REQUIRE(window.press("what_if.no_stale_write"));

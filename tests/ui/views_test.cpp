@@ -263,8 +263,11 @@ TEST_CASE("views: a fault's band ends when the last of its nodes is back") {
       on_nodes(Action::restart, 20, {{0}}),    on_link(Action::heal, 25, {2}, {0}),
       on_nodes(Action::restart, 30, {{1}}),    on_nodes(Action::pause, 40, {{2}})};
   using Kind = FaultSpan::Kind;
-  CHECK(fault_spans(schedule) ==
-        std::vector<FaultSpan>{{Kind::crash, 10, 30}, {Kind::cut, 15, 25}, {Kind::pause, 40}});
+  std::vector<AppliedInput> applied;
+  for (const Input& input : schedule) applied.push_back({0, InputOrigin::schedule, input});
+  CHECK(fault_spans(applied) == std::vector<FaultSpan>{{Kind::crash, 10, 30, {{0}, {1}}},
+                                                       {Kind::cut, 15, 25, {{0}}},
+                                                       {Kind::pause, 40, never_us, {{2}}}});
 }
 
 TEST_CASE("views: the network marks a violation while it is recent") {

@@ -98,8 +98,11 @@ TEST_CASE("window: the phone's tabs show time, lesson and inspector") {
   CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
 }
 
-TEST_CASE("window: the drawer opens at medium width") {
+TEST_CASE("window: the drawer opens at medium width, where the library takes the room") {
   Harness window(1024, 768);
+  CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
+  window.app->command("library");
+  window.frames(2);
   CHECK(Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
   CHECK(window.press("drawer"));
   window.frames();

@@ -14,6 +14,16 @@ const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ser
 await page.addInitScript(() => {
   WebGL2RenderingContext.prototype.drawElements = () => {};
   addEventListener('DOMContentLoaded', () => document.getElementById('canvas').style.setProperty('opacity', 0));
+  const memories = [];
+  for (const name of ['instantiate', 'instantiateStreaming']) {
+    const instantiate = WebAssembly[name];
+    WebAssembly[name] = async (...given) => {
+      const made = await instantiate(...given);
+      memories.push(...Object.values((made.instance ?? made).exports).filter((one) => one instanceof WebAssembly.Memory));
+      return made;
+    };
+  }
+  window.wasm_bytes = () => memories.reduce((sum, memory) => sum + memory.buffer.byteLength, 0);
   const ask = requestAnimationFrame;
   window.frames_ms = [];
   window.requestAnimationFrame = (draw) => ask((now) => {
@@ -34,6 +44,31 @@ await at.command('seed', 2);  // the lesson steps aside, and asks nothing
 await at.command('play');
 await page.waitForFunction(() => window.frames_ms.length > 200);
 tell('a frame while Raft plays', await page.evaluate(() => window.frames_ms.slice(50)), 4);
+
+// The same playgrounds in their first minute, and after an hour of traffic and chaos. The mean includes the frames that
+// simulate a step or update the page's text.
+async function mean_frame_ms() {
+  await at.command('play');
+  await page.evaluate(() => { window.frames_ms = []; });
+  await page.waitForFunction(() => window.frames_ms.length > 240 || !netsplit.mirror().playing, null, { polling: 500 });
+  return page.evaluate(() => window.frames_ms.slice(20).reduce((sum, ms, _, all) => sum + ms / all.length, 0));
+}
+const metrics = await page.context().newCDPSession(page);
+for (const { id } of await page.evaluate(() => JSON.parse(window.Module.ccall('page_library', 'string', [], [])))) {
+  if (!id.startsWith('play-')) continue;
+  await at.command('open', id);
+  const first_ms = await mean_frame_ms();
+  await at.command('chaos', 'on');
+  await at.command('pause');
+  await at.command('seek', 3_600_000_000);
+  await at.shows((state) => state.time_us >= 3_600_000_000, 'an hour has passed', 120_000);
+  await at.rests();
+  const later_ms = await mean_frame_ms();
+  const { usedSize } = await metrics.send('Runtime.getHeapUsage');
+  const memory_mb = (usedSize + await page.evaluate(() => window.wasm_bytes())) / 1e6;
+  console.log(`${id}: a frame takes ${first_ms.toFixed(1)} ms at first and ${later_ms.toFixed(1)} ms after an hour (target: below 4), ` +
+    `with ${memory_mb.toFixed(0)} MB of wasm and JavaScript heap (target: below 300)` + (later_ms < 4 && memory_mb < 300 ? '' : '  <- missed'));
+}
 
 await at.command('code', 'new');
 await page.locator('.cm-content').click();

@@ -24,8 +24,11 @@ void BranchComparison::advance(Timeline& timeline, double budget_ms) {
   }
   constexpr std::uint64_t slice = 128;
   const auto begun = std::chrono::steady_clock::now();
+  // A branch without an end is compared as far as either branch has been played.
+  const Time played_us = std::max(timeline.head(a_).now_us(), timeline.head(b_).now_us());
   for (const BranchId id : {a_, b_}) {
-    while (!timeline.run_branch_ahead_to(id, timeline.head(id).setup().until_us, slice)) {
+    const Time end_us = timeline.is_open_ended(id) ? played_us : timeline.head(id).setup().until_us;
+    while (!timeline.run_branch_ahead_to(id, end_us, slice)) {
       const std::chrono::duration<double, std::milli> taken =
           std::chrono::steady_clock::now() - begun;
       if (taken.count() > budget_ms) return;

@@ -1,7 +1,11 @@
 #include "ui/analysis/fault_spans.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
+#include <utility>
+
+#include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
@@ -34,7 +38,11 @@ bool ends_fault(const Input& later, Input& fault) {
   if (fault.action != Action::pause && !takes_node_down(fault.action)) {
     const bool same_links = std::is_permutation(later.groups.begin(), later.groups.end(),
                                                 fault.groups.begin(), fault.groups.end());
-    return later.action == Action::heal && (later.groups.empty() || same_links);
+    const bool around_same_nodes =
+        fault.action != Action::cut && !fault.groups.empty() &&
+        std::find(later.groups.begin(), later.groups.end(), fault.groups[0]) != later.groups.end();
+    return later.action == Action::heal &&
+           (later.groups.empty() || same_links || around_same_nodes);
   }
   const bool ends = takes_node_down(fault.action)
                         ? later.action == Action::restart
@@ -48,23 +56,33 @@ bool ends_fault(const Input& later, Input& fault) {
 
 }  // namespace
 
-std::vector<FaultSpan> fault_spans(const std::vector<Input>& schedule) {
-  constexpr std::size_t spans_max = 64;
+std::vector<FaultSpan> fault_spans(std::span<const AppliedInput> inputs) {
+  constexpr std::size_t open_spans_max = 64;
   std::vector<FaultSpan> spans;
-  std::vector<Input> faults;  // of each span
-  for (const Input& input : schedule) {
-    bool restores_links = false;
-    for (std::size_t i = 0; i < spans.size(); ++i) {
-      if (spans[i].to_us != never_us || !ends_fault(input, faults[i])) continue;
-      spans[i].to_us = input.at_us;
-      restores_links = input.action == Action::link;
+  std::vector<std::pair<std::size_t, Input>> open;  // the index of a span, and its fault
+  for (const AppliedInput& applied : inputs) {
+    const Input& input = applied.input;
+    for (auto& [index, fault] : open) {
+      if (ends_fault(input, fault)) spans[index].to_us = input.at_us;
     }
+    const std::size_t ended = std::erase_if(
+        open, [&](const auto& entry) { return spans[entry.first].to_us != never_us; });
+    const bool restores_links = ended > 0 && input.action == Action::link;
     const auto kind = fault_begun_by(input.action);
-    if (!kind || restores_links || spans.size() == spans_max) continue;
-    spans.push_back({*kind, input.at_us});
-    faults.push_back(input);
+    if (!kind || restores_links || open.size() == open_spans_max) continue;
+    open.emplace_back(spans.size(), input);
+    spans.push_back({*kind, input.at_us, never_us,
+                     input.groups.empty() ? std::vector<NodeId>() : input.groups[0]});
   }
   return spans;
+}
+
+std::string fault_span_label(const Session& session, const FaultSpan& span) {
+  const std::array names{t().views.paused, t().views.down, t().views.partition, t().views.link_cut,
+                         t().views.network_changed};
+  const std::string name(names[static_cast<std::size_t>(span.kind)]);
+  const bool names_node = span.kind <= FaultSpan::Kind::crash && span.nodes.size() == 1;
+  return names_node ? session.node_name(span.nodes[0]) + " " + name : name;
 }
 
 }  // namespace netsplit::ui

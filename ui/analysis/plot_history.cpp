@@ -16,6 +16,7 @@ constexpr std::int64_t steps_per_meter_work = 100;
 
 bool PlotHistory::advance(const Timeline& timeline, std::span<const std::string> chosen_views,
                           std::span<const PlottedValue> plotted) {
+  if (timeline.is_open_ended()) follow_window(timeline);
   if (replay_ == nullptr) replay_ = timeline.at(0);
   const std::int64_t factor = replay_->setup().code.text != nullptr ? script_slowdown : 1;
   for (std::int64_t work = 0; work < plot_work_per_frame; work += factor) {
@@ -34,6 +35,28 @@ bool PlotHistory::advance(const Timeline& timeline, std::span<const std::string>
     sampled_ = false;
   }
   return false;
+}
+
+// Only the recent past of an open-ended run is plotted, at a constant resolution.
+void PlotHistory::follow_window(const Timeline& timeline) {
+  const Time from_us = std::max<Time>(0, timeline.cursor_us() - live_plot_window_us);
+  if (replay_ == nullptr || from_us < first_us_ ||
+      replay_->now_us() < from_us - live_plot_window_us) {
+    clear();
+    first_us_ = std::max<Time>(0, from_us - live_plot_window_us / 4);
+    replay_ = timeline.at(first_us_);
+  }
+  timeline.adopt_end(*replay_);
+  spacing_us_ = 2 * live_plot_window_us / Time{plot_samples_max};
+  if (sample_count_ < plot_samples_max * 3 / 4) return;
+  first_us_ = std::max(first_us_, from_us - live_plot_window_us / 8);
+  sample_count_ = 0;
+  for (auto& [name, samples] : series_) {
+    const auto kept = std::partition_point(
+        samples.begin(), samples.end(), [&](const Sample& one) { return one.at_us <= first_us_; });
+    if (kept != samples.begin()) samples.erase(samples.begin(), kept - 1);
+    sample_count_ = std::max(sample_count_, samples.size());
+  }
 }
 
 void PlotHistory::take_sample(const viz::Views& views) {

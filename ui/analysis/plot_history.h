@@ -16,6 +16,9 @@
 
 namespace netsplit::ui {
 
+// How much of an open-ended run a plot shows.
+inline constexpr Time live_plot_window_us = seconds(60);
+
 class PlotHistory {
  public:
   // The value holds, or changes at its rate, until the next sample.
@@ -38,12 +41,14 @@ class PlotHistory {
   std::span<const Sample> samples(const Key& series) const;
 
  private:
+  void follow_window(const Timeline& timeline);
   void take_sample(const viz::Views& views);
   void thin_out();
 
   std::unique_ptr<Session> replay_;
   std::map<Key, std::vector<Sample>> series_;
   Time spacing_us_ = 0;  // the least time between two samples; grows with the run
+  Time first_us_ = 0;    // from when on the samples are complete
   Time next_sample_us_ = 0;
   std::size_t sample_count_ = 0;
   bool sampled_ = false;  // the replay's present state is in the samples

@@ -56,6 +56,7 @@ std::vector<std::string*> texts_of(viz::Views& views) {
       for (viz::Cell& cell : row.cells) texts.push_back(&cell.text);
     }
   }
+  for (viz::NodeState& state : views.states) texts.push_back(&state.cell.text);
   return texts;
 }
 
@@ -63,7 +64,9 @@ void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
                        const std::vector<std::string>& chosen) {
   const std::tuple run{generation, timeline.branch(), timeline.head().setup().script.size()};
   const std::tuple moment{timeline.cursor_step(), static_cast<int>(language()), has_translations()};
-  if (run != run_) faults_ = fault_spans(timeline.head().setup().script);
+  const std::vector<AppliedInput>& inputs = timeline.journal().inputs();
+  if (std::exchange(inputs_seen_, inputs.size()) != inputs.size() || run != run_)
+    faults_ = fault_spans(inputs);
   const bool stale = std::exchange(plotted_changed_, false) || run != run_ || chosen != chosen_;
   if (stale) chosen_ = chosen;
   if (stale) history_.clear();
@@ -121,10 +124,24 @@ bool RunViews::is_leader(NodeId node) const {
   return std::find(shown_.leaders.begin(), shown_.leaders.end(), node) != shown_.leaders.end();
 }
 
+const viz::Cell* RunViews::state_of(NodeId node) const {
+  const auto found = std::find_if(shown_.states.begin(), shown_.states.end(),
+                                  [&](const viz::NodeState& state) { return state.node == node; });
+  return found == shown_.states.end() ? nullptr : &found->cell;
+}
+
 const viz::Cell* RunViews::stamp_of(EventIndex event) const {
   const auto found = std::find_if(shown_.stamps.begin(), shown_.stamps.end(),
                                   [&](const viz::Stamp& stamp) { return stamp.event == event; });
   return found == shown_.stamps.end() ? nullptr : &found->cell;
+}
+
+EventIndex RunViews::stamped_event(const Trace& trace, EventIndex event) const {
+  for (EventIndex at = event; at >= trace.first() && trace[at].step == trace[event].step;
+       at = trace[at].previous) {
+    if (stamp_of(at) != nullptr) return at;
+  }
+  return no_event;
 }
 
 bool RunViews::can_compare(const EventPair& events) const {

@@ -32,13 +32,18 @@ class RunViews {
   const viz::Views& shown() const { return shown_; }
   bool empty() const { return shown_.all.empty(); }
   bool is_leader(NodeId node) const;
+  // What the protocol wants drawn in the node; null if it leaves that to the window.
+  const viz::Cell* state_of(NodeId node) const;
   // The protocol's logical timestamp of an event; null if it has none.
   const viz::Cell* stamp_of(EventIndex event) const;
+  // The event whose timestamp applies to `event`: itself, or the event that its node was handling
+  // in that step. Returns no_event if there is none.
+  EventIndex stamped_event(const Trace& trace, EventIndex event) const;
   // Whether these are two events that both have a vector clock.
   bool can_compare(const EventPair& events) const;
   // The history of shown().all[view].rows[row].
   std::span<const PlotHistory::Sample> samples(std::size_t view, std::size_t row) const;
-  // The faults of the run's schedule, for the bands of its plots.
+  // The faults of the run, as far as it has been simulated.
   const std::vector<FaultSpan>& faults() const { return faults_; }
 
   // The values that the reader has chosen to plot. A change shows after the next refresh().
@@ -60,6 +65,7 @@ class RunViews {
   std::size_t reader_plot_count_ = 0;
   std::vector<std::vector<PlotHistory::Key>> series_;  // by view and row; empty except for plots
   std::vector<FaultSpan> faults_;
+  std::size_t inputs_seen_ = 0;
   viz::Views shown_;
   PlotHistory history_;
   bool catching_up_ = false;

@@ -9,8 +9,11 @@ namespace netsplit::ui {
 
 enum class ViolationAge : std::uint8_t {
   any,
-  recent,  // within an eighth of the run before the cursor; the nodes of an older one have moved on
+  recent,  // at most an eighth of the run or 3 s of playback ago; later the nodes have moved on
 };
+
+// A playground reports only the properties that it claims. The others are listed under Details.
+bool is_watched(const Scenario& scenario, const PropertyState& property);
 
 // Returns a property violated up to the cursor, or null. Properties rank by their order in the
 // scenario's "expect", and those that it does not list rank last. Verdicts that a lesson

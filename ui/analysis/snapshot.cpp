@@ -11,6 +11,7 @@ namespace netsplit::ui {
 namespace {
 
 constexpr std::uint64_t compared_replay_max = 4'000;  // steps
+constexpr std::size_t inspected_items_max = 256;
 
 std::uint64_t mark_of(const Row& row, std::uint64_t mark) {
   for (const char c : row.text) mark = (mark ^ static_cast<unsigned char>(c)) * 1099511628211u;
@@ -34,7 +35,7 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
     const bool walked = !fresh && reached > step_ && (playing || reached == step_ + 1);
     take_nodes(session, walked ? now_s : -1e9, fresh);
     // The links of a recording change without a schedule.
-    if (fresh || session.script_applied() != applied_ || is_recording(session.setup()))
+    if (fresh || session.inputs_applied() != applied_ || is_recording(session.setup()))
       take_links(session);
     if (fresh) labels.clear();
     take_messages(session);
@@ -43,7 +44,7 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
     std::erase_if(timers, [&](const TimerView& timer) {
       return !is_drawn(detail_.timers, session.protocol().timers[timer.kind].name);
     });
-    applied_ = session.script_applied();
+    applied_ = session.inputs_applied();
     generation_ = generation;
     branch_ = timeline.branch();
     step_ = timeline.cursor_step();
@@ -58,7 +59,7 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
   selected_ = selected;
   compared_ = compare;
   if (selected == nobody) return moved;
-  view = timeline.session().node(selected);
+  view = timeline.session().node_excerpt(selected, inspected_items_max);
   if (!compare) {
     // While playing, what was there before the last change is known without going back.
     if (same_node && !(last == view.state)) before = last;
@@ -71,7 +72,7 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
   if (step > 0 && timeline.replayed_steps(step - 1) <= compared_replay_max) {
     const bool between = looking_us > timeline.session().now_us();
     timeline.seek_step(step - 1);
-    before = timeline.session().node(selected).state;
+    before = timeline.session().node_excerpt(selected, inspected_items_max).state;
     timeline.seek_step(step);
     if (between) timeline.seek_time(looking_us);
   }
@@ -95,7 +96,7 @@ void WorldSnapshot::take_nodes(const Session& session, double now_s, bool fresh)
     if (condition != node.condition && !renamed) node.changed_s = now_s;
     node.condition = condition;
     if (!detail) continue;
-    NodeView seen = session.node(id);
+    NodeView seen = session.node_excerpt(id, drawn_items_max);
     seen.state = drawn_fields(detail_, std::move(seen.state));
     if (detail_.fields) {
       std::erase_if(seen.state.children,
@@ -144,7 +145,7 @@ void WorldSnapshot::take_links(const Session& session) {
 
 void WorldSnapshot::take_messages(const Session& session) {
   // An altered message says something else: labels are kept only while inputs change nothing.
-  if (session.script_applied() != applied_) labels.clear();
+  if (session.inputs_applied() != applied_) labels.clear();
   const auto label = [&](const Session& from, const MessageView& message) {
     return drawn_label(detail_, from.protocol().messages[message.kind].name,
                        from.message_content(message.id));

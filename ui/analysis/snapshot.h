@@ -25,6 +25,9 @@ inline constexpr std::int32_t shaped_nodes_max = 500;
 // Above this many messages only their shapes are drawn.
 inline constexpr std::size_t labelled_messages_max = 40;
 
+// Of a longer list, log or map in a node, the network looks at the last items only.
+inline constexpr std::size_t drawn_items_max = 32;
+
 // A number that a node carries, and its field's name.
 struct Badge {
   std::string name;

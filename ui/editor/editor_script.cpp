@@ -2,6 +2,7 @@
 // own lines.
 #include <algorithm>
 
+#include "core/scenario/workload_json.h"
 #include "ui/editor/editor.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -212,6 +213,19 @@ void number_rows(Editing& edit, std::size_t at, const Input& shown, const Action
   }
 }
 
+void rate_row(Editing& edit, std::size_t at, const Input& shown) {
+  const std::string name = prefix_of(at) + "rate";
+  const std::string text = rate_of(shown).is_on() ? rate_text(rate_of(shown)) : "off";
+  std::string entered;
+  if (!text_row(edit, name, translated(phrase("Rate")), text, entered, "2/s")) return;
+  const Result<Rate> rate = entered == "off" ? Rate{} : parse_rate(entered);
+  if (!rate) return edit.fields.refuse(name, entered, rate.error());
+  Input input = shown;
+  input.ppm = rate.value().count;
+  input.duration_us = rate.value().period_us;
+  take(edit, at, name, entered, std::move(input));
+}
+
 void details(Editing& edit, std::size_t at, const Input& shown) {
   const auto now = static_cast<std::size_t>(shown.action);
   const std::string name = prefix_of(at) + "action";
@@ -233,6 +247,7 @@ void details(Editing& edit, std::size_t at, const Input& shown) {
   if (form.nodes) nodes_row(edit, at, shown, 0, form.others ? t().one_end : t().at_nodes);
   if (form.others) nodes_row(edit, at, shown, 1, t().other_end);
   if (form.message) message_rows(edit, at, shown);
+  if (form.rate) rate_row(edit, at, shown);
   number_rows(edit, at, shown, form);
 }
 

@@ -1,6 +1,7 @@
 // Values as a field of the editor shows and reads them.
 #include <algorithm>
 
+#include "core/scenario/workload_json.h"
 #include "ui/editor/editor.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -82,6 +83,8 @@ Result<std::int64_t> read_field(const ParameterInfo& info, std::string_view text
 }
 
 std::string_view action_word(Action action) {
+  if (action == Action::traffic) return "Traffic";
+  if (action == Action::chaos) return "Chaos";
   const Strings& s = t();
   const std::array<std::string_view, 25> words{
       s.act_cut,  s.act_heal,      s.act_partition,  s.act_isolate,       s.act_cut_random,
@@ -96,6 +99,8 @@ std::string input_words(const Input& input, const NodeIndex& index) {
   const ActionForm form = form_of(input.action);
   std::string text(action_word(input.action));
   std::string detail;
+  if (form.rate)
+    return text + " " + (rate_of(input).is_on() ? rate_text(rate_of(input)) : std::string(t().off));
   if (form.message) {
     if (input.message.id != 0) detail = "#" + std::to_string(input.message.id);
     if (!input.message.label.empty()) detail = message_name(input.message.label);

@@ -14,6 +14,9 @@ namespace netsplit::ui {
 
 struct Command;
 
+// The room that the row of tools leaves for the Compare button; 0 if that button is elsewhere.
+float compare_room_in_tool_row(const Scene& scene);
+
 class Canvas : private NetworkDrawing {
  public:
   // Several canvases need several names.
@@ -24,6 +27,8 @@ class Canvas : private NetworkDrawing {
   void frame(Workspace& workspace, const Rect& rect);
   // The tools and hints that float over the network.
   void overlay(Workspace& workspace, const Rect& rect);
+  // Where the legend and zoom buttons are.
+  Rect view_bar(const Scene& scene, const Rect& rect) const;
   bool moving() const { return dragging_ != Drag::none; }
 
  private:
@@ -70,7 +75,6 @@ class Canvas : private NetworkDrawing {
   void draw_long_seek(Workspace& workspace, const Rect& rect) const;
   void draw_narration(const Scene& scene, const Rect& rect) const;
   std::vector<ViewButton> view_buttons(const Scene& scene) const;
-  Rect view_bar(const Scene& scene, const Rect& rect) const;
   void draw_view_buttons(Workspace& workspace, const Rect& rect);
 
   // canvas_actions.cpp

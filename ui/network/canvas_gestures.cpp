@@ -172,7 +172,9 @@ void Canvas::press(Workspace& workspace, const Hit& at) {
       workspace.selected_message = 0;
       if (at.node != nobody && workspace.places.form == Form::narrow)
         workspace.sheet = Sheet::inspect;
-      if (at.node != nobody && workspace.places.form == Form::medium) workspace.drawer_open = true;
+      if (at.node != nobody && workspace.places.form == Form::medium &&
+          workspace.places.right.w <= 0)
+        workspace.drawer_open = true;
       if (at.node != nobody) workspace.lesson.panel_due = false;  // the reader looks elsewhere
       break;
     case Tool::cut:

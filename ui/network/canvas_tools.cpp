@@ -59,7 +59,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
   const float words_by_hand = workspace.open() && workspace.manual()
                                   ? draw::text_width(Type::body, t().by_hand) + px(16)
                                   : 0;
-  const float beside = px(202) + words_by_hand;
+  const float beside = px(202) + words_by_hand + compare_room_in_tool_row(workspace);
   const float room = rect.w - px(28) - beside;
   measure_with(true, true);
   if (width > room) measure_with(true, false);
@@ -106,6 +106,11 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
 }
 
 }  // namespace
+
+float compare_room_in_tool_row(const Scene& scene) {
+  const bool fits = scene.places.form != Form::narrow && scene.places.canvas.w >= px(860);
+  return fits && scene.compared.empty() ? px(150) : 0;
+}
 
 void Canvas::overlay(Workspace& workspace, const Rect& rect) {
   if (workspace.is_recording())
@@ -188,6 +193,7 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
   const bool covered =
       scene.now_s - scene.toast.born_s <= toast_life_s && !scene.toast.text.empty();
   const bool no_room = scene.places.view.w > 0;
+  if (scene.scenario.playground) return;  // it has its own suggestions
   if (scene.hints.over() || covered || no_room || !scene.compared.empty()) return;
   if (!is_available(scene, "cut")) return;  // one of the hints suggests a cut
   if (!bar_actions(scene).empty()) return;  // the bar stands where the hints do
@@ -267,7 +273,8 @@ void Canvas::draw_narration(const Scene& scene, const Rect& rect) const {
   const float sign = px(26);
   const float room = rect.w - px(32) - sign;
   const std::string_view title = translated(scene.scenario, step->title);
-  const float w = std::min(room, draw::text_width(Type::strong, title) + 1);
+  const Type type = draw::text_width(Type::strong, title) < room ? Type::strong : Type::small;
+  const float w = std::min(room, draw::text_width(type, title) + 1);
   const Rect line{std::round(rect.x + (rect.w - w - sign) / 2),
                   rect.y + px(70) - scene.places.higher, w + sign, px(22)};
   const ImVec2 c{line.x + px(10), line.y + line.h / 2};
@@ -275,7 +282,7 @@ void Canvas::draw_narration(const Scene& scene, const Rect& rect) const {
   surface_.disc(c, px(10), p.fill);
   draw::text_in(surface_, {c.x - px(10), c.y - px(10), px(20), px(20)}, Type::caption_strong,
                 p.on_fill, std::to_string(scene.lesson.place + 1), draw::Align::center);
-  draw::text_in(surface_, {line.x + sign, line.y, w, line.h}, Type::strong, p.text, title);
+  draw::text_in(surface_, {line.x + sign, line.y, w, line.h}, type, p.text, title);
 }
 
 }  // namespace netsplit::ui

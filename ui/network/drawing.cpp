@@ -221,6 +221,8 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
   }
   symbols::node(surface_, node.shape, node.condition, c, r, px(r > px(20) ? 2 : 1.4f));
   if (is_filled(scene, index)) symbols::leader(surface_, node.shape, c, r);
+  tint_by_state(scene, index);
+  draw_votes(scene, index);
   if (marked) {
     const std::vector<ImVec2> ring = symbols::outline(node.shape, c, r + px(6));
     draw::dashed_loop(surface_, ring, p.vermilion, px(2), px(4), px(3));

@@ -146,10 +146,18 @@ class NetworkDrawing {
   void draw_lease_caption(const Scene& scene, const TimerView& timer, int ring);
   float foot_of(const Scene& scene, std::size_t index, bool lesson = true) const;
 
+  // drawing_state.cpp: the state that the protocol wants drawn in a node
+  static const viz::Cell* state_of(const Scene& scene, std::size_t index);
+  static std::string inside_text(const Scene& scene, std::size_t index);
+  static ImU32 inside_ink(const Scene& scene, std::size_t index);
+  void tint_by_state(const Scene& scene, std::size_t index) const;
+  void draw_votes(const Scene& scene, std::size_t index) const;
+
   // drawing_badges.cpp: token, term, lock, log, clock, inbox
   float badge_up(const Scene& scene, std::size_t index, float half_width, float half) const;
   Badges badges_of(const Scene& scene, std::size_t index) const;
   void draw_badges(const Scene& scene, std::size_t index);
+  static bool shows_logs(const Scene& scene);
   void place_logs(const Scene& scene);
   bool log_lies_clear(const Scene& scene, std::size_t index, const Rect& rect) const;
   void draw_log(const Scene& scene, std::size_t index);

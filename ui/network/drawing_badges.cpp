@@ -141,12 +141,17 @@ bool NetworkDrawing::log_lies_clear(const Scene& scene, std::size_t index, const
   return true;
 }
 
+// The data views show the logs instead: beside the network, or in a playground wherever they are.
+bool NetworkDrawing::shows_logs(const Scene& scene) {
+  return scene.places.views.w <= 0 && (!scene.scenario.playground || scene.views.empty());
+}
+
 // As many of the last entries as there is room for between the neighbours; a few have room for
 // their words, and long words are shortened before they are cut.
 void NetworkDrawing::place_logs(const Scene& scene) {
   const std::vector<NodeShown>& nodes = scene.moment.nodes;
   logs_.assign(nodes.size(), {});
-  if (scene.places.views.w > 0) return;  // the views beside the network show the data
+  if (!shows_logs(scene)) return;
   // In a small pane among others the logs would lie on each other.
   if (!scene.moment.detailed() || scene.network.node_radius < px(20)) return;
   // Where no node has an entry yet, or none ever will, there is nothing to tell apart.
@@ -154,7 +159,9 @@ void NetworkDrawing::place_logs(const Scene& scene) {
                   [](const NodeShown& each) { return !each.log || each.log->cells.empty(); }))
     return;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (!nodes[i].log) continue;
+    // A storage node that shows its state needs no log of states below it.
+    const bool shows_state = nodes[i].shape == Shape::storage && state_of(scene, i) != nullptr;
+    if (!nodes[i].log || shows_state) continue;
     const std::vector<LogCell>& cells = nodes[i].log->cells;
     const float left = whole_.x + px(16);  // of which the sign of what came before takes some
     const float right = whole_.right() - px(5);
@@ -387,13 +394,16 @@ void NetworkDrawing::draw_inboxes(const Scene& scene) {
       const std::string& name = scene.moment.nodes[static_cast<std::size_t>(each.node.value)].name;
       std::string control = "inbox." + name + ".more";
       float room = r.w - px(28);
+      // If the row is too narrow, the sender is left out first, and then the message's fields.
+      std::string_view text = each.text;
+      if (draw::text_width(Type::caption, text) > room) text = text.substr(0, text.find('('));
       if (each.message >= 0) {
         const MessageView& message = scene.moment.messages[static_cast<std::size_t>(each.message)];
         symbols::message(surface_, sign, message.kind, px(5), symbols::message_color(message.kind));
         if (message.id == scene.selected_message)
           draw::frame(surface_, r, p.orange, px(5), px(1.4f));
         const float w = draw::text_width(Type::small, each.from);
-        if (w + px(60) < room) {
+        if (w + px(10) + draw::text_width(Type::caption, text) <= room) {
           draw::text_in(surface_, {r.right() - w - px(6), r.y, w + 1, r.h}, Type::small, p.muted,
                         each.from);
           room -= w + px(10);
@@ -402,7 +412,7 @@ void NetworkDrawing::draw_inboxes(const Scene& scene) {
         draw_icon(surface_, Icon::delay, sign, px(13), p.muted);
       }
       draw::text_in(surface_, {r.x + px(24), r.y, room, r.h}, Type::caption,
-                    each.more > 0 ? p.sky : p.text, each.text);
+                    each.more > 0 ? p.sky : p.text, text);
     }
     taken_.push_back(card.grown(px(3)));
   }

@@ -176,9 +176,10 @@ bool NetworkDrawing::name_fits(const Scene& scene, std::size_t index) const {
 
 bool NetworkDrawing::inside_fits(const Scene& scene, std::size_t index) const {
   const NodeShown& node = scene.moment.nodes[index];
-  if (!scene.views.shown().stamps.empty()) return false;  // the node's timestamp stands there
+  // The node's timestamp stands there.
+  if (!scene.views.shown().stamps.empty() && state_of(scene, index) == nullptr) return false;
   return scene.network.node_radius >= px(worded_radius_css) && node.condition == Condition::up &&
-         draw::text_width(Type::small, node.inside) <=
+         draw::text_width(Type::small, inside_text(scene, index)) <=
              scene.network.node_radius * second_line_room(node.shape);
 }
 
@@ -234,6 +235,8 @@ NetworkDrawing::NamePlace NetworkDrawing::name_place(const Scene& scene, std::si
     if (out.x != 0) {
       place.align = out.x < 0 ? Align::right : Align::left;
       place.x += out.x * (foot + px(5));
+      place.x = out.x < 0 ? std::max(place.x, std::min(whole_.x + w, c.x - r))
+                          : std::min(place.x, std::max(whole_.right() - w, c.x + r));
       place.baseline = c.y + face(place.type).cap / 2;
     } else {
       place.baseline = out.y < 0 ? c.y - foot - px(6) : c.y + foot + px(14);
@@ -246,8 +249,8 @@ NetworkDrawing::NamePlace NetworkDrawing::name_place(const Scene& scene, std::si
   const float lift = name_lift(r);
   place.type = small ? Type::small : type_that_fits(node.name, symbols::room_across(node.shape, r));
   const float cap = face(place.type).cap;
-  const bool two_lines =
-      node.condition != Condition::up || (inside_fits(scene, index) && !node.inside.empty());
+  const bool two_lines = node.condition != Condition::up ||
+                         (inside_fits(scene, index) && !inside_text(scene, index).empty());
   // In a drum the words stand below its lid.
   if (node.shape == Shape::storage) {
     const float top = (two_lines ? -lift : cap / 2) - cap;
@@ -274,17 +277,18 @@ void NetworkDrawing::draw_name(const Scene& scene, std::size_t index) const {
   const NamePlace name = name_place(scene, index);
   const bool filled = is_filled(scene, index);
   const ImU32 name_ink = filled && name_fits(scene, index) ? p.on_fill : gone ? p.muted : p.text;
-  const ImU32 inside_ink = filled ? p.on_fill : p.muted;
+  const std::string inside = inside_text(scene, index);
+  const ImU32 ink = inside_ink(scene, index);
   draw::text(surface_, name.x, name.baseline, name.type, name_ink, node.name, name.align);
   if (!name_fits(scene, index)) {
     symbols::condition(surface_, node.condition, c, std::min(r, px(16)));
     if (inside_fits(scene, index))
-      draw::text(surface_, c.x, c.y + face(Type::small).cap / 2, Type::small, inside_ink,
-                 node.inside, Align::center);
+      draw::text(surface_, c.x, c.y + face(Type::small).cap / 2, Type::small, ink, inside,
+                 Align::center);
     return;
   }
   const bool small = r < px(worded_radius_css);
-  const bool second = inside_fits(scene, index) && !node.inside.empty();
+  const bool second = inside_fits(scene, index) && !inside.empty();
   if (paused || gone || second) c.y = name.baseline + name_lift(r);
   const float low = px(small ? 8 : 12);
   if (paused || gone) {
@@ -294,11 +298,11 @@ void NetworkDrawing::draw_name(const Scene& scene, std::size_t index) const {
                                    : 12));
   } else if (second) {
     const float second_room = r * second_line_room(node.shape);
-    const bool wide = draw::text_width(Type::mono_small, node.inside) > second_room;
+    const bool wide = draw::text_width(Type::mono_small, inside) > second_room;
     draw::text_in(
         surface_,
         {c.x - second_room / 2, c.y + std::min(px(6), r * 0.12f), second_room + 1, px(14)},
-        wide ? Type::small : Type::mono_small, inside_ink, node.inside, Align::center);
+        wide ? Type::small : Type::mono_small, ink, inside, Align::center);
   }
 }
 
@@ -348,7 +352,7 @@ void NetworkDrawing::place_captions(const Scene& scene, NetworkPlaces& places) {
 
 void NetworkDrawing::Caption::shorten() {
   lines.pop_back();
-  if (!lines.empty() && lines.back().goes_on) lines.back().text += "\xE2\x80\xA6";
+  while (!lines.empty() && lines.back().goes_on) lines.pop_back();  // half a phrase says nothing
 }
 
 // On a node, its rings, its badges, its name or its log.
@@ -364,7 +368,9 @@ bool NetworkDrawing::lies_on(const Scene& scene, std::size_t index, const Rect& 
     if (badge.w > 0 && badge.overlaps(rect)) return true;
   }
   if (!name_fits(scene, index) && name_place(scene, index).rect.overlaps(rect)) return true;
-  return index < logs_.size() && logs_[index] && logs_[index]->rect.grown(px(3)).overlaps(rect);
+  if (index >= logs_.size() || !logs_[index]) return false;
+  const Rect log = logs_[index]->rect.grown(px(3));
+  return Rect{log.x - px(12), log.y, log.w + px(12), log.h}.overlaps(rect);  // with its ellipsis
 }
 
 bool NetworkDrawing::lies_clear(const Scene& scene, std::size_t index, const Rect& rect,
@@ -372,6 +378,7 @@ bool NetworkDrawing::lies_clear(const Scene& scene, std::size_t index, const Rec
   if (corner.w > 0 && corner.overlaps(rect)) return false;
   const auto covers = [&](const Rect& row) { return row.overlaps(rect); };
   if (std::any_of(bar_rows_.begin(), bar_rows_.end(), covers)) return false;
+  if (std::any_of(inboxes_.begin(), inboxes_.end(), covers)) return false;
   for (std::size_t i = 0; i < captions_.size(); ++i) {
     if (i == index) continue;
     if (lies_on(scene, i, rect, lesson)) return false;
@@ -508,13 +515,17 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
   const bool chosen = scene.selected_node.value == static_cast<std::int32_t>(index);
   // A lesson's text refers to the nodes' values, also on a phone, where the nodes are small.
   constexpr std::size_t valued_nodes_max = 6;
-  if (!gone && small && !chosen && scene.staged() && !has_log &&
+  const bool has_state = state_of(scene, index) != nullptr;
+  if (has_state && !inside_fits(scene, index))
+    add(inside_text(scene, index), is_filled(scene, index) ? p.text : inside_ink(scene, index));
+  if (!has_state && !gone && small && !chosen && scene.staged() && !has_log &&
       scene.moment.nodes.size() <= valued_nodes_max)
     add(scene.session().find_node(node.inside) != nobody ? '"' + node.inside + '"' : node.inside,
         p.text);
   if (!gone && (!small || chosen)) {
     // What has no room inside stands below, where nothing else does.
-    const bool spare = node.below.empty() && !has_log && node.condition == Condition::up;
+    const bool spare =
+        !has_state && node.below.empty() && !has_log && node.condition == Condition::up;
     add(spare && !inside_fits(scene, index) ? node.inside : node.below, p.muted);
     // A few milliseconds are what a time server leaves.
     const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);

@@ -26,13 +26,8 @@ const viz::Cell* stamp_on(const Scene& scene, const MessageView& message) {
   const auto& only = views.stamped_messages;
   const std::string& name = scene.timeline->session().protocol().messages[message.kind].name;
   if (only && std::find(only->begin(), only->end(), name) == only->end()) return nullptr;
-  const Trace& trace = scene.timeline->trace();
-  for (EventIndex at = message.send_event;
-       at >= trace.first() && trace[at].step == trace[message.send_event].step;
-       at = trace[at].previous) {
-    if (const viz::Cell* stamp = scene.views.stamp_of(at)) return stamp;
-  }
-  return nullptr;
+  return scene.views.stamp_of(
+      scene.views.stamped_event(scene.timeline->trace(), message.send_event));
 }
 
 // A scalar timestamp is one cell, in the colour of its sender.
@@ -136,8 +131,10 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
   const ImVec2 at = scene.network.messages[index].at;
   const viz::Cell* stamp = stamp_on(scene, message);
   const float stamp_room = stamp != nullptr ? stamp_width(*stamp) + px(4) : 0;
+  // Fields cannot be read on a message that moves; they appear when the run is paused.
+  const bool is_brief = stamp != nullptr || (scene.is_live() && scene.playing && !chosen);
   const std::size_t most =
-      stamp != nullptr ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
+      is_brief ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
   const bool may_stand_off = chosen || scene.moment.nodes.size() <= few_nodes_max;
   std::optional<Rect> rect;
   std::string text;
@@ -226,7 +223,7 @@ void NetworkDrawing::draw_node_stamp(const Scene& scene, std::size_t index) {
     const bool own = stamp.event >= trace.first() && trace[stamp.event].node == node;
     if (own && (latest == nullptr || stamp.event > latest->event)) latest = &stamp;
   }
-  if (latest == nullptr || !name_fits(scene, index)) return;
+  if (latest == nullptr || !name_fits(scene, index) || state_of(scene, index) != nullptr) return;
   const ImVec2 center = scene.network.nodes[index];
   const float width = stamp_width(latest->cell);
   const float middle = center.y + std::max(scene.network.node_radius - px(3), px(19));

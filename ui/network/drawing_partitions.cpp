@@ -136,6 +136,10 @@ void NetworkDrawing::draw_island_captions(const Scene& scene) {
       spot = std::min_element(spots.begin(), spots.end(), [&](const Rect& a, const Rect& b) {
         return covered(a) < covered(b);
       });
+      const auto is_under = [&](const Caption& words) {
+        return !words.lines.empty() && words.rect().overlaps(*spot);
+      };
+      if (std::any_of(captions_.begin(), captions_.end(), is_under)) continue;
     }
     draw::fill(surface_, spot->grown(px(3)), with_alpha(p.ground, 0.9f), px(5));
     draw::paragraph(surface_, spot->x, spot->y, spot->w, Type::caption, p.vermilion, caption);

@@ -83,10 +83,9 @@ Rect NetworkDrawing::area_within(const Scene& scene, const Rect& rect) const {
   // Many nodes have few words, and need the room themselves.
   const bool many = count > ring_nodes_max;
   const bool crowded = count > crowd_min;
-  // Views beside the network show the logs instead.
-  const bool logs = scene.places.views.w <= 0 &&
-                    std::any_of(scene.moment.nodes.begin(), scene.moment.nodes.end(),
-                                [](const NodeShown& node) { return node.log.has_value(); });
+  const bool logs =
+      shows_logs(scene) && std::any_of(scene.moment.nodes.begin(), scene.moment.nodes.end(),
+                                       [](const NodeShown& node) { return node.log.has_value(); });
   const bool several = count > several_min;
   const float usual = px(narrow ? (many ? 30.f : several ? 48.f : 62.f) : many ? 56.f : 120.f);
   const float side = std::min(usual, rect.w * (narrow || rect.w > px(560) ? 0.18f : 0.155f));

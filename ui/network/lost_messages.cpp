@@ -24,9 +24,8 @@ float travelled_part(const Timeline& timeline, const Event& loss) {
   return std::min(0.9f, static_cast<float>(flown_us) / static_cast<float>(latency_us));
 }
 
-// A lesson's picture stands still, so a mark must not suggest a fault that is over.
+// A mark must not suggest a fault that is over.
 bool is_outdated(const OpenRun& run, const Event& loss) {
-  if (!run.staged()) return false;
   const Session& session = run.session();
   if (is_hidden_message(run.moment.detail(), session.protocol().messages[loss.label].name))
     return true;

@@ -148,7 +148,11 @@ void take(ClientsState& state, const Scene& scene) {
   state.branch = timeline.branch();
   state.step = timeline.cursor_step();
   state.verdicts = std::move(verdicts);
-  state.history = scene.session().history();
+  // An open-ended run lists only its recent operations; the chart below the network has all.
+  const Time from_us = timeline.cursor_us() - 30 * scene.scenario.speed_ppm;
+  state.from_us = scene.is_live() ? std::max<Time>(0, from_us) : 0;
+  if (state.from_us > 0) state.chosen = -1;
+  state.history = scene.session().history_since(state.from_us);
   if (state.chosen >= static_cast<std::int64_t>(state.history.size())) state.chosen = -1;
   find_retries(state, scene.session(), timeline.trace());
   make_clients_chart(state, scene);
@@ -188,12 +192,14 @@ void lanes(Playback& playback, ClientsState& state, Column& column) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const HistoryChart& chart = state.chart;
   const Time now_us = playback.timeline->cursor_us();
-  const Time end_us = std::max<Time>({1, now_us, playback.timeline->head().now_us()});
+  const Time known_us = playback.is_live() ? now_us : playback.timeline->head().now_us();
+  const Time end_us = std::max<Time>({1, now_us, known_us});
   HistoryDrawing drawing;
   drawing.names_width = lane_names_width(chart, px(86));
   drawing.row_height = px(playback.places.form == Form::narrow ? 26 : 20);
   const Rect area = column.take(drawing.row_height * static_cast<float>(chart.row_count));
   drawing.plot = {area.x + drawing.names_width, area.y, area.w - drawing.names_width, area.h};
+  drawing.from = static_cast<double>(state.from_us);
   drawing.to = static_cast<double>(end_us);
   drawing.now = static_cast<double>(now_us);
   std::optional<std::size_t> pressed;
@@ -210,7 +216,8 @@ void lanes(Playback& playback, ClientsState& state, Column& column) {
   }
   drawing.draw(chart, list);
   const Rect scale{drawing.plot.x, column.take(px(18)).y, drawing.plot.w, px(18)};
-  draw::text_in(list, scale, Type::small, p.muted, "0");
+  draw::text_in(list, scale, Type::small, p.muted,
+                state.from_us == 0 ? "0" : duration_text(state.from_us));
   draw::text_in(list, scale, Type::small, p.muted, duration_text(end_us), draw::Align::right);
   if (state.clients_left_out > 0) {
     column.paragraph(Type::caption, p.muted,
@@ -274,16 +281,12 @@ void details(Playback& playback, ClientsState& state, Column& column) {
 
 void clients_panel(Playback& playback, ClientsState& state, Column& column) {
   if (!playback.open()) return;
-  const Palette& p = palette();
   take(state, playback);
+  if (state.history.empty()) return;
   panel_heading(playback, column, "clients", t().clients);
   column.begin_card();
-  if (state.history.empty()) {
-    column.paragraph(Type::caption, p.muted, t().no_operations);
-  } else {
-    lanes(playback, state, column);
-    if (!state.history.empty()) details(playback, state, column);
-  }
+  lanes(playback, state, column);
+  if (!state.history.empty()) details(playback, state, column);
   column.end_card();
   column.skip(6);
 }

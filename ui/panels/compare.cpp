@@ -5,6 +5,7 @@
 
 #include "core/base/names.h"
 #include "core/library/library.h"
+#include "core/library/share_link.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
 #include "ui/network/canvas_menu.h"
@@ -15,8 +16,6 @@
 
 namespace netsplit::ui {
 namespace {
-
-constexpr std::size_t variants_max = 3;
 
 // A message picked by its number is another one in another run: there it is the first of its type
 // between these two.
@@ -163,17 +162,19 @@ Status Workspace::compare_with(std::string_view what) {
     compared.clear();
     compared_shown = {};
     pane = 0;
+    changed();
     return Done{};
   }
   const auto listed = std::find(compared.begin(), compared.end(), what);
   if (listed != compared.end()) {
     compared.erase(listed);
     pane = 0;
+    changed();
     return Done{};
   }
   if (is_assignment(what)) {
-    const Result<Setup> changed = with_parameters(timeline->setup(), what);
-    if (!changed) return Error{changed.error()};
+    const Result<Setup> varied = with_parameters(timeline->setup(), what);
+    if (!varied) return Error{varied.error()};
   } else if (awaits_script(what)) {
     host.after_scripts("compare", what);
     return Done{};
@@ -183,8 +184,9 @@ Status Workspace::compare_with(std::string_view what) {
     return Error{"There is no scenario \"" + std::string(what.substr(0, 60)) + "\"; " +
                  expected_names(what, known)};
   }
-  if (compared.size() == variants_max) return Error{std::string(t().compare_full)};
+  if (compared.size() == compared_runs_max) return Error{std::string(t().compare_full)};
   compared.emplace_back(what);
+  changed();
   return Done{};
 }
 
@@ -323,6 +325,13 @@ std::vector<views::Overlaid> Compare::overlaid(const Scene& scene) const {
   const std::vector<std::string>& names = scene.compared_shown.names;
   for (std::size_t i = 0; i < variants_.size() && i + 1 < names.size(); ++i)
     all.push_back({names[i + 1], &variants_[i]->workspace.views});
+  return all;
+}
+
+std::vector<Scene*> Compare::scenes() const {
+  std::vector<Scene*> all;
+  all.reserve(variants_.size());
+  for (const auto& variant : variants_) all.push_back(&variant->workspace);
   return all;
 }
 
@@ -466,14 +475,15 @@ void Compare::menu(Workspace& workspace) {
   ImGui::PopStyleVar();
 }
 
-void Compare::overlay(Workspace& workspace, const Rect& rect) {
+void Compare::overlay(Workspace& workspace, const Rect& rect, const Rect& view_bar) {
   button_ = {};
   if (!is_available(workspace, "compare")) return;
   const bool narrow = workspace.places.form == Form::narrow;
   const bool on = !workspace.compared.empty();
   const bool remedy = find_listed(workspace.scenario.compare) != nullptr;
   std::string label(on ? t().stop_comparing : t().compare);
-  if (!on && remedy) {
+  const bool in_tool_row = compare_room_in_tool_row(workspace) > 0;
+  if (!on && remedy && !in_tool_row) {
     const std::string with = name_of(workspace.session().setup(), workspace.scenario.compare);
     if (draw::text_width(Type::body, with) < px(150)) label = say(t().compare_with_it, {with});
   }
@@ -481,7 +491,7 @@ void Compare::overlay(Workspace& workspace, const Rect& rect) {
                         .label = narrow || on ? std::string_view() : std::string_view(label),
                         .tip = narrow || on ? label : t().tip_compare,
                         .plain = true};
-  const float h = heading_height(workspace);
+  const float h = in_tool_row ? view_bar.h : heading_height(workspace);
   const float w = narrow || on ? h : button_width(look);
   Rect bar{rect.right() - px(on ? 10 : 14) - w - h, rect.y + heading_top(workspace), w + h, h};
   // A phone has one button for the menu, opposite the view's own.
@@ -489,7 +499,8 @@ void Compare::overlay(Workspace& workspace, const Rect& rect) {
   const Rect& strip = workspace.places.view;
   if (single) bar = {rect.x + px(12), rect.bottom() - h - px(8 + 6), h + px(8), h + px(8)};
   if (single && strip.w > 0) bar = {strip.x, strip.y, strip.w, h + px(8)};
-  button_ = bar;
+  if (in_tool_row) bar = {view_bar.x - px(8) - bar.w, view_bar.y, bar.w, bar.h};
+  if (!in_tool_row) button_ = bar;
   begin_region("compare", bar, IM_COL32(0, 0, 0, 0), Region::floats);
   ImDrawList* list = ImGui::GetWindowDrawList();
   // While nothing is compared, the button is what a step about comparing speaks of.

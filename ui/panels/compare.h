@@ -23,12 +23,14 @@ class Compare {
   // The other panes, with a heading over each.
   void frame(Workspace& workspace, const Rect& rect);
   // The button that floats over the network, and its menu.
-  void overlay(Workspace& workspace, const Rect& rect);
-  // Where the button was in the last frame.
+  void overlay(Workspace& workspace, const Rect& rect, const Rect& view_bar);
+  // Where the button was in the last frame, unless it was in the row of tools.
   const Rect& button_place() const { return button_; }
   bool moving() const;
   // The variants, for plots to draw over the run's own.
   std::vector<views::Overlaid> overlaid(const Scene& scene) const;
+  // The variants, in the order of their names in Scene::compared_shown, after the first.
+  std::vector<Scene*> scenes() const;
 
  private:
   struct Variant {

@@ -74,41 +74,6 @@ bool entry(Workspace& workspace, Column& column, const Entry& what) {
   return touch.pressed;
 }
 
-void ways_page(Workspace& workspace, StartState& state, Column& column) {
-  // Beside the sign that closes it all.
-  const float side = px(workspace.touch ? 44 : 34);
-  column.advance(std::max(side, draw::paragraph(ImGui::GetWindowDrawList(), column.x(), column.y(),
-                                                column.width() - side, Type::title, palette().text,
-                                                t().start_sentence)));
-  column.skip(14);
-  const std::size_t done = lessons_done(workspace);
-  const CourseStep* next = next_lesson(workspace);
-  const std::string count = std::to_string(course().size());
-  const std::string about = done == 0 ? say(t().start_about, {count})
-                                      : say(t().start_progress, {std::to_string(done), count});
-  if (entry(workspace, column, {"start.course", Icon::play, t().start_here, about, true}) ||
-      (workspace.controls.focus.empty() && ImGui::IsKeyPressed(ImGuiKey_Enter, false) &&
-       !ImGui::IsWindowAppearing())) {
-    // Who begins plays at once; who has begun sees what is done.
-    if (done == 0 && next != nullptr) return open(workspace, next->scenario);
-    workspace.start_page = Page::course;
-  }
-  column.skip(10);
-  if (entry(workspace, column,
-            {"start.challenges", Icon::hand, t().challenge.title, t().challenge.about}))
-    workspace.start_page = Page::challenges;
-  column.skip(10);
-  if (entry(workspace, column,
-            {"start.topics", Icon::search, t().find_topic, t().find_topic_about})) {
-    workspace.start_page = Page::topics;
-    state.query[0] = 0;
-    state.takes_keys = !workspace.touch;  // a phone's keyboard would cover the topics
-  }
-  column.skip(10);
-  if (entry(workspace, column, {"start.free", Icon::pointer, t().free_play, t().free_play_about}))
-    workspace.start_page = Page::free_play;
-}
-
 void course_page(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -215,9 +180,6 @@ void empty_network_page(Workspace& workspace, const ProtocolInfo& protocol, Colu
               {"start.role." + role.name, Icon::plus, translated_name(role.name), {}}))
       return play(protocol.name + "," + role.name);
   }
-  column.skip(16);
-  if (entry(workspace, column, {"start.usual", Icon::play, t().free_usual, {}, true}))
-    play(protocol.name);
 }
 
 void free_play_page(Workspace& workspace, StartState& state, Column& column) {
@@ -232,9 +194,20 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
   column.skip(8);
   for (const ProtocolEntry& protocol : protocols()) {
     const ProtocolInfo& info = *protocol.info;
-    if (!entry(workspace, column,
-               {"start.protocol." + info.name, Icon::none, translated(info.title),
-                translated(info.sentence)}))
+    const float side = px(workspace.touch ? 44 : 34);
+    Column beside(column.x(), column.y(), column.width() - side);
+    const bool plays = entry(workspace, beside,
+                             {"start.protocol." + info.name, Icon::none, translated(info.title),
+                              translated(info.sentence)});
+    const Rect row = column.take(beside.y() - column.y());
+    if (plays) {
+      workspace.overlay = Overlay::none;
+      return workspace.command("free_play", info.name);
+    }
+    const std::string about = translated(phrase("Build a network node by node"));
+    if (!button(workspace.controls, "start.build." + info.name,
+                {row.right() - side, row.center().y - side / 2, side, side},
+                {.icon = Icon::plus, .tip = about, .plain = true}))
       continue;
     state.protocol = &info;
     ImGui::SetScrollY(0);
@@ -243,8 +216,20 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
 
 }  // namespace
 
+std::string course_button_label(const Workspace& workspace) {
+  const std::size_t done = lessons_done(workspace);
+  return translated(done == 0 ? phrase("Start the course")
+                              : phrase("Course: {} of {} done", {done, course().size()}));
+}
+
+void enter_course(Workspace& workspace) {
+  const CourseStep* next = next_lesson(workspace);
+  if (lessons_done(workspace) == 0 && next != nullptr) return open(workspace, next->scenario);
+  workspace.command("start", "course");
+}
+
 void start_overlay(Workspace& workspace, StartState& state, float width, float height) {
-  const float w = std::min(width - px(24), px(workspace.start_page == Page::ways ? 560 : 680));
+  const float w = std::min(width - px(24), px(680));
   const float wanted = state.height > 0 ? state.height : px(430);
   const float h = std::min(wanted, height - px(24));
   const Rect card{std::round((width - w) / 2), std::round((height - h) / 2), w, h};
@@ -252,6 +237,7 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
   if (ImGui::IsWindowAppearing()) {
     ImGui::SetWindowFocus();
     state = {};
+    state.takes_keys = !workspace.touch;  // a phone's keyboard would cover the topics
   }
   ImDrawList* list = ImGui::GetWindowDrawList();
   list->PushClipRectFullScreen();
@@ -262,25 +248,21 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
   const float side = px(workspace.touch ? 44 : 34);
   const float head = top + px(14);
   const float x = card.x + px(card_margin_css);
-  if (page != Page::ways) {
-    const ButtonLook back{.icon = Icon::step_back, .label = t().back, .plain = true};
-    if (button(workspace.controls, "start.back", {x - px(10), head, button_width(back), side},
-               back) &&
-        std::exchange(state.protocol, nullptr) == nullptr)
-      workspace.start_page = Page::ways;
-    const std::string_view titles[] = {"", t().start_here, t().find_topic, t().free_play,
-                                       t().challenge.title};
-    draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
-                  titles[static_cast<std::size_t>(page)], draw::Align::center);
-  }
+  const ButtonLook back{.icon = Icon::step_back, .label = t().back, .plain = true};
+  if (button(workspace.controls, "start.back", {x - px(10), head, button_width(back), side},
+             back) &&
+      std::exchange(state.protocol, nullptr) == nullptr)
+    workspace.start_page = Page::ways;
+  const std::string_view titles[] = {"", t().start_here, t().find_topic, t().free_play,
+                                     t().challenge.title};
+  draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
+                titles[static_cast<std::size_t>(page)], draw::Align::center);
   if (button(workspace.controls, "start.close", {card.right() - side - px(14), head, side, side},
              {.icon = Icon::close, .tip = t().close, .plain = true}))
-    workspace.overlay = Overlay::none;
-  Column column(x, page == Page::ways ? head + px(8) : head + side + px(12),
-                w - px(2 * card_margin_css));
+    workspace.close_overlay();
+  Column column(x, head + side + px(12), w - px(2 * card_margin_css));
   switch (page) {
-    case Page::ways:
-      ways_page(workspace, state, column);
+    case Page::ways:  // the first screen itself is in home.cpp
       break;
     case Page::course:
       course_page(workspace, column);

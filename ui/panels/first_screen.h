@@ -1,5 +1,7 @@
-// The first screen: what this is, and three ways in: a course, a topic, a network of one's own.
+// The pages that the first screen opens: the course, the topics, free play and the challenges.
 #pragma once
+
+#include <string>
 
 #include "core/library/search.h"
 #include "ui/workspace/workspace.h"
@@ -13,6 +15,10 @@ struct StartState {
   const ProtocolInfo* protocol = nullptr;  // chosen for free play
   float height = 0;                        // of the page's contents, in the last frame
 };
+
+std::string course_button_label(const Workspace& workspace);
+// Opens the first lesson, or the list of lessons for a reader who has finished one.
+void enter_course(Workspace& workspace);
 
 void start_overlay(Workspace& workspace, StartState& state, float width, float height);
 

@@ -183,15 +183,7 @@ void inspector_panel(Workspace& workspace, Column& column) {
   const Scene& scene = workspace;
   const Palette& p = palette();
   if (!scene.open()) return;
-  if (scene.selected_node == nobody || scene.moment.inspected != scene.selected_node) {
-    panel_heading(scene, column, "inspector", t().inspector);
-    column.begin_card();
-    column.paragraph(Type::caption, p.muted,
-                     scene.is_recording() ? t().pick_recorded_node : t().pick_node);
-    column.end_card();
-    column.skip(6);
-    return;
-  }
+  if (scene.selected_node == nobody || scene.moment.inspected != scene.selected_node) return;
   const NodeView& view = scene.moment.view;
   panel_heading(scene, column, "inspector", t().inspector, view.name);
   column.begin_card();

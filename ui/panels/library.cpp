@@ -1,5 +1,7 @@
 // The experiments, by chapter.
 #include <algorithm>
+#include <span>
+#include <utility>
 
 #include "core/library/library.h"
 #include "ui/panels/panels.h"
@@ -21,27 +23,6 @@ void draw_title(const Rect& room, ImU32 ink, std::string_view title) {
     return draw::text_in(list, room, Type::body, ink, title);
   const float height = draw::paragraph(nullptr, 0, 0, room.w, Type::body, 0, title);
   draw::paragraph(list, room.x, room.y + (room.h - height) / 2, room.w, Type::body, ink, title);
-}
-
-// The open experiment's chapter; pressed, it unfolds the list, or folds it. True: unfolded.
-bool library_switch(Workspace& workspace, Column& column) {
-  const Palette& p = palette();
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  const std::string_view chapter = workspace.scenario.chapter.empty()
-                                       ? t().show_library
-                                       : translated(workspace.scenario, workspace.scenario.chapter);
-  const float room = column.width() - px(44);
-  const Rect row = column.take(title_height(chapter, room, px(34)));
-  const Touch touch = touch_area(workspace.controls, "library", row);
-  draw::fill(list, row, touch.hovered ? p.hover : p.raised, px(7));
-  draw::frame(list, row, p.line, px(7), px(1));
-  draw_title({row.x + px(12), row.y, room, row.h}, p.text, chapter);
-  draw_icon(list, workspace.library_open ? Icon::chevron_up : Icon::chevron_down,
-            {row.right() - px(16), row.y + row.h / 2}, px(12), p.muted);
-  if (touch.hovered) tip(t().show_library);
-  if (touch.pressed) workspace.library_open = !workspace.library_open;
-  column.skip(workspace.library_open ? 6 : 16);
-  return workspace.library_open;
 }
 
 void scenario_row(Workspace& workspace, Column& column, const Scenario& scenario,
@@ -83,23 +64,11 @@ bool found_ones(Workspace& workspace, LibraryState& state, Column& column, bool 
   return true;
 }
 
-}  // namespace
-
-void library_panel(Workspace& workspace, LibraryState& state, Column& column) {
+void chapter_rows(Workspace& workspace, LibraryState& state, Column& column,
+                  std::span<const Scenario> scenarios) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const bool touch_sized = workspace.places.form == Form::narrow;
-  // A lesson is read from its beginning, unless a link leads to a later step.
-  if (state.opened != workspace.opened && workspace.lesson.place == 0) ImGui::SetScrollY(0);
-  state.opened = workspace.opened;
-  column.heading(t().library);
-  // Whoever has opened an experiment reads its lesson; on a phone the list follows the lesson.
-  const bool was_open = workspace.library_open;
-  if (workspace.open() && !touch_sized && !library_switch(workspace, column)) return;
-  // What is typed next is looked for, and is no shortcut.
-  if (workspace.library_open && !was_open && !workspace.touch) ImGui::SetKeyboardFocusHere();
-  if (found_ones(workspace, state, column, touch_sized)) return;
-  const auto scenarios = netsplit::catalogue();
   for (std::size_t first = 0; first < scenarios.size();) {
     const std::string& chapter = scenarios[first].chapter;
     const std::string_view title = translated(scenarios[first], chapter);
@@ -128,6 +97,26 @@ void library_panel(Workspace& workspace, LibraryState& state, Column& column) {
       scenario_row(workspace, column, scenarios[i], touch_sized);
     first = last;
   }
+}
+
+}  // namespace
+
+void library_panel(Workspace& workspace, LibraryState& state, Column& column) {
+  const bool touch_sized = workspace.places.form == Form::narrow;
+  const float side = px(workspace.touch ? 44 : 24);
+  if (!touch_sized && workspace.open() &&
+      button(workspace.controls, "library.close",
+             {column.x() + column.width() - side, column.y() + px(10) - side / 2, side, side},
+             {.icon = Icon::close, .tip = t().close, .plain = true}))
+    workspace.library_open = false;
+  column.heading(t().library);
+  // When the list opens, the next letters go into its search field instead of being shortcuts.
+  const int frame = ImGui::GetFrameCount();
+  const bool appears = std::exchange(state.drawn_frame, frame) + 1 != frame;
+  if (appears && !touch_sized && !workspace.touch) ImGui::SetKeyboardFocusHere();
+  if (found_ones(workspace, state, column, touch_sized)) return;
+  chapter_rows(workspace, state, column, playgrounds());
+  chapter_rows(workspace, state, column, netsplit::catalogue());
   column.skip(8);
   new_protocol_buttons(workspace, column);
 }

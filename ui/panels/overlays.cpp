@@ -68,6 +68,7 @@ static bool backdrop(float width, float height) {
 
 void overlays(Workspace& workspace, Panels& panels, float width, float height) {
   if (workspace.overlay == Overlay::none) return;
+  if (workspace.shows_home() && workspace.start_page == StartPage::ways) return;
   workspace.controls.layer = 1;
   const bool outside = backdrop(width, height);
   if (workspace.overlay == Overlay::palette)
@@ -80,7 +81,7 @@ void overlays(Workspace& workspace, Panels& panels, float width, float height) {
     start_overlay(workspace, panels.start, width, height);
   else
     path_overlay(workspace, panels, width, height);
-  if (outside) workspace.overlay = Overlay::none;
+  if (outside) workspace.close_overlay();
   if (workspace.overlay == Overlay::none) workspace.controls.focus.clear();
   workspace.controls.layer = 0;
 }

@@ -1,6 +1,7 @@
 // The panels round the network. Each is drawn into a column of its region.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "ui/network/canvas.h"
 #include "ui/panels/compare.h"
 #include "ui/panels/first_screen.h"
+#include "ui/panels/home.h"
 #include "ui/panels/share.h"
 #include "ui/space_time/space_time.h"
 #include "ui/views/stage.h"
@@ -22,6 +24,7 @@ namespace netsplit::ui {
 // The history at the cursor, laid out: taken anew once a step.
 struct ClientsState {
   std::vector<OperationRecord> history;
+  Time from_us = 0;                        // earlier operations are left out
   std::vector<std::vector<Time>> retries;  // of each operation
   HistoryChart chart;                      // its axis counts microseconds
   std::size_t clients_left_out = 0;
@@ -43,7 +46,7 @@ struct LibraryState {
   char query[128] = "";
   LiveSearch search;
   std::set<std::string> toggled;  // chapters opened or shut by hand
-  std::uint64_t opened = 0;       // the time line that was last seen
+  int drawn_frame = -2;           // the last frame in which the list was drawn
 };
 
 struct TopBarState {
@@ -75,11 +78,13 @@ struct Panels {
   TopBarState transport;
   NodeId inspected;          // that the column was last scrolled up for
   std::uint64_t opened = 0;  // likewise, the run
+  float focus_height = 0;    // of the inspector and the panels that a lesson points at
   EditorState editor;
   PaletteState palette;
   PathState path;
   HistoryPanel history;
   StartState start;
+  Home home;
   ShareState share;
 };
 
@@ -105,6 +110,8 @@ void keys_overlay(Workspace& workspace, float width, float height);
 // The window's menu, opened by a button of the top bar.
 void main_menu(Workspace& workspace, const Rect& button_rect);
 
+// Returns the right end of the product's name.
+float draw_brand(ImDrawList* list, float x, float baseline);
 void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect);
 // The row of play buttons a phone has under the network.
 void play_row(Workspace& workspace, TopBarState& state, const Rect& rect);
@@ -121,6 +128,32 @@ void twin_panel(Workspace& workspace, Column& column);
 // What the lesson's open questions keep the window from telling.
 void note_withheld(Lab& lab);
 void properties_panel(Lab& lab, Column& column);
+// Only the properties that the lesson's step points at.
+void highlighted_properties(Lab& lab, Column& column);
+float status_height(const Scene& scene, float width);
+void status_line(Workspace& workspace, Column& column);
+
+struct FeedLine {
+  FeedEntry::Kind kind{};
+  std::uint64_t step = 0;
+  std::string time, text;
+};
+// The latest entries up to the cursor, newest first.
+std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count);
+// The latest entry alone, for a phone.
+void latest_feed_line(Scene& scene, const Rect& rect);
+// Returns the step of the line that was pressed. Draws nothing while the feed is empty.
+std::optional<std::uint64_t> feed_panel(Scene& scene, Controls& controls, Column& column,
+                                        std::size_t count);
+
+float control_row_height(const Scene& scene);
+// Requires: each knob names a setting of the open run.
+void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs);
+float generators_height(const Scene& scene);
+void generator_rows(Lab& lab, Column& column);
+bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect);
+void suggestions_panel(Lab& lab, Column& column);
+
 void inspector_panel(Workspace& workspace, Column& column);
 void clients_panel(Playback& playback, ClientsState& state, Column& column);
 void parameters_panel(Lab& lab, Column& column);

@@ -1,93 +1,113 @@
-// The parameters of the run, as the protocol describes them. A change starts the run anew, as a
-// branch of its own.
+// The run's settings as sliders and switches. A change simulates the run again, with the same
+// faults, up to the same moment.
 #include <algorithm>
+#include <string>
+#include <vector>
 
+#include "core/base/names.h"
 #include "ui/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/toolkit/inputs.h"
+#include "ui/toolkit/sliders.h"
+#include "ui/workspace/knobs.h"
 
 namespace netsplit::ui {
 namespace {
 
-// The next sensible value up or down: counts by one, everything else by a factor of two.
-std::int64_t neighbour(const ParameterInfo& info, std::int64_t value, bool up) {
-  std::int64_t next = value;
-  if (info.unit == Unit::count) {
-    next = up ? value + 1 : value - 1;
-  } else if (info.unit == Unit::ppm) {
-    constexpr std::array<std::int64_t, 11> notches{
-        0, 1'000, 5'000, 10'000, 20'000, 50'000, 100'000, 200'000, 500'000, 800'000, 1'000'000};
-    const auto at = up ? std::upper_bound(notches.begin(), notches.end(), value)
-                       : std::lower_bound(notches.begin(), notches.end(), value);
-    if (up)
-      next = at == notches.end() ? info.high : *at;
-    else
-      next = at == notches.begin() ? info.low : *(at - 1);
+constexpr float knob_label_share = 0.42f;
+
+std::string knob_value_text(const ParameterInfo& info, std::int64_t value) {
+  if (info.unit == Unit::choice) return translated_name(format_parameter(info, value));
+  return info.unit == Unit::time && value != 0 ? with_decimal_sign(format_time_for_people(value))
+                                               : field_text(info, value);
+}
+
+bool is_on_off(const ParameterInfo& info, const std::vector<std::int64_t>& values) {
+  if (info.unit != Unit::choice || values.size() != 2) return info.unit == Unit::flag;
+  const std::string first = format_parameter(info, values.front());
+  return first == "off" || first == "none";
+}
+
+void knob_label(Lab& lab, const Knob& knob, const ParameterInfo& info, const Rect& rect) {
+  const std::string label = knob.label.empty() ? capitalized(translated_name(info.name))
+                                               : std::string(translated(lab.scenario, knob.label));
+  const Touch touch = touch_area(lab.controls, "parameter." + knob.name, rect);
+  const Surface surface = ImGui::GetWindowDrawList();
+  if (draw::text_width(Type::body, label) <= rect.w) {
+    draw::text_in(surface, rect, Type::body, palette().text, label);
   } else {
-    next = up ? (value == 0 ? milliseconds(1) : value * 2) : value / 2;
+    const float height = draw::paragraph(nullptr, 0, 0, rect.w, Type::small, 0, label);
+    draw::paragraph(surface, rect.x, rect.center().y - height / 2, rect.w, Type::small,
+                    palette().text, label);
   }
-  return std::clamp(next, info.low, info.high);
+  if (touch.hovered) tip(translated(info.sentence));
+}
+
+// Returns the value that the user has chosen in this frame, or else the current value.
+std::int64_t knob_row(Lab& lab, const Knob& knob, const ParameterInfo& info, const Rect& row) {
+  const std::int64_t current = setting_value(lab.session().setup(), info);
+  const std::vector<std::int64_t> values =
+      knob_values(knob, info, setting_value(lab.scenario.setup, info), current);
+  const auto position =
+      static_cast<std::size_t>(std::find(values.begin(), values.end(), current) - values.begin());
+  const std::string name = "set." + knob.name;
+  if (is_on_off(info, values)) {
+    const float width = std::max(switch_width(), px(lab.controls.touch ? 44 : 0));
+    knob_label(lab, knob, info, {row.x, row.y, row.w - width - px(8), row.h});
+    const bool pressed = switch_control(lab.controls, name,
+                                        {row.right() - width, row.y, width, row.h}, position == 1);
+    return pressed ? values[(position + 1) % values.size()] : current;
+  }
+  float label_width = row.w * knob_label_share;
+  if (info.unit == Unit::choice) {  // a long choice takes room from its label
+    const float needed = draw::text_width(Type::body, knob_value_text(info, current)) + px(38);
+    label_width = std::clamp(row.w - needed, row.w * 0.25f, label_width);
+  }
+  knob_label(lab, knob, info, {row.x, row.y, label_width - px(4), row.h});
+  const Rect rest{row.x + label_width, row.y, row.w - label_width, row.h};
+  if (info.unit == Unit::choice) {
+    std::vector<std::string> choices;
+    choices.reserve(values.size());
+    for (const std::int64_t value : values) choices.push_back(knob_value_text(info, value));
+    const float inset = px(lab.controls.touch ? 0 : 2);
+    return values[dropdown(lab.controls, name, {rest.x, rest.y + inset, rest.w, rest.h - 2 * inset},
+                           choices, position)];
+  }
+  const float text_width =
+      std::max(px(52), draw::text_width(Type::mono, knob_value_text(info, current)) + px(4));
+  const SliderResult slider = notched_slider(
+      lab.controls, name, {rest.x, rest.y, rest.w - text_width, rest.h}, values.size(), position);
+  draw::text(ImGui::GetWindowDrawList(), rest.right(), rest.center().y + face(Type::mono).cap / 2,
+             Type::mono, palette().text, knob_value_text(info, values[slider.shown]), Align::right);
+  return slider.chosen ? values[slider.shown] : current;
 }
 
 }  // namespace
 
+float control_row_height(const Scene& scene) {
+  return px(scene.touch || scene.places.form == Form::narrow ? 44 : 32);
+}
+
+void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs) {
+  for (const Knob& knob : knobs) {
+    const ParameterInfo* info = find_setting(lab.session().protocol(), knob.name);
+    const std::int64_t current = setting_value(lab.session().setup(), *info);
+    const std::int64_t chosen = knob_row(lab, knob, *info, column.take(control_row_height(lab)));
+    if (chosen != current) lab.set_parameter(*info, chosen);
+  }
+}
+
 void parameters_panel(Lab& lab, Column& column) {
   if (!lab.open()) return;
-  const auto& infos = lab.session().protocol().parameters;
-  if (infos.empty()) return;
-  const Palette& p = palette();
+  std::vector<Knob> knobs;
+  for (const ParameterInfo& info : lab.session().protocol().parameters)
+    knobs.push_back({std::string(info.name), {}, {}});
+  if (knobs.empty()) return;
   panel_heading(lab, column, "parameters", t().parameters);
-  column.begin_card();
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  const float row_h = px(lab.places.form == Form::narrow ? 48 : 32);
-  for (std::size_t i = 0; i < infos.size(); ++i) {
-    const ParameterInfo& info = infos[i];
-    const auto index = static_cast<std::int64_t>(i);
-    const std::int64_t value = lab.session().parameter(index);
-    const Rect r = column.take(row_h);
-    const std::string name(info.name);
-    const Touch label = touch_area(lab.controls, "parameter." + name, {r.x, r.y, r.w * 0.5f, r.h});
-    draw::text_in(list, {r.x, r.y, r.w * 0.5f - px(6), r.h}, Type::caption,
-                  label.hovered ? p.text : p.muted, translated_name(info.name));
-    if (label.hovered) tip(translated(info.sentence));
-    const bool flag = info.unit == Unit::flag;
-    const std::string text = flag ? std::string(value != 0 ? t().on : t().off)
-                             : info.unit == Unit::choice
-                                 ? translated_name(format_parameter(info, value))
-                                 : with_decimal_sign(format_parameter(info, value));
-    const float h = row_h - px(4);
-    const Rect box{r.x + r.w * 0.5f, r.y + (row_h - h) / 2, r.w * 0.5f, h};
-    if (info.unit == Unit::flag || info.unit == Unit::choice) {
-      const std::int64_t count = info.high - info.low + 1;
-      // A press goes to the next of the few choices.
-      if (button(lab.controls, "set." + name, box,
-                 {.label = text,
-                  .tip = translated(info.sentence),
-                  .on = value != info.usual,
-                  .type = Type::mono})) {
-        lab.set_parameter(index, info.low + (value - info.low + 1) % count);
-        break;
-      }
-      continue;
-    }
-    const float side = h;
-    draw::card(list, box, p.line, p.raised, px(7));
-    if (button(lab.controls, "less." + name, {box.x, box.y, side, h},
-               {.icon = Icon::minus, .plain = true, .enabled = value > info.low})) {
-      lab.set_parameter(index, neighbour(info, value, false));
-      break;
-    }
-    if (button(lab.controls, "more." + name, {box.right() - side, box.y, side, h},
-               {.icon = Icon::plus, .plain = true, .enabled = value < info.high})) {
-      lab.set_parameter(index, neighbour(info, value, true));
-      break;
-    }
-    draw::text_in(list, {box.x + side, box.y, box.w - 2 * side, h}, Type::mono, p.text, text,
-                  draw::Align::center);
-  }
-  column.end_card();
-  column.skip(6);
+  knob_rows(lab, column, knobs);
+  column.skip(12);
 }
 
 }  // namespace netsplit::ui

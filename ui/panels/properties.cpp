@@ -4,6 +4,7 @@
 #include <numeric>
 #include <vector>
 
+#include "core/base/names.h"
 #include "ui/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
@@ -246,7 +247,7 @@ bool folded_line(Lab& lab, Column& column, std::size_t index, const Told& told) 
   draw::card(list, row, p.line, touch.hovered ? p.hover : p.raised, px(7));
   draw_icon(list, told.icon, {row.x + px(18), row.y + row.h / 2}, px(12), told.ink);
   draw::text_in(list, {row.x + px(31), row.y, row.w - px(60), row.h}, Type::body, p.text,
-                in_plain_words(translated(told.state->name)));
+                capitalized(translated_name(told.state->name)));
   draw_icon(list, open ? Icon::chevron_up : Icon::chevron_down,
             {row.right() - px(16), row.y + row.h / 2}, px(11), p.muted);
   if (touch.hovered && !open)
@@ -328,6 +329,14 @@ void note_withheld(Lab& lab) {
   const Time now_us = lab.timeline->cursor_us();
   lab.withheld.take(lesson, answered, lab.lesson.begun_us, told, now_us);
   lab.withheld.stand(lesson, answered, told, lab.timeline->branch(), now_us);
+}
+
+void highlighted_properties(Lab& lab, Column& column) {
+  for (std::size_t i = 0; i < lab.session().properties().size(); ++i) {
+    const bool is_meant =
+        points_at(lab, Highlight::Kind::property, lab.session().properties()[i].name);
+    if (is_meant && property_card(lab, column, i)) return;
+  }
 }
 
 void properties_panel(Lab& lab, Column& column) {

@@ -39,12 +39,16 @@ Bubble bubble_in(const Rect& area, std::string_view text, float lead) {
 // Where it covers no open menu: at the bottom of the network, beside the menu, above it, or at the
 // window's bottom. A phone's network has its buttons at the bottom, and its window has the time;
 // there it is first below the tools, in place of the line that tells the story.
-Bubble bubble_of(const Scene& scene, const Rect& canvas, float lead) {
+Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canvas, float lead) {
   const ImVec2 size = ImGui::GetIO().DisplaySize;
   const Rect window{0, 0, size.x, size.y};
   const std::vector<Rect> menus = open_menus();
   const bool narrow = scene.places.form == Form::narrow;
   std::vector<Rect> areas{canvas};
+  for (const Control& control : controls.list) {  // the toast stays above a node's action bar
+    if (control.name.starts_with("action."))
+      areas[0].h = std::min(areas[0].h, control.rect.y - canvas.y);
+  }
   if (narrow) {
     const float height = bubble_in(canvas, scene.toast.text, lead).rect.h;
     areas[0].h = std::max(px(80), px(64 + 6 + 10) + height - scene.places.higher);
@@ -82,7 +86,7 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
   }
   const bool sign = scene.toast.tone != Tone::plain;
   const float lead = sign ? px(24) : 0;
-  const Bubble bubble = bubble_of(scene, canvas, lead + (scene.toast.stays ? px(24) : 0));
+  const Bubble bubble = bubble_of(scene, controls, canvas, lead + (scene.toast.stays ? px(24) : 0));
   const Rect& r = bubble.rect;
   ImDrawList* list = ImGui::GetForegroundDrawList();
   const ImU32 edge = scene.toast.tone == Tone::good  ? p.green

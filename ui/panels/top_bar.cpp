@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "core/library/library.h"
+#include "ui/panels/lab_columns.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -13,16 +14,6 @@
 
 namespace netsplit::ui {
 namespace {
-
-float brand(ImDrawList* list, float x, float baseline) {
-  const Palette& p = palette();
-  draw::text(list, x, baseline, Type::title, p.text, "net");
-  x += draw::text_width(Type::title, "net");
-  draw::text(list, x, baseline, Type::title, p.sky, "/");
-  x += draw::text_width(Type::title, "/");
-  draw::text(list, x, baseline, Type::title, p.text, "split");
-  return x + draw::text_width(Type::title, "split");
-}
 
 // How much is said: the chapter's name, its number, or two numbers and no word.
 enum class Wording { full, brief, least };
@@ -224,6 +215,13 @@ void show_title(const Scene& scene, ImDrawList* list, const Rect& room) {
   if (room.w <= px(30)) return;
   const Palette& p = palette();
   const std::string_view title = translated(scene.scenario, scene.scenario.title);
+  if (draw::text_width(Type::strong, title) > room.w &&
+      draw::lines(Type::caption_strong, title, room.w).size() <= 2) {
+    const float height = draw::paragraph(nullptr, 0, 0, room.w, Type::caption_strong, 0, title);
+    draw::paragraph(list, room.x, room.center().y - height / 2, room.w, Type::caption_strong,
+                    p.text, title);
+    return;
+  }
   std::string place;
   const std::string protocol(translated(scene.session().protocol().title));
   for (const Wording wording : {Wording::full, Wording::brief, Wording::least}) {
@@ -231,7 +229,7 @@ void show_title(const Scene& scene, ImDrawList* list, const Rect& room) {
     if (draw::text_width(Type::caption, place) <= room.w) break;
   }
   // What people know it by counts for more than its place, where there is no room for both.
-  if (!title.ends_with(protocol)) {
+  if (!title.ends_with(protocol) && !scene.scenario.playground) {
     const std::string both = protocol + " \xC2\xB7 " + place;
     place = !place.empty() && draw::text_width(Type::caption, both) <= room.w ? both : protocol;
   }
@@ -249,6 +247,16 @@ void show_title(const Scene& scene, ImDrawList* list, const Rect& room) {
 
 }  // namespace
 
+float draw_brand(ImDrawList* list, float x, float baseline) {
+  const Palette& p = palette();
+  draw::text(list, x, baseline, Type::title, p.text, "net");
+  x += draw::text_width(Type::title, "net");
+  draw::text(list, x, baseline, Type::title, p.sky, "/");
+  x += draw::text_width(Type::title, "/");
+  draw::text(list, x, baseline, Type::title, p.text, "split");
+  return x + draw::text_width(Type::title, "split");
+}
+
 void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   begin_region("top", rect, palette().panel);
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -262,7 +270,12 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   const float baseline = std::round(mid + face(Type::title).cap / 2);
   const float left_end =
       rect.x > 0 ? rect.x + px(16)  // beside a network that is worth more
-                 : brand(list, rect.x + px(14), baseline) + px(form == Form::narrow ? 14 : 22);
+                 : draw_brand(list, rect.x + px(14), baseline) + px(form == Form::narrow ? 14 : 22);
+  if (rect.x <= 0) {
+    const Touch home = touch_area(workspace.controls, "home", {rect.x, y, left_end - px(10), h});
+    if (home.hovered) tip(translated(phrase("Go to the first screen")));
+    if (home.pressed) workspace.command("start", {});
+  }
 
   // Right to left: share, menu, drawer, seed.
   float right = rect.right() - px(form == Form::narrow ? 8 : 14);
@@ -281,7 +294,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   const bool fits_check = form == Form::wide || (form == Form::medium && rect.w >= px(800));
   if (fits_check && is_available(workspace, "checks")) {
     const bool running = is_checking(workspace);
-    const bool wordy = rect.w >= px(1340);
+    const bool wordy = rect.w >= px(1560);
     const ButtonLook look{.icon = Icon::branch,
                           .label = form == Form::medium ? std::string_view()
                                    : running            ? t().checking
@@ -301,9 +314,10 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
       list->AddCircleFilled({right + w - px(7), y + px(7)}, px(3), p.sky);
     }
   }
-  if (form == Form::medium && workspace.open() && !workspace.drawer_open)
+  const bool has_drawer = form == Form::medium && has_left_column(workspace);
+  if (has_drawer && workspace.open() && !workspace.drawer_open)
     right = verdict_counts(workspace, right - px(8), {0, y, 0, h});
-  if (form == Form::medium) {
+  if (has_drawer) {
     right -= px(6) + px(34);
     if (button(workspace.controls, "drawer", {right, y, px(34), h},
                {.icon = Icon::panel,
@@ -321,35 +335,19 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
 
   float title_end = right - px(12);
   if (form != Form::narrow) {
-    // The title is read whole where the others can give way: first the speed's rail shrinks, then
-    // the buttons say less.
-    const float title_w = workspace.open()
-                              ? draw::text_width(Type::strong, translated(workspace.scenario,
-                                                                          workspace.scenario.title))
-                              : 0;
-    // The clock is read whole, after a day too; its width does not change while it runs.
-    const Time last_us = workspace.open() ? workspace.session().setup().until_us : 0;
-    const float clock_w = std::max(
-        draw::text_width(Type::mono, time_text(last_us)),
+    // These controls depend on the window's width alone, so they stay in place between runs.
+    const bool wordy = rect.w >= px(1700);
+    const float time_w = std::max(
+        px(112),
         draw::text_width(Type::mono,
-                         time_text(workspace.open() ? workspace.timeline->cursor_us() : 0)));
-    const float time_w = std::max(px(form == Form::wide ? 116 : 108), clock_w + px(16));
-    bool wordy = form == Form::wide;
-    float speed_w = px(wordy ? 176 : 66);
-    auto buttons = play_buttons(workspace, wordy);
-    const auto width = [&] {
-      float total = speed_w + time_w + px(8) * 5;
-      for (const Transport& each : buttons) total += each.width;
-      return total;
-    };
-    const auto lacking = [&] { return left_end + title_w + px(16) + width() + px(12) - right; };
-    if (wordy && lacking() > 0) speed_w = std::max(px(120), speed_w - lacking());
-    if (wordy && lacking() > 0) buttons = play_buttons(workspace, wordy = false);
-    if (lacking() > 0) speed_w = std::max(px(66), speed_w - lacking());
-    const float total = width();
-    float x = std::round(rect.x + (rect.w - total) / 2);
-    x = std::max(x, left_end + std::max(px(130), title_w + px(16)));
-    x = std::min(x, right - total - px(12));
+                         time_text(workspace.open() ? workspace.timeline->cursor_us() : 0)) +
+            px(12));
+    const float speed_w = px(wordy ? 176 : rect.w >= px(1300) ? 120 : 66);
+    const auto buttons = play_buttons(workspace, wordy);
+    float total = speed_w + px(112) + px(8) * 5;
+    for (const Transport& each : buttons) total += each.width;
+    float x = std::min(std::round(rect.x + (rect.w - total) / 2) + px(rect.w < px(1700) ? 80 : 0),
+                       right - total - px(36));
     title_end = x - px(14);
     for (const Transport& each : buttons) {
       if (button(workspace.controls, each.name, {x, y, each.width, h}, each.look)) {
@@ -362,7 +360,17 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     time_pill(workspace, {x, y, time_w, h});
   }
   if (!workspace.open()) return end_region();
-  show_title(workspace, list, {left_end, rect.y, title_end - left_end, rect.h});
+  Rect title{left_end, rect.y, title_end - left_end, rect.h};
+  if (form != Form::narrow && title.w > px(60)) {  // the title opens the library
+    const Rect area{title.x - px(8), rect.y + px(3), title.w + px(12), rect.h - px(7)};
+    const Touch touch = touch_area(workspace.controls, "library", area);
+    if (touch.hovered || workspace.library_open) draw::fill(list, area, p.raised, px(7));
+    draw_icon(list, Icon::list, {title.x + px(6), mid}, px(13), p.muted);
+    if (touch.hovered) tip(t().show_library);
+    if (touch.pressed) workspace.library_open = !workspace.library_open;
+    title = {title.x + px(20), title.y, title.w - px(20), title.h};
+  }
+  show_title(workspace, list, title);
   end_region();
 }
 

@@ -119,7 +119,7 @@ void SpaceTime::draw_branches(Lab& lab) {
   }
   if (others.size() > lanes_most)
     others.erase(others.begin(), others.end() - static_cast<std::ptrdiff_t>(lanes_most));
-  float last_right[2] = {-1e9f, -1e9f};
+  float last_right = -1e9f;
   for (const BranchId id : others) {
     const BranchInfo& info = *timeline.find_branch(id);
     const Parting parted = parting(timeline, timeline.branch(), id);
@@ -129,11 +129,10 @@ void SpaceTime::draw_branches(Lab& lab) {
     const float end = std::clamp(x_of(until), x + px(44), std::max(x + px(44), track_.right()));
     const std::string named = branch_name(info.name);
     const float w = std::min(draw::text_width(Type::small, named), px(180));
-    const int lane = x > last_right[0] + px(10) ? 0 : 1;
-    const float y = track_.y + px(20) + px(16) * static_cast<float>(lane);
+    const float y = track_.y + px(20);
     const float label_x = std::clamp(x + px(40), track_.x, track_.right() - w);
     const Rect area{label_x - px(6), y - px(9), w + px(12), px(18)};
-    if (area.x < last_right[lane]) continue;  // no room for its name: the list has it
+    if (area.x < last_right) continue;  // no room for its name: the list has it
     const Touch touch = touch_area(lab.controls, "branch." + std::to_string(id), area);
     const ImU32 color = touch.hovered ? p.text : p.pink;
     ImGui::GetWindowDrawList()->AddBezierCubic({x, track_.y + px(3)},
@@ -143,7 +142,7 @@ void SpaceTime::draw_branches(Lab& lab) {
     if (end > area.right())
       draw::line(surface_, {area.right(), y}, {end, y}, with_alpha(color, 0.7f), px(1.8f));
     draw::text_in(surface_, {label_x, area.y, w + 1, area.h}, Type::small, color, named);
-    last_right[lane] = std::max(end, area.right());
+    last_right = std::max(end, area.right());
     if (touch.hovered) tip(say(t().branch_tip, {clock_text(parted.at_us)}));
     if (touch.right) ImGui::OpenPopup("branches");
     if (touch.pressed) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <utility>
 
 #include "ui/analysis/lesson_detail.h"
 #include "ui/space_time/drawing.h"
@@ -95,8 +96,11 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const Timeline& timeline = *scene.timeline;
   const Trace& trace = timeline.trace();
   view_ = &scene.time_view;
+  shows_clients_ = may_show_clients && scene.shows_clients_chart();
+  if (shows_clients_) view_->switch_axis(Axis::real);
   whole_ = rect;
   index_.follow(timeline, scene.generation);
+  hides_heartbeats_ = !scene.shows_heartbeats() && index_.has_heartbeats();
   cone_ = &scene.cone;
   scene.cone.follow(trace, scene.generation, timeline.branch(), scene.selected_event);
   const std::int32_t count = scene.session().node_count();
@@ -117,12 +121,16 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
     for (const NodeShown& node : scene.moment.nodes)
       names = std::max(names, draw::text_width(Type::caption, node.name));
   }
+  if (shows_clients_) names = px(40);
   names = std::clamp(names + px(26), px(50), px(names_css_max));
   const bool narrow = scene.places.form == Form::narrow;
   // The first line's timestamps must not reach into the flags above it.
   const float stamps = scene.views.shown().own_logical_clocks ? 8 : 0;
-  const float head = px((scene.guide.open ? 14 : narrow ? 66 : 58) + stamps);
-  const float foot = px(scene.guide.open ? 16 : timeline.branches().size() > 1 ? 74 : 48);
+  const float head = px((scene.guide.open ? 14 : narrow ? 66 : 54) + stamps);
+  const float foot = px(scene.guide.open                 ? 16
+                        : timeline.branches().size() > 1 ? 46
+                        : narrow                         ? 36
+                                                         : 28);
   plot_ = {rect.x + names, rect.y + head, rect.w - names - px(22),
            std::max(px(20), rect.h - head - foot - px(14))};
   track_ = {plot_.x, plot_.bottom() + px(26), plot_.w, px(6)};
@@ -132,6 +140,8 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const bool real = view_->axis == Axis::real;
   view_->end = real ? static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000))
                     : std::max(8.0, known_at(scene) + 1);
+  const bool turns_live = !std::exchange(was_live_, scene.is_live());
+  if (real && scene.is_live()) return follow_live_run(scene, anew || turns_live);
   if (anew && real) view_->show_range(0, first_look(scene));
   if (view_->fitted) view_->fit();
   // While playing, the view follows the cursor.
@@ -140,6 +150,24 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
       (cursor > view_->to - view_->width() * 0.08 || cursor < view_->from)) {
     view_->show_range(cursor - view_->width() * 0.6, cursor + view_->width() * 0.4);
   }
+}
+
+// The axis ends just after the latest moment that was played, and scrolls with the cursor.
+void SpaceTimeDrawing::follow_live_run(const Scene& scene, bool anew) {
+  const double seconds_shown = shows_clients_ ? 40 : 14;
+  const double default_width = static_cast<double>(scene.scenario.speed_ppm) * seconds_shown *
+                               std::clamp(static_cast<double>(plot_.w / px(900)), 0.45, 1.0);
+  const bool resets = std::exchange(live_width_, default_width) != default_width || anew;
+  const double width = resets ? default_width : view_->width();
+  const double cursor = cursor_at(scene);
+  const double margin = std::min(width, default_width) * 0.06;
+  view_->end = std::max(std::max(known_at(scene), cursor) + margin, default_width);
+  if (view_->fitted && !resets && width > default_width * 1.01) return view_->fit();
+  const bool is_outside = cursor + margin > view_->to || cursor < view_->from;
+  const bool moved = std::exchange(live_cursor_, cursor) != cursor;
+  if (!resets && (held_ || !moved || !is_outside)) return;
+  const double to = cursor + (cursor < view_->from ? width / 2 : margin);
+  view_->show_range(to - width, to);
 }
 
 void SpaceTimeDrawing::draw(const Scene& scene, Surface surface) {
@@ -183,11 +211,14 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   }
   gather_flags(scene);
   draw_axis(scene);
+  if (shows_clients_) return draw_clients(scene);
   draw_rows(scene);
   const Rect all{plot_.x - px(6), whole_.y, plot_.w + px(12), whole_.h};
   words_end_x_ = std::min(hidden_x_, all.right());
   surface_.clip({all.x, all.y, std::max(0.f, words_end_x_ - all.x), all.h});
+  draw_fault_bands(scene, false);
   draw_stretches(scene);
+  draw_state_bands(scene);
   draw_locks(scene);
   draw_hidden_paths();
   draw_cut();
@@ -320,7 +351,10 @@ void SpaceTimeDrawing::draw_line_of_dots(NodeId id, float y) {
                           [&](const Mark& mark) { return cone_->tense(mark.event) != tense; });
     }
     const float x = x_of(here);
-    if (next - at <= dot_events_most) {
+    const auto is_hidden = [&](const Mark& mark) { return hides_heartbeats_ && mark.heartbeat; };
+    if (next - at <= 4 * dot_events_most && std::all_of(at, next, is_hidden)) {
+      flush();
+    } else if (next - at <= dot_events_most) {
       flush();
       const auto told = std::find_if(at, next, [](const Mark& m) { return is_message(m.kind); });
       const Mark& mark = told != next ? *told : *at;
@@ -371,7 +405,9 @@ void SpaceTimeDrawing::draw_dot(const Mark& mark, ImVec2 at) {
 
 void SpaceTimeDrawing::draw_flights(const Scene& scene) {
   spans_.clear();
-  const auto wanted = [&](const Flight& flight) { return shown(flight.from) && shown(flight.to); };
+  const auto wanted = [&](const Flight& flight) {
+    return shown(flight.from) && shown(flight.to) && !(hides_heartbeats_ && flight.heartbeat);
+  };
   const auto in_view = [&](const Flight& flight) {
     return flight.sent.on(view_->axis) <= view_->to &&
            (flight.end == no_event || flight.ended.on(view_->axis) >= view_->from);
@@ -442,9 +478,20 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
   } else {
     draw::line(surface_, a, b, with_alpha(color, fine_ ? 0.85f : 1), width);
   }
+  if (fine_ && !flight.lost && tense != Tense::concurrent)
+    draw_arrowhead(a, b, between ? with_alpha(color, 0.5f) : color);
   if (flight.lost && pitch_ > px(10) && (fine_ || stride_ == 1))
     draw_icon(surface_, Icon::cross, b, px(10),
               tint(p.vermilion, tense, flight.ended.us > now_us_));
+}
+
+// The tip stops short of the dot of the delivery.
+void SpaceTimeDrawing::draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const {
+  if (length(to - from) < px(14)) return;
+  const ImVec2 along = unit(to - from);
+  const ImVec2 tip = to - along * px(4);
+  const ImVec2 side{-along.y * px(3), along.x * px(3)};
+  draw::triangle(surface_, tip, tip - along * px(7) + side, tip - along * px(7) - side, color);
 }
 
 // On its way: as far as it has come, were it to arrive when it is due. On the logical axis it has
@@ -498,11 +545,7 @@ void SpaceTimeDrawing::draw_hidden_paths() {
         const bool later = path.ended.us > now_us_;
         const ImU32 color = with_alpha(mix(p.muted, p.text, 0.3f), later ? 0.35f : 0.9f);
         draw::dashed(surface_, a, b, color, px(1.2f), px(4), px(4));
-        const ImVec2 along = unit(b - a);
-        const ImVec2 tip = b - along * px(5);
-        const ImVec2 side{-along.y * px(3), along.x * px(3)};
-        draw::triangle(surface_, tip, tip - along * px(6) + side, tip - along * px(6) - side,
-                       color);
+        draw_arrowhead(a, b, color);
       });
 }
 

@@ -18,6 +18,8 @@ namespace netsplit::ui {
 
 class SpaceTimeDrawing {
  public:
+  bool may_show_clients = false;  // a picture and a lesson always show the diagram
+
   // Lays the diagram out inside `rect`; the scene's time view follows the run.
   void arrange(Scene& scene, const Rect& rect);
   // Requires: arranged.
@@ -66,6 +68,7 @@ class SpaceTimeDrawing {
   double known_at(const Scene& scene) const;
   double shown_until(const Scene& scene) const;
   double on_axis(const Scene& scene, std::uint64_t step, Time time_us) const;
+  void follow_live_run(const Scene& scene, bool anew);
   // All that lies between the axis and the flags.
   void draw_run(const Scene& scene);
   ImU32 tint(ImU32 color, Tense tense, bool later) const;
@@ -76,6 +79,7 @@ class SpaceTimeDrawing {
   void draw_dot(const Mark& mark, ImVec2 at);
   void draw_flights(const Scene& scene);
   void draw_flight(const Scene& scene, const Flight& flight);
+  void draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const;
   void draw_unfinished(const Scene& scene, const Flight& flight, ImU32 color);
   void draw_hidden_paths();
 
@@ -92,6 +96,13 @@ class SpaceTimeDrawing {
   void draw_planned(const Scene& scene);
   bool claim(const Rect& area);
   bool crosses_a_line(const Rect& area) const;
+
+  // drawing_bands.cpp: faults across all lines, and states along a node's line
+  void draw_fault_bands(const Scene& scene, bool of_nodes);
+  void draw_state_bands(const Scene& scene);
+
+  // drawing_clients.cpp: the clients' operations, in place of the lines
+  void draw_clients(const Scene& scene);
 
   // drawing_stamps.cpp
   void draw_stamps(const Scene& scene);
@@ -120,11 +131,17 @@ class SpaceTimeDrawing {
   EventIndex now_event_ = no_event;
   std::vector<std::int32_t> line_of_;
   std::string shown_scenario_;
+  bool was_live_ = false;
+  double live_width_ = 0;  // the default width of a live run's axis, in the last frame
+  double live_cursor_ = 0;
   bool held_ = false;            // by a person: the view does not follow the cursor
   EventIndex hot_ = no_event;    // under the pointer
   bool hot_by_stamp_ = false;    // the pointer is on its timestamp, not on its dot
   std::int64_t hot_flag_ = -1;   // of flags_
   std::int64_t hot_input_ = -1;  // of the script
+  bool shows_clients_ = false;   // in place of the lines
+  bool hides_heartbeats_ = false;
+  std::string clients_summary_;
   NodeId dragged_row_ = nobody;
   std::size_t stride_ = 1;  // every how manieth message is drawn
   bool fine_ = false;       // few enough messages to draw each with care
@@ -136,7 +153,7 @@ class SpaceTimeDrawing {
   std::vector<std::pair<Rect, EventIndex>> stamp_areas_;  // where timestamps were drawn
   std::vector<Flag> flags_;
   std::vector<std::uint16_t> hidden_kinds_;  // of messages that the lesson view leaves out
-  std::vector<LessonMoment> moments_;  // of the lesson and its stagings
+  std::vector<LessonMoment> moments_;        // of the lesson and its stagings
   std::uint64_t moments_generation_ = 0;
   BranchId moments_branch_ = -1;
   EventIndex moments_known_ = 0;   // how much of the trace has been looked at

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "core/scenario/lesson.h"
+#include "ui/analysis/shown_violation.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/symbols.h"
@@ -62,7 +63,7 @@ void SpaceTimeDrawing::gather_flags(const Scene& scene) {
     const PropertyState& state = properties[i];
     const bool begun = scene.timeline->head().now_us() > 0;
     if (!begun || state.standing != PropertyStatus::violated ||
-        scene.withheld.covers_ahead(i, state))
+        scene.withheld.covers_ahead(i, state) || !is_watched(scene.scenario, state))
       continue;
     const Trace& trace = scene.timeline->trace();
     const EventIndex event = bad_event_of(state, trace);
@@ -132,7 +133,7 @@ void SpaceTimeDrawing::draw_flags(const Scene& scene) const {
                            hovered);
     }
     // What is judged at the end of the run was decided by no one event.
-    if (!violation) continue;
+    if (!violation || shows_clients_) continue;
     const PropertyState& state = scene.timeline->head().properties()[flag.index];
     if (state.kind != PropertyKind::always) continue;
     const EventIndex event = bad_event_of(state, trace);

@@ -8,6 +8,7 @@
 #include "ui/analysis/input_label.h"
 #include "ui/space_time/space_time.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/toolkit/symbols.h"
 #include "ui/workspace/commands.h"
 
@@ -21,30 +22,38 @@ void SpaceTime::draw_header(Lab& lab) {
   const float touch_y = baseline - px(4) - touch_h / 2;
   float x = whole_.x + px(14);
   const bool shading = cone_->chosen() != no_event;
-  if (!narrow) {
-    draw::text(surface_, x, baseline, Type::caption_strong, p.muted, t().space_time);
-    x += draw::text_width(Type::caption_strong, t().space_time) + px(18);
-  }
-  const std::array<std::string_view, 2> axes{t().real_time, t().logical_time};
-  for (const Axis axis : {Axis::real, Axis::logical}) {
-    const std::string_view label = axes[static_cast<std::size_t>(axis)];
-    const float w = draw::text_width(Type::caption, label);
-    const bool on = view_->axis == axis;
-    const Touch touch = touch_area(lab.controls, axis == Axis::real ? "axis.real" : "axis.logical",
-                                   {x - px(7), touch_y, w + px(14), touch_h});
-    draw::text(surface_, x, baseline, Type::caption,
-               on              ? p.sky
-               : touch.hovered ? p.text
-                               : p.muted,
-               label);
+  const auto tab = [&](std::string_view name, std::string_view label, Type type, bool on) {
+    const float w = draw::text_width(type, label);
+    const Touch touch = touch_area(lab.controls, name, {x - px(7), touch_y, w + px(14), touch_h});
+    draw::text(surface_, x, baseline, type, on ? p.sky : touch.hovered ? p.text : p.muted, label);
     if (on) draw::fill(surface_, {x, baseline + px(5), w, px(2)}, p.sky, px(1));
+    x += w + px(16);
+    return touch;
+  };
+  // On a phone the diagram's two axes are its tabs.
+  if (lab.feed.has_clients() || shows_clients_) {
+    if (tab("chart.clients", t().clients, Type::caption_strong, shows_clients_).pressed)
+      lab.chart = LowerChart::clients;
+  }
+  if (!narrow) {
+    if (tab("chart.space_time", t().space_time, Type::caption_strong, !shows_clients_).pressed)
+      lab.chart = LowerChart::space_time;
+    x += px(10);
+  }
+  for (const Axis axis : {Axis::real, Axis::logical}) {
+    const bool real = axis == Axis::real;
+    if (shows_clients_ && (!narrow || !real)) break;
+    const std::string_view label = shows_clients_ ? t().space_time
+                                   : real         ? t().real_time
+                                                  : t().logical_time;
+    const Touch touch = tab(real ? "axis.real" : "axis.logical", label, Type::caption,
+                            !shows_clients_ && view_->axis == axis);
     const bool own_clocks = lab.views.shown().own_logical_clocks;
     if (touch.hovered)
-      tip(axis == Axis::real ? t().tip_real
-          : own_clocks       ? t().views.tip_causal_order
-                             : t().tip_logical);
-    if (touch.pressed) view_->switch_axis(axis);
-    x += w + px(16);
+      tip(real ? t().tip_real : own_clocks ? t().views.tip_causal_order : t().tip_logical);
+    if (!touch.pressed) continue;
+    lab.chart = LowerChart::space_time;
+    view_->switch_axis(axis);
   }
   // From the right: fit, lines, branches.
   float right = whole_.right() - px(12);
@@ -67,13 +76,19 @@ void SpaceTime::draw_header(Lab& lab) {
   if (!view_->whole() &&
       right_button("time.fit", Icon::none, t().fit, t().tip_fit_time, key_of("time_fit")))
     view_->fit();
-  if (view_->node_count > 1 && view_->node_count <= detailed_nodes_max) {
+  if (!shows_clients_ && view_->node_count > 1 && view_->node_count <= detailed_nodes_max) {
     const std::string label = view_->hides_some()
                                   ? say(t().lines_of, {std::to_string(view_->order.size()),
                                                        std::to_string(view_->node_count)})
                                   : std::string(narrow ? std::string_view{} : t().lines);
     if (right_button("time.lines", Icon::list, label, t().tip_lines)) ImGui::OpenPopup("lines");
     rows_menu(lab);
+  }
+  if (!shows_clients_ && !narrow && index_.has_heartbeats()) {
+    const std::string label =
+        translated(hides_heartbeats_ ? phrase("Show heartbeats") : phrase("Hide heartbeats"));
+    if (right_button("time.heartbeats", Icon::none, label, {}))
+      lab.heartbeats_shown = hides_heartbeats_;
   }
   if (lab.timeline->branches().size() > 1) {
     const std::string count = std::to_string(lab.timeline->branches().size());
@@ -90,6 +105,11 @@ void SpaceTime::draw_header(Lab& lab) {
   };
   if (lab.pending_seek) {
     note(p.orange, lab.seek_text());
+  } else if (shows_clients_) {
+    const std::string_view brief =
+        std::string_view(clients_summary_).substr(0, clients_summary_.find(" · "));
+    const bool fits = draw::text_width(Type::small, clients_summary_) <= right - x - px(8);
+    note(p.text, fits ? clients_summary_ : brief);
   } else if (shading) {
     draw_shades(x + px(4), right, baseline);
   } else if (lab.timeline->trace().truncated()) {
@@ -164,6 +184,17 @@ void SpaceTime::rows_menu(Lab& lab) {
     for (const NodeId id : order) line(id, true);
     for (std::int32_t i = 0; i < view_->node_count; ++i) {
       if (std::find(order.begin(), order.end(), NodeId{i}) == order.end()) line({i}, false);
+    }
+    if (index_.has_heartbeats()) {
+      const ImVec2 here = ImGui::GetCursorScreenPos();
+      const std::string label = translated(phrase("Show heartbeats"));
+      if (button(lab.controls, "line.heartbeats", {here.x, here.y, w, h},
+                 {.icon = hides_heartbeats_ ? Icon::none : Icon::check,
+                  .label = label,
+                  .plain = true,
+                  .left = true}))
+        lab.heartbeats_shown = hides_heartbeats_;
+      ImGui::SetCursorScreenPos({here.x, here.y + h});
     }
     if (view_->hides_some()) {
       const ImVec2 here = ImGui::GetCursorScreenPos();

@@ -37,7 +37,10 @@ void HeldLocks::begin(const Timeline& timeline) {
     for_each_lock(made.value()->node({i}).state, {},
                   [&](const std::string&, const Row&) { any = true; });
   }
-  if (any) run_ = std::move(made).value();
+  if (!any) return;
+  // Replaying all of an open-ended run after each of the user's inputs would take ever longer.
+  const Time from_us = timeline.cursor_us() - minutes(2);
+  run_ = timeline.is_open_ended() && from_us > 0 ? timeline.at(from_us) : std::move(made).value();
 }
 
 void HeldLocks::follow(const Timeline& timeline, const SpaceTimeIndex& index,
@@ -51,6 +54,7 @@ void HeldLocks::follow(const Timeline& timeline, const SpaceTimeIndex& index,
   }
   running_ = false;
   if (!run_) return;
+  timeline.adopt_end(*run_);
   const Trace& trace = timeline.trace();
   const auto begun = std::chrono::steady_clock::now();
   while (run_->steps() < head.steps() && run_->step(nullptr)) {
@@ -67,7 +71,8 @@ void HeldLocks::follow(const Timeline& timeline, const SpaceTimeIndex& index,
 }
 
 void HeldLocks::look(const Session& session, NodeId id, const Place& at) {
-  for_each_lock(session.node(id).state, {}, [&](const std::string& path, const Row& lock) {
+  const NodeView node = session.node_excerpt(id, drawn_items_max);
+  for_each_lock(node.state, {}, [&](const std::string& path, const Row& lock) {
     const std::pair key{id.value, path};
     const auto open = open_.find(key);
     const bool is_held = lock.number != 0;

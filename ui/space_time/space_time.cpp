@@ -12,6 +12,13 @@
 namespace netsplit::ui {
 namespace {
 
+// A send has the vector clock of the event that its sender was handling.
+EventIndex comparable_event(const Scene& scene, EventIndex event) {
+  const EventIndex stamped = scene.views.stamped_event(scene.timeline->trace(), event);
+  const viz::Cell* stamp = scene.views.stamp_of(stamped);
+  return stamp != nullptr && !stamp->counts.empty() ? stamped : event;
+}
+
 constexpr double lock_budget_ms = 3;
 // How much of what is in view one key or notch of the wheel moves.
 constexpr double notch = 0.84;
@@ -37,6 +44,7 @@ void SpaceTime::frame(Lab& lab, const Rect& rect) {
   surface_.line({rect.x, rect.y + px(0.5f)}, {rect.right(), rect.y + px(0.5f)}, palette().line,
                 px(1));
   if (lab.open()) {
+    may_show_clients = true;
     arrange(lab, rect);
     act(lab);
     EventPair& compared = lab.compared_events;
@@ -44,7 +52,7 @@ void SpaceTime::frame(Lab& lab, const Rect& rect) {
     held_ = dragging_ != Drag::none;
     if (dragging_ != Drag::row) dragged_row_ = nobody;
     const std::size_t above = lab.controls.list.size();
-    locks_.follow(*lab.timeline, index_, lab.generation, lock_budget_ms);
+    if (!shows_clients_) locks_.follow(*lab.timeline, index_, lab.generation, lock_budget_ms);
     arrange(lab, rect);  // a gesture may have changed the branch, the axis or the lines
     draw_run(lab);
     const std::int64_t pressed_flag = touched_flag(lab);
@@ -65,7 +73,7 @@ void SpaceTime::frame(Lab& lab, const Rect& rect) {
     }
   }
   end_region();
-  if (lab.open()) vector_comparison_card(lab, hot_);
+  if (lab.open()) vector_comparison_card(lab, comparable_event(lab, hot_));
 }
 
 // Which flag was pressed; -1: none.
@@ -171,7 +179,7 @@ void SpaceTime::scrub_to(Lab& lab, float x) const {
 }
 
 void SpaceTime::click(Lab& lab) {
-  const EventIndex at = event_near(lab, ImGui::GetIO().MousePos);
+  const EventIndex at = comparable_event(lab, event_near(lab, ImGui::GetIO().MousePos));
   const EventPair pair{lab.selected_event, at};
   if (lab.views.can_compare(pair)) {
     lab.compared_events = lab.compared_events.second == at ? EventPair{} : pair;
@@ -231,7 +239,7 @@ void SpaceTime::act(Lab& lab) {
 
 // A node's name is clicked to select it and dragged to another line.
 void SpaceTime::press_rows(Lab& lab) {
-  if (pitch_ < px(13) || view_->node_count > detailed_nodes_max) return;
+  if (shows_clients_ || pitch_ < px(13) || view_->node_count > detailed_nodes_max) return;
   const std::vector<NodeId> order = view_->order;
   const float h = std::min(pitch_, px(34));
   for (const NodeId id : order) {
@@ -261,6 +269,7 @@ EventIndex SpaceTime::stamp_at(ImVec2 mouse) const {
 }
 
 EventIndex SpaceTime::event_near(const Scene& scene, ImVec2 mouse) const {
+  if (shows_clients_) return no_event;
   EventIndex best = stamp_at(mouse);
   float reach = px(scene.touch && !stamp_areas_.empty() ? 16 : 8);
   if (best != no_event || pitch_ < px(5)) return best;
@@ -268,7 +277,7 @@ EventIndex SpaceTime::event_near(const Scene& scene, ImVec2 mouse) const {
     const float y = y_of(id);
     if (std::abs(y - mouse.y) >= reach) continue;
     const Mark* mark = index_.nearest(id, view_->axis, at_of(mouse.x));
-    if (mark == nullptr) continue;
+    if (mark == nullptr || (hides_heartbeats_ && mark->heartbeat)) continue;
     const float d = length(ImVec2{x_of(mark->at.on(view_->axis)), y} - mouse);
     if (d >= reach || x_of(mark->at.on(view_->axis)) > hidden_x_) continue;
     reach = d;

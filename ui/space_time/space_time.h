@@ -14,7 +14,7 @@ namespace netsplit::ui {
 class SpaceTime : private SpaceTimeDrawing {
  public:
   void frame(Lab& lab, const Rect& rect);
-  bool moving() const { return dragging_ != Drag::none || locks_.running(); }
+  bool moving() const { return dragging_ != Drag::none || (!shows_clients_ && locks_.running()); }
   Rect track() const { return track_; }
   const SpaceTimeIndex& index() const { return index_; }
 

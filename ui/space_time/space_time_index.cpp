@@ -1,8 +1,11 @@
 #include "ui/space_time/space_time_index.h"
 
 #include <algorithm>
+#include <string>
+#include <string_view>
 
 #include "core/base/hash.h"
+#include "core/base/names.h"
 
 namespace netsplit::ui {
 namespace {
@@ -21,6 +24,14 @@ bool is_on_line(const Event& event) {
     default:
       return event.node != nobody;
   }
+}
+
+bool is_heartbeat_name(std::string_view name) {
+  const std::string text = " " + words(snake_case(name)) + " ";
+  constexpr std::array<std::string_view, 5> known{" heartbeat ", " beat ", " ping ", " keepalive ",
+                                                  " keep alive "};
+  return std::any_of(known.begin(), known.end(),
+                     [&](std::string_view word) { return text.find(word) != std::string::npos; });
 }
 
 }  // namespace
@@ -49,6 +60,8 @@ void SpaceTimeIndex::clear() {
   flying_.clear();
   running_.clear();
   ticks_.clear();
+  heartbeats_.clear();
+  has_heartbeat_ = has_other_message_ = false;
   reached_.clear();
   latest_.clear();
 }
@@ -62,6 +75,14 @@ void SpaceTimeIndex::follow(const Timeline& timeline, std::uint64_t generation) 
     generation_ = generation;
   }
   const auto nodes = static_cast<std::size_t>(timeline.session().node_count());
+  if (const ProtocolInfo& protocol = timeline.session().protocol(); taken() == first_) {
+    heartbeat_timers_.clear();
+    heartbeat_messages_.clear();
+    for (const TimerInfo& timer : protocol.timers)
+      heartbeat_timers_.push_back(is_heartbeat_name(timer.name));
+    for (const MessageInfo& message : protocol.messages)
+      heartbeat_messages_.push_back(is_heartbeat_name(message.name));
+  }
   if (marks.size() < nodes) {
     marks.resize(nodes);
     latest_.resize(nodes);
@@ -106,6 +127,7 @@ void SpaceTimeIndex::let_go(const Trace& trace) {
   }
   const auto count = first - first_;
   ticks_.erase(ticks_.begin(), ticks_.begin() + count);
+  heartbeats_.erase(heartbeats_.begin(), heartbeats_.begin() + count);
   reached_.erase(reached_.begin(), reached_.begin() + count);
   first_ = first;
 }
@@ -137,6 +159,25 @@ const Mark* SpaceTimeIndex::nearest(NodeId id, Axis axis, double at) const {
   return at - before->at.on(axis) < after->at.on(axis) - at ? &*before : &*after;
 }
 
+// A heartbeat is a timer or a message with a name like "heartbeat" or "ping", what that timer
+// sends, and the direct response to such a message.
+bool SpaceTimeIndex::is_heartbeat(const Trace& trace, const Event& event) const {
+  const auto is_named = [&](const std::vector<bool>& kinds) {
+    return event.label < kinds.size() && kinds[event.label];
+  };
+  if (event.kind == EventKind::timer) return is_named(heartbeat_timers_);
+  if (event.kind != EventKind::send && event.kind != EventKind::deliver) return false;
+  if (is_named(heartbeat_messages_)) return true;
+  const EventIndex first = std::max(first_, trace.first());
+  if (event.cause < first || !heartbeats_[static_cast<std::size_t>(event.cause - first_)])
+    return false;
+  const Event& cause = trace[event.cause];
+  if (event.kind == EventKind::deliver || cause.kind == EventKind::timer) return true;
+  if (cause.peer != event.peer || cause.cause < first) return false;
+  const EventIndex origin = trace[cause.cause].cause;
+  return origin >= first && trace[origin].kind == EventKind::timer;
+}
+
 void SpaceTimeIndex::take(const Trace& trace, const Event& event) {
   std::int32_t tick = reached_.empty() ? 0 : reached_.back();
   if (event.stamped()) {
@@ -146,11 +187,14 @@ void SpaceTimeIndex::take(const Trace& trace, const Event& event) {
     tick = latest_[static_cast<std::size_t>(event.node.value)] + 1;
   }
   const Place at{event.at_us, tick};
+  const bool heartbeat = is_heartbeat(trace, event);
+  heartbeats_.push_back(heartbeat);
+  if (event.kind == EventKind::send) (heartbeat ? has_heartbeat_ : has_other_message_) = true;
   ticks_.push_back(tick);
   reached_.push_back(std::max(tick, reached_.empty() ? 0 : reached_.back()));
   if (is_on_line(event)) {
     marks[static_cast<std::size_t>(event.node.value)].push_back(
-        {event.index, at, event.label, event.kind});
+        {event.index, at, event.label, event.kind, heartbeat});
   }
   switch (event.kind) {
     case EventKind::send:
@@ -165,7 +209,8 @@ void SpaceTimeIndex::take(const Trace& trace, const Event& event) {
                          event.label,
                          false,
                          false,
-                         event.message});
+                         event.message,
+                         heartbeat});
       break;
     case EventKind::deliver:
     case EventKind::lost:

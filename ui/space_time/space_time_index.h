@@ -20,6 +20,7 @@ struct Mark {
   Place at;
   std::uint16_t label = 0;
   EventKind kind{};
+  bool heartbeat = false;
 };
 
 struct Flight {
@@ -32,6 +33,7 @@ struct Flight {
   bool lost = false;
   bool at_receiver = false;  // it got there and found nobody
   MessageId message = 0;
+  bool heartbeat = false;
 };
 
 struct Stretch {
@@ -89,6 +91,8 @@ struct SpaceTimeIndex {
   std::vector<Flight> flights;           // by sending, in real time
   std::vector<Stretch> stretches;        // by beginning, in real time
   Reach flights_reach, stretches_reach;
+  // Whether heartbeats can be hidden: the run has some, and other messages too.
+  bool has_heartbeats() const { return has_heartbeat_ && has_other_message_; }
 
   // Cost: proportional to the events since the last call, unless the branch changed.
   void follow(const Timeline& timeline, std::uint64_t generation);
@@ -106,6 +110,7 @@ struct SpaceTimeIndex {
 
  private:
   void take(const Trace& trace, const Event& event);
+  bool is_heartbeat(const Trace& trace, const Event& event) const;
   void take_message_end(const Trace& trace, const Event& event, const Place& at);
   void begin(Stretch::Kind kind, const Event& event, const Place& at);
   void end(Stretch::Kind kind, const Event& event, const Place& at);
@@ -115,6 +120,10 @@ struct SpaceTimeIndex {
 
   std::unordered_map<MessageId, std::size_t> flying_;
   std::unordered_map<std::uint64_t, std::size_t> running_;
+  std::vector<bool> heartbeat_timers_, heartbeat_messages_;  // by kind
+  std::vector<bool> heartbeats_;                             // of each event from first_ on
+  bool has_heartbeat_ = false;
+  bool has_other_message_ = false;
   std::vector<std::int32_t> ticks_;    // of each event from first_ on
   std::vector<std::int32_t> reached_;  // the highest up to each
   std::vector<std::int32_t> latest_;   // by node: its last own event's tick

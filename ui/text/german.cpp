@@ -111,14 +111,10 @@ constexpr Strings in_german{
     .clock_ahead = "Uhr {} voraus",
     .clock_behind = "Uhr {} zurück",
     .stamps = "Logische Uhren des Simulators",
-    .pick_node = "Klicken Sie auf einen Knoten, um Speicher, Platte und Uhren zu sehen.",
-    .pick_recorded_node =
-        "Klicken Sie auf einen Knoten, um Standardfehlerausgabe und Uhren zu sehen.",
     .last_stderr = "Letzte Zeile der Standardfehlerausgabe",
     .inbox = "Eingang",
     .role = "Rolle",
 
-    .no_operations = "Noch hat kein Client eine Anfrage gesendet.",
     .pending = "offen",
     .ok = "ok",
     .failed = "gescheitert",
@@ -715,22 +711,12 @@ constexpr Strings in_german{
     .tip_compare = "Zwei Läufe mit gleichem Seed und Ablaufplan nebeneinander zeigen",
     .tip_compare_more = "Wählen, womit verglichen wird",
 
-    .start_sentence =
-        "Netsplit simuliert verteilte Systeme: Trennen Sie eine Leitung, halten Sie "
-        "einen Server an, und sehen Sie, was zerbricht und warum.",
     .start_here = "Hier beginnen",
-    .start_about =
-        "Ein Kurs aus {} kurzen Lektionen, von der verlorenen Nachricht bis zur Wahl in Raft.",
-    .start_progress = "Sie haben {} von {} Lektionen gelesen. Setzen Sie den Kurs fort.",
     .find_topic = "Ein Thema finden",
-    .find_topic_about = "Raft, Zwei-Phasen-Commit, Split Brain, Exactly once …",
     .find_topic_hint = "Ein Thema, ein Protokoll, ein Autor",
     .free_play = "Freies Spiel",
-    .free_play_about =
-        "Wählen Sie ein Protokoll, fügen Sie Knoten hinzu und injizieren Sie beliebige Fehler.",
     .free_choose = "Welches Protokoll sollen die Knoten ausführen?",
     .free_empty = "{}: Das Netz ist leer. Fügen Sie den ersten Knoten hinzu.",
-    .free_usual = "Oder mit den Standardknoten beginnen",
     .free_title = "Freies Spiel: {}",
     .back = "Zurück",
     .course_over = "Sie haben den ganzen Kurs gelesen.",

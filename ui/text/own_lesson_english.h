@@ -16,7 +16,7 @@ inline constexpr OwnLessonStrings own_lesson_in_english{
     .points_at_hint = "nodes: a, b",
     .ask = "Ask a question",
     .question_hint = "Who will lead next?",
-    .usual_question = "What will {} show as its {}?",
+    .usual_question = "What value will {} have in its field \"{}\"?",
     .node = "Answer node",
     .field = "Answer field",
     .told_at = "Revealed at",

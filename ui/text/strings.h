@@ -47,10 +47,9 @@ struct Strings {
       budget, first_bad_event, judged_at_end, judged_at_rest, show_moment, at_time;
   // inspector
   std::string_view disk, memory, clocks, wall, monotonic, lamport, vector, hybrid, condition, ahead,
-      behind, clock_ahead, clock_behind, stamps, pick_node, pick_recorded_node, last_stderr, inbox,
-      role;
+      behind, clock_ahead, clock_behind, stamps, last_stderr, inbox, role;
   // clients
-  std::string_view no_operations, pending, ok, failed, unknown;
+  std::string_view pending, ok, failed, unknown;
   // the engine's meters, in the order of core/scenario/meters.cpp
   std::string_view sent, delivered, lost, duplicated, bytes, cost, operations_ok, operations_failed,
       operations_unknown, operations_pending, latency_mean, latency_max, message_delays,
@@ -148,13 +147,12 @@ struct Strings {
   std::string_view compare, compare_with_it, stop_comparing, remedy, same_series, change_parameter,
       other_scenario, compare_nothing, compare_full, tip_compare, tip_compare_more;
   // the first screen, and reading
-  std::string_view start_sentence, start_here, start_about, start_progress, find_topic,
-      find_topic_about, find_topic_hint, free_play, free_play_about, free_choose, free_empty,
-      free_usual, free_title, back, course_over, course_end, course_end_about, next_in_course,
-      whole_course, reading_word, reading_slow, reading_usual, reading_fast, reading_off,
-      time_to_read, read_on, open_in_full, text_size_word, text_usual, text_large, share_link_word,
-      share_embed, share_picture, share_recording, share_recording_about, record, recorded,
-      no_recorder, copy, save_it, picture_as_here;
+  std::string_view start_here, find_topic, find_topic_hint, free_play, free_choose, free_empty,
+      free_title, back, course_over, course_end, course_end_about, next_in_course, whole_course,
+      reading_word, reading_slow, reading_usual, reading_fast, reading_off, time_to_read, read_on,
+      open_in_full, text_size_word, text_usual, text_large, share_link_word, share_embed,
+      share_picture, share_recording, share_recording_about, record, recorded, no_recorder, copy,
+      save_it, picture_as_here;
   // what outlasts a visit
   std::string_view work_restored, work_refused, kept_damaged, kept_newer, no_translations;
   // a protocol of one's own

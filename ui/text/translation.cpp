@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/names.h"
+#include "ui/text/plain_names.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -336,7 +337,7 @@ std::string translated_refusal(std::string_view text) {
 }
 
 std::string field_name(std::string_view path) {
-  if (language() == Language::english) return words(path);
+  if (language() == Language::english) return plain_name(path);
   std::string name;
   while (!path.empty()) {
     const std::string_view part = path.substr(0, path.find('.'));
@@ -359,7 +360,7 @@ std::string field_value(const Row& field) {
 }
 
 std::string translated_name(std::string_view name) {
-  if (language() == Language::english) return words(name);
+  if (language() == Language::english) return plain_name(name);
   const auto* found = find_phrase(german_ones().protocols, name);
   return found == nullptr ? with_decimal_sign(words(name)) : std::string(*found);
 }

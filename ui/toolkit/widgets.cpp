@@ -220,9 +220,10 @@ void begin_region(const char* name, const Rect& rect, ImU32 background, Region k
   ImGuiWindowFlags flags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
                            ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoNav;
   const bool scrolls = kind == Region::scrolls || kind == Region::floats_and_scrolls;
-  // ImGui puts windows that never come to the front behind all others.
+  // ImGui puts windows that never come to the front behind all others. A panel that appears must
+  // not take the focus either, which would end a drag and close a menu.
   if (kind == Region::fixed || kind == Region::scrolls)
-    flags |= ImGuiWindowFlags_NoBringToFrontOnFocus;
+    flags |= ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoFocusOnAppearing;
   if (scrolls)
     flags &= ~static_cast<ImGuiWindowFlags>(ImGuiWindowFlags_NoScrollbar);
   else

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <set>
 #include <string>
 
 #include "ui/analysis/fault_spans.h"
@@ -77,6 +78,10 @@ struct TimeRange {
 
 // The time line's range, when that shows this run on the real axis.
 TimeRange time_range(const Scene& scene) {
+  if (scene.is_live()) {
+    const Time to_us = std::max(scene.timeline->cursor_us(), live_plot_window_us);
+    return {static_cast<double>(to_us - live_plot_window_us), static_cast<double>(to_us)};
+  }
   if (scene.guide.open) return {0, static_cast<double>(lesson_length_us(scene))};
   const TimeView& view = scene.time_view;
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
@@ -162,8 +167,6 @@ struct Chart {
 };
 
 void draw_fault_bands(const Scene& scene, const Chart& chart, Surface surface) {
-  const std::array names{t().views.paused, t().views.down, t().views.partition, t().views.link_cut,
-                         t().views.network_changed};
   const Time now_us = scene.timeline->cursor_us();
   float covered_x = chart.rect.x;
   float written_x = chart.rect.x;
@@ -176,7 +179,7 @@ void draw_fault_bands(const Scene& scene, const Chart& chart, Surface surface) {
     draw::fill(surface, {left, chart.rect.y, right - left, chart.rect.h},
                with_alpha(palette().muted, 0.16f));
     covered_x = right;
-    const std::string_view name = names[static_cast<std::size_t>(span.kind)];
+    const std::string name = fault_span_label(scene.session(), span);
     const float width = draw::text_width(Type::small, name);
     if (left < written_x || left + width > chart.rect.right() + px(30)) continue;
     draw::text(surface, left, chart.rect.y - px(4), Type::small, palette().muted, name);
@@ -271,7 +274,7 @@ void draw_plot(const Subject& subject, Surface surface, const Rect& whole) {
   chart.rect = {left, rect.y + px(14), rect.right() - labels - px(8) - left, rect.h - px(32)};
 
   draw_fault_bands(subject.scene, chart, surface);
-  for (const double value : {0.0, chart.low, chart.high}) {
+  for (const double value : std::set{0.0, chart.low, chart.high}) {
     const float y = chart.y(value);
     if (value != 0 && std::abs(y - chart.y(0)) < px(12)) continue;
     draw::line(surface, {chart.rect.x, y}, {chart.rect.right(), y},

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/toolkit/cells.h"
 #include "ui/views/view_drawing.h"
 
@@ -93,6 +94,11 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
       if (at < 0 || at >= std::ssize(row->cells)) continue;
       const viz::Cell& cell = row->cells[static_cast<std::size_t>(at)];
       cells::draw_box(surface, box, cell, subject.text(cell));
+    }
+    const std::int64_t row_last = row->first_index + std::ssize(row->cells) - 1;
+    if (row_last < first && row_last > 0) {  // the row would look like an empty log
+      draw::text_in(surface, {line.x + layout.labels + px(4), line.y, room - px(8), line.h},
+                    Type::caption, p.orange, "← " + translated(phrase("ends at {}", {row_last})));
     }
     const bool leads = row->node != nobody && subject.scene.views.is_leader(row->node);
     draw::text_in(surface, {line.right() - layout.notes + px(4), line.y, layout.notes, line.h},

@@ -25,7 +25,8 @@ const JobFinding* finding_at(const Workspace& workspace, std::size_t index) {
 
 bool is_shown(const Workspace& workspace) {
   if (workspace.places.form == Form::narrow) return workspace.sheet == Sheet::check;
-  return workspace.check_open && (workspace.places.form == Form::wide || workspace.drawer_open);
+  return workspace.check_open && (workspace.places.form == Form::wide ||
+                                  workspace.places.right.w > 0 || workspace.drawer_open);
 }
 
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {

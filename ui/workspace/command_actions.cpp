@@ -4,6 +4,7 @@
 
 #include "ui/text/strings.h"
 #include "ui/workspace/free_play.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui::actions {
 
@@ -54,14 +55,11 @@ void to_branch(Workspace& w, std::int64_t id) {
 
 Status set_parameter(Workspace& w, std::string_view argument) {
   const auto [name, text] = parts_of(argument, '=');
-  const auto& infos = w.session().protocol().parameters;
-  for (std::size_t i = 0; i < infos.size(); ++i) {
-    if (infos[i].name != name) continue;
-    const auto value = parse_parameter(infos[i], text);
-    if (!value) return Error{value.error()};
-    return w.set_parameter(static_cast<std::int64_t>(i), value.value()), Done{};
-  }
-  return no_such("parameter", name);
+  const ParameterInfo* info = find_setting(w.session().protocol(), name);
+  if (info == nullptr) return no_such("parameter", name);
+  const auto value = parse_parameter(*info, text);
+  if (!value) return Error{value.error()};
+  return w.set_parameter(*info, value.value()), Done{};
 }
 
 // --- The lesson ----------------------------------------------------------------------------------
@@ -317,6 +315,7 @@ Status show_start(Workspace& w, std::string_view argument) {
   const auto at = std::find(start_page_names.begin(), start_page_names.end(), argument);
   if (!argument.empty() && at == start_page_names.end()) return no_such("page", argument);
   w.playing = false;
+  w.home_behind = w.shows_home();
   w.overlay = Overlay::start;
   w.start_page =
       argument.empty() ? StartPage::ways : static_cast<StartPage>(at - start_page_names.begin());
@@ -327,18 +326,14 @@ Status play_freely(Workspace& w, std::string_view what) {
   const std::size_t comma = what.find(',');
   Result<Scenario> made = free_play_of(what.substr(0, comma));
   if (!made) return Error{made.error()};
-  if (comma != what.npos) {
-    NodeGroup first;
-    first.name = first.role = what.substr(comma + 1);
-    made.value().setup.nodes = {first};
-  }
+  if (comma != what.npos) start_from_one_node(made.value(), what.substr(comma + 1));
   const Status started = w.start(made.value());
   if (!started) return started;
   w.changed();
-  // What comes next is to add nodes, or to ask one of those that are there. On a phone the editor
-  // would cover them.
-  if (comma == what.npos && w.places.form == Form::narrow) return Done{};
-  return edit(w, "nodes");
+  // The next thing to do with a single node is to add the others.
+  if (comma != what.npos) return edit(w, "nodes");
+  begin_playground(w);
+  return Done{};
 }
 
 Status set_motion(Workspace& w, std::string_view argument) {

@@ -4,6 +4,7 @@
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/command_actions.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/live_commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -87,6 +88,20 @@ const Command table[] = {
      .takes = "id, name=value or off; nothing: the remedy",
      .act = [](Workspace& w, std::string_view what) { return w.compare_with(what); },
      .needs_simulation = true},
+    // A live run.
+    {.name = "traffic",
+     .takes = "on, off or a rate such as 2/s",
+     .act = switch_traffic,
+     .needs_simulation = true},
+    {.name = "chaos",
+     .takes = "on, off or a rate such as 4/min",
+     .act = switch_chaos,
+     .needs_simulation = true},
+    {.name = "suggestion", .takes = "number", .act = suggest, .needs_simulation = true},
+    {.name = "rewind", .act = actions::rewind},
+    {.name = "details", .takes = "on or off", .act = show_details},
+    {.name = "chart", .takes = "clients or space_time", .act = show_chart},
+    {.name = "heartbeats", .takes = "on or off", .act = show_heartbeats},
     // The lesson.
     {.name = "learn",
      .takes = "id or id/page; nothing: the open experiment",

@@ -6,6 +6,7 @@
 #include "ui/text/strings.h"
 #include "ui/workspace/lab.h"
 #include "ui/workspace/lesson_edit.h"
+#include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
 
 namespace netsplit::ui {
@@ -110,8 +111,20 @@ Status Lab::restart_with(const Setup& setup) {
 Status Lab::vary(const Setup& setup) {
   const Time looking_us = timeline->cursor_us();
   LessonPlayer told = lesson;
+  const BranchInfo before = *timeline->find_branch(timeline->branch());
+  const bool resumes = is_paused_at_violation(*this) && !reduced_motion;
   const Status done = restart_with(setup);
   if (!done) return done;
+  if (is_live() && scenario.lesson.empty()) {
+    // Each move of a slider would otherwise keep a copy of a long run. Undo simulates it again.
+    (void)timeline->delete_branch(before.id);
+    timeline->name_branch(timeline->branch(), before.name);
+    if (side_runs.contains(before.id)) {
+      side_runs.insert_or_assign(timeline->branch(), side_runs.at(before.id));
+      scenario_owner = timeline->branch();
+    }
+  }
+  playing = playing || resumes;
   told.generation = generation;
   told.cursor_us = -1;
   told.begun_us.clear();
@@ -130,13 +143,10 @@ void Lab::set_seed(std::uint64_t seed) {
             done ? Tone::plain : Tone::bad);
 }
 
-void Lab::set_parameter(std::int64_t index, std::int64_t value) {
-  if (!open()) return;
-  const ParameterInfo& info = session().protocol().parameters[static_cast<std::size_t>(index)];
-  if (session().parameter(index) == value) return;
+void Lab::set_parameter(const ParameterInfo& info, std::int64_t value) {
   Setup setup = timeline->setup();
-  std::erase_if(setup.parameters, [&](const auto& each) { return each.first == info.name; });
-  if (value != info.usual) setup.parameters.emplace_back(info.name, value);
+  if (setting_value(setup, info) == value) return;
+  set_setting(setup, info, value);
   const Status done = vary(setup);
   if (!done) say_toast(done.error(), Tone::bad);
 }

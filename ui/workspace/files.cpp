@@ -129,6 +129,7 @@ ShareLink Workspace::link_of_run() const {
     link.cursor_step = 0;
     return link;
   }
+  link.compared = compared;
   link.cursor_us = timeline->cursor_us();
   const bool at_step = timeline->cursor_us() == session().now_us();
   link.cursor_step = at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1;
@@ -140,7 +141,7 @@ Result<std::string> Workspace::share_link() {
   if (challenge.open) return encode_share_link(link_of_run());
   // Not further than who opens the link compares, however often it is shared.
   const std::uint64_t steps = timeline->head().steps();
-  timeline->run_ahead(compared_steps_max - std::min(steps, compared_steps_max));
+  if (!is_live()) timeline->run_ahead(compared_steps_max - std::min(steps, compared_steps_max));
   ShareLink link = link_of_run();
   add_run_hash(link, timeline->head());
   return encode_share_link(link);
@@ -148,6 +149,10 @@ Result<std::string> Workspace::share_link() {
 
 void Workspace::share() {
   if (!open()) return say_toast(std::string(t().no_scenario));
+  if (is_live()) {  // the link covers the run as far as it was played
+    share_is_ready_ = true;
+    return hand_out_link();
+  }
   PendingSeek goal = pending_seek.value_or(PendingSeek{});
   if (!pending_seek) {
     goal.to_us = timeline->cursor_us();

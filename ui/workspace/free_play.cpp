@@ -7,6 +7,7 @@
 
 #include "core/base/names.h"
 #include "core/library/library.h"
+#include "core/run/generator_switch.h"
 #include "core/scenario/registry.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -14,15 +15,16 @@
 namespace netsplit::ui {
 namespace {
 
-constexpr Time usual_end_us = seconds(120);
+// The window moves the end as it plays; this is the end of a saved copy that was never played.
+constexpr Time free_play_end_us = seconds(60);
 
 // The smallest network in which the library shows the protocol: every role that it needs is there.
 // One in which all goes well is preferred.
 const Scenario* smallest_scenario(std::string_view protocol) {
   const auto rank = [](const Scenario& scenario) {
-    const bool breaks = std::any_of(
-        scenario.expect.begin(), scenario.expect.end(),
-        [](const Expectation& one) { return one.standing != PropertyStatus::holds; });
+    const bool breaks =
+        std::any_of(scenario.expect.begin(), scenario.expect.end(),
+                    [](const Expectation& one) { return one.standing != PropertyStatus::holds; });
     return std::pair(breaks, scenario.setup.nodes.size());
   };
   const Scenario* best = nullptr;
@@ -33,17 +35,33 @@ const Scenario* smallest_scenario(std::string_view protocol) {
   return best;
 }
 
-// Messages take as long as there, so that one sees them travel, and so do the protocol's times.
-void take_pace(const Scenario& shown, const ProtocolInfo& protocol, Scenario& free) {
-  free.speed_ppm = shown.speed_ppm;
-  free.setup.network.link.latency = shown.setup.network.link.latency;
-  for (const auto& parameter : shown.setup.parameters) {
-    const bool is_time = std::any_of(
-        protocol.parameters.begin(), protocol.parameters.end(), [&](const ParameterInfo& info) {
-          return info.name == parameter.first && info.unit == Unit::time;
-        });
-    if (is_time) free.setup.parameters.push_back(parameter);
+// A playground's timings and traffic are made for a run without an end.
+const Scenario* playground_of(std::string_view protocol) {
+  for (const Scenario& playground : playgrounds()) {
+    if (playground.setup.protocol == protocol) return &playground;
   }
+  return nullptr;
+}
+
+// Takes the experiment's system, and makes the kinds of requests that its schedule makes.
+void take_system(const Scenario& shown, const ProtocolInfo& protocol, Scenario& free) {
+  free.speed_ppm = shown.speed_ppm;
+  free.setup.nodes = shown.setup.nodes;
+  free.setup.parameters = shown.setup.parameters;
+  free.setup.network = shown.setup.network;
+  free.positions = shown.positions;
+  free.views = shown.views;
+  free.playground.emplace();
+  if (protocol.requests.empty()) {
+    free.setup.script = {switch_input(Action::chaos, {})};  // a switch makes the run open-ended
+    // The replica fan-out makes its own traffic, but only for this many updates.
+    if (const ParameterInfo* updates = find_setting(protocol, "updates"))
+      set_setting(free.setup, *updates, updates->high);
+    return;
+  }
+  const std::int64_t per_minute = std::max<std::int64_t>(1, seconds(30) / shown.speed_ppm);
+  free.setup.script = {switch_input(Action::traffic, {per_minute, minutes(1)},
+                                    share_spec({default_traffic(shown.setup, protocol), {}}))};
 }
 
 }  // namespace
@@ -57,20 +75,35 @@ Result<Scenario> free_play_of(std::string_view protocol) {
                  expected_names(protocol, known)};
   }
   Scenario free;
-  free.title = say(t().free_title, {translated(entry->info->title)});
-  free.summary = entry->info->sentence;
-  free.setup.protocol = entry->info->name;
-  free.setup.until_us = usual_end_us;
-  if (const Scenario* shown = smallest_scenario(protocol)) {
-    free.setup.nodes = shown->setup.nodes;
-    take_pace(*shown, *entry->info, free);
+  if (const Scenario* playground = playground_of(protocol)) {
+    free = *playground;
+    free.id.clear();
+    free.chapter.clear();
+    free.order = 0;
+  } else if (const Scenario* shown = smallest_scenario(protocol)) {
+    take_system(*shown, *entry->info, free);
   } else {
     for (const RoleInfo& role : entry->info->roles) {
       NodeGroup& node = free.setup.nodes.emplace_back();
       node.name = node.role = role.name;
     }
   }
+  free.title = say(t().free_title, {translated(entry->info->title)});
+  free.summary = entry->info->sentence;
+  free.setup.protocol = entry->info->name;
+  free.setup.until_us = free_play_end_us;
   return free;
+}
+
+void start_from_one_node(Scenario& free, std::string_view role) {
+  NodeGroup first;
+  first.name = first.role = role;
+  free.setup.nodes = {first};
+  free.setup.script = {switch_input(Action::chaos, {})};
+  free.positions.clear();
+  if (!free.playground) return;
+  free.playground->start_us = 0;
+  free.playground->suggestions.clear();
 }
 
 }  // namespace netsplit::ui

@@ -52,7 +52,8 @@ struct Lab : Playback {
   void move_node(NodeId id, ImVec2 place);
 
   void set_seed(std::uint64_t seed);
-  void set_parameter(std::int64_t index, std::int64_t value);
+  // Requires: `info` is one of the open protocol's parameters, or comes from find_setting().
+  void set_parameter(const ParameterInfo& info, std::int64_t value);
 
   // What is open, with the setup of the branch that is shown: what an edit starts from.
   Scenario edited() const;

@@ -324,7 +324,7 @@ void show_task(Workspace& workspace) {
   const auto& infos = workspace.session().protocol().parameters;
   for (std::size_t i = 0; i < infos.size(); ++i) {
     if (infos[i].name == task.parameter)
-      return workspace.set_parameter(static_cast<std::int64_t>(i), task.value);
+      return workspace.set_parameter(workspace.session().protocol().parameters[i], task.value);
   }
 }
 

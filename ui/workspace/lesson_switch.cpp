@@ -95,6 +95,11 @@ std::string Workspace::lesson_address() const {
   const Scenario* listed = find_scenario(scenario.id);
   if (challenge.open)
     return listed != nullptr && *listed == shared_scenario() ? "#" + scenario.id : "";
+  if (listed != nullptr && listed->playground) {  // an untouched playground keeps its address
+    Scenario played = edited();
+    played.setup.until_us = listed->setup.until_us;
+    return played == *listed ? "#" + scenario.id : "";
+  }
   if (!guide.open || listed == nullptr || !(*listed == scenario)) return {};
   return "#" + scenario.id + (guide.page == 0 ? "" : "/" + std::to_string(guide.page));
 }

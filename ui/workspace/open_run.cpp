@@ -7,6 +7,7 @@
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
 #include "core/recording/recorded_run.h"
+#include "core/run/generator_switch.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -25,7 +26,14 @@ Time OpenRun::end_us() const {
   return std::min(end_us, until_us);
 }
 
+bool OpenRun::is_unplayed() const {
+  const std::vector<Input>& schedule = timeline->head().setup().script;
+  return timeline->cursor_us() == 0 && std::all_of(schedule.begin(), schedule.end(), is_switch) &&
+         scenario.lesson.empty();
+}
+
 bool OpenRun::over() const {
+  if (is_live() && session().ending() == Ending::running) return false;
   return session().next_due_us() == never_us && timeline->cursor_us() >= end_us();
 }
 

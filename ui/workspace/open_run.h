@@ -5,11 +5,13 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/library/share_link.h"
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
 #include "ui/analysis/branch_comparison.h"
+#include "ui/analysis/feed.h"
 #include "ui/analysis/run_views.h"
 #include "ui/analysis/snapshot.h"
 #include "ui/analysis/verdict_cause.h"
@@ -37,6 +39,17 @@ struct PendingSeek {
   std::uint64_t link_steps() const;  // how many steps the run needs for it
 };
 
+// What the window is waiting for in a run without an end; see live.h.
+struct LiveState {
+  struct PlannedEnd {
+    Input fault;  // as it is in the schedule
+    Time at_us = 0;
+  };
+  std::optional<std::size_t> waiting;  // the suggestion whose moment has not come
+  std::vector<PlannedEnd> ends;
+  std::optional<std::uint64_t> stopped_step;  // playback paused here for a violation
+};
+
 struct OpenRun {
   Scenario scenario;
   // The branches that have a scenario of their own: the first, and those opened beside another.
@@ -59,6 +72,8 @@ struct OpenRun {
 
   WorldSnapshot moment;  // the world at the cursor
   RunViews views;        // what the protocol shows of it
+  Feed feed;
+  LiveState live;
   LessonPlayer lesson;
   LessonGuide guide;
   ChallengePlay challenge;
@@ -75,11 +90,10 @@ struct OpenRun {
   bool manual() const { return session().setup().manual; }
   // Where playing ends. Requires: the run was simulated until nothing was due any more.
   Time end_us() const;
+  // The run has no end: it is a playground, or the user has switched Traffic or Chaos on.
+  bool is_live() const { return timeline->is_open_ended(); }
   // The reader is still building: the run is at its start, with no schedule and no lesson.
-  bool is_unplayed() const {
-    return timeline->cursor_us() == 0 && timeline->head().setup().script.empty() &&
-           scenario.lesson.empty();
-  }
+  bool is_unplayed() const;
   bool over() const;  // the reader has come there
   Time usual_delay_us() const;
   // The branch beside which the run that is shown was opened; -1: it was not.

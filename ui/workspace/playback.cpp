@@ -6,6 +6,7 @@
 
 #include "core/library/share_link_check.h"
 #include "ui/text/strings.h"
+#include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
 
 namespace netsplit::ui {
@@ -104,7 +105,7 @@ void Playback::seek_time(Time time_us) {
   effects.clear();
   carry_us = 0;
   PendingSeek goal;
-  goal.to_us = std::clamp<Time>(time_us, 0, session().setup().until_us);
+  goal.to_us = std::clamp<Time>(time_us, 0, is_live() ? time_max_us : session().setup().until_us);
   start_seek(std::move(goal));
 }
 
@@ -169,6 +170,7 @@ void Playback::seek_event(EventIndex index) {
 void Playback::to_end() {
   if (!open()) return;
   playing = false;
+  if (is_live()) return seek_time(std::max(timeline->head().now_us(), timeline->cursor_us()));
   effects.clear();
   PendingSeek goal;
   goal.to_us = session().setup().until_us;
@@ -215,6 +217,7 @@ void Playback::zoom_time(double factor) {
 
 // Simulated seconds per second of this frame.
 double Playback::pace() {
+  if (is_live()) return speed;
   const Time idle_us = next_moment_us(*this) - timeline->cursor_us();
   const double wait_s = static_cast<double>(idle_us) / 1e6 / speed;
   if (!skips_idle && wait_s > idle_s_max) {
@@ -233,7 +236,7 @@ void Playback::play_on(double dt_s) {
   carry_us += std::min(dt_s, 0.1) * pace() * 1e6;
   const auto whole = static_cast<Time>(carry_us);
   carry_us -= static_cast<double>(whole);
-  Time target_us = lesson_stop_us(*this, timeline->cursor_us() + whole);
+  Time target_us = lesson_stop_us(*this, live_stop_us(*this, timeline->cursor_us() + whole));
   // The next step of the lesson is told when this one can have been read.
   if (const Time next_us = next_step_us(*this);
       reads && next_us > timeline->cursor_us() && target_us >= next_us) {
@@ -249,7 +252,7 @@ void Playback::play_on(double dt_s) {
       lesson.waits_for_reader = true;
       break;
     }
-    if (lesson_stops_here(*this)) target_us = timeline->cursor_us();
+    if (lesson_stops_here(*this) || stops_live_run(*this)) target_us = timeline->cursor_us();
     if (i % 8 == 0) in_time = std::chrono::steady_clock::now() - begun < frame_budget;
   }
   bool more = !in_time || timeline->seek_time(target_us);

@@ -10,7 +10,8 @@ namespace netsplit::ui {
 
 // In a manual run something may be left that only the reader can let happen.
 void Scene::judge_final_properties() {
-  if (session().next_due_us() != never_us || session().ending() != Ending::running || manual())
+  if (session().next_due_us() != never_us || session().ending() != Ending::running || manual() ||
+      is_live())
     return;
   const Time looking_us = timeline->cursor_us();
   timeline->run_ahead(1);
@@ -24,7 +25,20 @@ void Scene::read_run() {
   moment.set_detail(staged() ? scenario.lesson_view : everything);
   moment.refresh(*timeline, generation, selected_node, playing, now_s);
   refresh_views();
+  feed.follow(*timeline, generation, scenario.speed_ppm);
   cone.follow(timeline->trace(), generation, timeline->branch(), selected_event);
+}
+
+bool Scene::shows_clients_chart() const {
+  if (chart != LowerChart::automatic) return chart == LowerChart::clients;
+  return is_live() && scenario.lesson.empty() && feed.has_clients();
+}
+
+void Scene::close_overlay() {
+  if (shows_home() && start_page != StartPage::ways)
+    start_page = StartPage::ways;
+  else
+    overlay = Overlay::none;
 }
 
 // Error messages start in lower case to follow a prefix. A toast has none, so it is capitalised.

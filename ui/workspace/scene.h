@@ -17,6 +17,16 @@ struct Scene : OpenRun, ViewState {
   // When nothing is left to happen, decides what holds at the end, wherever the cursor is.
   void judge_final_properties();
 
+  bool shows_clients_chart() const;
+  bool shows_heartbeats() const { return heartbeats_shown.value_or(!scenario.lesson.empty()); }
+  // The first screen fills the window, perhaps behind one of its pages.
+  bool shows_home() const {
+    return overlay == Overlay::start && (start_page == StartPage::ways || home_behind);
+  }
+
+  // A page that was opened from the first screen closes to that screen.
+  void close_overlay();
+
   void say_toast(std::string text, Tone tone = Tone::plain);
   // Whether the reader is writing a lesson. Changes to the run then become part of that lesson.
   bool writes_lesson() const { return editing && written == opened && open(); }

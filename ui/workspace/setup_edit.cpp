@@ -130,6 +130,13 @@ Status set_nodes(Scenario& scenario, std::vector<NodeGroup> groups,
     if (staging.when && !names.follow(*staging.when)) staging.when.reset();
     std::erase_if(staging.then, [&](Input& input) { return !follow(input, moves); });
   }
+  if (scenario.playground) {
+    std::vector<Suggestion>& suggestions = scenario.playground->suggestions;
+    for (Suggestion& suggestion : suggestions)
+      std::erase_if(suggestion.then, [&](Input& input) { return !follow(input, moves); });
+    std::erase_if(suggestions,
+                  [](const Suggestion& one) { return !one.strike && one.then.empty(); });
+  }
   setup.nodes = std::move(groups);
   return Done{};
 }
@@ -138,9 +145,8 @@ Status add_group(Scenario& scenario, NodeGroup group) {
   std::vector<NodeGroup> groups = scenario.setup.nodes;
   std::vector<std::size_t> origin = same_origin(groups.size());
   // Those of one role stand together, on their ring and among the lines.
-  const auto last = std::find_if(groups.rbegin(), groups.rend(), [&](const NodeGroup& other) {
-    return other.role == group.role;
-  });
+  const auto last = std::find_if(groups.rbegin(), groups.rend(),
+                                 [&](const NodeGroup& other) { return other.role == group.role; });
   const auto at = last == groups.rend() ? std::ssize(groups) : last.base() - groups.begin();
   groups.insert(groups.begin() + at, std::move(group));
   origin.insert(origin.begin() + at, new_group);
@@ -259,6 +265,9 @@ ActionForm form_of(Action action) {
       return {.nodes = true, .name = ActionForm::Name::timer};
     case Action::request:
       return {.nodes = true, .name = ActionForm::Name::request};
+    case Action::traffic:
+    case Action::chaos:
+      return {.rate = true};
     default:
       return {.nodes = true};
   }
@@ -281,6 +290,10 @@ Input usual_input(Action action, Time at_us, NodeId node, const Setup& setup,
   if (action == Action::clock_drift) input.ppm = 200;
   if (action == Action::cut_random) input.ppm = 200'000;
   if (action == Action::clock_ntp) input.ppm = 1;
+  if (form.rate) {
+    input.ppm = action == Action::traffic ? 60 : 4;
+    input.duration_us = minutes(1);
+  }
   if (form.link) input.link = setup.network.link;
   if (form.name == ActionForm::Name::timer && !protocol.timers.empty())
     input.name = protocol.timers.front().name;

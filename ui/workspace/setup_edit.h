@@ -54,6 +54,7 @@ struct ActionForm {
   bool on_off = false;  // ppm is 1 or 0
   bool one_way = false;
   bool link = false;
+  bool rate = false;
   enum class Name : std::uint8_t { none, field, timer, request } name = Name::none;
 };
 ActionForm form_of(Action action);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ui/text/strings.h"
+#include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
 #include "ui/workspace/workspace.h"
 
@@ -22,7 +23,7 @@ void Workspace::bring_back(const UndoState& what) {
   selected_event = no_event;
   effects.clear();
   if (what.opened != opened) {
-    Result<Timeline> again = Timeline::open(what.scenario.setup, make_session);
+    Result<Timeline> again = open_timeline(what.scenario);
     if (!again) return say_toast(again.error(), Tone::bad);
     show_run(what.scenario, std::move(again).value());
     leave_address();

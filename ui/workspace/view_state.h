@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -50,6 +51,9 @@ inline constexpr double flash_life_s = 0.35;
 // network or beside it. Embedded: the network and its time alone.
 enum class Form : std::uint8_t { wide, medium, narrow, embedded };
 enum class Sheet : std::uint8_t { time, lesson, inspect, check, data };
+
+// What is drawn below the network. Unless the user chooses, a live run with clients shows those.
+enum class LowerChart : std::uint8_t { automatic, clients, space_time };
 
 struct Places {
   Form form = Form::wide;
@@ -142,13 +146,14 @@ struct ViewState {
   Places places;
   NetworkPlaces network;
   NetworkWish network_wish;
-  bool fit_wanted = false;  // the canvas shows the whole network again
-  bool embedded = false;    // in a frame of another page
+  bool fit_wanted = false;     // the canvas shows the whole network again
+  bool embedded = false;       // in a frame of another page
   bool embeds_lesson = false;  // … which shows the lesson view
   TextSize text_size = TextSize::usual;
   Overlay overlay = Overlay::none;
   StartPage start_page = StartPage::ways;
-  ChallengeKind map_kind{};  // of the challenges that the first screen lists
+  bool home_behind = false;    // the page was opened from the first screen, and closes to it
+  ChallengeKind map_kind{};    // of the challenges that the first screen lists
   bool editing = false;        // the editor is open
   bool coding = false;         // the host's editor of code stands in place of library and lesson
   std::string listed_handler;  // whose calls it lists
@@ -159,8 +164,11 @@ struct ViewState {
   ThemeChoice theme_choice = ThemeChoice::system;
   ReadingPace reading_pace = ReadingPace::usual;
 
-  bool library_open = false;    // the experiments are listed above the lesson
-  bool drawer_open = false;     // medium: the right column
+  LowerChart chart = LowerChart::automatic;
+  std::optional<bool> heartbeats_shown;  // unless the user chooses, only a lesson shows them
+  bool details_open = false;    // the right column lists all properties, parameters and costs
+  bool library_open = false;    // the left column lists the experiments
+  bool drawer_open = false;     // medium: the right column, beside a left one
   bool check_open = false;      // the right column shows the checks
   Sheet sheet = Sheet::lesson;  // narrow
   float left_share = 1, time_share = 1, right_share = 1;  // of the usual size; 0 is shut

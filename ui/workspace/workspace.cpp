@@ -15,6 +15,7 @@
 #include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/challenge_drafts.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 
@@ -27,6 +28,7 @@ void Workspace::show_run(const Scenario& what, Timeline run) {
   scenario_owner = 0;
   forget_checks(*this);
   timeline.emplace(std::move(run));
+  live = {};
   ++opened;
   ++generation;
   close_unavailable();
@@ -53,8 +55,10 @@ void Workspace::leave_address() {
 }
 
 Status Workspace::start(const Scenario& what) {
-  if (what.challenge) return start_challenge(*this, what);
-  Result<Timeline> started = Timeline::open(what.setup, make_session);
+  return what.challenge ? start_challenge(*this, what) : start(what, open_timeline(what));
+}
+
+Status Workspace::start(const Scenario& what, Result<Timeline> started) {
   if (!started) return Error{started.error()};
   note_finished_lesson();
   tell_link();
@@ -71,12 +75,13 @@ Status Workspace::start(const Scenario& what) {
   compared.clear();
   compared_shown = {};
   pane = 0;
+  chart = LowerChart::automatic;
   forget_run();
   return Done{};
 }
 
 Status Workspace::replace_run(const Scenario& what, bool lost) {
-  Result<Timeline> started = Timeline::open(what.setup, make_session);
+  Result<Timeline> started = open_timeline(what);
   if (!started) return Error{started.error()};
   if (what.speed_ppm != scenario.speed_ppm) set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   undo_stack.push_typed(work(), lost);
@@ -131,13 +136,16 @@ Status Workspace::open_scenario(std::string_view id) {
   if (found == nullptr) {
     std::vector<std::string> known;
     for (const Scenario& each : netsplit::catalogue()) known.push_back(each.id);
+    for (const Scenario& each : playgrounds()) known.push_back(each.id);
     return Error{"There is no scenario \"" + std::string(id.substr(0, 60)) + "\"; " +
                  expected_names(id, known)};
   }
   if (found->challenge && open_draft(*this, found->id)) return Done{};
   const Status started = start(*found);
-  if (started) changed();
-  return started;
+  if (!started) return started;
+  begin_playground(*this);
+  changed();
+  return Done{};
 }
 
 Status Workspace::open_file(std::string_view text, std::string_view name) {
@@ -146,8 +154,10 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   const Result<Scenario> parsed = parse_scenario(text, name);
   if (!parsed) return Error{parsed.error()};
   const Status started = start(parsed.value());
-  if (started) changed();
-  return started;
+  if (!started) return started;
+  begin_playground(*this);
+  changed();
+  return Done{};
 }
 
 Status Workspace::open_link(std::string_view text) {
@@ -159,8 +169,16 @@ Status Workspace::open_link(std::string_view text) {
     return start_challenge(*this, link.scenario,
                            has_cursor ? std::optional(link.cursor_us) : std::nullopt);
   }
-  const Status started = start(link.scenario);
+  // A link to a finished run, as the command line prints, shows that run with its end.
+  const bool is_finished = link.hash && !link.unfinished && has_switch(link.scenario.setup);
+  const Status started =
+      is_finished ? start(link.scenario, Timeline::open(link.scenario.setup, make_session,
+                                                        {.open_end = OpenEnd::never}))
+                  : start(link.scenario);
   if (!started) return started;
+  for (const std::string& variant : link.compared) {
+    if (const Status added = compare_with(variant); !added) say_toast(added.error(), Tone::bad);
+  }
   PendingSeek goal;
   goal.to_us = std::clamp<Time>(link.cursor_us, 0, session().setup().until_us);
   goal.to_step = link.cursor_step;
@@ -187,7 +205,9 @@ void Workspace::advance(double dt_s) {
   } else if (challenge.open) {
     play_challenge(dt_s);
   } else if (open() && playing) {
+    const std::uint64_t from_step = timeline->cursor_step();
     play_on(dt_s);
+    follow_live(*this, from_step);
     refresh();
   } else {
     refresh();

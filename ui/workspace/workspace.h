@@ -85,6 +85,7 @@ struct Workspace : Lab {
   void command(std::string_view name, std::string_view argument);
 
  private:
+  Status start(const Scenario& what, Result<Timeline> started);
   void forget_run();
   void close_unavailable();
   bool guide_command(std::string_view name, std::string_view argument);

@@ -1,0 +1,119 @@
+// Lays out the lab at laptop and phone size, and reports text that overlaps other text, crosses the
+// left or right edge of its region, or is cut short. Text under a shape is not detected.
+#include <doctest/doctest.h>
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/library/library.h"
+#include "tests/ui/drawn_text.h"
+#include "tests/ui/harness.h"
+
+namespace netsplit::ui::text_layout_test {
+namespace {
+
+// Glyph boxes include a margin of antialiasing.
+constexpr float slack = 1.5f;
+
+std::set<std::string> layout_faults() {
+  std::vector<DrawnText> texts = TextReader::read_frame();
+  std::erase_if(texts, [](const DrawnText& one) { return !one.clip.Overlaps(one.bounds); });
+  std::set<std::string> faults;
+  for (DrawnText& one : texts) {
+    if (one.bounds.Min.x + slack < one.clip.Min.x || one.bounds.Max.x - slack > one.clip.Max.x)
+      faults.insert("clipped in " + one.window + ": " + one.text);
+    // The inspector shortens a record such as "term=1, value=2, …", which can have any length.
+    const bool is_record =
+        (one.window == "right" || one.window == "focus") && one.text.find('=') != std::string::npos;
+    if (one.text.ends_with("…") && one.text != "…" && !is_record)
+      faults.insert("cut short in " + one.window + ": " + one.text);
+    one.bounds.ClipWithFull(one.clip);
+    one.bounds.Expand(-slack);
+  }
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    for (std::size_t k = 0; k < i; ++k) {
+      if (texts[i].bounds.Overlaps(texts[k].bounds))
+        faults.insert("overlap in " + texts[i].window + ": " + texts[i].text + " | " +
+                      texts[k].text);
+    }
+  }
+  return faults;
+}
+
+void check_frame(const std::string& where) {
+  for (const std::string& fault : layout_faults()) FAIL_CHECK(where, ": ", fault);
+}
+
+void check_at(Harness& window, const Scenario& scenario, Time at_us) {
+  window.app->command("seek", std::to_string(at_us));
+  while (window.app->seeking()) window.frames();
+  window.frames(4, 0.25);
+  check_frame(scenario.id + " at " + std::to_string(at_us) + " us");
+}
+
+void check_experiments(Harness& window) {
+  for (const Scenario& scenario : library()) {
+    REQUIRE(window.app->open_scenario(scenario.id).ok());
+    for (const LessonStep& step : scenario.lesson) check_at(window, scenario, step.at_us);
+    check_at(window, scenario, scenario.setup.until_us);
+  }
+}
+
+void check_playgrounds(Harness& window) {
+  window.app->start();
+  window.frames(4, 0.25);
+  check_frame("the first screen");
+  for (const Scenario& scenario : playgrounds()) {
+    REQUIRE(window.app->open_scenario(scenario.id).ok());
+    window.frames(2);
+    window.app->command("suggestion:0");
+    for (int second = 2; second <= 16; second += 2) {
+      window.frames(20, 0.1);
+      check_frame(scenario.id + " after " + std::to_string(second) + " s");
+    }
+  }
+}
+
+}  // namespace
+
+TEST_CASE("text layout: the check finds overlapping, clipped and shortened text") {
+  const Harness window;
+  ImGui::NewFrame();
+  ImDrawList* list = ImGui::GetForegroundDrawList();
+  list->AddText({10, 10}, IM_COL32_WHITE, "two words");
+  list->AddText({30, 13}, IM_COL32_WHITE, "over");
+  list->AddText({10, 50}, IM_COL32_WHITE, "fine");
+  list->AddText({10, 90}, IM_COL32_WHITE, "shor…");
+  list->PushClipRect({0, 120}, {15, 160});
+  list->AddText({10, 130}, IM_COL32_WHITE, "W");
+  list->PopClipRect();
+  ImGui::Render();
+  CHECK(layout_faults() == std::set<std::string>{"clipped in ##Foreground: W",
+                                                 "cut short in ##Foreground: shor…",
+                                                 "overlap in ##Foreground: over | two words"});
+}
+
+TEST_CASE("text layout: every experiment on a laptop") {
+  Harness window(1366, 768);
+  check_experiments(window);
+  window.app->command("details:on");
+  check_experiments(window);
+}
+
+TEST_CASE("text layout: every experiment on a phone") {
+  Harness window(390, 844, false, false, {}, true);
+  check_experiments(window);
+}
+
+TEST_CASE("text layout: the first screen and the playgrounds on a laptop") {
+  Harness window(1366, 768);
+  check_playgrounds(window);
+}
+
+TEST_CASE("text layout: the first screen and the playgrounds on a phone") {
+  Harness window(390, 844, false, false, {}, true);
+  check_playgrounds(window);
+}
+
+}  // namespace netsplit::ui::text_layout_test

@@ -1,0 +1,148 @@
+#include "ui/panels/home_demo.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/base/assert.h"
+#include "core/library/library.h"
+#include "ui/panels/panels.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+
+HomeDemo::HomeDemo(const Workspace& window) {
+  const Scenario* raft = find_scenario("play-raft");
+  NETSPLIT_ASSERT(raft != nullptr);
+  run_.reduced_motion = window.reduced_motion;
+  const Status started = run_.start(*raft);
+  NETSPLIT_ASSERT(started.ok());
+  run_.timeline->seek_time(raft->playground->start_us);
+  begin_playground(run_);
+  run_.tool = Tool::crash;
+  alone = true;
+}
+
+void HomeDemo::advance(const Workspace& window, double dt_s) {
+  if (window.reduced_motion && !run_.reduced_motion) run_.play(false);
+  run_.reduced_motion = window.reduced_motion;
+  run_.touch = window.touch;
+  run_.places.form = window.places.form;
+  run_.link_due_s = 1e18;
+  run_.advance(window.start_page == StartPage::ways ? dt_s : 0);
+  run_.moment.labels.clear();  // the names of messages would bury the idea
+}
+
+void HomeDemo::open_in_lab(Workspace& window) {
+  window.overlay = Overlay::none;
+  const Status started = window.start(run_.edited());
+  if (!started) return window.say_toast(started.error(), Tone::bad);
+  window.seek_time(run_.timeline->cursor_us());
+  window.live = run_.live;
+  window.playing = run_.playing;
+  window.changed();
+}
+
+void HomeDemo::buttons(Workspace& window, const Rect& row) {
+  const std::string lab = translated(phrase("Open in the lab"));
+  const ButtonLook open{.label = lab, .plain = true};
+  const ButtonLook play{.icon = run_.playing ? Icon::pause : Icon::play,
+                        .tip = run_.playing ? t().pause : t().play,
+                        .plain = true};
+  const float others = row.h + button_width(open) + px(12);
+  const float width = std::min(px(200), row.w - others);
+  const Rect first{std::round(row.center().x - (width + others) / 2), row.y, width, row.h};
+  if (suggestion_button(run_, window.controls, 0, first)) take_suggestion(run_, 0);
+  const Rect second{first.right() + px(8), row.y, row.h, row.h};
+  if (button(window.controls, "home.play", second, play)) run_.play(!run_.playing);
+  if (button(window.controls, "home.open",
+             {second.right() + px(4), row.y, button_width(open), row.h}, open))
+    open_in_lab(window);
+}
+
+void HomeDemo::press_nodes(Workspace& window) {
+  const float reach = std::max(run_.network.node_radius, px(22));
+  for (std::size_t i = 0; i < run_.network.nodes.size(); ++i) {
+    const NodeId node{static_cast<std::int32_t>(i)};
+    const ImVec2 at = run_.network.nodes[i];
+    const Touch touch = touch_area(window.controls, "home.node." + run_.moment.nodes[i].name,
+                                   Rect{at.x, at.y, 0, 0}.grown(reach));
+    if (touch.hovered) {
+      gesture_.over.node = node;
+      ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    }
+    if (!touch.pressed) continue;
+    run_.toggle_crash(node);
+    run_.play(true);
+  }
+}
+
+// A finger's stroke scrolls the page instead.
+void HomeDemo::cut_links(const Workspace& window, const Rect& rect) {
+  if (window.touch) return;
+  ImGui::SetCursorScreenPos(rect.min());
+  ImGui::InvisibleButton("##cut", {rect.w, rect.h});
+  const ImVec2 from = ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left];
+  const ImVec2 to = ImGui::GetIO().MousePos;
+  if (ImGui::IsItemActive()) gesture_.cut = {from, to};
+  if (!ImGui::IsItemDeactivated()) return;
+  std::vector<LinkShown> crossed = run_.moment.links;
+  std::erase_if(crossed, [&](const LinkShown& link) {
+    return !route_between(run_, link.a, link.b).crosses(from, to);
+  });
+  const bool heals = std::all_of(crossed.begin(), crossed.end(),
+                                 [](const LinkShown& link) { return link.cut_ab; });
+  for (const LinkShown& link : crossed) {
+    if (heals || !link.cut_ab) run_.cut_link(link.a, link.b, !heals);
+  }
+  if (!crossed.empty()) run_.play(true);
+}
+
+void HomeDemo::draw_network(Workspace& window, const Rect& rect) {
+  const float row = px(window.touch ? 44 : 36);
+  buttons(window, {rect.x, rect.bottom() - row - px(8), rect.w, row});
+  const Rect stage{rect.x, rect.y, rect.w, rect.h - row - px(8)};
+  gesture_ = {};
+  press_nodes(window);
+  cut_links(window, stage);
+  arrange(run_, stage, run_.network, false);
+  const Surface surface = ImGui::GetWindowDrawList();
+  draw(run_, surface, run_.network);
+  if (gesture_.cut)
+    surface.tail(gesture_.cut->first, gesture_.cut->second, palette().vermilion, px(3));
+}
+
+void HomeDemo::draw_data(Workspace& window, const Rect& rect) {
+  const Surface surface = ImGui::GetWindowDrawList();
+  surface.clip(rect);
+  const float used = views_.draw(run_, surface, {rect.x + 1, rect.y + 1, rect.w - 2, px(190)});
+  Column column(rect.x + px(4), rect.y + used + px(16), rect.w - px(8));
+  const auto lines = static_cast<std::size_t>(
+      std::max(1.f, (rect.bottom() - column.y() - px(30)) / px(window.touch ? 46 : 36)));
+  if (const auto step = feed_panel(run_, window.controls, column, lines)) {
+    open_in_lab(window);
+    window.seek_step(*step);
+  }
+  surface.unclip();
+}
+
+void HomeDemo::draw_latest_event(const Rect& rect) {
+  latest_feed_line(run_, {rect.x, rect.y, rect.w, rect.h - px(8)});
+}
+
+void HomeDemo::write_state(JsonBuilder& out) {
+  out.key("home").open('{').key("playing").flag(run_.playing);
+  out.key("time_us").number(run_.timeline->cursor_us()).key("nodes").open('[');
+  for (NodeId node{0}; node.value < run_.session().node_count(); ++node.value) {
+    out.open('{').key("name").text(run_.session().node_name(node));
+    out.key("condition").text(enumerator_name_of(run_.session().node_condition(node)));
+    out.key("leader").flag(run_.views.is_leader(node)).close('}');
+  }
+  out.close(']').key("feed").open('[');
+  for (const FeedLine& line : feed_lines(run_, 8)) out.text(line.text);
+  out.close(']').close('}');
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,18 @@
+// The columns beside the network, and the sheets that take their place on a phone.
+#pragma once
+
+#include "ui/panels/panels.h"
+
+namespace netsplit::ui {
+
+// The right column lists every property, parameter and cost, instead of the overview.
+bool shows_details(const Scene& scene);
+// The left column exists only for code, the editor, the library, or a lesson beside the details.
+bool has_left_column(const Scene& scene);
+
+void left_column(Workspace& workspace, Panels& panels, const Rect& rect);
+void right_column(Workspace& workspace, Panels& panels, const Rect& rect);
+// Requires: the sheet is not Sheet::time.
+void phone_sheet(Workspace& workspace, Panels& panels, const Rect& rect);
+
+}  // namespace netsplit::ui

@@ -1,0 +1,104 @@
+// What makes a run live: the Traffic and Chaos switches, and a playground's suggestions.
+#include <algorithm>
+#include <array>
+#include <string>
+#include <vector>
+
+#include "core/scenario/workload_json.h"
+#include "ui/panels/panels.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/sliders.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::array<Action, 2> generator_actions{Action::traffic, Action::chaos};
+
+std::string generator_tip(Action generator) {
+  return translated(
+      generator == Action::traffic
+          ? phrase("Clients make requests at a steady rate.")
+          : phrase("Random faults from the fault model are injected, one at a time."));
+}
+
+bool any_generator_is_on(const OpenRun& run) {
+  return std::any_of(generator_actions.begin(), generator_actions.end(),
+                     [&](Action generator) { return rate_at_cursor(run, generator).is_on(); });
+}
+
+void generator_control(Lab& lab, Action generator, const Rect& head, const Rect& rest) {
+  const std::string name(enumerator_name_of(generator));
+  const Rate rate = rate_at_cursor(lab, generator);
+  const bool pressed = switch_control(lab.controls, name, head, rate.is_on(),
+                                      action_word(generator), can_generate(lab, generator));
+  if (can_generate(lab, generator)) tip(generator_tip(generator));
+  if (pressed)
+    return set_rate(lab, generator, rate.is_on() ? Rate{} : default_rate(lab, generator));
+  if (!rate.is_on() || !can_generate(lab, generator)) return;
+  const std::vector<Rate> rates = offered_rates(lab, generator);
+  const auto position =
+      static_cast<std::size_t>(std::find(rates.begin(), rates.end(), rate) - rates.begin());
+  const SliderResult slider =
+      notched_slider(lab.controls, name + ".rate", {rest.x, rest.y, rest.w - px(52), rest.h},
+                     rates.size(), position);
+  draw::text(ImGui::GetWindowDrawList(), rest.right(), rest.center().y + face(Type::mono).cap / 2,
+             Type::mono, palette().text, rate_text(rates[slider.shown]), Align::right);
+  if (slider.chosen) set_rate(lab, generator, rates[slider.shown]);
+}
+
+}  // namespace
+
+float generators_height(const Scene& scene) {
+  if (scene.is_recording()) return 0;
+  return control_row_height(scene) * (any_generator_is_on(scene) ? 2.f : 1.f);
+}
+
+// While both are off, the two switches share one row.
+void generator_rows(Lab& lab, Column& column) {
+  if (lab.is_recording()) return;
+  const bool stacked = any_generator_is_on(lab);
+  Rect row = column.take(control_row_height(lab));
+  const float head_width = row.w * 0.42f;
+  for (const Action generator : generator_actions) {
+    if (generator != generator_actions.front()) {
+      row = stacked ? column.take(row.h) : Rect{row.x + head_width + px(8), row.y, 0, row.h};
+    }
+    generator_control(lab, generator, {row.x, row.y, head_width, row.h},
+                      {row.x + head_width, row.y, row.w - head_width, row.h});
+  }
+}
+
+bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index,
+                       const Rect& rect) {
+  const Palette& p = palette();
+  const bool waits = run.live.waiting == index;
+  const Touch touch = touch_area(controls, "suggestion." + std::to_string(index), rect);
+  const Surface surface = ImGui::GetWindowDrawList();
+  const bool is_first = index == 0 && !waits;
+  const ImU32 fill = is_first ? mix(p.orange, p.text, touch.hovered ? 0.2f : 0)
+                              : mix(p.panel, p.orange, touch.hovered ? 0.16f : 0.05f);
+  draw::card(surface, rect, with_alpha(p.orange, is_first ? 1 : 0.6f), fill, px(8));
+  const std::string label =
+      waits ? translated(phrase("Waiting for the right moment"))
+            : std::string(
+                  translated(run.scenario, run.scenario.playground->suggestions[index].title));
+  const float room = rect.w - px(16);
+  const Type type = draw::text_width(Type::strong, label) <= room ? Type::strong : Type::small;
+  draw::text_in(surface, {rect.x + px(8), rect.y, room, rect.h}, type,
+                is_first ? p.on_fill : p.text, label, Align::center);
+  return touch.pressed;
+}
+
+void suggestions_panel(Lab& lab, Column& column) {
+  if (!lab.scenario.playground) return;
+  for (std::size_t i = 0; i < lab.scenario.playground->suggestions.size(); ++i) {
+    if (suggestion_button(lab, lab.controls, i, column.take(control_row_height(lab))))
+      take_suggestion(lab, i);
+    column.skip(6);
+  }
+  column.skip(8);
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,83 @@
+#include "ui/workspace/knobs.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "core/library/library.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::size_t derived_knobs_max = 3;
+
+std::vector<std::int64_t> round_values_near(const ParameterInfo& info, std::int64_t original) {
+  if (info.unit == Unit::ppm)
+    return {0, 1'000, 10'000, 20'000, 50'000, 100'000, 200'000, 500'000, 800'000, 1'000'000};
+  std::vector<std::int64_t> values{original, info.usual};
+  if (info.unit != Unit::time && (info.unit != Unit::count || original <= 8)) {
+    const std::int64_t last =
+        info.unit == Unit::count ? std::max<std::int64_t>(original + 4, 8) : info.high;
+    for (std::int64_t value = std::max<std::int64_t>(info.low, -8); value <= last; ++value)
+      values.push_back(value);
+    return values;
+  }
+  const std::int64_t middle = original > 0 ? original : seconds(1);
+  for (std::int64_t power = 1; power / 10 <= middle && power < INT64_MAX / 100; power *= 10) {
+    for (const std::int64_t value : {power, 2 * power, 5 * power}) {
+      if (value * 10 >= middle && value / 10 <= middle) values.push_back(value);
+    }
+  }
+  return values;
+}
+
+}  // namespace
+
+std::vector<Knob> key_knobs(const Scenario& scenario, const ProtocolInfo& protocol) {
+  std::vector<Knob> knobs;
+  if (scenario.playground) knobs = scenario.playground->knobs;
+  std::erase_if(knobs,
+                [&](const Knob& knob) { return find_setting(protocol, knob.name) == nullptr; });
+  if (!knobs.empty()) return knobs;
+  const auto add_where = [&](auto matters) {
+    for (const ParameterInfo& info : protocol.parameters) {
+      const bool is_listed = std::any_of(knobs.begin(), knobs.end(),
+                                         [&](const Knob& knob) { return knob.name == info.name; });
+      if (!is_listed && knobs.size() < derived_knobs_max && matters(info))
+        knobs.push_back({std::string(info.name), {}, {}});
+    }
+  };
+  add_where([&](const ParameterInfo& info) {
+    return std::any_of(scenario.lesson.begin(), scenario.lesson.end(), [&](const LessonStep& step) {
+      return step.wait && step.wait->parameter == info.name;
+    });
+  });
+  // The library's copy keeps the list stable while the user changes values.
+  const Scenario* listed = find_scenario(scenario.id);
+  const Setup& setup = listed != nullptr ? listed->setup : scenario.setup;
+  if (const Scenario* remedy = find_scenario(scenario.compare);
+      remedy != nullptr && remedy->setup.protocol == setup.protocol) {
+    add_where([&](const ParameterInfo& info) {
+      return setting_value(setup, info) != setting_value(remedy->setup, info);
+    });
+  }
+  add_where([&](const ParameterInfo& info) {
+    return info.unit != Unit::time && setting_value(setup, info) != info.usual;
+  });
+  add_where([&](const ParameterInfo& info) { return setting_value(setup, info) != info.usual; });
+  if (knobs.size() < 2) add_where([](const ParameterInfo&) { return true; });
+  return knobs;
+}
+
+std::vector<std::int64_t> knob_values(const Knob& knob, const ParameterInfo& info,
+                                      std::int64_t original, std::int64_t current) {
+  std::vector<std::int64_t> values =
+      knob.values.empty() ? round_values_near(info, original) : knob.values;
+  std::erase_if(values, [&](std::int64_t value) { return value < info.low || value > info.high; });
+  values.push_back(current);
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  return values;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,245 @@
+#include "ui/workspace/live.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+#include "core/scenario/registry.h"
+#include "ui/analysis/shown_violation.h"
+
+namespace netsplit::ui {
+namespace {
+
+// In seconds of playback.
+constexpr double request_interval_s = 1.5;
+constexpr double fault_interval_s = 15;
+
+std::vector<Rate> round_rates() {
+  std::vector<Rate> rates;
+  for (const Time period_us : {hours(1), minutes(1)}) {
+    for (const std::int64_t count : {1, 2, 4, 8, 15, 30}) rates.push_back({count, period_us});
+  }
+  for (const std::int64_t count : {1, 2, 5, 10, 20, 50, 100, 200, 500, 1'000})
+    rates.push_back({count, seconds(1)});
+  return rates;
+}
+
+// How many times longer one of the two intervals is than the other.
+double interval_ratio(Rate rate, double interval_us) {
+  const double ratio = static_cast<double>(rate.interval_us()) / interval_us;
+  return std::max(ratio, 1 / ratio);
+}
+
+// The switches of one generator up to the cursor.
+std::vector<const Input*> switches_so_far(const OpenRun& run, Action generator) {
+  const std::vector<Input>& schedule = run.session().setup().script;
+  std::vector<const Input*> switches;
+  for (std::int64_t i = 0; i < run.session().script_applied(); ++i) {
+    const Input& input = schedule[static_cast<std::size_t>(i)];
+    if (input.action == generator) switches.push_back(&input);
+  }
+  return switches;
+}
+
+// The scenario's own rate, if it has one.
+Rate central_rate(const OpenRun& run, Action generator) {
+  for (const Input* input : switches_so_far(run, generator)) {
+    if (!input->by_hand && rate_of(*input).is_on()) return rate_of(*input);
+  }
+  const double interval_us = static_cast<double>(run.scenario.speed_ppm) *
+                             (generator == Action::traffic ? request_interval_s : fault_interval_s);
+  const std::vector<Rate> rates = round_rates();
+  return *std::min_element(rates.begin(), rates.end(), [&](Rate a, Rate b) {
+    return interval_ratio(a, interval_us) < interval_ratio(b, interval_us);
+  });
+}
+
+const Suggestion* waiting_suggestion(const OpenRun& run) {
+  const std::optional<Playground>& playground = run.scenario.playground;
+  if (!run.live.waiting || !playground || *run.live.waiting >= playground->suggestions.size())
+    return nullptr;
+  return &playground->suggestions[*run.live.waiting];
+}
+
+// The node that a waiting suggestion has waited for, or nobody. A suggestion that strikes that node
+// takes any node in the state. Otherwise the state marks a moment, so a node must just have entered
+// it.
+NodeId awaited_node(const OpenRun& run, const Suggestion& suggestion) {
+  const Session& session = run.session();
+  const std::vector<StateChange>& changes = run.timeline->journal().state_changes();
+  const auto has_entered = [&](NodeId node) {
+    auto change = std::partition_point(changes.begin(), changes.end(), [&](const StateChange& one) {
+      return one.step < session.steps();
+    });
+    for (; change != changes.end() && change->step == session.steps(); ++change) {
+      if (change->node == node) return true;
+    }
+    return false;
+  };
+  for (NodeId node{0}; node.value < session.node_count(); ++node.value) {
+    const bool has_state = session.node_condition(node) == Condition::up &&
+                           session.node_state_name(node) == suggestion.when;
+    if (has_state && (suggestion.strike || has_entered(node))) return node;
+  }
+  return nobody;
+}
+
+void inject_suggestion_if_due(Lab& lab) {
+  const Suggestion* suggestion = waiting_suggestion(lab);
+  if (suggestion == nullptr) return;
+  const NodeId node = awaited_node(lab, *suggestion);
+  if (!suggestion->when.empty() && node == nobody) return;
+  lab.live.waiting.reset();
+  std::vector<Input> faults = suggestion->then;
+  if (suggestion->strike) faults.push_back(on_nodes(*suggestion->strike, 0, {node}));
+  const Time for_us = suggestion->for_us;
+  for (Input& fault : faults) {
+    fault.at_us = lab.timeline->cursor_us();
+    if (lab.push(fault) && for_us > 0) lab.live.ends.push_back({fault, fault.at_us + for_us});
+  }
+}
+
+// The user may have ended the fault by hand, undone it, or left it behind on another branch.
+bool is_in_effect(const Session& session, const Input& fault, const Input& end) {
+  const std::vector<Input>& schedule = session.setup().script;
+  const auto is_fault = [&](const Input& input) {
+    return input.at_us == fault.at_us && input.action == fault.action &&
+           input.groups == fault.groups;
+  };
+  if (std::none_of(schedule.begin(), schedule.end(), is_fault)) return false;
+  if (end.groups.empty()) return true;
+  return std::any_of(end.groups[0].begin(), end.groups[0].end(), [&](NodeId node) {
+    if (end.action != Action::heal) return session.node_condition(node) != Condition::up;
+    return std::any_of(end.groups[1].begin(), end.groups[1].end(),
+                       [&](NodeId other) { return session.link(node, other) == LinkState::cut; });
+  });
+}
+
+void end_due_faults(Lab& lab) {
+  for (const LiveState::PlannedEnd& planned : std::exchange(lab.live.ends, {})) {
+    if (planned.at_us > lab.timeline->cursor_us()) {
+      lab.live.ends.push_back(planned);
+      continue;
+    }
+    const std::optional<Input> end = end_of_fault(planned.fault, lab.session().node_count());
+    if (end && is_in_effect(lab.session(), planned.fault, *end)) lab.push(*end);
+  }
+}
+
+bool has_violation_after(const OpenRun& run, std::uint64_t step) {
+  const std::vector<PropertyState>& properties = run.session().properties();
+  return std::any_of(properties.begin(), properties.end(), [&](const PropertyState& property) {
+    return property.standing == PropertyStatus::violated && property.first_step > step &&
+           is_watched(run.scenario, property);
+  });
+}
+
+}  // namespace
+
+Result<Timeline> open_timeline(const Scenario& scenario) {
+  TimelineLimits limits;
+  if (scenario.playground) limits.open_end = OpenEnd::always;
+  return Timeline::open(scenario.setup, make_session, limits);
+}
+
+void begin_playground(Lab& lab) {
+  if (!lab.scenario.playground) return;
+  lab.seek_time(lab.scenario.playground->start_us);
+  lab.playing = !lab.reduced_motion;
+}
+
+bool can_generate(const OpenRun& run, Action generator) {
+  if (run.is_recording() || run.manual()) return false;
+  return generator == Action::chaos || !run.session().protocol().requests.empty();
+}
+
+Rate rate_at_cursor(const OpenRun& run, Action generator) {
+  const std::vector<const Input*> switches = switches_so_far(run, generator);
+  return switches.empty() ? Rate{} : rate_of(*switches.back());
+}
+
+Rate default_rate(const OpenRun& run, Action generator) {
+  Rate rate = central_rate(run, generator);
+  for (const Input* input : switches_so_far(run, generator)) {
+    if (rate_of(*input).is_on()) rate = rate_of(*input);
+  }
+  return rate;
+}
+
+std::vector<Rate> offered_rates(const OpenRun& run, Action generator) {
+  const Rate central = central_rate(run, generator);
+  const Rate current = default_rate(run, generator);
+  std::vector<Rate> rates = round_rates();
+  std::erase_if(rates, [&](Rate rate) {
+    const double ratio = interval_ratio(rate, static_cast<double>(central.interval_us()));
+    return ratio > 8 || rate == central || rate == current;
+  });
+  rates.push_back(central);
+  if (current != central) rates.push_back(current);
+  std::stable_sort(rates.begin(), rates.end(),
+                   [](Rate a, Rate b) { return a.interval_us() > b.interval_us(); });
+  return rates;
+}
+
+void set_rate(Lab& lab, Action generator, Rate rate) {
+  const Rate before = rate_at_cursor(lab, generator);
+  if (rate == before) return;
+  const bool is_first = switches_so_far(lab, generator).empty();
+  const SharedGeneratorSpec spec =
+      is_first && generator == Action::chaos ? chaos_spec_of(lab.scenario) : SharedGeneratorSpec{};
+  if (lab.push(switch_input(generator, rate, spec)) && !before.is_on() && !lab.reduced_motion)
+    lab.play(true);
+}
+
+void take_suggestion(Lab& lab, std::size_t index) {
+  if (lab.live.waiting == index) return lab.live.waiting.reset();
+  lab.live.waiting = index;
+  inject_suggestion_if_due(lab);
+  lab.play(true);
+}
+
+Time live_stop_us(const OpenRun& run, Time target_us) {
+  for (const LiveState::PlannedEnd& planned : run.live.ends)
+    target_us = std::min(target_us, std::max(planned.at_us, run.timeline->cursor_us()));
+  return target_us;
+}
+
+bool stops_live_run(const OpenRun& run) {
+  const Suggestion* suggestion = waiting_suggestion(run);
+  if (suggestion != nullptr && awaited_node(run, *suggestion) != nobody) return true;
+  return run.is_live() && has_violation_after(run, run.timeline->cursor_step() - 1);
+}
+
+void follow_live(Lab& lab, std::uint64_t from_step) {
+  inject_suggestion_if_due(lab);
+  end_due_faults(lab);
+  if (!lab.is_live() || !has_violation_after(lab, from_step)) return;
+  lab.play(false);
+  lab.live.stopped_step = lab.timeline->cursor_step();
+  if (lab.scenario.lesson.empty() && !lab.coding) lab.sheet = Sheet::lesson;
+}
+
+bool is_paused_at_violation(const OpenRun& run) {
+  return !run.playing && run.live.stopped_step == run.timeline->cursor_step() &&
+         has_violation_after(run, 0);
+}
+
+void rewind_before_fault(Lab& lab) {
+  const Time second_us = lab.scenario.speed_ppm;
+  Time fault_us = lab.timeline->cursor_us() - 4 * second_us;
+  for (const AppliedInput& applied : lab.timeline->journal().inputs()) {
+    const Action action = applied.input.action;
+    const bool is_repair =
+        action == Action::resume || action == Action::restart || action == Action::heal;
+    if (applied.step <= lab.timeline->cursor_step() && !is_repair && !is_switch(applied.input))
+      fault_us = applied.input.at_us;
+  }
+  lab.playing = false;
+  lab.live.waiting.reset();
+  lab.seek_time(fault_us - second_us);
+  lab.changed();
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,43 @@
+// A live run: the Traffic and Chaos switches, a playground's suggestions, and the pause at a
+// violation. Everything that changes the run becomes an ordinary entry of its schedule.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "core/run/generator_switch.h"
+#include "ui/workspace/lab.h"
+
+namespace netsplit::ui {
+
+// Opens a timeline that is open-ended if the scenario is a playground.
+Result<Timeline> open_timeline(const Scenario& scenario);
+// Skips the start-up of the open playground, and plays unless motion is reduced.
+void begin_playground(Lab& lab);
+
+// `generator` is Action::traffic or Action::chaos.
+bool can_generate(const OpenRun& run, Action generator);
+Rate rate_at_cursor(const OpenRun& run, Action generator);
+// The rate that switching on gives: the last rate that was on, or one that suits the run's speed.
+Rate default_rate(const OpenRun& run, Action generator);
+// The rates to choose from, in ascending order. They include the rate at the cursor.
+std::vector<Rate> offered_rates(const OpenRun& run, Action generator);
+void set_rate(Lab& lab, Action generator, Rate rate);
+
+// Injects the suggestion's faults now, or as soon as a node has the state that it waits for. A
+// second call while it waits cancels it. Requires: the playground has this suggestion.
+void take_suggestion(Lab& lab, std::size_t index);
+
+// For playback: how far it may go before a suggested fault must be ended.
+Time live_stop_us(const OpenRun& run, Time target_us);
+// For playback: whether the last step needs the attention of follow_live().
+bool stops_live_run(const OpenRun& run);
+// Acts on what playback has reached since `from_step`.
+void follow_live(Lab& lab, std::uint64_t from_step);
+
+bool is_paused_at_violation(const OpenRun& run);
+// Goes back to just before the last fault that preceded the cursor.
+void rewind_before_fault(Lab& lab);
+
+}  // namespace netsplit::ui
