@@ -52,8 +52,8 @@ RandomRequests read_random_requests(const JsonCursor& at, SetupNames& names) {
 
 Result<Rate> parse_rate(std::string_view text) {
   std::int64_t count = 0;
-  const char* end = text.data() + text.size();
-  const std::string_view suffix(std::from_chars(text.data(), end, count).ptr, end);
+  const char* after = std::from_chars(text.data(), text.data() + text.size(), count).ptr;
+  const std::string_view suffix = text.substr(static_cast<std::size_t>(after - text.data()));
   for (const RateUnit& unit : rate_units) {
     if (suffix == unit.suffix && count >= 1 && count <= unit.period_us / request_interval_min_us)
       return Rate{count, unit.period_us};
