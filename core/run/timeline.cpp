@@ -5,6 +5,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/run/fault_end.h"
 #include "core/run/generator_switch.h"
 
 namespace netsplit {
@@ -346,7 +347,7 @@ bool Timeline::run_ahead_to(Time time_us, std::uint64_t steps_max) {
   return true;
 }
 
-Status Timeline::push(Input input) {
+Status Timeline::push(Input input, Time for_us) {
   input.by_hand = true;
   input.at_us = cursor_us_;
   // Between two events of one instant the time alone does not say where it belongs.
@@ -358,20 +359,40 @@ Status Timeline::push(Input input) {
   const std::vector<Input>& old = cursor_->setup().script;
   const auto applied = static_cast<std::size_t>(cursor_->script_applied());
   std::vector<Input> script(old.begin(), old.begin() + static_cast<std::ptrdiff_t>(applied));
-  script.push_back(std::move(input));
+  script.push_back(input);
   // What a person did later belongs to this branch, also where it has not come yet (in a link).
   bool leaves_some = false;
   for (std::size_t i = applied; i < old.size(); ++i) leaves_some = leaves_some || old[i].by_hand;
   if (cursor_->steps() < current().head->steps() || leaves_some) fork();
   // What the scenario itself has in store still comes; what a person did later belongs to the other
   // branch.
+  std::vector<Input> ends_left_behind;
   for (std::size_t i = applied; i < old.size(); ++i) {
-    if (!old[i].by_hand) script.push_back(old[i]);
+    const auto is_this = [&](const Input& end) {
+      return end.action == old[i].action && end.groups == old[i].groups;
+    };
+    const auto left_behind =
+        std::find_if(ends_left_behind.begin(), ends_left_behind.end(), is_this);
+    if (old[i].by_hand) {
+      // A playground's own schedule has no faults, so an end in it was scheduled with a fault.
+      const std::optional<Input> end = end_of_fault(old[i], cursor_->node_count());
+      if (end && limits_.open_end == OpenEnd::always) ends_left_behind.push_back(*end);
+    } else if (left_behind != ends_left_behind.end()) {
+      ends_left_behind.erase(left_behind);
+    } else {
+      script.push_back(old[i]);
+    }
+  }
+  if (std::optional<Input> end = end_of_fault(input, cursor_->node_count()); end && for_us > 0) {
+    end->at_us = cursor_us_ + for_us;
+    const auto is_later = [&](const Input& other) { return other.at_us > end->at_us; };
+    const auto future = script.begin() + static_cast<std::ptrdiff_t>(applied) + 1;
+    script.insert(std::find_if(future, script.end(), is_later), *end);
   }
   current().head->set_script(script, static_cast<std::int64_t>(applied));
   cursor_->set_script(std::move(script), static_cast<std::int64_t>(applied));
   decide_open_end();
-  keep_end_beyond(cursor_us_);
+  keep_end_beyond(cursor_us_ + for_us);
   const Time looking_us = cursor_us_;
   seek_step(cursor_->steps() + 1);
   cursor_us_ = std::max(looking_us, cursor_->now_us());

@@ -85,7 +85,9 @@ class Timeline {
 
   // A person's input at the cursor. At the head it joins this branch; in the past it makes a new
   // one and switches to it. Errors: as Session::check_input.
-  Status push(Input input);
+  // If `for_us` is positive, the end of the fault is scheduled that much later. Unlike a person's
+  // inputs, the end stays in a branch that begins during the fault.
+  Status push(Input input, Time for_us = 0);
   // The script that reproduces this branch.
   Setup setup() const;
   // A branch that differs from the first moment on (a parameter, the seed); the cursor goes to 0.

@@ -45,7 +45,4 @@ const ParameterInfo* find_setting(const ProtocolInfo& protocol, std::string_view
 std::int64_t setting_value(const Setup& setup, const ParameterInfo& info);
 void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value);
 
-// The input that ends this fault; nothing if the fault has no end.
-std::optional<Input> end_of_fault(const Input& fault, std::int32_t node_count);
-
 }  // namespace netsplit

@@ -18,7 +18,7 @@ struct KindWeight {
   std::uint32_t weight;
 };
 // The faults that are easiest to see are the most frequent. Unsynced writes cannot be seen at all.
-constexpr std::array<KindWeight, 12> kind_weights{{{FaultKind::crash, 8},
+constexpr std::array<KindWeight, 11> kind_weights{{{FaultKind::crash, 8},
                                                    {FaultKind::partition, 6},
                                                    {FaultKind::pause, 6},
                                                    {FaultKind::isolate, 3},
@@ -26,7 +26,6 @@ constexpr std::array<KindWeight, 12> kind_weights{{{FaultKind::crash, 8},
                                                    {FaultKind::lost_disk, 3},
                                                    {FaultKind::one_way, 2},
                                                    {FaultKind::clock_step, 1},
-                                                   {FaultKind::clock_drift, 1},
                                                    {FaultKind::loss, 1},
                                                    {FaultKind::duplicate, 1},
                                                    {FaultKind::reorder, 1}}};
@@ -117,6 +116,7 @@ std::vector<FaultKind> ChaosGenerator::draw_kind_order() {
     order.push_back(tickets[rng_.below(static_cast<std::uint32_t>(tickets.size()))]);
     std::erase(tickets, order.back());
   }
+  order.push_back(FaultKind::clock_drift);  // comes last, because its clock error outlasts it
   return order;
 }
 

@@ -113,9 +113,10 @@ TEST_CASE("chaos: each fault ends before the next begins, and the last before th
 }
 
 TEST_CASE("chaos: only the faults of the scenario's fault model are injected") {
-  const std::vector<Input> faults = generated_by(register_with(
-      R"({"at": 0, "chaos": "30/min"})",
-      R"(, "fault_model": {"crash": {"nodes": ["s1", "s2"], "max_count": 5, "max_duration": "300ms"}})"));
+  const std::vector<Input> faults =
+      generated_by(register_with(R"({"at": 0, "chaos": "30/min"})",
+                                 R"(, "fault_model": {"crash": {"nodes": ["s1", "s2"],
+           "max_count": 5, "max_duration": "300ms"}})"));
   REQUIRE(faults.size() == 10);
   for (std::size_t i = 0; i < faults.size(); i += 2) {
     CHECK(faults[i].action == Action::crash);
@@ -144,7 +145,8 @@ TEST_CASE("generators: switches survive a file and a share link") {
   const Scenario scenario = register_with(
       R"({"at": 0, "traffic": "3/min", "requests": [{"request": "write_value", "node": "c1",
           "weight": 3, "arguments": {"value": {"count_from": 7}}}, {"request": "read_value"}]},
-         {"at": "1s", "chaos": "1/s", "fault_model": {"pause": true}}, {"at": "2s", "chaos": "off"})");
+         {"at": "1s", "chaos": "1/s", "fault_model": {"pause": true}},
+         {"at": "2s", "chaos": "off"})");
   CHECK(parse_scenario(write_scenario(scenario), "").value() == scenario);
   ShareLink link;
   link.scenario = scenario;

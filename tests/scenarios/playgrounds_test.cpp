@@ -48,19 +48,19 @@ TEST_CASE("playgrounds: left alone for ten minutes, no request fails and no clai
 // A changed hash breaks the share links that were made from that playground.
 TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in every build") {
   const std::map<std::string, std::string> golden{
-      {"play-cp", "b7b9661c87297e89"},
-      {"play-idempotency", "c653812704b4fa2f"},
-      {"play-2pc", "6a05896267ad5eb9"},
-      {"play-fencing", "6f0352aba730b1e9"},
-      {"play-clocks", "55bc4fd0571dcd83"},
-      {"play-network", "718ce4d8bd410851"},
-      {"play-ap", "ede2101fee8cb3e9"},
-      {"play-saga", "b05022d7533ec974"},
-      {"play-logical-clocks", "4c53b7bfed8db062"},
-      {"play-raft", "645fcd460f84010c"},
-      {"play-quorums", "7034b54898ac9b5a"},
-      {"play-gossip", "10673178cc514f51"},
-      {"play-log", "c9659e08bfe08776"},
+      {"play-cp", "202e49934b6e56ef"},
+      {"play-idempotency", "ca8a9142a79d9c41"},
+      {"play-2pc", "95bbd2e7a58d8191"},
+      {"play-fencing", "30558e0fdedd5f1b"},
+      {"play-clocks", "9d4a8fe8724c0097"},
+      {"play-network", "8e2b9ffd0393f443"},
+      {"play-ap", "4818c2e836580069"},
+      {"play-saga", "5156c50ae184809f"},
+      {"play-logical-clocks", "0db771d414d636cb"},
+      {"play-raft", "96f549bc866c35e9"},
+      {"play-quorums", "bf5ca33b701bbe5d"},
+      {"play-gossip", "fb07916194efff66"},
+      {"play-log", "a52de200c558fa9f"},
   };
   CHECK(golden.size() == playgrounds().size());
   for (Scenario scenario : playgrounds()) {

@@ -382,7 +382,7 @@ TEST_CASE("compare: a slender heading shortens its name, and keeps the verdicts"
   window.frames(3);
   const auto controls = window.seen()["controls"];
   for (const char* run : {"0", "1", "2"}) {
-    for (const char* property : {"no stale write", "one believer", "all answered"}) {
+    for (const char* property : {"no stale write", "mutual exclusion", "all answered"}) {
       const std::string sign = std::string("verdict.") + run + "." + property;
       CHECK_MESSAGE(!Harness::named(controls, sign).is_null(), sign);
     }

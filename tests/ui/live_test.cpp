@@ -205,6 +205,54 @@ TEST_CASE("playgrounds: a link to half an hour with chaos is short and opens the
   CHECK(time_of(window) > 1'880'000'000);
 }
 
+TEST_CASE("playgrounds: a timed fault ends in a link and in a branch, and is undone as a whole") {
+  Harness window(1366, 768);
+  const auto condition_at = [&](std::int64_t time_us) {
+    window.app->command("seek", std::to_string(time_us));
+    do window.frames();
+    while (window.app->seeking());
+    return window.node("s3")["condition"];
+  };
+  open(window, "play-raft");
+  window.app->command("pause");
+  condition_at(60'000'000);
+  window.app->command("suggestion:2");  // s2, s3 and s4 crash for 10 s
+  window.app->command("pause");
+  const std::string link = window.app->share_link().value();
+  CHECK(condition_at(69'000'000) == "down");
+  CHECK(condition_at(71'000'000) == "up");
+  window.app->command("undo");
+  CHECK(condition_at(65'000'000) == "up");
+
+  REQUIRE(window.app->open_link(link).ok());
+  window.frames(3);
+  CHECK(condition_at(65'000'000) == "down");
+  window.app->command("pause_node:ada");
+  CHECK(condition_at(71'000'000) == "up");
+  // A branch that begins before the fault has no restart that would end the user's own crash.
+  condition_at(50'000'000);
+  window.app->command("crash_node:s3");
+  CHECK(condition_at(90'000'000) == "down");
+}
+
+TEST_CASE("playgrounds: quorums of one read a stale value in a partition") {
+  Harness window(1366, 768);
+  open(window, "play-quorums");
+  window.app->command("parameter:read_quorum=1");
+  window.app->command("parameter:write_quorum=1");
+  window.frames(3);
+  REQUIRE(window.press("suggestion.0"));
+  CHECK(within(window, 14, is_at_violation));
+}
+
+TEST_CASE("feed: a change of state stays in the feed while its fault lasts") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  for (const char* node : {"s2", "s3", "s4"}) window.app->command("crash_node", node);
+  play_for(window, 100);
+  CHECK(mentions(window.seen()["live"]["feed"], "s1 goes from follower to candidate"));
+}
+
 TEST_CASE("feed: a line leads to its moment") {
   Harness window(1366, 768);
   open(window, "play-gossip");
@@ -215,7 +263,7 @@ TEST_CASE("feed: a line leads to its moment") {
   CHECK(std::abs(time_of(window) - crash_us) < 100'000);
 }
 
-TEST_CASE("free play: every protocol is active, keeps going and violates nothing by itself") {
+TEST_CASE("free play: every protocol is active, and nothing goes wrong by itself") {
   Harness window(1366, 768);
   for (const ProtocolEntry& protocol : protocols()) {
     CAPTURE(protocol.info->name);
@@ -225,7 +273,11 @@ TEST_CASE("free play: every protocol is active, keeps going and violates nothing
     play_for(window, 30);
     const json after = window.seen();
     CHECK_MESSAGE(after["playing"] == true, after["live"]["feed"].dump());
-    CHECK(after["step"].get<int>() >= before["step"].get<int>() + 10);
+    // Single-decree Paxos has nothing left to send once its value is chosen.
+    const int steps_min = protocol.info->name == "paxos" ? 10 : 25;
+    CHECK(after["step"].get<int>() >= before["step"].get<int>() + steps_min);
+    CHECK_MESSAGE(!mentions(after["live"]["feed"], "fails"), after["live"]["feed"].dump());
+    CHECK_MESSAGE(!mentions(after["live"]["feed"], "unknown"), after["live"]["feed"].dump());
   }
 }
 
@@ -252,7 +304,12 @@ TEST_CASE("switches: Traffic and Chaos break a user's script that counts a retry
       static requests = { like: {} };
       disk = { sent: 0 };
       waiting = false;
-      like(ctx) { if (this.waiting) return; this.disk.sent += 1; this.waiting = true; this.retry(ctx); }
+      like(ctx) {
+        if (this.waiting) return;
+        this.disk.sent += 1;
+        this.waiting = true;
+        this.retry(ctx);
+      }
       retry(ctx) {
         if (!this.waiting) return;
         ctx.send(ctx.first(Counter), "Add", {});
@@ -266,7 +323,8 @@ TEST_CASE("switches: Traffic and Chaos break a user's script that counts a retry
     }
     export const always = {
       counted_once(world) {
-        if (world.first(Counter).disk.likes > world.first(Client).disk.sent) return "A like counts twice.";
+        const { likes } = world.first(Counter).disk;
+        if (likes > world.first(Client).disk.sent) return "A like counts twice.";
       },
     };
     export const scenario = {

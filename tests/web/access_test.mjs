@@ -63,6 +63,7 @@ lab.test('the lesson is told as text: its question is answered there, and the an
 });
 
 lab.test('the page speaks German as soon as German is chosen, and English again', async (at) => {
+  await at.page.locator('#mirror-nodes li').first().waitFor({ state: 'attached' });
   const english = await texts(at);
   assert.ok(english.length > 40);
   assert.deepEqual(english.filter(([, text]) => !text), [], 'none is empty');

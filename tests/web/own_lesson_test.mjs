@@ -19,7 +19,8 @@ async function write_step(at, at_us, title, text) {
 
 lab.test('a lesson is written by keyboard and travels in the address', async (at) => {
   await at.command('free_play', 'raft');
-  await at.shows((state) => state.editing === 'nodes', 'free play');
+  await at.shows((state) => state.playing, 'free play');
+  await at.command('pause');
   await write_step(at, 1_000_000, 'All agree.', 'One of them leads.');
   await write_step(at, 2_000_000, 'Nothing happens.', 'The leader says that it is there.');
   const told = await at.until(() => at.page.evaluate(() => location.hash.length > 200 && location.hash), 'its address');

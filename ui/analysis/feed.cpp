@@ -1,6 +1,7 @@
 #include "ui/analysis/feed.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "core/run/event_text.h"
 
@@ -51,24 +52,61 @@ const AppliedInput* input_of_step(const RunJournal& journal, std::uint64_t step)
   return found != inputs.end() && found->step == step ? &*found : nullptr;
 }
 
-// A lost message is named without its fields, which would fill several lines.
-Phrase feed_sentence_of(const Session& session, const Event& event, const AppliedInput* cause) {
-  if (event.kind == EventKind::network && cause != nullptr) {
-    const Input& input = cause->input;
-    const bool cuts_off = input.action == Action::isolate || input.action == Action::partition;
-    if (cuts_off && !input.one_way && input.groups.size() == 1 && input.groups[0].size() <= 4) {
-      std::string names;
-      for (const NodeId node : input.groups[0])
-        names += (names.empty() ? "" : ", ") + session.node_name(node);
-      if (input.groups[0].size() == 1) return phrase("{} is cut off from the other nodes", {names});
-      if (input.action == Action::partition)
-        return phrase("A partition separates {} from the rest", {names});
+std::string listed_names(const Session& session, const std::vector<NodeId>& nodes) {
+  std::string names;
+  for (const NodeId node : nodes) names += (names.empty() ? "" : ", ") + session.node_name(node);
+  return names;
+}
+
+// A shorter sentence than the trace's for the most common faults, or else an empty phrase.
+Phrase short_sentence_of(const Session& session, const Input& input) {
+  constexpr std::size_t names_max = 4;
+  constexpr std::int64_t ppm_per_percent = 10'000;
+  if (input.groups.empty() || input.one_way || input.groups[0].size() > names_max) return {};
+  const std::string names = listed_names(session, input.groups[0]);
+  const bool is_one_node = input.groups[0].size() == 1;
+  const bool names_one_side = input.groups.size() == 1;
+  if (input.action == Action::partition && names_one_side)
+    return phrase("A partition separates {} from the rest", {names});
+  if (input.action == Action::isolate && is_one_node)
+    return phrase("{} is cut off from the other nodes", {names});
+  if (input.action == Action::heal && input.groups.size() == 2 &&
+      std::ssize(input.groups[0]) + std::ssize(input.groups[1]) == session.node_count())
+    return phrase("The links between {} and the rest are healed", {names});
+  if (input.action == Action::clock_step && is_one_node) {
+    const std::string size = format_time_for_people(std::abs(input.duration_us));
+    return input.duration_us < 0 ? phrase("{}'s wall clock is set back by {}", {names, size})
+                                 : phrase("{}'s wall clock is set forward by {}", {names, size});
+  }
+  if (input.action != Action::clock_drift || !is_one_node) return {};
+  if (input.ppm == 0 || input.ppm % ppm_per_percent != 0) return {};
+  const std::int64_t percent = std::abs(input.ppm) / ppm_per_percent;
+  return input.ppm < 0 ? phrase("{}'s clocks now run {} % slow", {names, percent})
+                       : phrase("{}'s clocks now run {} % fast", {names, percent});
+}
+
+// Messages are named without their fields, which would fill several lines.
+Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event& event,
+                        const AppliedInput* cause) {
+  const auto type_of = [&](const Event& one) {
+    return supplied(session.protocol().messages[one.label].name);
+  };
+  if (event.kind == EventKind::lost) {
+    return phrase("{} from {} to {} is lost",
+                  {type_of(event), session.node_name(event.node), session.node_name(event.peer)});
+  }
+  if (cause != nullptr && (event.kind == EventKind::network || event.kind == EventKind::clock)) {
+    Phrase sentence = short_sentence_of(session, cause->input);
+    if (!sentence.empty()) return sentence;
+  }
+  if (event.kind == EventKind::complete) {
+    for (EventIndex at = event.index; at >= trace.first() && trace[at].step == event.step; --at) {
+      if (trace[at].kind != EventKind::deliver) continue;
+      return phrase("{}, after {} from {}", {event_phrase(session, event), type_of(trace[at]),
+                                             session.node_name(trace[at].peer)});
     }
   }
-  if (event.kind != EventKind::lost) return event_phrase(session, event);
-  return phrase("{} from {} to {} is lost",
-                {supplied(session.protocol().messages[event.label].name),
-                 session.node_name(event.node), session.node_name(event.peer)});
+  return event_phrase(session, event);
 }
 
 }  // namespace
@@ -83,6 +121,8 @@ void Feed::follow(const Timeline& timeline, std::uint64_t generation, Time secon
   second_us_ = second_us;
   next_event_ = std::max(next_event_, trace.first());
   if (next_event_ == trace.size()) return;
+  const std::vector<AppliedInput>& inputs = timeline.journal().inputs();
+  if (std::exchange(input_count_, inputs.size()) != inputs.size()) faults_ = fault_spans(inputs);
   const std::vector<StateChange>& changes = timeline.journal().state_changes();
   const std::uint64_t first_step = trace[next_event_].step;
   auto change = std::partition_point(changes.begin(), changes.end(),
@@ -141,7 +181,10 @@ void Feed::take_change(const Session& session, const StateChange& change) {
   if (node.first.empty()) node.first = change.state;
   if (change.state.empty()) return;
   const bool is_calm =
-      !last_fault_us_ || change.at_us - *last_fault_us_ > calm_after_s * second_us_;
+      (!last_fault_us_ || change.at_us - *last_fault_us_ > calm_after_s * second_us_) &&
+      std::none_of(faults_.begin(), faults_.end(), [&](const FaultSpan& fault) {
+        return fault.from_us <= change.at_us && change.at_us < fault.to_us;
+      });
   if (is_calm && !before.empty() && ++node.calm_entries[change.state] >= 2)
     routine_.emplace(session.node_role(change.node), change.state);
   if (is_routine(session, change.node, change.state)) return;
@@ -180,7 +223,8 @@ std::vector<FeedEntry> Feed::latest(const Timeline& timeline, std::size_t count)
     if (item->entry.sentence.empty()) {
       if (item->event < trace.first()) break;
       const AppliedInput* cause = input_of_step(timeline.journal(), item->entry.step);
-      const Phrase sentence = feed_sentence_of(timeline.session(), trace[item->event], cause);
+      const Phrase sentence =
+          feed_sentence_of(timeline.session(), trace, trace[item->event], cause);
       const bool by_chaos = cause != nullptr && cause->origin == InputOrigin::chaos;
       item->entry.sentence = by_chaos ? phrase("Chaos: {}", {sentence}) : sentence;
     }

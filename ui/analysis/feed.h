@@ -12,6 +12,7 @@
 
 #include "core/base/phrase.h"
 #include "core/run/timeline.h"
+#include "ui/analysis/fault_spans.h"
 
 namespace netsplit::ui {
 
@@ -75,6 +76,8 @@ class Feed {
   std::map<NodeId, Client> clients_;
   std::map<NodeId, NodeHistory> nodes_;
   std::set<std::pair<std::int32_t, std::string>> routine_;  // by role
+  std::vector<FaultSpan> faults_;
+  std::size_t input_count_ = 0;  // from which faults_ was made
   std::optional<Time> last_fault_us_;
   Time second_us_ = 0;
   EventIndex next_event_ = 0;

@@ -85,8 +85,10 @@ std::string_view series_of(std::string_view id) {
 }
 
 // "fencing=token": what one could change in the run, one parameter at a time.
-std::vector<std::string> changes_of(const Session& session) {
+// A playground offers only the values of its own controls.
+std::vector<std::string> changes_of(const Scenario& scenario, const Session& session) {
   std::vector<std::string> changes;
+  const std::vector<Knob> knobs = scenario.playground.value_or(Playground{}).knobs;
   const auto& infos = session.protocol().parameters;
   for (std::size_t i = 0; i < infos.size(); ++i) {
     const ParameterInfo& info = infos[i];
@@ -96,6 +98,10 @@ std::vector<std::string> changes_of(const Session& session) {
       values.clear();
       for (std::int64_t value = info.low; value <= info.high; ++value) values.push_back(value);
     }
+    const auto knob = std::find_if(knobs.begin(), knobs.end(),
+                                   [&](const Knob& one) { return one.name == info.name; });
+    if (knob == knobs.end() && !knobs.empty()) continue;
+    if (knob != knobs.end() && !knob->values.empty()) values = knob->values;
     for (const std::int64_t value : values) {
       if (value != now && value >= info.low && value <= info.high)
         changes.push_back(std::string(info.name) + "=" + format_parameter(info, value));
@@ -464,7 +470,7 @@ void Compare::menu(Workspace& workspace) {
       }
     };
     others(t().same_series, true);
-    const std::vector<std::string> changes = changes_of(workspace.session());
+    const std::vector<std::string> changes = changes_of(workspace.scenario, workspace.session());
     if (!changes.empty()) menu_title(t().change_parameter);
     for (const std::string& change : changes) choice(workspace, in_menu(change), change);
     others(t().other_scenario, false);

@@ -14,9 +14,7 @@ namespace netsplit::ui {
 namespace {
 
 std::string feed_time_text(const Scene& scene, Time at_us) {
-  if (scene.scenario.speed_ppm < 1'000'000 && at_us < minutes(1)) return clock_text(at_us, 2);
-  const std::int64_t second = at_us / seconds(1) % 60;
-  return std::to_string(at_us / minutes(1)) + (second < 10 ? ":0" : ":") + std::to_string(second);
+  return clock_text(at_us, scene.scenario.speed_ppm < 1'000'000 && at_us < minutes(1) ? 2 : 0);
 }
 
 // A sentence that begins with a node's name keeps the spelling of that name.
@@ -31,6 +29,13 @@ std::string feed_text(const Scene& scene, const FeedEntry& entry) {
 
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
   std::vector<FeedEntry> entries = scene.feed.latest(*scene.timeline, count);
+  // Nobody has seen the start-up that a playground skips.
+  const Time start_us = scene.scenario.playground ? scene.scenario.playground->start_us : 0;
+  if (scene.timeline->cursor_us() >= start_us) {
+    std::erase_if(entries, [&](const FeedEntry& entry) {
+      return entry.kind == FeedEntry::Kind::state && entry.at_us < start_us;
+    });
+  }
   const std::vector<PropertyState>& properties = scene.session().properties();
   for (std::size_t i = 0; i < properties.size(); ++i) {
     const PropertyState& state = properties[i];
@@ -51,7 +56,7 @@ std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
 
 void latest_feed_line(Scene& scene, const Rect& rect) {
   const std::vector<FeedLine> lines = feed_lines(scene, 1);
-  if (lines.empty()) return;
+  if (lines.empty() || lines.front().kind == FeedEntry::Kind::violation) return;
   const std::string& text = lines.front().text;
   for (const Type type : {Type::body, Type::small}) {
     if (draw::text_width(type, text) > rect.w) continue;

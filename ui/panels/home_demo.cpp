@@ -12,6 +12,26 @@
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
+namespace {
+
+// A bar for each write of the last 30 seconds, at the time when it ended.
+void draw_recent_writes(const Scene& scene, Surface surface, const Rect& rect) {
+  constexpr Time shown_us = seconds(30);
+  const Time now_us = scene.timeline->cursor_us();
+  draw::line(surface, {rect.x, rect.bottom()}, {rect.right(), rect.bottom()}, palette().line,
+             px(1));
+  for (const OperationRecord& write : scene.session().history_since(now_us - 2 * shown_us)) {
+    if (write.completed_us > now_us || write.completed_us < now_us - shown_us) continue;
+    const float age = static_cast<float>(now_us - write.completed_us) / shown_us;
+    const Rect bar{rect.right() - px(8) - age * (rect.w - px(12)), rect.y, px(5), rect.h - px(1)};
+    if (write.outcome == Outcome::ok)
+      draw::fill(surface, bar, palette().green, px(1.5f));
+    else
+      draw_icon(surface, Icon::cross, bar.center(), px(11), palette().vermilion);
+  }
+}
+
+}  // namespace
 
 HomeDemo::HomeDemo(const Workspace& window) {
   const Scenario* raft = find_scenario("play-raft");
@@ -119,6 +139,9 @@ void HomeDemo::draw_data(Workspace& window, const Rect& rect) {
   surface.clip(rect);
   const float used = views_.draw(run_, surface, {rect.x + 1, rect.y + 1, rect.w - 2, px(190)});
   Column column(rect.x + px(4), rect.y + used + px(16), rect.w - px(8));
+  column.heading(translated(phrase("Writes in the last 30 seconds")));
+  draw_recent_writes(run_, surface, column.take(px(22)));
+  column.skip(16);
   const auto lines = static_cast<std::size_t>(
       std::max(1.f, (rect.bottom() - column.y() - px(30)) / px(window.touch ? 46 : 36)));
   if (const auto step = feed_panel(run_, window.controls, column, lines)) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/knobs.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 namespace {
@@ -78,6 +80,7 @@ void inspector_if_selected(Workspace& workspace, Panels& panels, Column& column)
 void detail_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (std::exchange(panels.opened, workspace.opened) != workspace.opened && !workspace.coding)
     ImGui::SetScrollY(0);
+  if (!workspace.compared.empty()) suggestions_panel(workspace, column);
   compare_panel(workspace, workspace.controls, column);
   inspector_if_selected(workspace, panels, column);
   if (!workspace.editing) views_if_not_beside(workspace, panels, column);
@@ -143,10 +146,13 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
 void phone_overview(Workspace& workspace, Panels& panels, Column& column) {
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
     status_line(workspace, column);
-    latest_feed_line(workspace, column.take(px(30)));
-    suggestions_panel(workspace, column);
+    // The first suggestion and the first controls fit on the screen without scrolling.
+    const std::size_t leading = is_paused_at_violation(workspace) ? 0 : 1;
+    latest_feed_line(workspace, column.take(px(leading > 0 ? 28 : 4)));
+    suggestion_rows(workspace, column, 0, leading);
     knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
     generator_rows(workspace, column);
+    suggestion_rows(workspace, column, leading, SIZE_MAX);
     column.skip(8);
     linked_feed(workspace, column);
     playground_summary(workspace, column);
@@ -188,8 +194,7 @@ void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
     });
   }
   const bool details = shows_details(workspace);
-  const std::vector<Knob> knobs =
-      details ? std::vector<Knob>() : key_knobs(workspace.scenario, workspace.session().protocol());
+  const std::vector<Knob> knobs = key_knobs(workspace.scenario, workspace.session().protocol());
   const float controls = generators_height(workspace) +
                          control_row_height(workspace) * static_cast<float>(knobs.size());
   const float status = status_height(workspace, rect.w - px(2 * column_margin_css));

@@ -1,6 +1,8 @@
 // What makes a run live: the Traffic and Chaos switches, and a playground's suggestions.
 #include <algorithm>
 #include <array>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -91,13 +93,19 @@ bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index
   return touch.pressed;
 }
 
-void suggestions_panel(Lab& lab, Column& column) {
-  if (!lab.scenario.playground) return;
-  for (std::size_t i = 0; i < lab.scenario.playground->suggestions.size(); ++i) {
+void suggestion_rows(Lab& lab, Column& column, std::size_t first, std::size_t last) {
+  const std::optional<Playground>& playground = lab.scenario.playground;
+  for (std::size_t i = first; playground && i < std::min(last, playground->suggestions.size());
+       ++i) {
     if (suggestion_button(lab, lab.controls, i, column.take(control_row_height(lab))))
       take_suggestion(lab, i);
     column.skip(6);
   }
+}
+
+void suggestions_panel(Lab& lab, Column& column) {
+  if (!lab.scenario.playground) return;
+  suggestion_rows(lab, column, 0, SIZE_MAX);
   column.skip(8);
 }
 

@@ -140,7 +140,7 @@ struct FeedLine {
 };
 // The latest entries up to the cursor, newest first.
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count);
-// The latest entry alone, for a phone.
+// The latest entry alone, for a phone. A violation is left to the status line.
 void latest_feed_line(Scene& scene, const Rect& rect);
 // Returns the step of the line that was pressed. Draws nothing while the feed is empty.
 std::optional<std::uint64_t> feed_panel(Scene& scene, Controls& controls, Column& column,
@@ -152,6 +152,8 @@ void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs);
 float generators_height(const Scene& scene);
 void generator_rows(Lab& lab, Column& column);
 bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect);
+// The suggestions from index `first` up to, but not including, `last`.
+void suggestion_rows(Lab& lab, Column& column, std::size_t first, std::size_t last);
 void suggestions_panel(Lab& lab, Column& column);
 
 void inspector_panel(Workspace& workspace, Column& column);

@@ -101,9 +101,15 @@ void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs) {
 
 void parameters_panel(Lab& lab, Column& column) {
   if (!lab.open()) return;
+  // Except on a phone, the key parameters are pinned below this panel.
+  std::vector<Knob> pinned = key_knobs(lab.scenario, lab.session().protocol());
+  if (lab.places.form == Form::narrow) pinned.clear();
   std::vector<Knob> knobs;
-  for (const ParameterInfo& info : lab.session().protocol().parameters)
-    knobs.push_back({std::string(info.name), {}, {}});
+  for (const ParameterInfo& info : lab.session().protocol().parameters) {
+    const auto is_this = [&](const Knob& knob) { return knob.name == info.name; };
+    if (std::none_of(pinned.begin(), pinned.end(), is_this))
+      knobs.push_back({std::string(info.name), {}, {}});
+  }
   if (knobs.empty()) return;
   panel_heading(lab, column, "parameters", t().parameters);
   knob_rows(lab, column, knobs);

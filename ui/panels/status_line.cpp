@@ -29,8 +29,14 @@ RunStatus run_status(const Scene& scene) {
   std::uint64_t violations = 0;
   bool is_withheld = false;
   bool is_undecided = false;
+  std::string unclaimed;
   for (std::size_t i = 0; i < now.size(); ++i) {
-    if (!is_watched(scene.scenario, now[i])) continue;
+    if (!is_watched(scene.scenario, now[i])) {
+      if (now[i].standing != PropertyStatus::violated) continue;
+      ++violations;
+      unclaimed += (unclaimed.empty() ? "" : ", ") + translated_name(now[i].name);
+      continue;
+    }
     if (scene.withheld.covers(i, now[i])) {
       is_withheld = true;
     } else if (now[i].standing == PropertyStatus::violated) {
@@ -53,6 +59,13 @@ RunStatus run_status(const Scene& scene) {
   if (is_withheld) return {Icon::question, p.muted, std::string(t().guess_first), {}, {}};
   if (coming)
     return {Icon::warning, p.orange, translated(phrase("A violation follows")), {}, coming};
+  if (!unclaimed.empty()) {
+    return {Icon::check,
+            p.green,
+            translated(phrase("No claim is violated")),
+            translated(phrase("Not claimed, and violated: {}.", {unclaimed})),
+            {}};
+  }
   if (now.empty()) return {Icon::question, p.muted, translated(phrase("No properties")), {}, {}};
   const bool is_decided = scene.over() && !is_undecided;
   return {Icon::check,

@@ -28,9 +28,10 @@ struct OperationChart {
   Time longest_us = 1;
 };
 
-// A pending operation is drawn at `known_us`, and grows.
+// A pending operation is drawn at `known_us`, and grows. Only operations that have ended by
+// `now_us` are counted.
 OperationChart chart_operations(const Session& head, Time from_us, Time to_us, Time known_us,
-                                Time slot_us) {
+                                Time now_us, Time slot_us) {
   OperationChart chart;
   for (const OperationRecord& record : head.history_since(from_us - 3 * (to_us - from_us))) {
     const bool has_ended = record.completed_us <= known_us;
@@ -45,6 +46,7 @@ OperationChart chart_operations(const Session& head, Time from_us, Time to_us, T
     ++bar.counts[static_cast<std::size_t>(outcome)];
     bar.longest_us = std::max(bar.longest_us, latency_us);
     chart.longest_us = std::max(chart.longest_us, latency_us);
+    if (end_us > now_us) continue;
     if (outcome != Outcome::pending) ++chart.completed;
     if (outcome == Outcome::ok) chart.latencies.push_back(latency_us);
   }
@@ -102,7 +104,7 @@ void SpaceTimeDrawing::draw_clients(const Scene& scene) {
       std::max<Time>(1, static_cast<Time>(std::pow(2.0, std::round(std::log2(slot_us) * 8) / 8)));
   const OperationChart chart =
       chart_operations(scene.timeline->head(), static_cast<Time>(view_->from),
-                       static_cast<Time>(view_->to), known_us, slot);
+                       static_cast<Time>(view_->to), known_us, now_us_, slot);
   clients_summary_ = summary_of_operations(chart);
   draw::line(surface_, {plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()}, p.strong_line,
              px(1));

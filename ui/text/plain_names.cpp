@@ -8,7 +8,8 @@
 namespace netsplit::ui {
 
 std::string plain_name(std::string_view identifier) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 10> labels{{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 18> labels{{
+      {"answers_true", "truthful responses"},
       {"cheap", "cost limit"},
       {"few_errors", "error limit"},
       {"few_failed", "failure limit"},
@@ -16,8 +17,15 @@ std::string plain_name(std::string_view identifier) {
       {"few_retries", "retry limit"},
       {"few_terms", "term limit"},
       {"in_few_rounds", "round limit"},
+      {"no_fault", "no script error"},
+      {"one_believer", "mutual exclusion"},
       {"prompt", "latency limit"},
+      {"re_resolve", "resolve again"},
+      {"save", "save to disk"},
       {"short_log", "log size limit"},
+      {"silence_high", "maximum timeout"},
+      {"silence_low", "minimum timeout"},
+      {"ttl", "TTL"},
       {"wishes", "pending requests"},
   }};
   for (const auto& [name, label] : labels) {

@@ -76,8 +76,12 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
     const float x = rect.x + layout.labels + static_cast<float>(index - first) * layout.pitch;
     return Rect{std::round(x), y, layout.pitch - px(box_gap_css), height};
   };
+  const bool is_tight =
+      draw::text_width(Type::small, std::to_string(first + columns)) > layout.pitch - px(6);
   for (std::int64_t index = first; index < first + columns; ++index) {
-    draw::text_in(surface, box_at(index, rect.y, px(index_line_css - 2)).grown(px(1)), Type::small,
+    if (is_tight && index % 2 != 0) continue;
+    const Rect box = box_at(index, rect.y, px(index_line_css - 2));
+    draw::text_in(surface, box.grown(is_tight ? layout.pitch / 2 : px(1)), Type::small,
                   index <= layout.last ? p.muted : p.faint, std::to_string(index), Align::center);
   }
   if (first > layout.first) {  // earlier entries are not drawn

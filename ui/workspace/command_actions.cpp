@@ -168,7 +168,10 @@ Status compare_branches(Workspace& w, std::string_view argument) {
   return w.comparison.start(a.value(), static_cast<BranchId>(b.value())), Done{};
 }
 
-void ask_what_if(Workspace& w, std::size_t property) { w.ask_what_if(property); }
+void ask_what_if(Workspace& w, std::size_t property) {
+  w.details_open = true;  // the answer appears on the property's card
+  w.ask_what_if(property);
+}
 void show_verdict(Workspace& w, std::size_t property) { w.withheld.show(property); }
 
 Status show_bad_event(Workspace& w, std::string_view argument) {

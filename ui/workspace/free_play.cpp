@@ -1,6 +1,7 @@
 #include "ui/workspace/free_play.h"
 
 #include <algorithm>
+#include <initializer_list>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,6 +44,33 @@ const Scenario* playground_of(std::string_view protocol) {
   return nullptr;
 }
 
+// The count of messages or calls after which a protocol that makes its own load would fall silent.
+const ParameterInfo* load_limit_of(const ProtocolInfo& protocol) {
+  if (protocol.name == "name_service") return find_setting(protocol, "calls");
+  if (protocol.name == "rolling_upgrade") return find_setting(protocol, "orders");
+  if (protocol.name == "replica_fanout") return find_setting(protocol, "updates");
+  return nullptr;
+}
+
+TrafficRequest fixed_request(std::string name,
+                             std::initializer_list<std::pair<const char*, int>> arguments) {
+  TrafficRequest request;
+  request.request = std::move(name);
+  for (const auto& [argument, value] : arguments)
+    request.arguments.push_back({argument, RandomArgument::Kind::range, {}, value, value});
+  return request;
+}
+
+// The experiments move so much money that steady traffic would empty an account within seconds.
+std::vector<TrafficRequest> steady_traffic(const Setup& shown, const ProtocolInfo& protocol) {
+  if (protocol.name == "group_transfer") return {fixed_request("transfer_amount", {{"amount", 1}})};
+  if (protocol.name != "payments") return default_traffic(shown, protocol);
+  std::vector<TrafficRequest> round;
+  for (const int from : {1, 2, 3})
+    round.push_back(fixed_request("pay", {{"amount", 5}, {"from", from}, {"to", from % 3 + 1}}));
+  return round;
+}
+
 // Takes the experiment's system, and makes the kinds of requests that its schedule makes.
 void take_system(const Scenario& shown, const ProtocolInfo& protocol, Scenario& free) {
   free.speed_ppm = shown.speed_ppm;
@@ -52,16 +80,18 @@ void take_system(const Scenario& shown, const ProtocolInfo& protocol, Scenario& 
   free.positions = shown.positions;
   free.views = shown.views;
   free.playground.emplace();
-  if (protocol.requests.empty()) {
+  // The experiments of Multi-Paxos suppress elections, and the first one of payments is unsafe.
+  if (protocol.name == "multi_paxos" || protocol.name == "payments") free.setup.parameters.clear();
+  const ParameterInfo* load_limit = load_limit_of(protocol);
+  if (load_limit != nullptr) set_setting(free.setup, *load_limit, load_limit->high);
+  if (load_limit != nullptr || protocol.requests.empty()) {
     free.setup.script = {switch_input(Action::chaos, {})};  // a switch makes the run open-ended
-    // The replica fan-out makes its own traffic, but only for this many updates.
-    if (const ParameterInfo* updates = find_setting(protocol, "updates"))
-      set_setting(free.setup, *updates, updates->high);
     return;
   }
-  const std::int64_t per_minute = std::max<std::int64_t>(1, seconds(30) / shown.speed_ppm);
-  free.setup.script = {switch_input(Action::traffic, {per_minute, minutes(1)},
-                                    share_spec({default_traffic(shown.setup, protocol), {}}))};
+  const Time interval_us = shown.speed_ppm * (protocol.name == "group_transfer" ? 8 : 2);
+  const Rate rate{std::max<std::int64_t>(1, minutes(1) / interval_us), minutes(1)};
+  free.setup.script = {
+      switch_input(Action::traffic, rate, share_spec({steady_traffic(shown.setup, protocol), {}}))};
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ struct Lab : Playback {
   void leave_found();
 
   // Person's inputs. False when refused; a toast says why.
-  bool push(Input input);
+  bool push(Input input, Time for_us = 0);  // as Timeline::push
   void cut_link(NodeId a, NodeId b, bool cut);
   void heal_all();
   void toggle_pause(NodeId id);

@@ -95,37 +95,7 @@ void inject_suggestion_if_due(Lab& lab) {
   std::vector<Input> faults = suggestion->then;
   if (suggestion->strike) faults.push_back(on_nodes(*suggestion->strike, 0, {node}));
   const Time for_us = suggestion->for_us;
-  for (Input& fault : faults) {
-    fault.at_us = lab.timeline->cursor_us();
-    if (lab.push(fault) && for_us > 0) lab.live.ends.push_back({fault, fault.at_us + for_us});
-  }
-}
-
-// The user may have ended the fault by hand, undone it, or left it behind on another branch.
-bool is_in_effect(const Session& session, const Input& fault, const Input& end) {
-  const std::vector<Input>& schedule = session.setup().script;
-  const auto is_fault = [&](const Input& input) {
-    return input.at_us == fault.at_us && input.action == fault.action &&
-           input.groups == fault.groups;
-  };
-  if (std::none_of(schedule.begin(), schedule.end(), is_fault)) return false;
-  if (end.groups.empty()) return true;
-  return std::any_of(end.groups[0].begin(), end.groups[0].end(), [&](NodeId node) {
-    if (end.action != Action::heal) return session.node_condition(node) != Condition::up;
-    return std::any_of(end.groups[1].begin(), end.groups[1].end(),
-                       [&](NodeId other) { return session.link(node, other) == LinkState::cut; });
-  });
-}
-
-void end_due_faults(Lab& lab) {
-  for (const LiveState::PlannedEnd& planned : std::exchange(lab.live.ends, {})) {
-    if (planned.at_us > lab.timeline->cursor_us()) {
-      lab.live.ends.push_back(planned);
-      continue;
-    }
-    const std::optional<Input> end = end_of_fault(planned.fault, lab.session().node_count());
-    if (end && is_in_effect(lab.session(), planned.fault, *end)) lab.push(*end);
-  }
+  for (Input& fault : faults) lab.push(std::move(fault), for_us);
 }
 
 bool has_violation_after(const OpenRun& run, std::uint64_t step) {
@@ -200,12 +170,6 @@ void take_suggestion(Lab& lab, std::size_t index) {
   lab.play(true);
 }
 
-Time live_stop_us(const OpenRun& run, Time target_us) {
-  for (const LiveState::PlannedEnd& planned : run.live.ends)
-    target_us = std::min(target_us, std::max(planned.at_us, run.timeline->cursor_us()));
-  return target_us;
-}
-
 bool stops_live_run(const OpenRun& run) {
   const Suggestion* suggestion = waiting_suggestion(run);
   if (suggestion != nullptr && awaited_node(run, *suggestion) != nobody) return true;
@@ -214,7 +178,6 @@ bool stops_live_run(const OpenRun& run) {
 
 void follow_live(Lab& lab, std::uint64_t from_step) {
   inject_suggestion_if_due(lab);
-  end_due_faults(lab);
   if (!lab.is_live() || !has_violation_after(lab, from_step)) return;
   lab.play(false);
   lab.live.stopped_step = lab.timeline->cursor_step();

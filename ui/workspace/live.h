@@ -29,8 +29,6 @@ void set_rate(Lab& lab, Action generator, Rate rate);
 // second call while it waits cancels it. Requires: the playground has this suggestion.
 void take_suggestion(Lab& lab, std::size_t index);
 
-// For playback: how far it may go before a suggested fault must be ended.
-Time live_stop_us(const OpenRun& run, Time target_us);
 // For playback: whether the last step needs the attention of follow_live().
 bool stops_live_run(const OpenRun& run);
 // Acts on what playback has reached since `from_step`.

@@ -23,7 +23,7 @@ std::vector<NodeId> all_but(const Session& session, const std::vector<NodeId>& i
 
 }  // namespace
 
-bool Lab::push(Input input) {
+bool Lab::push(Input input, Time for_us) {
   if (!open()) return false;
   pending_seek.reset();
   input.at_us = timeline->cursor_us();
@@ -31,7 +31,7 @@ bool Lab::push(Input input) {
   const auto before = timeline->branches().size();
   UndoState was = work();
   const std::uint64_t from = timeline->cursor_step();
-  const Status pushed = timeline->push(std::move(input));
+  const Status pushed = timeline->push(std::move(input), for_us);
   if (!pushed) {
     say_toast(pushed.error(), Tone::bad);
     return false;

@@ -41,12 +41,7 @@ struct PendingSeek {
 
 // What the window is waiting for in a run without an end; see live.h.
 struct LiveState {
-  struct PlannedEnd {
-    Input fault;  // as it is in the schedule
-    Time at_us = 0;
-  };
-  std::optional<std::size_t> waiting;  // the suggestion whose moment has not come
-  std::vector<PlannedEnd> ends;
+  std::optional<std::size_t> waiting;         // the suggestion whose moment has not come
   std::optional<std::uint64_t> stopped_step;  // playback paused here for a violation
 };
 

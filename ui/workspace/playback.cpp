@@ -236,7 +236,7 @@ void Playback::play_on(double dt_s) {
   carry_us += std::min(dt_s, 0.1) * pace() * 1e6;
   const auto whole = static_cast<Time>(carry_us);
   carry_us -= static_cast<double>(whole);
-  Time target_us = lesson_stop_us(*this, live_stop_us(*this, timeline->cursor_us() + whole));
+  Time target_us = lesson_stop_us(*this, timeline->cursor_us() + whole);
   // The next step of the lesson is told when this one can have been read.
   if (const Time next_us = next_step_us(*this);
       reads && next_us > timeline->cursor_us() && target_us >= next_us) {

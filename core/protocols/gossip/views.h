@@ -18,7 +18,9 @@ void add_views(const View<P>& world, viz::Views& views) {
   world.template for_each<Peer>([&](NodeId id, const Peer& peer) {
     if (world.condition(id) == Condition::absent) return;
     ++nodes;
-    if (wanted.source == nobody || wanted.is_newer_than(peer.disk.known)) return;
+    if (wanted.source == nobody) return;
+    if (wanted.is_newer_than(peer.disk.known))
+      return views.states.push_back({id, viz::warning("stale")});
     ++reached;
     spreading += peer.state == Peer::State::knows && way != Way::direct_mail ? 1 : 0;
     last_round = std::max(last_round, peer.disk.heard_in_round);
