@@ -392,6 +392,8 @@ bool App::checking() const {
 void App::keep() { workspace_->keep(); }
 
 void App::leave(bool for_another_run) {
+  // Playing does not update the address, and a reload should return to the same moment.
+  if (workspace_->open() && workspace_->is_live()) workspace_->changed();
   workspace_->tell_link();
   if (for_another_run) panels_->history.close(*workspace_);
 }

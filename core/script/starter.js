@@ -29,20 +29,26 @@ export class Server {
 export class Client {
   static shape = "client";
   static requests = { call: {} }; // requests that you or the schedule can make
+  disk = { calls: 0 };
   waits = false;
   /** @type {number | null} */
   answer = null;
 
   /** @type {On} */
   call(ctx) {
+    this.disk.calls += 1;
     this.waits = true;
+    this.attempt(ctx);
+  }
+  /** @type {On} */
+  attempt(ctx) {
     ctx.send(ctx.first(Server), "Call");
     ctx.after(ctx.parameters.patience, "impatient");
   }
   // When a timer fires, the method of the same name is called.
   /** @type {On} */
   impatient(ctx) {
-    if (this.waits) this.call(ctx);
+    if (this.waits) this.attempt(ctx);
   }
   /** @type {OnMessage<{ number: number }>} */
   Answer(ctx, from, { number }) {
@@ -59,7 +65,8 @@ export class Client {
 export const always = {
   servedOnce(world) {
     const [server] = world.all(Server);
-    if (server.disk.served > 1) return `${server.name} has served one call twice.`;
+    const calls = world.all(Client).reduce((sum, client) => sum + client.disk.calls, 0);
+    if (server.disk.served > calls) return `${server.name} has served one call twice.`;
   },
 };
 /** @type {Properties} */

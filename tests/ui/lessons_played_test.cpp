@@ -60,7 +60,7 @@ void do_as_told(Harness& window, const Guesses& guesses) {
   } else if (lesson.value("task_done", true) == false) {
     REQUIRE(window.press("lesson.show"));
   }
-  window.frames(2);
+  window.frames(4);  // the next step scrolls into view
   if (window.seen()["lesson"]["waits"] == true) window.press("lesson.pass");
   if (window.seen()["playing"] == false) window.app->command("play");
 }
@@ -76,6 +76,7 @@ void play(Harness& window, const Scenario& scenario, const Guesses& guesses) {
     const nlohmann::json seen = window.seen();
     if (seen["playing"] == true) continue;
     if (seen["lesson"]["waits"] == false) return;
+    window.frames(3);  // the step scrolls into view
     do_as_told(window, guesses);
   }
   FAIL("it does not end");

@@ -9,6 +9,7 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 #include "ui/workspace/saved_session.h"
@@ -340,6 +341,38 @@ TEST_CASE("switches: Traffic and Chaos break a user's script that counts a retry
   CHECK(window.seen()["step"].get<int>() > 40);
   REQUIRE(window.press("chaos"));
   CHECK(within(window, 300, is_at_violation));
+}
+
+TEST_CASE("switches: the starter protocol under Traffic is violated only by a lost response") {
+  script::run_scripts();
+  Harness window(1366, 768);
+  std::string source(script::starter_text());
+  const std::size_t fault = source.find("{ at: \"500ms\", drop");
+  source.erase(fault, source.find('\n', fault) - fault);
+  REQUIRE(window.app->change_code(source, CodeChange::begun).ok());
+  window.frames(3);
+  const json place = Harness::named(window.seen()["controls"], "traffic");
+  REQUIRE(window.press("traffic"));
+  CHECK(Harness::named(window.seen()["controls"], "traffic") == place);
+  CHECK_FALSE(within(window, 30, is_at_violation));
+  REQUIRE(window.app->change_code(source + "// a comment\n", CodeChange::typed).ok());
+  window.frames(3);
+  CHECK(window.seen()["playing"] == true);
+  REQUIRE(window.press("chaos"));
+  CHECK(within(window, 300, is_at_violation));
+}
+
+TEST_CASE("phone: a second tap resumes a paused node, however full its inbox is") {
+  Harness window(390, 844, false, false, {}, true);
+  for (const char* name : {"s1", "s2", "s3", "s4", "s5"}) {
+    open(window, "play-raft");
+    window.app->command("select_tool:pause");
+    for (const char* condition : {"paused", "up"}) {
+      window.click(window.node(name)["x"], window.node(name)["y"]);
+      CHECK_MESSAGE(window.node(name)["condition"] == condition, std::string(name));
+      play_for(window, 6);
+    }
+  }
 }
 
 TEST_CASE("lab: the network and its data get half of a laptop's window, beside the controls") {

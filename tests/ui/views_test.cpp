@@ -264,6 +264,7 @@ TEST_CASE("views: a fault's band ends when the last of its nodes is back") {
       on_nodes(Action::restart, 30, {{1}}),    on_nodes(Action::pause, 40, {{2}})};
   using Kind = FaultSpan::Kind;
   std::vector<AppliedInput> applied;
+  applied.reserve(schedule.size());
   for (const Input& input : schedule) applied.push_back({0, InputOrigin::schedule, input});
   CHECK(fault_spans(applied) == std::vector<FaultSpan>{{Kind::crash, 10, 30, {{0}, {1}}},
                                                        {Kind::cut, 15, 25, {{0}}},

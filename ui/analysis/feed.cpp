@@ -102,8 +102,9 @@ Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event&
   if (event.kind == EventKind::complete) {
     for (EventIndex at = event.index; at >= trace.first() && trace[at].step == event.step; --at) {
       if (trace[at].kind != EventKind::deliver) continue;
-      return phrase("{}, after {} from {}", {event_phrase(session, event), type_of(trace[at]),
-                                             session.node_name(trace[at].peer)});
+      return phrase(
+          "{}; {} responded with {}",
+          {event_phrase(session, event), session.node_name(trace[at].peer), type_of(trace[at])});
     }
   }
   return event_phrase(session, event);

@@ -272,7 +272,10 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
   const WorldSnapshot& moment = scene.moment;
   if (!moment.detailed()) return;
   const bool by_hand = scene.manual();
-  const std::size_t shown_max = moment.nodes.size() <= 8 ? 5 : 2;
+  // In a live run, the inbox of a paused node soon overflows, and its length is what matters.
+  const bool is_live = scene.is_live() && !scene.staged();
+  const bool counts_only = is_live && scene.places.form == Form::narrow;
+  const std::size_t shown_max = counts_only ? 1 : is_live || moment.nodes.size() > 8 ? 2 : 5;
   const float row_h = px(scene.touch ? 34 : 23);
   std::vector<std::vector<InboxRow>> waiting(moment.nodes.size());
   for (std::size_t i = 0; i < moment.messages.size(); ++i) {
@@ -304,12 +307,13 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
   for (std::size_t i = 0; i < waiting.size(); ++i) {
     std::vector<InboxRow>& rows = waiting[i];
     if (rows.empty()) continue;
-    if (rows.size() > shown_max) {
+    if (rows.size() > shown_max || counts_only) {
       InboxRow more;
       more.node = rows.front().node;
       more.control = "inbox." + moment.nodes[i].name + ".more";
       more.more = static_cast<std::int32_t>(rows.size() - shown_max + 1);
-      more.text = say(t().inbox_more, {std::to_string(more.more)});
+      more.text = counts_only ? translated(phrase("{} queued", {more.more}))
+                              : say(t().inbox_more, {std::to_string(more.more)});
       rows.resize(shown_max - 1);
       rows.push_back(std::move(more));
     }
@@ -337,7 +341,10 @@ Rect NetworkDrawing::inbox_spot(const Scene& scene, std::size_t index, float wid
   const ImVec2 c = scene.network.nodes[index];
   const float r = scene.network.node_radius + px(16);
   const bool left = c.x < area_.center().x - px(20);
-  const Rect bounds{whole_.x + px(8), whole_.y + px(62), whole_.w - px(16), whole_.h - px(70)};
+  const bool has_buttons_below =
+      scene.places.form == Form::narrow && !scene.staged() && scene.places.view.w <= 0;
+  const Rect bounds{whole_.x + px(8), whole_.y + px(62), whole_.w - px(16),
+                    whole_.h - px(has_buttons_below ? 124 : 70)};
   const std::array<Rect, 6> spots{
       Rect{left ? c.x - r - width : c.x + r, c.y - height / 2, width, height},
       Rect{left ? c.x + r : c.x - r - width, c.y - height / 2, width, height},
@@ -351,7 +358,7 @@ Rect NetworkDrawing::inbox_spot(const Scene& scene, std::size_t index, float wid
       const float reach = scene.network.node_radius + px(6);
       const Rect node{scene.network.nodes[i].x - reach, scene.network.nodes[i].y - reach, 2 * reach,
                       2 * reach};
-      if (node.overlaps(spot)) cost += i == index ? 3.f : 4.f;
+      if (node.overlaps(spot)) cost += i == index ? 12.f : 4.f;  // a click on it must resume it
     }
     for (const Rect& other : inboxes_) cost += other.grown(px(4)).overlaps(spot) ? 4.f : 0.f;
     return cost;

@@ -253,8 +253,9 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
              back) &&
       std::exchange(state.protocol, nullptr) == nullptr)
     workspace.start_page = Page::ways;
-  const std::string_view titles[] = {"", t().start_here, t().find_topic, t().free_play,
-                                     t().challenge.title};
+  const std::string titles[] = {"", translated(phrase("Course")),
+                                translated(phrase("All experiments")), std::string(t().free_play),
+                                std::string(t().challenge.title)};
   draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
                 titles[static_cast<std::size_t>(page)], draw::Align::center);
   if (button(workspace.controls, "start.close", {card.right() - side - px(14), head, side, side},

@@ -100,7 +100,7 @@ void Home::wide_hero(Workspace& workspace, Column& column, float height) {
   const float text_width = std::min(px(400), hero.w * 0.33f);
   const float data_width = hero.w >= px(1100) ? px(290) : 0;
   Column text(hero.x, hero.y + std::max(px(16), (hero.h - px(330)) / 2), text_width);
-  home_headline(workspace, text, hero.w >= px(1100) ? 2.45f : 2.05f);
+  home_headline(workspace, text, hero.w >= px(1100) ? 2.45f : height >= px(400) ? 2.05f : 1.5f);
   text.skip(22);
   home_main_buttons(workspace, text);
   const Rect network{hero.x + text_width + px(16), hero.y,
@@ -126,7 +126,8 @@ void Home::narrow_hero(Workspace& workspace, Column& column) {
 void Home::frame(Workspace& workspace, const Rect& window, double dt_s) {
   if (demo_ == nullptr) demo_ = std::make_unique<HomeDemo>(workspace);
   demo_->advance(workspace, dt_s);
-  const bool narrow = window.w < px(860);
+  const bool is_low = window.h < px(500);  // a phone on its side
+  const bool narrow = window.w < px(is_low ? 660 : 860);
   const Rect bar{window.x, window.y, window.w, px(home_bar_css)};
   begin_region("home bar", bar, palette().panel);
   draw_brand(ImGui::GetWindowDrawList(), bar.x + px(narrow ? 16 : 24),
@@ -138,12 +139,12 @@ void Home::frame(Workspace& workspace, const Rect& window, double dt_s) {
   const Rect page{window.x, bar.bottom(), window.w, window.h - bar.h};
   begin_region("home", page, palette().ground, Region::scrolls);
   const float width =
-      std::min(page.w - px(narrow ? 32 : 96), px(narrow ? 560 : home_width_max_css));
+      std::min(page.w - px(narrow || is_low ? 32 : 96), px(narrow ? 560 : home_width_max_css));
   Column column(std::round(page.center().x - width / 2), page.y - ImGui::GetScrollY(), width);
   if (narrow)
     narrow_hero(workspace, column);
   else
-    wide_hero(workspace, column, std::clamp(page.h - px(236), px(400), px(680)));
+    wide_hero(workspace, column, is_low ? page.h : std::clamp(page.h - px(236), px(400), px(680)));
   if (std::exchange(scrolls_to_cards_, false))
     ImGui::SetScrollFromPosY(column.y() - page.y - px(12), 0);
   playground_cards(workspace, column);

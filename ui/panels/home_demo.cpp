@@ -1,6 +1,7 @@
 #include "ui/panels/home_demo.h"
 
 #include <algorithm>
+#include <cmath>
 #include <string>
 #include <vector>
 
@@ -22,7 +23,8 @@ void draw_recent_writes(const Scene& scene, Surface surface, const Rect& rect) {
              px(1));
   for (const OperationRecord& write : scene.session().history_since(now_us - 2 * shown_us)) {
     if (write.completed_us > now_us || write.completed_us < now_us - shown_us) continue;
-    const float age = static_cast<float>(now_us - write.completed_us) / shown_us;
+    const float age =
+        static_cast<float>(now_us - write.completed_us) / static_cast<float>(shown_us);
     const Rect bar{rect.right() - px(8) - age * (rect.w - px(12)), rect.y, px(5), rect.h - px(1)};
     if (write.outcome == Outcome::ok)
       draw::fill(surface, bar, palette().green, px(1.5f));

@@ -222,8 +222,10 @@ void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
       divider_above(focus);
       focus_panels(workspace, panels, column);
       const float needed = column.y() - top + px(12);
-      if (std::exchange(panels.focus_height, needed) != needed)
-        workspace.touched_s = workspace.now_s;
+      if (std::exchange(panels.focus_height, needed) == needed) return;
+      workspace.touched_s = workspace.now_s;
+      // The lesson has less room now, and must keep its step in view.
+      if (workspace.selected_node == nobody) workspace.lesson.arrived = true;
     });
   } else if (!details) {
     panels.inspected = nobody;

@@ -241,7 +241,8 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
     const float below = std::max(px(120), px(50) + answers * (row_height(workspace) + px(6)));
     const bool seen = area.y > top && area.bottom() + below < top + ImGui::GetWindowHeight();
     // A phone's sheet has room for the step and its question, not for what was before.
-    const float lead = workspace.places.form == Form::narrow ? 0.02f : 0.3f;
+    const bool is_tight = area.h + below > 0.7f * ImGui::GetWindowHeight();
+    const float lead = workspace.places.form == Form::narrow || is_tight ? 0.02f : 0.3f;
     // But for what came of a guess.
     const float verdict_h =
         answers == 0 && state.picked.count(index - 1) != 0 && lead < 0.1f ? px(60) : 0;

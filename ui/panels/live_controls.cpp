@@ -25,11 +25,6 @@ std::string generator_tip(Action generator) {
           : phrase("Random faults from the fault model are injected, one at a time."));
 }
 
-bool any_generator_is_on(const OpenRun& run) {
-  return std::any_of(generator_actions.begin(), generator_actions.end(),
-                     [&](Action generator) { return rate_at_cursor(run, generator).is_on(); });
-}
-
 void generator_control(Lab& lab, Action generator, const Rect& head, const Rect& rest) {
   const std::string name(enumerator_name_of(generator));
   const Rate rate = rate_at_cursor(lab, generator);
@@ -54,19 +49,14 @@ void generator_control(Lab& lab, Action generator, const Rect& head, const Rect&
 
 float generators_height(const Scene& scene) {
   if (scene.is_recording()) return 0;
-  return control_row_height(scene) * (any_generator_is_on(scene) ? 2.f : 1.f);
+  return control_row_height(scene) * generator_actions.size();
 }
 
-// While both are off, the two switches share one row.
 void generator_rows(Lab& lab, Column& column) {
   if (lab.is_recording()) return;
-  const bool stacked = any_generator_is_on(lab);
-  Rect row = column.take(control_row_height(lab));
-  const float head_width = row.w * 0.42f;
   for (const Action generator : generator_actions) {
-    if (generator != generator_actions.front()) {
-      row = stacked ? column.take(row.h) : Rect{row.x + head_width + px(8), row.y, 0, row.h};
-    }
+    const Rect row = column.take(control_row_height(lab));
+    const float head_width = row.w * 0.42f;
     generator_control(lab, generator, {row.x, row.y, head_width, row.h},
                       {row.x + head_width, row.y, row.w - head_width, row.h});
   }

@@ -115,6 +115,7 @@ void playground_cards(Workspace& workspace, Column& column) {
       if (!playground_card(workspace, i, card)) continue;
       workspace.overlay = Overlay::none;
       workspace.command("open", all[i].id);
+      workspace.tell_link();  // at once, so that Back returns to the first screen
     }
     column.advance(gap);
   }

@@ -60,11 +60,12 @@ RunStatus run_status(const Scene& scene) {
   if (coming)
     return {Icon::warning, p.orange, translated(phrase("A violation follows")), {}, coming};
   if (!unclaimed.empty()) {
-    return {Icon::check,
-            p.green,
-            translated(phrase("No claim is violated")),
-            translated(phrase("Not claimed, and violated: {}.", {unclaimed})),
-            {}};
+    return {
+        Icon::check,
+        p.green,
+        translated(phrase("The guarantees hold so far")),
+        translated(phrase("This design does not guarantee {}, which is violated.", {unclaimed})),
+        {}};
   }
   if (now.empty()) return {Icon::question, p.muted, translated(phrase("No properties")), {}, {}};
   const bool is_decided = scene.over() && !is_undecided;

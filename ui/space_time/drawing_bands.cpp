@@ -29,16 +29,21 @@ void SpaceTimeDrawing::draw_fault_bands(const Scene& scene, bool of_nodes) {
     draw::line(surface_, {left, plot_.y}, {left, plot_.bottom()}, with_alpha(color, 0.5f), px(1));
     if (right - left < px(12)) continue;
     const std::string label = fault_span_label(scene.session(), span);
-    const Rect area{left + px(4), plot_.y, draw::text_width(Type::small, label) + px(4), px(13)};
-    const bool has_room = of_nodes || pitch_ >= px(22);
-    if (has_room && area.right() <= plot_.right() && claim(area))
+    if (!of_nodes && pitch_ < px(22)) continue;
+    // Faults that begin close together have their labels on separate lines.
+    for (int line = 0; line < (of_nodes ? 3 : 1); ++line) {
+      const Rect area{left + px(4), plot_.y + px(14) * static_cast<float>(line),
+                      draw::text_width(Type::small, label) + px(18), px(13)};
+      if (area.right() - px(14) > plot_.right() || !claim(area)) continue;
       draw::text_in(surface_, area, Type::small, color, label);
+      break;
+    }
   }
 }
 
 void SpaceTimeDrawing::draw_state_bands(const Scene& scene) {
   constexpr std::size_t state_names_max = 60;
-  if (view_->axis != Axis::real || scene.staged() || pitch_ < px(12)) return;
+  if (view_->axis != Axis::real || scene.staged() || pitch_ < px(15)) return;
   const Palette& p = palette();
   const double known = std::max(known_at(scene), cursor_at(scene));
   const float height = std::clamp(pitch_ * 0.6f, px(8), px(16));

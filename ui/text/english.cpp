@@ -679,7 +679,6 @@ constexpr Strings in_english{
     .tip_compare_more = "Choose what to compare with",
 
     .start_here = "Start here",
-    .find_topic = "Find a topic",
     .find_topic_hint = "A topic, a protocol, an author",
     .free_play = "Free play",
     .free_choose = "Which protocol should the nodes run?",

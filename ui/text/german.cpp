@@ -712,7 +712,6 @@ constexpr Strings in_german{
     .tip_compare_more = "Wählen, womit verglichen wird",
 
     .start_here = "Hier beginnen",
-    .find_topic = "Ein Thema finden",
     .find_topic_hint = "Ein Thema, ein Protokoll, ein Autor",
     .free_play = "Freies Spiel",
     .free_choose = "Welches Protokoll sollen die Knoten ausführen?",

@@ -8,7 +8,7 @@
 namespace netsplit::ui {
 
 std::string plain_name(std::string_view identifier) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 18> labels{{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 19> labels{{
       {"answers_true", "truthful responses"},
       {"cheap", "cost limit"},
       {"few_errors", "error limit"},
@@ -19,6 +19,7 @@ std::string plain_name(std::string_view identifier) {
       {"in_few_rounds", "round limit"},
       {"no_fault", "no script error"},
       {"one_believer", "mutual exclusion"},
+      {"pre_vote", "Pre-Vote"},
       {"prompt", "latency limit"},
       {"re_resolve", "resolve again"},
       {"save", "save to disk"},

@@ -147,12 +147,12 @@ struct Strings {
   std::string_view compare, compare_with_it, stop_comparing, remedy, same_series, change_parameter,
       other_scenario, compare_nothing, compare_full, tip_compare, tip_compare_more;
   // the first screen, and reading
-  std::string_view start_here, find_topic, find_topic_hint, free_play, free_choose, free_empty,
-      free_title, back, course_over, course_end, course_end_about, next_in_course, whole_course,
-      reading_word, reading_slow, reading_usual, reading_fast, reading_off, time_to_read, read_on,
-      open_in_full, text_size_word, text_usual, text_large, share_link_word, share_embed,
-      share_picture, share_recording, share_recording_about, record, recorded, no_recorder, copy,
-      save_it, picture_as_here;
+  std::string_view start_here, find_topic_hint, free_play, free_choose, free_empty, free_title,
+      back, course_over, course_end, course_end_about, next_in_course, whole_course, reading_word,
+      reading_slow, reading_usual, reading_fast, reading_off, time_to_read, read_on, open_in_full,
+      text_size_word, text_usual, text_large, share_link_word, share_embed, share_picture,
+      share_recording, share_recording_about, record, recorded, no_recorder, copy, save_it,
+      picture_as_here;
   // what outlasts a visit
   std::string_view work_restored, work_refused, kept_damaged, kept_newer, no_translations;
   // a protocol of one's own

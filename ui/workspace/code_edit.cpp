@@ -82,6 +82,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
   // The run before may not have come as far yet as the reader was.
   const std::optional<PendingSeek> heading = stays ? workspace.pending_seek : std::nullopt;
+  const bool plays_on = stays && workspace.playing && workspace.is_live();
   const Status done = stays && change == CodeChange::typed
                           ? workspace.replace_run(scenario.value(), lost)
                           : workspace.start(scenario.value());
@@ -92,6 +93,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
     workspace.to_end();
   else
     workspace.seek_time(heading ? heading->to_us : looking_us);
+  workspace.playing = plays_on && workspace.is_live();
   if (change != CodeChange::typed) {
     workspace.coding = true;
     workspace.sheet = Sheet::lesson;
