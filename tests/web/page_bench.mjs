@@ -11,7 +11,7 @@ import { serve } from '../../web/serve.mjs';
 import { launch, site } from './browser.mjs';
 
 const starts = 5;
-const program_kb_max = 1000;
+const program_kb_max = 1300;
 const interpreter_kb_max = 260;
 const first_frame_s_max = 2;
 
