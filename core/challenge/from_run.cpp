@@ -5,6 +5,7 @@
 #include "core/challenge/moves.h"
 #include "core/challenge/rules.h"
 #include "core/challenge/solver.h"
+#include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::challenge {
@@ -118,7 +119,9 @@ Result<Scenario> challenge_from_run(const Scenario& run, ChallengeKind kind, std
     made.fault_model = run.fault_model;
     made.claims = run.claims;
   }
-  const Result<std::unique_ptr<Session>> finished = finished_run(run.setup);
+  // The requests of Traffic become part of the schedule, and the faults of Chaos become moves.
+  if (const Status listed = list_generated_inputs(made); !listed) return Error{listed.error()};
+  const Result<std::unique_ptr<Session>> finished = finished_run(made.setup);
   if (!finished) return Error{finished.error()};
   for (Input& input : made.setup.script) {
     input.by_hand = false;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/challenge/from_run.h"
 #include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/run/generator_switch.h"
@@ -71,6 +72,18 @@ TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in 
     const bool is_golden = golden.contains(scenario.id) && golden.at(scenario.id) == hash;
     CHECK_MESSAGE(is_golden, "{\"", scenario.id, "\", \"", hash, "\"},");
   }
+}
+
+TEST_CASE("playgrounds: a broken run becomes a challenge that has requests and no switches") {
+  Scenario played = *find_scenario("play-idempotency");
+  played.setup.until_us = seconds(15);
+  played.setup.script.push_back(played.playground->suggestions[0].then[0]);
+  played.setup.script.back().at_us = seconds(1);
+  const auto made = challenge::challenge_from_run(played, ChallengeKind::break_it, "", "");
+  REQUIRE_MESSAGE(made.ok(), made.error());
+  CHECK_FALSE(has_switch(made.value().setup));
+  CHECK(made.value().setup.script.size() >= 4);
+  CHECK(made.value().challenge->solution.has_value());
 }
 
 TEST_CASE("playgrounds: a wrong control or suggestion is refused with its place") {
