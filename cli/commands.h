@@ -1,6 +1,7 @@
 // The commands. Each returns the program's exit status.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -33,27 +34,13 @@ int run_many(const RunOptions& options);
 struct CheckWords {
   std::string what;
   std::vector<std::string> set;
-  std::string drops;
-  std::string duplicates;
-  std::string crashes;
-  std::string repeats;
-  std::string states;
+  std::map<std::string, std::string> bounds;  // by the options of check_bounds()
   std::string memory;
-  std::string depth;
   std::string time;
   std::string threads;
   std::string out;
   std::string save;
   std::string save_every;
-  // Only with --timed.
-  std::string delays;
-  std::string max_latency;
-  std::string pauses;
-  std::string max_pause;
-  std::string clock_steps;
-  std::string clock_step;
-  std::string drift;
-  std::string grid;
   bool timed = false;
   bool small = false;
   bool resume = false;
@@ -101,6 +88,24 @@ struct FuzzWords {
   bool json = false;
 };
 int fuzz(const FuzzWords& words);
+
+// The options' values as given; a string is empty if its option is absent.
+struct VerifyWords {
+  std::string what;
+  std::string time;
+  std::string runs;
+  std::string seed;
+  std::string shard;
+  std::string threads;
+  std::vector<std::string> property;
+  std::vector<std::string> set;
+  std::string out;
+  std::string junit;
+  bool regression = false;
+  bool strict = false;
+  bool json = false;
+};
+int verify(const VerifyWords& words);
 
 struct MergeWords {
   std::vector<std::string> files;

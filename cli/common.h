@@ -10,8 +10,8 @@
 
 #include "core/base/result.h"
 #include "core/library/share_link.h"
-#include "core/report/run_verdict.h"
 #include "core/scenario/scenario.h"
+#include "core/search/run_verdict.h"
 
 namespace netsplit::cli {
 

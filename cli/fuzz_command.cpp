@@ -1,6 +1,5 @@
 // `netsplit fuzz`: a guided search for a run that violates a property.
 #include <chrono>
-#include <optional>
 
 #include "cli/commands.h"
 #include "cli/common.h"
@@ -93,12 +92,8 @@ int fuzz(const FuzzWords& words) {
   if (words.ignore_model) scenario = without_model(std::move(scenario));
   const Result<FuzzSettings> settings = fuzz_settings(words);
   if (!settings) return refuse(settings.error());
-  std::optional<OutputFile> file;
-  if (!words.out.empty() && words.out != "-") {
-    Result<OutputFile> place = OutputFile::open("--out", words.out);
-    if (!place) return refuse(place.error());
-    file.emplace(std::move(place).value());
-  }
+  Result<OutputFile> file = OutputFile::open_if_named("--out", words.out);
+  if (!file) return refuse(file.error());
 
   const Interruptible interruptible;
   const FuzzClock::time_point begun = FuzzClock::now();
@@ -131,11 +126,10 @@ int fuzz(const FuzzWords& words) {
   const FuzzOutcome& outcome = searched.value();
   const std::string scenario_text =
       outcome.counterexample ? write_scenario(outcome.counterexample->found.scenario) : "";
-  if (file && outcome.counterexample) {
-    const Status written = file->write_or_print(scenario_text);
+  if (file.value().is_open() && outcome.counterexample) {
+    const Status written = file.value().write_or_print(scenario_text);
     if (!written) return refuse(written.error());
   }
-  file.reset();  // removes an unused temporary file, which an interrupt would leave behind
   const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
   if (words.out == "-") {
     print(scenario_text);
@@ -148,10 +142,7 @@ int fuzz(const FuzzWords& words) {
     note("interrupted: the report covers only the runs that finished");
     end_as_interrupted();
   }
-  return with_warnings(outcome.counterexample  ? not_as_expected
-                       : is_undecided(outcome) ? undecided
-                                               : as_expected,
-                       warnings, false);
+  return with_warnings(exit_status_of(outcome.verdict()), warnings, false);
 }
 
 }  // namespace netsplit::cli

@@ -14,11 +14,11 @@
 #include "cli/status_line.h"
 #include "cli/submissions.h"
 #include "core/base/names.h"
-#include "core/report/challenge_grade.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/challenge_grade.h"
 
 namespace netsplit::cli {
 namespace {

@@ -2,6 +2,8 @@
 // a command keep what it has, the second ends it at once.
 #pragma once
 
+#include <string>
+
 namespace netsplit::cli {
 
 // Between making and its end, the first signal only tells.
@@ -18,5 +20,9 @@ bool is_interrupted();
 // Ends the program as the signal would have, so that whoever sent it knows.
 // Requires: is_interrupted().
 [[noreturn]] void end_as_interrupted();
+
+// Has a temporary file removed if a signal ends the program, until keep_on_signal(path).
+void remove_on_signal(const std::string& path);
+void keep_on_signal(const std::string& path);
 
 }  // namespace netsplit::cli

@@ -14,6 +14,7 @@
 #include "core/library/library.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/sandbox/sandbox.h"
+#include "core/threads/thread.h"
 
 namespace netsplit::cli {
 namespace {
@@ -101,6 +102,7 @@ int dispatch(const CLI::App& app, const Arguments& arguments) {
   if (name == "show") return show(arguments.shown, arguments.shown_as_json);
   if (name == "run") return run_one_or_many(arguments.run);
   if (name == "compare") return compare(arguments.compare);
+  if (name == "verify") return verify(arguments.verify);
   if (name == "check") return check(arguments.check);
   if (name == "sweep") return sweep(arguments.sweep);
   if (name == "fuzz") return fuzz(arguments.fuzz);
@@ -127,7 +129,8 @@ std::vector<std::string> with_lists_ended(int count, char** words) {
       option = word.substr(0, word.find('='));
     } else if (words[i - 1] != option &&
                ((option == "--set" && word.find('=') >= word.find('#')) ||
-                (option == "--property" && (all[0] == "sweep" || all[0] == "fuzz") &&
+                (option == "--property" &&
+                 (all[0] == "sweep" || all[0] == "fuzz" || all[0] == "verify") &&
                  (word.find_first_of("-./#") != word.npos || find_scenario(word) != nullptr)))) {
       all.emplace_back("--");
       option = {};
@@ -185,4 +188,8 @@ int main_of(int count, char** words) {
 }  // namespace
 }  // namespace netsplit::cli
 
-int main(int count, char** words) { return netsplit::cli::main_of(count, words); }
+int main(int count, char** words) {
+  int status = 0;
+  netsplit::run_with_script_stack([&] { status = netsplit::cli::main_of(count, words); });
+  return status;
+}

@@ -20,6 +20,9 @@ const char* const search_memory_help =
     "Stop when the search uses this much memory, such as 512MiB [default: 2GiB]";
 const char* const challenge_help =
     "A built-in challenge's id, or a scenario file or share link with a challenge";
+const char* const independent_shard_help =
+    "Run one of N independent searches. Search I uses the seed plus I-1 [default: the task's index "
+    "in a Kubernetes Indexed Job or Slurm array, otherwise 1/1]";
 const char* const json_help = "Print the report as JSON";
 const char* const undecided_help = "Exit with 0 instead of 3 if the result is undecided";
 const char* const strict_help = "Exit with 1 if the protocol's JavaScript causes a warning";
@@ -157,18 +160,54 @@ void describe_compare(CLI::App& app, Arguments& arguments) {
         {bad_input, bad_input_help}}});
 }
 
+void describe_verify(CLI::App& app, Arguments& arguments) {
+  VerifyWords& words = arguments.verify;
+  Subcommand command(app, "verify", "Find out whether a protocol's properties hold under faults");
+  command.scenario(words.what);
+  command.option("--time", "DURATION", words.time,
+                 "Stop after this time [default: 10s, or no limit with --runs]");
+  command.option("--runs", "N", words.runs,
+                 "Do a fixed amount of work instead: N random runs, and model checking in "
+                 "proportion. The report is then the same on every machine");
+  command.option("--seed", "N", words.seed, "Seed of the random runs [default: 1]");
+  command.repeated("--property", "NAME", words.property,
+                   "Verify only this property; may be repeated [default: every claimed property]");
+  command.repeated("--set", "KEY=VALUE", words.set, set_help);
+  command.option("--shard", "I/N", words.shard, independent_shard_help);
+  command.option("--threads", "N", words.threads, threads_help);
+  command.option("--out", "FILE", words.out,
+                 "Write the first counterexample to FILE as a scenario (- for standard output)");
+  command.flag("--regression", words.regression, regression_help);
+  command.option("--junit", "FILE", words.junit, "Write the verdicts to FILE as JUnit XML");
+  command.flag("--json", words.json, json_help);
+  command.flag("--strict", words.strict, strict_help);
+  command.option("--memory", "SIZE", arguments.memory, memory_help);
+  command.help(
+      {"The command shares its time among the fuzzer, sweeps and both model checkers, under the "
+       "scenario's fault model or the default model. Each property is violated, holds in every run "
+       "with up to some number of faults, has no violation in some number of random runs, or is "
+       "not tested. Every counterexample has been shrunk and replayed.",
+       {{"Turn fencing off, and save the counterexample",
+         {"netsplit verify lock-fenced --set fencing=off --out bug.json"}},
+        {"Get the same verdict on every machine", {"netsplit verify lock-fenced --runs 2000"}}},
+       {{as_expected, "No unexpected violation was found"},
+        {not_as_expected, "A property is violated, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided, "No violation was found, but a property was not tested"}}});
+}
+
 void describe_check(CLI::App& app, Arguments& arguments) {
   CheckWords& words = arguments.check;
   Subcommand command(app, "check", "Model-check a scenario: explore every order of its events");
   command.scenario(words.what);
   command.repeated("--set", "KEY=VALUE", words.set, set_help);
-  command.option("--drops", "N", words.drops,
+  command.option("--drops", "N", words.bounds["drops"],
                  "Maximum number of lost messages [default: from the scenario]");
-  command.option("--duplicates", "N", words.duplicates,
+  command.option("--duplicates", "N", words.bounds["duplicates"],
                  "Maximum number of duplicated messages [default: from the scenario]");
-  command.option("--crashes", "N", words.crashes,
+  command.option("--crashes", "N", words.bounds["crashes"],
                  "Maximum number of crashes [default: from the scenario]");
-  command.option("--repeats", "N", words.repeats,
+  command.option("--repeats", "N", words.bounds["repeats"],
                  "Maximum number of firings of each timer, or \"unbounded\" [default: 2]");
   command.flag("--small", words.small,
                "Check the protocol's small setup instead: a scenario with few nodes and "
@@ -177,35 +216,35 @@ void describe_check(CLI::App& app, Arguments& arguments) {
                "Explore only the runs that the scenario's latencies and timers allow, with clocks "
                "that advance. The schedule happens as written, and the fault options count "
                "additional faults");
-  command.option("--pauses", "N", words.pauses,
+  command.option("--pauses", "N", words.bounds["pauses"],
                  "With --timed: maximum number of pauses [default: from the fault model]");
-  command.option("--max-pause", "DURATION", words.max_pause,
+  command.option("--max-pause", "DURATION", words.bounds["max-pause"],
                  "With --timed: maximum length of a pause [default: from the fault model, or no "
                  "limit]");
-  command.option("--delays", "N", words.delays,
+  command.option("--delays", "N", words.bounds["delays"],
                  "With --timed: maximum number of messages that exceed their link's latency "
                  "[default: from the fault model]");
-  command.option("--max-latency", "DURATION", words.max_latency,
+  command.option("--max-latency", "DURATION", words.bounds["max-latency"],
                  "With --timed: maximum latency of a delayed message [default: from the fault "
                  "model, or no limit]");
-  command.option("--clock-steps", "N", words.clock_steps,
+  command.option("--clock-steps", "N", words.bounds["clock-steps"],
                  "With --timed: maximum number of wall clock steps [default: from the fault "
                  "model]");
-  command.option("--clock-step", "DURATION", words.clock_step,
+  command.option("--clock-step", "DURATION", words.bounds["clock-step"],
                  "With --timed: size of a clock step, forward or back [default: from the fault "
                  "model, or the length of the run]");
-  command.option("--drift", "PPM", words.drift,
+  command.option("--drift", "PPM", words.bounds["drift"],
                  "With --timed: each clock can run this much fast or slow [default: from the "
                  "fault model]");
-  command.option("--grid", "DURATION", words.grid,
+  command.option("--grid", "DURATION", words.bounds["grid"],
                  "With --timed: also run handlers that read a clock at each multiple of DURATION "
                  "[default: none]");
-  command.option("--states", "N", words.states,
+  command.option("--states", "N", words.bounds["states"],
                  "Stop once the search has found more than N states. The limit is tested only "
                  "after each batch of up to 4,096 states is expanded, so the final count can be "
                  "far above N [default: no limit]");
   command.option("--memory", "SIZE", words.memory, search_memory_help);
-  command.option("--depth", "N", words.depth,
+  command.option("--depth", "N", words.bounds["depth"],
                  "Stop after N levels of the breadth-first search [default: no limit]");
   command.option("--time", "DURATION", words.time,
                  "Stop after this much wall-clock time, such as 30s [default: no limit]");
@@ -377,9 +416,7 @@ void describe_fuzz(CLI::App& app, Arguments& arguments) {
       ignore_model_help(
           "the fuzzer injects any number of faults of any kind except disk faults, and also "
           "searches for violations of unclaimed properties"));
-  command.option("--shard", "I/N", words.shard,
-                 "Run one of N independent searches. Search I uses the seed plus I-1 [default: the "
-                 "task's index in a Kubernetes Indexed Job or Slurm array, otherwise 1/1]");
+  command.option("--shard", "I/N", words.shard, independent_shard_help);
   command.option("--threads", "N", words.threads, threads_help);
   command.option("--out", "FILE", words.out,
                  "Write the counterexample to FILE as a scenario (- for standard output)");
@@ -569,17 +606,18 @@ void describe(CLI::App& app, Arguments& arguments) {
       {"A scenario consists of a protocol, its nodes, a network, and a schedule of requests "
        "and faults. Run \"netsplit help COMMAND\" or \"netsplit COMMAND --help\" for a "
        "command's options, examples and exact exit statuses.",
-       {{"Simulate one run of a built-in scenario", {"netsplit run lock-gc-pause"}},
-        {"Look for a violation under random faults", {"netsplit sweep lock-fenced --count 1000"}}},
+       {{"Create a protocol, and find out whether it is correct",
+         {"netsplit new first.js", "netsplit verify first.js --time 2s"}},
+        {"Simulate one run of a built-in scenario", {"netsplit run lock-gc-pause"}}},
        {{as_expected, "The command succeeded, and every verdict is as expected"},
         {not_as_expected, "A verdict is not as expected"},
         {bad_input, bad_input_help},
         {undecided, "The result is undecided (judge exits with 1 instead, and test with 2)"}}});
   for (const auto add :
-       {describe_list, describe_show, describe_run, describe_compare, describe_check,
-        describe_judge, describe_sweep, describe_merge, describe_fuzz, describe_shrink,
-        describe_draw, describe_link, describe_unlink, describe_grade, describe_solve, describe_new,
-        describe_completion})
+       {describe_verify, describe_list, describe_show, describe_run, describe_compare,
+        describe_check, describe_judge, describe_sweep, describe_merge, describe_fuzz,
+        describe_shrink, describe_draw, describe_link, describe_unlink, describe_grade,
+        describe_solve, describe_new, describe_completion})
     add(app, arguments);
   describe_test(app, arguments.test);
 }

@@ -13,6 +13,7 @@ namespace netsplit::cli {
 
 struct Arguments {
   RunOptions run;
+  VerifyWords verify;
   CheckWords check;
   SweepWords sweep;
   FuzzWords fuzz;

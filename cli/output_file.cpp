@@ -12,6 +12,7 @@
 #endif
 
 #include "cli/common.h"
+#include "cli/interrupt.h"
 
 namespace netsplit::cli {
 namespace {
@@ -96,6 +97,7 @@ bool keep_on_disk(std::FILE* file) {
 OutputFile::~OutputFile() {
   if (!is_open() || in_place_) return;
   std::error_code fault;
+  keep_on_signal(path_ + ".part");
   std::filesystem::remove(path_ + ".part", fault);
 }
 
@@ -128,6 +130,7 @@ Result<OutputFile> OutputFile::open(const std::string& option, const std::string
   Result<FileLock> lock = FileLock::take(output.where_, part, FileLock::Second::refused);
   if (!lock) return Error{lock.error()};
   output.part_ = std::move(lock).value();
+  remove_on_signal(part);
   // Whoever was killed has left the beginning of another.
   std::filesystem::resize_file(part, 0, fault);
   if (std::filesystem::exists(status))
@@ -144,6 +147,7 @@ Status OutputFile::finish() {
   if (!keep_on_disk(part_.file()) || std::ferror(part_.file()) != 0) return failure();
   if (!in_place_) {
     std::error_code fault;
+    keep_on_signal(path_ + ".part");
     std::filesystem::rename(path_ + ".part", path_, fault);
     if (fault) return Error{where_ + ": cannot be written: " + fault.message()};
   }

@@ -57,6 +57,10 @@ class OutputFile {
 
   // `option` is named in every sentence. Errors: why the place cannot be written.
   static Result<OutputFile> open(const std::string& option, const std::string& path);
+  // The same, but the result is not open if the path is empty or "-".
+  static Result<OutputFile> open_if_named(const std::string& option, const std::string& path) {
+    return path.empty() || path == "-" ? OutputFile() : open(option, path);
+  }
   bool is_open() const { return part_.file() != nullptr; }
   // Errors, of both: why it could not be written; the place is as it was then.
   Status write(std::string_view text);

@@ -17,9 +17,9 @@
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
-#include "core/report/run_verdict.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
+#include "core/search/run_verdict.h"
 
 namespace netsplit::cli {
 namespace {

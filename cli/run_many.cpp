@@ -20,10 +20,10 @@
 #include "core/base/time.h"
 #include "core/library/library.h"
 #include "core/report/run_report.h"
-#include "core/report/run_verdict.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
+#include "core/search/run_verdict.h"
 #include "core/threads/threads.h"
 
 namespace netsplit::cli {

@@ -1,9 +1,9 @@
 #include "cli/script_warnings.h"
 
 #include "cli/common.h"
-#include "core/report/run_verdict.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
+#include "core/search/run_verdict.h"
 
 namespace netsplit::cli {
 

@@ -8,10 +8,10 @@
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/recording/recorded_run.h"
-#include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/report/shrink_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/shrink.h"
 
 namespace netsplit::cli {

@@ -8,10 +8,10 @@
 #include "core/base/names.h"
 #include "core/challenge/solver.h"
 #include "core/library/library.h"
-#include "core/report/challenge_grade.h"
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
+#include "core/search/challenge_grade.h"
 
 namespace netsplit::cli {
 namespace {

@@ -17,11 +17,11 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/report/found_scenario.h"
 #include "core/report/sweep_driver.h"
 #include "core/report/sweep_file.h"
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/threads/threads.h"
 
 namespace netsplit::cli {

@@ -18,7 +18,7 @@ function(netsplit_embed_scenarios out)
   netsplit_write_scenarios(scenarios ${generated})
   netsplit_write_scenarios(scripted ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
   list(APPEND generated ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
-  set(setups ${PROJECT_SOURCE_DIR}/core/report/checking_setups.json)
+  set(setups ${PROJECT_SOURCE_DIR}/core/search/checking_setups.json)
   add_custom_command(OUTPUT ${NETSPLIT_GENERATED}/embedded_checking_setups.cpp
     COMMAND ${CMAKE_COMMAND} -D KIND=checking_setups -D OUT=${NETSPLIT_GENERATED}/embedded_checking_setups.cpp
       -D FILES=${setups} -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake

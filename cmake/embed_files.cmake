@@ -6,7 +6,7 @@
 #   KIND=translations    OUT FILES        ui/text/translation.h's embedded_german()
 #   KIND=page_translations OUT FILES      the text that it is, for the page to fetch
 #   KIND=script_texts    OUT FILES        core/script/embedded_texts.h's functions, each called as its file
-#   KIND=checking_setups OUT FILES        core/report/checking_setup.h's checking_setups_text()
+#   KIND=checking_setups OUT FILES        core/search/checking_setup.h's checking_setups_text()
 #   KIND=fonts           OUT FONTS        core/picture/fonts_embedded.h's functions; FONTS is a list of function=file
 
 # Sets `name` and `text` to a scenario's, or to those of its head where it names a script.

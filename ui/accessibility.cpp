@@ -140,7 +140,8 @@ void write_diagram(JsonBuilder& out, const Workspace& workspace) {
   out.close('}');
   const WhatIf& what_if = workspace.what_if;
   if (what_if.asked()) {
-    out.key("what_if").open('{').key("running").flag(what_if.running());
+    out.key("what_if").open('{').key("running").flag(what_if.running() ||
+                                                     what_if.to_verify() != nullptr);
     out.key("tried").number(static_cast<std::int64_t>(what_if.tried()));
     out.key("saves").flag(what_if.saves()).key("found").open('[');
     for (const WhatIf::Finding& finding : what_if.findings())

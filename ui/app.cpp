@@ -375,6 +375,7 @@ bool App::animating() const {
   if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
   if (workspace.guide.moving() || workspace.challenge.hop) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
+  if (workspace.what_if.to_verify() != nullptr && workspace.what_if.job == 0) return true;
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
   if (panels_->compare.moving() || panels_->home.moving()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;

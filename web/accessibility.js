@@ -317,8 +317,8 @@
     const task = checker.tasks.find((one) => one.kind === checker.shown);
     const status = by_id('mirror-check-status');
     status.setAttribute('aria-live', task.running ? 'off' : 'polite');
-    const more = { explore: [task.depth], sweep: [task.total, task.failing], fuzz: [], shrink: [], judge: [] }[task.kind];
-    const done = () => words('done_' + task.kind, task.done, ...more);
+    const more = { explore: [task.depth], sweep: [task.total, task.failing], fuzz: [], verify: [], shrink: [], judge: [] }[task.kind];
+    const done = () => words('done_' + (task.kind === 'verify' ? 'fuzz' : task.kind), task.done, ...more);
     set_text(status, task.running ? words('working', done(), seconds(task.elapsed_ms * 1000)) :
       task.error || [task.cancelled ? words('cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
         .filter(Boolean).join('. '));

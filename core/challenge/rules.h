@@ -1,5 +1,5 @@
 // Compares a player's attempt with the challenge's own copy of the scenario, and replays it there.
-// Nothing here searches; core/report/challenge_grade.h adds the model checker and the fuzzer.
+// Nothing here searches; core/search/challenge_grade.h adds the model checker and the fuzzer.
 #pragma once
 
 #include <cstdint>

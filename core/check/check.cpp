@@ -21,17 +21,10 @@ bool any_link(const Setup& setup, std::int64_t LinkSpec::*what) {
 }  // namespace
 
 FaultBudget faults_of(const std::vector<Input>& script) {
-  FaultBudget faults;
-  for (const Input& input : script) {
-    if (input.action == Action::drop) ++faults.drops;
-    if (input.action == Action::duplicate) ++faults.duplicates;
-    if (takes_node_down(input.action))
-      faults.crashes += static_cast<std::uint32_t>(input.groups[0].size());
-  }
-  faults.drops = std::min(faults.drops, faults_max);
-  faults.duplicates = std::min(faults.duplicates, faults_max);
-  faults.crashes = std::min(faults.crashes, faults_max);
-  return faults;
+  const auto count = [&](FaultKind kind) {
+    return std::min(count_in_schedule(script, kind), faults_max);
+  };
+  return {count(FaultKind::loss), count(FaultKind::duplicate), count(FaultKind::crash)};
 }
 
 FaultBudget faults_of(const Setup& setup) {
@@ -40,36 +33,6 @@ FaultBudget faults_of(const Setup& setup) {
   if (any_link(setup, &LinkSpec::duplicate_ppm))
     faults.duplicates = std::max(faults.duplicates, 1u);
   return faults;
-}
-
-FaultBudget faults_of(const Setup& setup, const std::optional<FaultModel>& model) {
-  FaultBudget faults = faults_of(setup);
-  if (!model || !model->applies_to.empty()) return faults;
-  const auto raise = [&](std::uint32_t& budget, FaultKind kind) {
-    if (!model->allows(kind)) return;
-    const FaultBounds& bounds = model->bounds(kind);
-    const std::int64_t count = bounds.max_count.value_or(bounds.max_at_once.value_or(1));
-    budget =
-        std::max(budget, static_cast<std::uint32_t>(std::min<std::int64_t>(count, faults_max)));
-  };
-  raise(faults.drops, FaultKind::loss);
-  raise(faults.duplicates, FaultKind::duplicate);
-  raise(faults.crashes, FaultKind::crash);
-  return faults;
-}
-
-std::set<NodeId> never_crashing(const Setup& setup, const FaultModel& model) {
-  std::set<NodeId> spared;
-  const std::vector<bool> listed = nodes_within(model.bounds(FaultKind::crash), setup.nodes);
-  for (std::size_t i = 0; i < listed.size(); ++i) {
-    if (!listed[i] || !model.allows(FaultKind::crash))
-      spared.insert(NodeId{static_cast<std::int32_t>(i)});
-  }
-  for (const Input& input : setup.script) {
-    if (!takes_node_down(input.action)) continue;
-    for (const NodeId node : input.groups[0]) spared.erase(node);
-  }
-  return spared;
 }
 
 std::set<NodeId> left_down(const std::vector<Input>& script) {
@@ -84,6 +47,11 @@ std::set<NodeId> left_down(const std::vector<Input>& script) {
   return down;
 }
 
+bool is_skipped(const CheckOptions& options, std::string_view property) {
+  const std::vector<std::string>& names = options.skipped;
+  return std::find(names.begin(), names.end(), property) != names.end();
+}
+
 Phrase budgets_are_not_checked() {
   return phrase(
       "the model checker does not measure budgets (limits on cost or latency), but simulated runs, "
@@ -92,8 +60,8 @@ Phrase budgets_are_not_checked() {
 
 Phrase reads_untracked_values() {
   return phrase(
-      "the property reads the time, a counter or the origin of a fact, which the model "
-      "checker does not track");
+      "the property reads the time, a counter, the origin of a fact or whether a node is paused, "
+      "which the model checker does not track");
 }
 
 Phrase too_many_choices() {

@@ -14,7 +14,7 @@
 #include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/explorer/exploration.h"
-#include "core/run/fault_model.h"
+#include "core/faults/fault_rules.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
 
@@ -35,15 +35,19 @@ FaultBudget faults_of(const std::vector<Input>& script);
 // And one of each kind that links do by chance.
 FaultBudget faults_of(const Setup& setup);
 
-// The same, raised to what the model states for all properties.
-FaultBudget faults_of(const Setup& setup, const std::optional<FaultModel>& model);
-// The nodes that neither the model nor the schedule lets crash.
-std::set<NodeId> never_crashing(const Setup& setup, const FaultModel& model);
-
 // The nodes that the script crashes and never restarts.
 std::set<NodeId> left_down(const std::vector<Input>& script);
 
 struct CheckedProperty;
+
+// The reductions that the timed check may use. Only tests and benchmarks turn them off.
+struct TimedReductions {
+  bool covers_zones = true;  // timed/zone_covers.h; the next two need this one
+  bool ignores_shifts = true;
+  bool renames_calls = true;         // call_numbers.h
+  bool drops_late_responses = true;  // those that the caller is going to ignore
+  friend bool operator==(const TimedReductions&, const TimedReductions&) = default;
+};
 
 // The bounds that only a timed check has. Its faults, including those of CheckOptions::faults, are
 // injected in addition to the schedule's own.
@@ -58,6 +62,12 @@ struct TimedBounds {
   Time clock_step_us = never_us;  // never_us stands for the length of the run
   std::int64_t drift_ppm = 0;
   Time grid_us = 0;  // if positive, handlers that read a clock also run at each multiple of this
+  // Also looks at the runs without injected faults first, and at the scenario's own run.
+  bool starts_without_faults = true;
+  // Otherwise the search only reports runs that go idle without satisfying a liveness property,
+  // and can merge more states.
+  bool proves_liveness = true;
+  TimedReductions reductions;
   std::set<NodeId> never_pause;
   std::set<NodeId> never_step;
   std::set<NodeId> never_drift;
@@ -70,7 +80,9 @@ struct TimedBounds {
 struct CheckOptions {
   FaultBudget faults;
   std::optional<TimedBounds> timed;  // absent: any timing is possible
+  std::uint32_t faults_in_total = faults_max;  // of all kinds together
   std::set<NodeId> never_crash;
+  std::set<NodeId> never_restart;  // after an injected crash
   std::uint32_t down_at_once = faults_max;
   // How often the same timer of a node may run out. One that is always set again would make the
   // states endless.
@@ -86,6 +98,7 @@ struct CheckOptions {
   bool symmetry = false;
   // Properties whose violation is known: it is found and shown, but does not end the exploration.
   std::vector<std::string> expected_violations;
+  std::vector<std::string> skipped;  // properties that are not evaluated, and stay undecided
   // Properties that are said to hold with the scenario's times. Its other seeds test that.
   std::vector<std::string> hold_in_time;
   // Begin with the scenario's own run, and where every run within the bounds is too much, look at
@@ -100,6 +113,8 @@ struct CheckOptions {
   // refused. Given by explore_setup.
   std::uint64_t identity = 0;
 };
+
+bool is_skipped(const CheckOptions& options, std::string_view property);
 
 // How short a way is.
 enum class WayKind : std::uint8_t {
@@ -152,6 +167,10 @@ struct CheckReport {
   bool timed = false;
   bool time_stops = false;         // the timed check abandoned a run in which time does not advance
   bool uses_grid = false;          // the timed check ran some handler at selected times only
+  bool reads_clock = false;        // some handler does
+  bool passes_end = false;         // the timed check left an event pending at the end of a run
+  bool uses_all_faults = false;    // some run of the timed check has `faults_in_total` faults
+  bool runs_no_handler = false;    // of a message or a timer
   bool choices_cut_short = false;  // some handler had more outcomes than were explored
   // How many distinct ones there were: states of single nodes, messages, sets of messages in flight
   // and client histories.

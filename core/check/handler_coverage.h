@@ -27,6 +27,8 @@ class HandlerCoverage {
     timers_ |= other.timers_;
   }
 
+  bool is_empty() const { return messages_.none() && timers_.none(); }
+
   // "3 of 4 handlers ran; untested: message No". Lists the handlers that ran if they are fewer.
   Phrase in_words(const ProtocolInfo& info) const;
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <deque>
 
+#include "core/check/call_numbers.h"
+#include "core/check/premature_timers.h"
 #include "core/explorer/fair_cycles.h"
 
 namespace netsplit::check {
@@ -20,7 +22,8 @@ constexpr FairGraph::EdgeId no_edge = UINT32_MAX;
 // label, so it does without partial-order reduction.
 class LassoSearch {
  public:
-  LassoSearch(const WorldModel& model, std::span<const std::size_t> properties) : model_(model) {
+  LassoSearch(const WorldModel& model, std::span<const std::size_t> properties, Time latency_us)
+      : model_(model), latency_us_(latency_us) {
     for (const std::size_t property : properties) goals_.push_back({property, {}, false});
     model.for_each_start([&](const State& state, const auto&) { number_of(state, no_edge); });
   }
@@ -51,8 +54,39 @@ class LassoSearch {
     bool is_undecided;         // in some state
   };
 
+  struct BlankedNode {
+    std::uint64_t key = 0;
+    std::vector<CallReference> references;
+  };
+
+  // Ignores how the nodes' calls are numbered. The numbers grow with every retry, so a run that
+  // retries forever would otherwise never repeat a state. Messages in flight keep their numbers.
+  std::uint64_t renamed_fingerprint(State state) {
+    const WorldTypes& types = *model_.handlers().protocol().types;
+    CallRenaming renaming;
+    Hasher hasher;
+    for (NodeId id{0}; id.value < model_.topology().node_count(); ++id.value) {
+      std::uint64_t& key = state.nodes[static_cast<std::size_t>(id.value)];
+      const BlankedNode* blanked = blanked_nodes_.find(key);
+      if (blanked == nullptr) {
+        NodeState node = *model_.node(key).content;
+        BlankedValue fields = without_call_numbers(types.node, node.state.get(), false);
+        if (fields.content != nullptr) node.state = fields.content;
+        blanked = &blanked_nodes_.add(key, {node.hash(types, id), std::move(fields.references)});
+      }
+      for (const CallReference& call : blanked->references)
+        hasher.integer(renaming.rename(call, id));
+      key = blanked->key;
+    }
+    hasher.integer(state.fingerprint());
+    return hasher.digest();
+  }
+
+  bool is_idle(const State& state) const { return model_.network(state).letters.empty(); }
+
   StateId number_of(State state, FairGraph::EdgeId reached_by) {
-    const std::uint64_t fingerprint = state.fingerprint();
+    const std::uint64_t fingerprint =
+        is_idle(state) ? renamed_fingerprint(state) : state.fingerprint();
     if (const StateId* known = numbers_.find(fingerprint)) return *known;
     state.last = 0;
     states_.push_back(state);
@@ -101,16 +135,24 @@ class LassoSearch {
     }
     // A pending timer is an obligation even while the bounds keep it from firing.
     std::vector<Key> obligations;
+    Time stay_us = never_us;
     for (std::int32_t i = 0; i < model_.topology().node_count(); ++i) {
       const HashedNodeState& node = model_.node(state.nodes[static_cast<std::size_t>(i)]);
-      for (std::size_t place = 0; place < node.timers; ++place)
+      for (std::size_t place = 0; place < node.timers; ++place) {
         obligations.push_back(timer_key(node, place));
+        stay_us = std::min(stay_us, node.content->timers[place].high_us);
+      }
     }
-    std::vector<Key> fulfilled;
-    FairGraph::EdgeId edge = graph_.first_edge(graph_.expanded());
+    struct Step {
+      State next;
+      std::vector<Key> fulfilled;
+      Key choice;
+      Key outcome;
+    };
+    std::vector<Step> steps;
     model_.for_each_transition(state, memory_, [&](const Transition& act, const State& next) {
+      std::vector<Key> fulfilled;
       // Setting a pending timer again replaces it, which also ends the old timer's obligation.
-      fulfilled.clear();
       for (const std::uint64_t timer : act.step->timers_set)
         fulfilled.push_back(mix64(timer + static_cast<Key>(act.node.value)));
       if (const std::optional<Key> key = obligation_of(state, act)) {
@@ -118,16 +160,55 @@ class LassoSearch {
         if (std::find(obligations.begin(), obligations.end(), *key) == obligations.end())
           obligations.push_back(*key);
       }
-      graph_.add_edge(number_of(next, edge++), fulfilled, act.step->choice, act.step->history_key);
+      if (act.kind == Transition::Kind::deliver) stay_us = std::min(stay_us, latency_us_);
+      timing_.firings.push_back(firing_of(state, act));
+      steps.push_back({next, std::move(fulfilled), act.step->choice, act.step->history_key});
     });
-    graph_.finish_state(obligations);
     model_.absorb(memory_);
+    FairGraph::EdgeId edge = graph_.first_edge(graph_.expanded());
+    for (const Step& step : steps)
+      graph_.add_edge(number_of(step.next, edge++), step.fulfilled, step.choice, step.outcome);
+    graph_.finish_state(obligations);
+    timing_.stay_us.push_back(stay_us);
+  }
+
+  LoopTiming::Firing firing_of(const State& state, const Transition& act) const {
+    if (act.kind != Transition::Kind::fire) return {};
+    const HashedNodeState& node =
+        model_.node(state.nodes[static_cast<std::size_t>(act.node.value)]);
+    return {timer_key(node, act.timer), node.content->timers[act.timer].low_us};
+  }
+
+  // Appends the edge to the lasso. After a state that stands for others with different call
+  // numbers, the lasso's states are not those of the graph, and its messages have another order.
+  bool follow(Lasso& lasso, FairGraph::EdgeId id) {
+    const FairGraph::Edge& edge = graph_.edge(id);
+    std::vector<State> successors;
+    model_.for_each_transition(
+        lasso.states.back(), memory_,
+        [&](const Transition&, const State& next) { successors.push_back(next); });
+    model_.absorb(memory_);
+    const auto outline = [&](State state) {
+      state.network = model_.network(state).letters.size();
+      return renamed_fingerprint(state);
+    };
+    for (std::size_t i = 0; i < successors.size(); ++i) {
+      const std::size_t number = (id - graph_.first_edge(edge.source) + i) % successors.size();
+      if (outline(successors[number]) != outline(states_[edge.target])) continue;
+      lasso.transitions.push_back(static_cast<std::uint32_t>(number));
+      lasso.states.push_back(successors[number]);
+      return true;
+    }
+    return false;
   }
 
   bool is_violated(const Goal& goal, bool is_complete) {
     const std::uint64_t bit = std::uint64_t{1} << goal.property;
     if ((model_.memory().asked_for_more & bit) != 0) return false;
-    const FairCycleSearch search = find_fair_cycle(graph_, goal.is_bad);
+    const FairCycleSearch search =
+        find_fair_cycle(graph_, goal.is_bad, [&](std::vector<FairGraph::EdgeId>& edges) {
+          remove_premature_timers(graph_, timing_, edges);
+        });
     if (!search.cycle) {
       if (is_complete && !search.is_inconclusive && !goal.is_undecided && !is_cut_short())
         result_.proved |= bit;
@@ -142,8 +223,7 @@ class LassoSearch {
     if (!search.cycle->edges.empty()) lasso.loop_start = edges.size();
     edges.insert(edges.end(), search.cycle->edges.begin(), search.cycle->edges.end());
     for (const FairGraph::EdgeId id : edges) {
-      lasso.transitions.push_back(id - graph_.first_edge(graph_.edge(id).source));
-      lasso.states.push_back(states_[graph_.edge(id).target]);
+      if (!follow(lasso, id)) return false;
     }
     result_.lassos.push_back(std::move(lasso));
     return true;
@@ -157,6 +237,9 @@ class LassoSearch {
   }
 
   const WorldModel& model_;
+  Time latency_us_;
+  InternTable<BlankedNode> blanked_nodes_;
+  LoopTiming timing_;
   WorldModel::Memory memory_;
   std::vector<Goal> goals_;
   FairGraph graph_;
@@ -169,8 +252,9 @@ class LassoSearch {
 }  // namespace
 
 LivenessResult search_for_lassos(const WorldModel& model, std::span<const std::size_t> properties,
-                                 const ExploreLimits& limits, const OnProgress& on_progress) {
-  return LassoSearch(model, properties).run(limits, on_progress);
+                                 Time latency_us, const ExploreLimits& limits,
+                                 const OnProgress& on_progress) {
+  return LassoSearch(model, properties, latency_us).run(limits, on_progress);
 }
 
 }  // namespace netsplit::check

@@ -25,8 +25,10 @@ struct LivenessResult {
 };
 
 // Stops when every property has a lasso, at a limit, or when `on_progress` returns false.
+// In a loop, no message takes longer than `latency_us`.
 // Requires: the model has timers_fire_when_idle and no symmetry.
 LivenessResult search_for_lassos(const WorldModel& model, std::span<const std::size_t> properties,
-                                 const ExploreLimits& limits, const OnProgress& on_progress);
+                                 Time latency_us, const ExploreLimits& limits,
+                                 const OnProgress& on_progress);
 
 }  // namespace netsplit::check

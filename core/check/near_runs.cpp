@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/faults/fault_entries.h"
 #include "core/trace/trace.h"
 
 namespace netsplit::check {
@@ -161,6 +162,7 @@ class Neighbourhood {
     Input late = on_message(Action::delay, arrival.sent_us, arrival.message);
     late.after_step = static_cast<std::int64_t>(arrival.sent_step);
     late.duration_us = by_us;
+    late.in_order = has_fifo_links(setup_);
     Setup made = setup_;
     const auto at = std::find_if(made.script.begin(), made.script.end(), [&](const Input& one) {
       return one.at_us > late.at_us || (one.at_us == late.at_us && one.after_step < 0);

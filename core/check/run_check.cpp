@@ -15,6 +15,7 @@
 #include "core/check/near_runs.h"
 #include "core/check/smaller_bounds.h"
 #include "core/check/timed/timed_check.h"
+#include "core/faults/latency_bound.h"
 
 namespace netsplit::check {
 namespace {
@@ -349,7 +350,7 @@ class Check {
                                               handlers_of(protocol_, setup_, options), options)
                                  .value();
     LivenessResult result =
-        search_for_lassos(model, properties, options.limits,
+        search_for_lassos(model, properties, latency_bound(setup_), options.limits,
                           [&](const Progress&) { return !on_progress_ || on_progress_(progress); });
     for (const Lasso& lasso : result.lassos) tell_of_lasso(model, lasso);
     return result;
@@ -359,7 +360,8 @@ class Check {
     std::vector<std::size_t> properties;
     for (std::size_t i = 0; i < found_.size(); ++i) {
       const PropertyEntry& property = model_.properties()[i];
-      if (property.kind == PropertyKind::finally && !found_[i] && can_judge(i))
+      if (property.kind == PropertyKind::finally && !found_[i] && can_judge(i) &&
+          !is_skipped(options_, property.name))
         properties.push_back(i);
     }
     return properties;
@@ -462,6 +464,8 @@ class Check {
     });
     if (!model_.needs_trace()) report_.handlers = coverage.in_words(*protocol_.info);
     report_.choices_cut_short = cut_short_;
+    report_.reads_clock = !readers_.empty();
+    report_.runs_no_handler = coverage.is_empty();
     if (sends_after_work_ && options_.faults.crashes > 0 && model_.keeps_order()) {
       report_.limits.push_back(phrase(
           "If a node crashes while it is busy, its unsent messages are lost in a simulation, but "
@@ -491,6 +495,10 @@ class Check {
         checked.not_judged = phrase("the protocol's properties read the trace of a single run");
       } else if (properties[i].kind == PropertyKind::budget) {
         checked.not_judged = budgets_are_not_checked();
+      } else if (((misled_ & ~memory.asked_for_more) >> i & 1) != 0 && !readers_.empty()) {
+        checked.not_judged = phrase(
+            "the untimed check found a counterexample only with clocks that stand still, and it "
+            "disappears when each timer takes its time. Use verify or the timed check");
       } else if (((memory.asked_for_more | misled_) >> i & 1) != 0) {
         checked.not_judged = reads_untracked_values();
       } else if ((memory.uneven >> i & 1) != 0) {
@@ -553,7 +561,7 @@ Result<CheckReport> check_world(const CheckedProtocol& protocol, const Setup& se
   const auto session = protocol.session(setup);
   if (!session) return Error{session.error()};
   if (options.timed) {
-    const Status fits = fits_checker(session.value()->node_count());
+    const Status fits = fits_checker(protocol, session.value()->node_count());
     if (!fits) return Error{fits.error()};
     return check_timed(protocol, setup, *topology_of(*protocol.info, setup), options, execute,
                        on_progress);

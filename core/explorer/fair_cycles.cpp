@@ -96,7 +96,7 @@ class CycleFinder {
         low_(graph.expanded()),
         component_(graph.expanded()) {}
 
-  FairCycleSearch run() {
+  FairCycleSearch run(const PruneEdges& prune) {
     StateId start = 0;
     while (start < graph_.expanded() && !(is_bad_[start] && graph_.obligations(start).empty()))
       ++start;
@@ -121,8 +121,11 @@ class CycleFinder {
                                     [&](EdgeId id) { return is_bad_[graph_.edge(id).source]; });
       if (bad == edges.end() || graph_.edge(*bad).source >= start) continue;
       const std::map<Key, Key> missing = missing_outcomes(graph_, edges);
-      if (missing.empty()) {
-        start = graph_.edge(*bad).source;
+      const StateId first_bad = graph_.edge(*bad).source;
+      const std::size_t size = edges.size();
+      if (missing.empty() && prune) prune(edges);
+      if (missing.empty() && edges.size() == size) {
+        start = first_bad;
         best = std::move(edges);
         continue;
       }
@@ -253,8 +256,9 @@ class CycleFinder {
 
 }  // namespace
 
-FairCycleSearch find_fair_cycle(const FairGraph& graph, const std::vector<bool>& is_bad) {
-  return CycleFinder(graph, is_bad).run();
+FairCycleSearch find_fair_cycle(const FairGraph& graph, const std::vector<bool>& is_bad,
+                                const PruneEdges& prune) {
+  return CycleFinder(graph, is_bad).run(prune);
 }
 
 }  // namespace netsplit::check

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -65,6 +66,10 @@ struct FairCycleSearch {
 
 // A fair cycle through the first possible state for which `is_bad` is set. States that have not
 // been expanded are ignored, so a cycle in a part of a graph is also one in the whole graph.
-FairCycleSearch find_fair_cycle(const FairGraph& graph, const std::vector<bool>& is_bad);
+// `prune` gets the edges of a strongly connected component, and may remove those that a run which
+// stays in the component cannot take.
+using PruneEdges = std::function<void(std::vector<FairGraph::EdgeId>&)>;
+FairCycleSearch find_fair_cycle(const FairGraph& graph, const std::vector<bool>& is_bad,
+                                const PruneEdges& prune = {});
 
 }  // namespace netsplit::check

@@ -5,26 +5,37 @@
 #include <bit>
 #include <utility>
 
+#include "core/activity/recovery.h"
+#include "core/faults/fault_entries.h"
 #include "core/fuzz/corpus.h"
 #include "core/fuzz/observer.h"
+#include "core/recording/recorded_run.h"
 
 namespace netsplit::fuzz {
 namespace {
 
 using check::FaultPlan;
+using check::insert_by_time;
 
 // The fault phase lasts these multiples of the time for which the scenario is busy.
 constexpr Time storm_factors[] = {1, 1, 1, 3};
+// Longer fault phases also reach the retries: they last this many of the longest timeout.
+constexpr Time timeouts_in_long_storms[] = {3, 12};
+// The longest fault phase is sized by the steps that it takes. It outlasts the expiry times that a
+// protocol enforces by reading a clock, which no timer shows.
+constexpr std::int64_t longest_storm_steps = 2'000;
+constexpr std::uint64_t long_run_steps_max = 50'000;
+constexpr std::uint64_t long_storms_percent = 30;  // of all steps
 constexpr std::size_t snapshots_per_scope_max = 12;
 constexpr std::int32_t snapshot_nodes_max = 2'000;  // larger worlds take too much memory
-constexpr std::int64_t shrink_runs_max = 20'000;
 constexpr std::uint64_t steps_per_stop_check = 16;
-constexpr Time liveness_extension = 4;  // a factor on the length of a run
 
 struct RunPlan {
   Rng rng;
   const Snapshot* from = nullptr;  // null starts at time zero
   bool is_own_run = false;         // the scenario as it is, without injected faults
+  bool is_sweep = false;           // random faults only, without nemesis and observer
+  bool may_be_long = false;        // may have one of the long fault phases
   bool to_the_end = false;
 };
 
@@ -33,12 +44,16 @@ struct RunResult {
   bool complete = false;
   bool ran_away = false;
   bool is_branch = false;
+  bool is_own_run = false;
+  bool is_sweep = false;
+  bool is_long = false;
   std::uint64_t steps = 0;
   std::uint64_t steps_in_calm = 0;
   std::vector<AbstractState> states;
   std::vector<std::pair<AbstractState, Snapshot>> snapshots;
   std::vector<bool> handlers_run;
   std::vector<bool> satisfied;  // by property
+  std::vector<bool> undecided;  // by property
   std::optional<Finding> finding;
 };
 
@@ -52,33 +67,62 @@ Setup with_full_recovery(Setup setup, const FaultPlan& plan) {
   heal.at_us = plan.storm_us;
   insert_by_time(setup.script, std::move(heal));
   insert_by_time(setup.script, on_nodes(Action::resume, plan.storm_us, nodes));
-  insert_by_time(setup.script, on_nodes(Action::restart, plan.storm_us, nodes));
+  if (!plan.permanent_crashes)
+    insert_by_time(setup.script, on_nodes(Action::restart, plan.storm_us, nodes));
   return setup;
+}
+
+// When the fault phases end: one time for each of storm_factors, and then the long phases.
+std::vector<Time> storm_ends_us(const check::Activity& activity) {
+  const Time busy_us = activity.end_us - activity.begin_us;
+  // Faults can keep a run going that would otherwise be idle.
+  const Time length_us = activity.goes_idle ? busy_us + busy_us / 2 : busy_us;
+  std::vector<Time> ends_us;
+  for (const Time factor : storm_factors) {
+    const bool fits = activity.end_us < check::search_end_max_us / 8;
+    ends_us.push_back(activity.begin_us + length_us * (fits ? factor : 1));
+  }
+  const auto add = [&](Time more_us, Time factor_min) {
+    if (busy_us + more_us > factor_min * (ends_us.back() - activity.begin_us) &&
+        activity.end_us + more_us < check::search_end_max_us / 2)
+      ends_us.push_back(activity.end_us + more_us);
+  };
+  for (const Time timeouts : timeouts_in_long_storms) {
+    const Time wait_us = std::min(activity.longest_wait_us, check::fault_length_max_us);
+    add(std::min(timeouts * wait_us, activity.affordable_us(10 * longest_storm_steps)), 1);
+  }
+  add(activity.affordable_us(longest_storm_steps), 16);
+  return ends_us;
 }
 
 void merge_flags(std::vector<bool>& all, const std::vector<bool>& more) {
   for (std::size_t i = 0; i < more.size(); ++i) all[i] = all[i] || more[i];
 }
 
-class Fuzzer {
+class Fuzzer final : public Search {
  public:
-  Fuzzer(const Setup& setup, const Options& options, const check::Sweep& sweep,
-         std::unique_ptr<Session> initial, const Control& control);
-  Report search();
+  Fuzzer(const Setup& setup, const Options& options,
+         const std::vector<check::SweptProperty>& properties, std::unique_ptr<Session> initial,
+         const Control& control);
+  bool run_round() override;
+  void exclude(std::string_view property) override;
+  const Report& report() const override { return report_; }
+  const check::Activity& activity() const override { return activity_; }
 
  private:
   struct Limits {
     FaultPlan plan;
     bool inside_model = false;
+    bool is_long = false;
   };
 
   RunPlan plan_run(std::uint64_t number);
   RunResult run(RunPlan plan) const;
+  void finish(const Session& session, RunResult& result) const;
   Setup starting_setup(const Limits& limits, Rng& rng, bool with_random_faults) const;
   bool is_runaway(const Session& session) const;
   Cost cost_of(const Session& session) const;
-  std::optional<Finding> finding_in(const Session& session) const;
-  bool stays_violated(Setup& run, const check::SweptProperty& property) const;
+  bool look_for_violation(const Session& session, RunResult& result) const;
   void merge(RunResult result);
   void list_gaps();
 
@@ -87,80 +131,113 @@ class Fuzzer {
   const Control& control_;
   std::unique_ptr<const Session> initial_;
   std::vector<check::SweptProperty> judged_;
-  std::optional<check::FaultModelJudge> model_;
-  std::vector<Limits> limits_;
+  std::optional<check::FaultRules> model_;
+  check::Activity activity_;
+  std::vector<Limits> limits_;  // the long ones come last
+  std::uint32_t short_limits_ = 0;
   Time latency_us_ = 0;
   std::array<Corpus, scope_count> corpora_;
   Report report_;
   std::uint64_t steps_in_calm_ = 0;
   std::uint64_t steps_in_branches_ = 0;
+  std::uint64_t steps_in_sweeps_ = 0;
+  std::uint64_t steps_in_long_storms_ = 0;
   std::uint64_t own_run_steps_ = 0;
+  bool is_own_run_due_ = true;  // it is repeated until it ends without a finding
   std::vector<bool> handlers_run_;
   std::vector<bool> satisfied_;
+  std::vector<bool> undecided_;
 };
 
-Fuzzer::Fuzzer(const Setup& setup, const Options& options, const check::Sweep& sweep,
+Fuzzer::Fuzzer(const Setup& setup, const Options& options,
+               const std::vector<check::SweptProperty>& properties,
                std::unique_ptr<Session> initial, const Control& control)
     : setup_(setup),
       options_(options),
       control_(control),
       initial_(std::move(initial)),
-      latency_us_(std::max(check::slowest_link_us(setup), sweep.plan().storm_us / 4096 + 1)),
+      activity_(check::measure_activity(*initial_, control.should_stop)),
       handlers_run_(handler_count(initial_->protocol())),
-      satisfied_(initial_->properties().size()) {
+      satisfied_(properties.size()),
+      undecided_(properties.size()) {
   if (options.fault_model) model_.emplace(*options.fault_model, setup);
   bool any_needs_model = false;
   bool any_unconditional = false;
-  for (const check::SweptProperty& property : sweep.properties()) {
+  for (const check::SweptProperty& property : properties) {
     if (!property.judged) continue;
     judged_.push_back(property);
     report_.checks_liveness = report_.checks_liveness || property.kind != PropertyKind::always;
     (property.needs_model ? any_needs_model : any_unconditional) = true;
   }
-  for (const Time factor : storm_factors) {
-    FaultPlan plan = sweep.plan();
-    if (plan.storm_us + plan.calm_us < time_max_us / 4'000) plan.storm_us *= factor;
-    if (any_unconditional || !any_needs_model) limits_.push_back({plan, false});
-    if (!any_needs_model) continue;
-    plan.kinds = check::kinds_allowed_by(*options.fault_model);
-    limits_.push_back({plan, true});
+  const bool has_runs_inside = model_ && (any_needs_model || !any_unconditional);
+  const check::FaultSet allowed = model_ ? check::kinds_allowed_by(model_->model()) : 0;
+  const std::vector<Time> ends_us = storm_ends_us(activity_);
+  for (std::size_t i = 0; i < ends_us.size(); ++i) {
+    const bool is_long = i >= std::size(storm_factors);
+    FaultPlan plan = check::plan_faults(*initial_, activity_, ends_us[i]);
+    plan.kinds |= allowed & check::disk_faults;
+    if (any_unconditional || !has_runs_inside) limits_.push_back({plan, false, is_long});
+    if (has_runs_inside) {
+      plan.kinds = allowed;
+      plan.permanent_crashes = model_->crashes_are_permanent();
+      limits_.push_back({plan, true, is_long});
+    }
+    if (!is_long) short_limits_ = static_cast<std::uint32_t>(limits_.size());
   }
+  latency_us_ =
+      std::max(check::slowest_link_us(setup), (ends_us.front() - activity_.begin_us) / 4096 + 1);
 }
 
-Report Fuzzer::search() {
+bool Fuzzer::run_round() {
+  NETSPLIT_ASSERT(!report_.finding);
+  if (report_.runs >= options_.runs_max) return false;
+  const std::uint64_t count = is_own_run_due_
+                                  ? 1
+                                  : std::min(std::clamp<std::uint64_t>(report_.runs / 16, 2, 256),
+                                             options_.runs_max - report_.runs);
+  std::vector<RunPlan> plans;
+  for (std::uint64_t i = 0; i < count; ++i) plans.push_back(plan_run(report_.runs + i));
+  std::vector<RunResult> results(plans.size());
+  control_.execute(static_cast<std::int32_t>(count), [&](std::int32_t i) {
+    results[static_cast<std::size_t>(i)] = run(plans[static_cast<std::size_t>(i)]);
+  });
   bool stopped = false;
-  while (!stopped && !report_.finding && report_.runs < options_.runs_max) {
-    const std::uint64_t count =
-        std::min(std::clamp<std::uint64_t>(report_.runs / 16, report_.runs == 0 ? 1 : 2, 256),
-                 options_.runs_max - report_.runs);
-    std::vector<RunPlan> plans;
-    for (std::uint64_t i = 0; i < count; ++i) plans.push_back(plan_run(report_.runs + i));
-    std::vector<RunResult> results(plans.size());
-    control_.execute(static_cast<std::int32_t>(count), [&](std::int32_t i) {
-      results[static_cast<std::size_t>(i)] = run(plans[static_cast<std::size_t>(i)]);
-    });
-    for (RunResult& result : results) {
-      stopped = !result.finished;
-      if (stopped || report_.finding) break;
-      merge(std::move(result));
-    }
-    if (control_.on_progress) control_.on_progress(report_);
+  for (RunResult& result : results) {
+    stopped = !result.finished;
+    if (stopped || report_.finding) break;
+    merge(std::move(result));
   }
   list_gaps();
-  return std::move(report_);
+  if (control_.on_progress) control_.on_progress(report_);
+  return !stopped || report_.finding;
+}
+
+void Fuzzer::exclude(std::string_view property) {
+  std::erase_if(judged_, [&](const check::SweptProperty& one) { return one.name == property; });
+  report_.checks_liveness = std::any_of(judged_.begin(), judged_.end(), [](const auto& one) {
+    return one.kind != PropertyKind::always;
+  });
+  if (report_.finding && report_.finding->property == property) report_.finding.reset();
 }
 
 RunPlan Fuzzer::plan_run(std::uint64_t number) {
   RunPlan plan{Rng(mix64(options_.seed) + number, 8, 0)};
-  plan.is_own_run = number == 0;
+  plan.is_own_run = plan.to_the_end = is_own_run_due_;
+  if (plan.is_own_run) return plan;
+  plan.may_be_long = steps_in_long_storms_ * 100 <= report_.steps * long_storms_percent;
+  plan.is_sweep = plan.to_the_end =
+      steps_in_sweeps_ * 100 < report_.steps * options_.sweep_percent && plan.rng.below(2) == 0;
+  if (plan.is_sweep) return plan;
   // Branches get 60% of the steps, and runs from time zero get the rest.
+  const std::uint64_t steps = report_.steps - steps_in_sweeps_;
   Corpus& corpus = corpora_[plan.rng.below(scope_count)];
-  if (!corpus.empty() && steps_in_branches_ * 100 < report_.steps * 60 && plan.rng.below(16) != 0)
+  if (!corpus.empty() && steps_in_branches_ * 100 < steps * 60 && plan.rng.below(16) != 0)
     plan.from = &corpus.choose(plan.rng);
   // The quiet time before a liveness verdict can be long. It gets at most a quarter of all steps.
-  const bool calm_is_cheap = steps_in_calm_ <= report_.steps / 4;
-  plan.to_the_end = plan.is_own_run || (report_.checks_liveness && calm_is_cheap &&
-                                        plan.rng.below(plan.from != nullptr ? 16 : 2) == 0);
+  // In a run that goes idle it costs little, and it shows what a late timer does to safety.
+  const bool calm_is_cheap = steps_in_calm_ <= steps / 4;
+  plan.to_the_end = (report_.checks_liveness || activity_.goes_idle) && calm_is_cheap &&
+                    plan.rng.below(plan.from != nullptr ? 16 : 2) == 0;
   return plan;
 }
 
@@ -168,7 +245,8 @@ RunPlan Fuzzer::plan_run(std::uint64_t number) {
 Setup Fuzzer::starting_setup(const Limits& limits, Rng& rng, bool with_random_faults) const {
   const std::uint64_t seed = 1 + rng.below(1'000'000'000);
   if (with_random_faults) {
-    Setup stormy = check::with_faults(setup_, limits.plan, seed);
+    Setup stormy = check::with_faults(setup_, limits.plan, seed, nullptr,
+                                      limits.inside_model ? &*model_ : nullptr);
     // A raised loss or duplication rate may exceed any limit on the number of such faults.
     const Counters worst_case{.lost = INT64_MAX, .duplicated = INT64_MAX};
     if (!limits.inside_model || !model_->exceeded_by(stormy, worst_case))
@@ -184,25 +262,31 @@ RunResult Fuzzer::run(RunPlan plan) const {
   if (control_.should_stop && control_.should_stop()) return result;
   Rng& rng = plan.rng;
   const Snapshot* from = plan.from;
-  const std::uint32_t arena =
-      from != nullptr ? from->arena : rng.below(static_cast<std::uint32_t>(limits_.size()));
+  const auto arenas = plan.may_be_long ? static_cast<std::uint32_t>(limits_.size()) : short_limits_;
+  const std::uint32_t arena = from != nullptr ? from->arena : rng.below(arenas);
   const Limits& limits = limits_[arena];
   const Time storm_us = limits.plan.storm_us;
   const std::unique_ptr<Session> session =
       from != nullptr ? from->session->clone() : initial_->clone();
+  result.is_own_run = plan.is_own_run;
+  result.is_sweep = plan.is_sweep;
+  result.is_branch = from != nullptr;
+  result.is_long = limits.is_long;
   bool has_nemesis = !plan.is_own_run;
   if (from == nullptr && !plan.is_own_run) {
-    const bool with_random_faults = rng.below(4) == 0;
+    const bool with_random_faults = plan.is_sweep || rng.below(4) == 0;
     session->restart(
         std::make_shared<const Setup>(starting_setup(limits, rng, with_random_faults)));
-    has_nemesis = !with_random_faults || rng.below(2) == 0;
+    has_nemesis = !plan.is_sweep && (!with_random_faults || rng.below(2) == 0);
   }
   const std::uint64_t policy = from != nullptr && rng.below(3) == 0 ? from->policy : rng.next();
   Nemesis nemesis({&setup_, &limits.plan, limits.inside_model ? &*model_ : nullptr, latency_us_},
                   policy, Rng(rng.next(), 9, 0));
   // Most branches stop as soon as they find nothing worth a snapshot.
   const bool is_short = from != nullptr && !plan.to_the_end && rng.below(100) < 80;
-  const std::uint64_t patience = is_short ? 16u << rng.below(4) : UINT32_MAX;
+  const std::uint64_t patience = is_short         ? 16u << rng.below(4)
+                                 : limits.is_long ? 8 * own_run_steps_ + long_run_steps_max
+                                                  : UINT32_MAX;
   std::uint64_t steps_max = patience;
   const Time end_us = plan.to_the_end ? never_us : storm_us + storm_us / 4;
   if (from == nullptr && has_nemesis && rng.below(4) == 0) nemesis.skew_clocks(*session);
@@ -214,9 +298,10 @@ RunResult Fuzzer::run(RunPlan plan) const {
     if (++result.steps % steps_per_stop_check == 0 && control_.should_stop &&
         control_.should_stop())
       return result;
-    if ((result.finding = finding_in(*session))) break;
+    if (look_for_violation(*session, result)) break;
     result.ran_away = !plan.is_own_run && is_runaway(*session);
     if (result.ran_away) break;
+    if (plan.is_sweep) continue;
     const std::size_t known_states = observer.states().size();
     const std::optional<Trigger> trigger = observer.observe();
     if (session->now_us() >= storm_us) {
@@ -238,16 +323,21 @@ RunResult Fuzzer::run(RunPlan plan) const {
     }
     if (has_nemesis) nemesis.react(*session, *trigger);
   }
-  if (!result.finding) result.finding = finding_in(*session);
-  result.finished = true;
-  result.ran_away = result.ran_away || session->ending() == Ending::too_many_steps;
-  result.is_branch = from != nullptr;
-  result.complete = session->ending() == Ending::quiet || session->ending() == Ending::end_of_time;
   result.states = observer.states();
   result.handlers_run = observer.handlers_run();
-  for (const PropertyState& state : session->properties())
-    result.satisfied.push_back(state.standing == PropertyStatus::holds);
+  finish(*session, result);
   return result;
+}
+
+void Fuzzer::finish(const Session& session, RunResult& result) const {
+  result.finished = true;
+  result.ran_away = result.ran_away || session.ending() == Ending::too_many_steps;
+  result.complete = session.ending() == Ending::quiet || session.ending() == Ending::end_of_time;
+  for (const PropertyState& state : session.properties()) {
+    result.satisfied.push_back(state.standing == PropertyStatus::holds);
+    result.undecided.push_back(result.complete && state.standing == PropertyStatus::open);
+  }
+  if (!result.finding) look_for_violation(session, result);
 }
 
 // Whether the run takes steps at over 200 times the rate of the scenario's own run, as in a
@@ -261,7 +351,8 @@ bool Fuzzer::is_runaway(const Session& session) const {
 
 // Time counts in sixteenths of the shortest storm, and faults in doublings.
 Cost Fuzzer::cost_of(const Session& session) const {
-  const Time sixteenths = session.now_us() / (limits_.front().plan.storm_us / 16 + 1);
+  const Time sixteenths = std::max<Time>(session.now_us() - activity_.begin_us, 0) /
+                          ((limits_.front().plan.storm_us - activity_.begin_us) / 16 + 1);
   const Time time = sixteenths <= 16 ? sixteenths : 16 + (sixteenths - 16) / 8;
   const std::size_t entries = session.setup().script.size();
   const std::size_t faults = (entries - std::min(entries, setup_.script.size() + 3)) / 2;
@@ -270,35 +361,38 @@ Cost Fuzzer::cost_of(const Session& session) const {
               std::min(static_cast<int>(std::bit_width(faults)), Cost::fault_levels - 1))};
 }
 
-std::optional<Finding> Fuzzer::finding_in(const Session& session) const {
-  const std::vector<PropertyState>& states = session.properties();
+// Sets the result's finding. Liveness properties have a status only after the run has ended.
+bool Fuzzer::look_for_violation(const Session& session, RunResult& result) const {
   for (const check::SweptProperty& property : judged_) {
-    if (states[property.place].standing != PropertyStatus::violated) continue;
+    const PropertyState& state = session.properties()[property.place];
+    if (state.standing != PropertyStatus::violated) continue;
     if (property.needs_model && model_->exceeded_by(session.setup(), session.counters())) continue;
-    Finding finding{std::string(property.name), property.kind, session.setup()};
-    if (property.kind == PropertyKind::finally && session.ending() == Ending::end_of_time &&
-        session.setup() != setup_ && !stays_violated(finding.setup, property))
-      continue;
-    if (property.kind != PropertyKind::always) return finding;
-    const Time end_us = std::max<Time>(session.now_us(), 1);
-    finding.setup.until_us = end_us;
-    std::erase_if(finding.setup.script, [&](const Input& input) { return input.at_us > end_us; });
-    return finding;
+    if (property.kind == PropertyKind::finally) {
+      const std::unique_ptr<Session> continued = session.clone();
+      const check::Recovery recovery =
+          check::await_recovery(*continued, property.place, check::Patience::verdict);
+      result.steps += continued->steps() - session.steps();
+      result.steps_in_calm += continued->steps() - session.steps();
+      if (recovery == check::Recovery::too_many_steps) result.undecided[property.place] = true;
+      if (recovery == check::Recovery::too_late) result.complete = false;
+      if (recovery != check::Recovery::stalled) continue;
+    }
+    Setup setup = session.setup();
+    if (property.kind == PropertyKind::always)
+      setup.until_us = std::max<Time>({session.now_us(), state.first_us, 1});
+    result.finding = {std::string(property.name), property.kind,
+                      check::without_late_entries(std::move(setup))};
+    return true;
   }
-  return std::nullopt;
-}
-
-// A run that is still busy at its end may only be slow, for example on a network that keeps losing
-// messages. Extends the run, and returns whether the liveness property is violated even then.
-bool Fuzzer::stays_violated(Setup& run, const check::SweptProperty& property) const {
-  run.until_us = std::min(run.until_us * liveness_extension, time_max_us / 1'000);
-  const std::unique_ptr<Session> session = initial_->clone();
-  session->run_unrecorded(std::make_shared<const Setup>(run));
-  return session->properties()[property.place].standing == PropertyStatus::violated;
+  return false;
 }
 
 void Fuzzer::merge(RunResult result) {
-  if (++report_.runs == 1) own_run_steps_ = result.steps;
+  ++report_.runs;
+  if (result.is_own_run) own_run_steps_ = result.steps;
+  is_own_run_due_ = result.is_own_run && result.finding;
+  steps_in_sweeps_ += result.is_sweep ? result.steps : 0;
+  steps_in_long_storms_ += result.is_long ? result.steps : 0;
   report_.runaway_runs += result.ran_away ? 1 : 0;
   report_.steps += result.steps;
   report_.complete_runs += result.complete ? 1 : 0;
@@ -312,11 +406,18 @@ void Fuzzer::merge(RunResult result) {
   for (const Corpus& corpus : corpora_) report_.states += corpus.state_count();
   merge_flags(handlers_run_, result.handlers_run);
   merge_flags(satisfied_, result.satisfied);
+  merge_flags(undecided_, result.undecided);
   report_.finding = std::move(result.finding);
 }
 
 void Fuzzer::list_gaps() {
   const ProtocolInfo& protocol = initial_->protocol();
+  report_.handlers_not_run.clear();
+  report_.not_reached.clear();
+  report_.undecided.clear();
+  for (const check::SweptProperty& property : judged_) {
+    if (undecided_[property.place]) report_.undecided.emplace_back(property.name);
+  }
   std::size_t number = 0;
   const auto list = [&](Handler::Kind kind, const auto& infos) {
     for (const auto& info : infos) {
@@ -335,48 +436,32 @@ void Fuzzer::list_gaps() {
 
 }  // namespace
 
-Result<Report> search(const Setup& setup, const Options& options,
-                      const check::MakeSession& make_session, const Control& control) {
+Result<std::unique_ptr<Search>> Search::make(const Setup& setup, const Options& options,
+                                             const check::MakeSession& make_session,
+                                             const Control& control) {
+  if (is_recording(setup)) return recording_is_fixed();
   if (setup.manual) {
     return Error{
         "a scenario in manual mode cannot be fuzzed, because only its schedule delivers messages "
         "and fires timers"};
   }
-  const Result<check::Sweep> sweep = check::Sweep::make(
-      setup, options.properties, check::all_faults, make_session, false, options.fault_model);
-  if (!sweep) return Error{sweep.error()};
-  return Fuzzer(setup, options, sweep.value(), make_session(setup).value(), control).search();
+  Result<std::unique_ptr<Session>> initial = make_session(setup);
+  if (!initial) return initial.failure();
+  const Result<std::vector<check::SweptProperty>> properties = check::swept_properties(
+      initial.value()->properties(), options.properties, options.fault_model);
+  if (!properties) return properties.failure();
+  return std::unique_ptr<Search>(std::make_unique<Fuzzer>(setup, options, properties.value(),
+                                                          std::move(initial).value(), control));
 }
 
-Result<check::Shrunk> shrink_finding(const Setup& setup, const Options& options,
-                                     const Finding& finding, const check::MakeSession& make_session,
-                                     const check::OnShrink& on_shrink) {
-  std::optional<check::FaultModelJudge> model;
-  if (options.fault_model && options.fault_model->covers(finding.property))
-    model.emplace(*options.fault_model, setup);
-  const auto contains = [](const Setup& run, const Input& input) {
-    return std::find(run.script.begin(), run.script.end(), input) != run.script.end();
-  };
-  std::vector<Input> required = setup.script;
-  std::erase_if(required, [&](const Input& input) {
-    return !contains(finding.setup, input) ||
-           (input.action == Action::request && finding.kind == PropertyKind::always);
-  });
-  const auto make_if_allowed = [&](const Setup& candidate) -> Result<std::unique_ptr<Session>> {
-    const auto has_links_of = [&](const Setup& other) {
-      return candidate.network == other.network && candidate.links == other.links;
-    };
-    const bool lacks_entry = std::any_of(required.begin(), required.end(), [&](const Input& input) {
-      return input.at_us <= candidate.until_us && !contains(candidate, input);
-    });
-    if (lacks_entry || candidate.nodes != setup.nodes || candidate.parameters != setup.parameters ||
-        !(has_links_of(setup) || has_links_of(finding.setup)) ||
-        (model && model->exceeded_by(candidate)))
-      return Error{"the run is outside the scenario or its fault model"};
-    return make_session(candidate);
-  };
-  return check::shrink(finding.setup, finding.property, make_if_allowed, {shrink_runs_max},
-                       on_shrink);
+Result<Report> search(const Setup& setup, const Options& options,
+                      const check::MakeSession& make_session, const Control& control) {
+  const Result<std::unique_ptr<Search>> made = Search::make(setup, options, make_session, control);
+  if (!made) return made.failure();
+  Search& search = *made.value();
+  while (!search.report().finding && search.run_round()) {
+  }
+  return search.report();
 }
 
 }  // namespace netsplit::fuzz

@@ -7,13 +7,15 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "core/activity/activity.h"
 #include "core/base/result.h"
 #include "core/explorer/exploration.h"
-#include "core/sweep/shrink.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::fuzz {
@@ -23,6 +25,8 @@ struct Options {
   std::optional<check::FaultModel> fault_model;
   std::uint64_t seed = 1;
   std::uint64_t runs_max = UINT64_MAX;
+  // This share of the steps goes to runs like those of a sweep: random faults without feedback.
+  std::uint32_t sweep_percent = 0;
 };
 
 struct Finding {
@@ -46,6 +50,8 @@ struct Report {
   bool checks_liveness = false;  // a liveness or budget property is among those searched
   // Runs that took far more steps than the scenario's own run, or reached the step limit.
   std::uint64_t runaway_runs = 0;
+  // The properties that some run left undecided, because of a limit.
+  std::vector<std::string> undecided;
   std::vector<Handler> handlers_not_run;
   std::vector<std::string> not_reached;  // reachability properties that no run satisfied
   std::optional<Finding> finding;
@@ -59,15 +65,28 @@ struct Control {
   std::function<void(const Report&)> on_progress;
 };
 
-// Errors: the setup is invalid or in manual mode; a property is unknown or a reachability property.
+// A search that the caller advances round by round.
+class Search {
+ public:
+  // The arguments must outlive the search.
+  // Errors: the setup is invalid or in manual mode; a property is unknown or a reachability
+  // property.
+  static Result<std::unique_ptr<Search>> make(const Setup& setup, const Options& options,
+                                              const check::MakeSession& make_session,
+                                              const Control& control);
+  virtual ~Search() = default;
+
+  // Returns false if the search was stopped or has made all its runs.
+  // Requires: the report has no finding.
+  virtual bool run_round() = 0;
+  // Stops searching for violations of this property, and discards a finding about it.
+  virtual void exclude(std::string_view property) = 0;
+  virtual const Report& report() const = 0;
+  virtual const check::Activity& activity() const = 0;
+};
+
+// Searches until the first finding. Errors: those of Search::make.
 Result<Report> search(const Setup& setup, const Options& options,
                       const check::MakeSession& make_session, const Control& control = {});
-
-// Shrinks the schedule of a finding. The nodes, parameters and own faults stay those of `setup`,
-// and the added faults stay inside the fault model. Requests are removed only for a safety
-// property, because a run without requests violates many liveness properties.
-Result<check::Shrunk> shrink_finding(const Setup& setup, const Options& options,
-                                     const Finding& finding, const check::MakeSession& make_session,
-                                     const check::OnShrink& on_shrink = {});
 
 }  // namespace netsplit::fuzz

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/faults/fault_entries.h"
 #include "core/run/clock.h"
 #include "core/sim/world_base.h"
 
@@ -53,12 +54,6 @@ const Item& pick(Rng& rng, const std::vector<Item>& items) {
 }
 
 }  // namespace
-
-void insert_by_time(std::vector<Input>& schedule, Input input) {
-  const auto later = std::upper_bound(schedule.begin(), schedule.end(), input.at_us,
-                                      [](Time at_us, const Input& b) { return at_us < b.at_us; });
-  schedule.insert(later, std::move(input));
-}
 
 Nemesis::Nemesis(const Arena& arena, std::uint64_t policy, Rng rng)
     : arena_(arena), policy_(policy), rng_(rng) {
@@ -195,7 +190,7 @@ void Nemesis::apply(Session& session, const Rule& rule, NodeId node, std::uint64
     added.front().at_us = now_us;
     changed.script.erase(recovery);
   }
-  for (Input& input : added) insert_by_time(changed.script, std::move(input));
+  for (Input& input : added) check::insert_by_time(changed.script, std::move(input));
   if (arena_.model != nullptr && arena_.model->exceeded_by(changed)) return;
   session.set_script(std::move(changed.script), applied);
   --(this->*rule.budget);
@@ -210,51 +205,31 @@ std::vector<Input> Nemesis::node_fault(const Session& session, const Rule& rule,
   if (from_us >= plan.storm_us - 1 || session.node_condition(node) != Condition::up) return {};
   const Time to_us = std::min(from_us + draw_duration(rule), plan.storm_us - 1);
   const std::int64_t sign = rng_.below(2) == 0 ? 1 : -1;
-  switch (rule.kind) {
-    case FaultKind::crash:
-      return {on_nodes(Action::crash, from_us, {node}), on_nodes(Action::restart, to_us, {node})};
-    case FaultKind::lost_disk:
-      return {on_nodes(Action::wipe, from_us, {node}), on_nodes(Action::restart, to_us, {node})};
-    case FaultKind::unsynced_writes: {
-      // A power failure at the end loses what the node writes from now on.
-      const Time down_us = log_uniform(rng_, 1, 4 * arena_.latency_us);
-      return {on_nodes(Action::buffer_writes, from_us, {node}),
-              on_nodes(Action::crash, to_us, {node}), on_nodes(Action::flush_writes, to_us, {node}),
-              on_nodes(Action::restart, std::min(to_us + down_us, plan.storm_us - 1), {node})};
-    }
-    case FaultKind::pause:
-      return {on_nodes(Action::pause, from_us, {node}), on_nodes(Action::resume, to_us, {node})};
-    case FaultKind::clock_step: {
-      Input step = on_nodes(Action::clock_step, from_us, {node});
-      const Time size_us =
-          log_uniform(rng_, std::min(plan.shortest_us, plan.jump_us), plan.jump_us);
-      step.duration_us =
-          sign * std::min(size_us, bounds(rule.kind).max_duration_us.value_or(size_us));
-      return {step};
-    }
-    case FaultKind::clock_drift: {
-      // A drift needs time to add up, so it lasts as long as the model allows.
-      const Time longest_us = bounds(rule.kind).max_duration_us.value_or(plan.storm_us);
-      Input drift = on_nodes(Action::clock_drift, from_us, {node});
-      Input end =
-          on_nodes(Action::clock_drift, std::min(from_us + longest_us, plan.storm_us), {node});
-      const std::int64_t ppm_max =
-          std::min(drift_max_ppm, bounds(rule.kind).max_ppm.value_or(drift_max_ppm));
-      drift.ppm = sign * (rng_.below(2) == 0 ? ppm_max : rng_.between(0, ppm_max));
-      end.ppm = check::own_drift_ppm(arena_.scenario->nodes, node);
-      return {drift, end};
-    }
-    default: {
-      if (session.node_count() < 2) return {};
-      Input cut = network_fault(rule.kind, session, node);
-      cut.at_us = from_us;
-      Input heal;
-      heal.action = Action::heal;
-      heal.at_us = to_us;
-      if (cut.action == Action::cut) heal.groups = cut.groups;
-      return {cut, heal};
-    }
+  if (rule.kind <= FaultKind::cut) {
+    if (session.node_count() < 2) return {};
+    Input cut = network_fault(rule.kind, session, node);
+    cut.at_us = from_us;
+    return {cut, check::heal_entry(cut, to_us)};
   }
+  check::NodeFault fault{rule.kind, {node}, from_us, to_us, 0, plan.permanent_crashes};
+  if (rule.kind == FaultKind::unsynced_writes) {
+    fault.amount = std::min(log_uniform(rng_, 1, 4 * arena_.latency_us), plan.storm_us - 1 - to_us);
+  } else if (rule.kind == FaultKind::clock_step) {
+    const Time largest_us =
+        std::min(plan.jump_us, bounds(rule.kind).max_duration_us.value_or(plan.jump_us));
+    if (largest_us == 0) return {};
+    // Twice the limit is drawn, so that a step often has exactly the largest size.
+    const Time size_us = log_uniform(rng_, std::min(plan.shortest_us, largest_us), 2 * largest_us);
+    fault.amount = sign * std::min(size_us, largest_us);
+  } else if (rule.kind == FaultKind::clock_drift) {
+    // A drift needs time to add up, so it lasts as long as the model allows.
+    const Time longest_us = bounds(rule.kind).max_duration_us.value_or(plan.storm_us);
+    fault.to_us = std::min(from_us + longest_us, plan.storm_us);
+    const std::int64_t ppm_max =
+        std::min(drift_max_ppm, bounds(rule.kind).max_ppm.value_or(drift_max_ppm));
+    fault.amount = sign * (rng_.below(2) == 0 ? ppm_max : rng_.between(0, ppm_max));
+  }
+  return check::entries_of(fault, arena_.scenario->nodes);
 }
 
 // Splits the nodes of one role, while all other nodes can still reach both sides. Clients can then
@@ -323,14 +298,13 @@ std::vector<Input> Nemesis::message_faults(const Session& session, const Rule& r
     Input fault = on_message(Action::drop, session.now_us(), at->id);
     if (!has_older_twin)
       fault.message = {0, at->from, at->to, session.protocol().messages[at->kind].name};
+    fault.in_order = rule.kind != FaultKind::loss && session.link_spec(at->from, at->to).fifo;
     if (rule.kind != FaultKind::reorder) {
       if (rule.kind == FaultKind::duplicate) fault.action = Action::duplicate;
       faults.push_back(fault);
     }
-    // A duplicate does most harm when it arrives late. A FIFO link keeps its order.
-    if (rule.kind == FaultKind::loss || session.link_spec(at->from, at->to).fifo ||
-        !allows(FaultKind::reorder))
-      continue;
+    // A duplicate does most harm when it arrives late.
+    if (rule.kind == FaultKind::loss || !allows(FaultKind::reorder)) continue;
     const Time latest_us = std::min(
         arena_.plan->storm_us,
         at->sent_us + bounds(FaultKind::reorder).max_duration_us.value_or(arena_.plan->storm_us));

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/faults/fault_rules.h"
 #include "core/fuzz/hash_index.h"
-#include "core/run/fault_model.h"
 #include "core/run/session.h"
 #include "core/sweep/fault_injection.h"
 
@@ -31,12 +31,9 @@ struct Trigger {
 struct Arena {
   const Setup* scenario = nullptr;
   const check::FaultPlan* plan = nullptr;         // every fault ends by plan->storm_us
-  const check::FaultModelJudge* model = nullptr;  // null if all faults are allowed
+  const check::FaultRules* model = nullptr;       // null if all faults are allowed
   Time latency_us = 0;                            // the typical latency of the slowest link
 };
-
-// Inserts the entry after all entries that are not later.
-void insert_by_time(std::vector<Input>& schedule, Input input);
 
 class Nemesis {
  public:

@@ -126,16 +126,8 @@ std::string changes_text(std::string_view changes) {
 }
 
 std::string path_text(const check::Path& path) {
-  constexpr std::size_t number_columns = 7;
-  std::string text;
-  for (std::size_t i = 0; i < path.steps.size(); ++i) {
-    if (path.loop_start == i) text += "    Loop:\n";
-    const std::string number = std::to_string(i + 1);
-    text.append(number_columns - std::min(number.size(), number_columns), ' ');
-    text += number + "  " + path.steps[i].english() + "\n";
-    if (i < path.changes.size()) text += changes_text(path.changes[i].english());
-  }
-  return text + remark_line(path.afterwards) + remark_line(path.timing);
+  return numbered_steps_text(path.steps, path.changes, path.loop_start) +
+         remark_line(path.afterwards) + remark_line(path.timing);
 }
 
 const char* status_mark(const check::CheckedProperty& property) {
@@ -145,44 +137,55 @@ const char* status_mark(const check::CheckedProperty& property) {
 
 }  // namespace
 
-std::string check_result(const Scenario& scenario, const check::CheckReport& report,
-                         const std::string& stop) {
-  std::vector<std::string> unexpected;
-  std::vector<std::string> unchecked;
-  std::uint64_t tolerated = 0;
-  std::uint64_t unclaimed = 0;
-  for (const check::CheckedProperty& property : report.properties) {
-    if (!is_as_expected(scenario, property)) {
-      unexpected.push_back(property.name);
-    } else if (property.standing == PropertyStatus::open || !property.unproven.empty()) {
-      unchecked.push_back(property.name);
-    } else if (property.standing == PropertyStatus::violated) {
-      const bool is_expected = is_claimed(scenario, property.name) ||
-                               expected_of(scenario, property.name) == PropertyStatus::violated;
-      ++(is_expected ? tolerated : unclaimed);
-    }
+std::string numbered_steps_text(const std::vector<Phrase>& steps,
+                                const std::vector<Phrase>& changes,
+                                std::optional<std::size_t> loop_start) {
+  constexpr std::size_t number_columns = 7;
+  std::string text;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    if (loop_start == i) text += "    Loop:\n";
+    const std::string number = std::to_string(i + 1);
+    text.append(number_columns - std::min(number.size(), number_columns), ' ');
+    text += number + "  " + steps[i].english() + "\n";
+    if (i < changes.size()) text += changes_text(changes[i].english());
   }
+  return text;
+}
+
+Phrase gap_phrase(const CheckVerdict& verdict, const check::CheckReport& report,
+                  const std::string& stop) {
+  if (verdict.gap == CheckVerdict::Gap::no_request)
+    return phrase("the schedule has no request, so nothing happens");
+  if (verdict.gap == CheckVerdict::Gap::nothing_checked)
+    return phrase("the model checker cannot check any of these properties");
+  if (stop == "violation") return phrase("the search stopped early");
+  if (stop != "complete") return stop_phrase(stop);
+  if (report.choices_cut_short) return phrase("a handler has too many choices");
+  return report.timed ? phrase("some runs were not covered")
+                      : phrase("a history is too large to check");
+}
+
+std::string check_result(const Scenario& scenario, const check::CheckOptions& options,
+                         const check::CheckReport& report, const std::string& stop) {
+  const CheckVerdict verdict = check_verdict_of(scenario, report);
+  const std::vector<std::string>& unexpected = verdict.unexpected;
   if (!unexpected.empty())
     return listed(unexpected) + (unexpected.size() == 1 ? " is violated" : " are violated");
-  const std::string states =
-      " violation in " + counted(report.exploration.distinct, "state", "states");
-  std::string expected;
-  if (tolerated > 0)
-    expected += "; " + counted(tolerated, "property", "properties") + " violated, as expected";
-  if (unclaimed > 0)
-    expected +=
-        "; " + counted(unclaimed, "unclaimed property", "unclaimed properties") + " violated";
-  const std::string found = (expected.empty() ? "no" : "no unexpected") + states;
-  if (verdict_on(scenario, report) == RunVerdict::undecided) {
-    const char* incomplete = report.choices_cut_short ? "a handler has too many choices"
-                             : report.timed           ? "some runs were not covered"
-                                                      : "a history is too large to check";
-    const std::string why = stop == "complete"    ? incomplete
-                            : stop == "violation" ? "the search stopped early"
-                                                  : stop_phrase(stop).english();
-    return "undecided: " + found + " (" + why + ")" + expected;
+  std::string rest;
+  if (verdict.expected > 0)
+    rest += "; " + counted(verdict.expected, "property", "properties") + " violated, as expected";
+  if (verdict.unclaimed > 0) {
+    rest += "; " + counted(verdict.unclaimed, "unclaimed property", "unclaimed properties") +
+            " violated";
   }
-  return found + expected + (unchecked.empty() ? "" : "; not checked: " + listed(unchecked));
+  const std::string found = std::string(rest.empty() ? "no" : "no unexpected") + " violation in " +
+                            counted(report.exploration.distinct, "state", "states");
+  if (verdict.outcome == RunVerdict::undecided)
+    return "undecided: " + found + " (" + gap_phrase(verdict, report, stop).english() + ")" + rest;
+  if (!verdict.unchecked.empty()) rest += "; not checked: " + listed(verdict.unchecked);
+  if (const check::FaultSet kinds = faults_left_out(scenario, options); kinds != 0)
+    rest += "; faults not injected: " + fault_kinds_phrase(kinds).english();
+  return found + rest;
 }
 
 PropertyVerdict check_verdict(const Scenario& scenario, const check::CheckedProperty& property,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,9 +12,18 @@ namespace netsplit {
 
 // `stop` is the name of exploration.stop or, when the check was cancelled, "time" or "interrupted".
 
+// Each step on a line, with the fields that it changed below it.
+std::string numbered_steps_text(const std::vector<Phrase>& steps,
+                                const std::vector<Phrase>& changes,
+                                std::optional<std::size_t> loop_start = std::nullopt);
+
+// Why the check is undecided.
+Phrase gap_phrase(const CheckVerdict& verdict, const check::CheckReport& report,
+                  const std::string& stop);
+
 // The outcome of the whole check on one line.
-std::string check_result(const Scenario& scenario, const check::CheckReport& report,
-                         const std::string& stop);
+std::string check_result(const Scenario& scenario, const check::CheckOptions& options,
+                         const check::CheckReport& report, const std::string& stop);
 
 struct PropertyVerdict {
   Phrase status;  // "holds within the bounds", "violated, as expected", "not checked"

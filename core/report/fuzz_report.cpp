@@ -1,59 +1,14 @@
 #include "core/report/fuzz_report.h"
 
-#include <algorithm>
-#include <utility>
 
 #include "core/base/hash.h"
 #include "core/report/check_text.h"
 #include "core/report/disk_fault_caveat.h"
-#include "core/report/run_report.h"
-#include "core/report/shrink_report.h"
 #include "core/scenario/fault_model_json.h"
 #include "core/scenario/json_reader.h"
-#include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 
 namespace netsplit {
-namespace {
-
-// Searches every claimed property, except those whose violation the scenario already shows or
-// declares to be of no interest.
-Status choose_properties(const Scenario& scenario, const Session& own_run, FuzzOutcome& outcome) {
-  const Result<std::vector<JudgedProperty>> properties = judge(scenario, own_run);
-  if (!properties) return Error{properties.error()};
-  for (const JudgedProperty& property : properties.value()) {
-    const PropertyState& state = property.state;
-    if (state.kind == PropertyKind::sometimes || property.expected == PropertyStatus::open ||
-        !is_claimed(scenario, state.name))
-      continue;
-    const bool is_known =
-        property.expected == PropertyStatus::violated && state.standing == PropertyStatus::violated;
-    (is_known ? outcome.already_violated : outcome.options.properties).emplace_back(state.name);
-  }
-  if (!outcome.options.properties.empty()) return Done{};
-  return Error{
-      "there is no property to search, because the scenario claims none that it expects to hold; "
-      "name one with --property"};
-}
-
-Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
-                                                 const FuzzOutcome& outcome,
-                                                 const check::OnShrink& on_shrink) {
-  const fuzz::Finding& finding = *outcome.report.finding;
-  const Result<check::Shrunk> shrunk =
-      fuzz::shrink_finding(scenario.setup, outcome.options, finding, make_session, on_shrink);
-  if (!shrunk) return Error{shrunk.error()};
-  Result<FoundScenario> found =
-      found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, finding.property),
-                     finding.kind == PropertyKind::always);
-  if (!found) return Error{found.error()};
-  const std::vector<PropertyState>& states = found.value().properties;
-  PropertyState violation = *std::find_if(states.begin(), states.end(), [&](const auto& state) {
-    return state.name == finding.property;
-  });
-  return FuzzCounterexample{std::move(found).value(), std::move(violation),
-                            shrunk.value().finished};
-}
 
 Phrase names_phrase(const std::vector<std::string>& names) {
   return joined(std::vector<Phrase>(names.begin(), names.end()), ", ");
@@ -71,46 +26,22 @@ Phrase handlers_phrase(const std::vector<fuzz::Handler>& handlers) {
   return parts.empty() ? phrase("none") : joined(parts, ", ");
 }
 
-}  // namespace
-
-Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
-                                  const fuzz::Control& control, const check::OnShrink& on_shrink) {
-  FuzzOutcome outcome;
-  outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
-  const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);
-  if (!own_run) return Error{own_run.error()};
-  bool stopped = false;
-  while (!stopped && own_run.value()->step_unrecorded())
-    stopped = control.should_stop && control.should_stop();
-  if (request.properties.empty() && !scenario.setup.manual) {
-    const Status chosen = choose_properties(scenario, *own_run.value(), outcome);
-    if (!chosen) return Error{chosen.error()};
-  }
-  if (stopped) return outcome;  // the search would begin by repeating that run
-  Result<fuzz::Report> report =
-      fuzz::search(scenario.setup, outcome.options, make_session, control);
-  if (!report) return Error{report.error()};
-  outcome.report = std::move(report).value();
-  if (!outcome.report.finding) return outcome;
-  Result<FuzzCounterexample> counterexample = shrunk_counterexample(scenario, outcome, on_shrink);
-  if (!counterexample) return Error{counterexample.error()};
-  outcome.counterexample = std::move(counterexample).value();
-  return outcome;
-}
-
-bool is_undecided(const FuzzOutcome& outcome) {
-  return !outcome.counterexample &&
-         (outcome.report.complete_runs == 0 || outcome.report.runaway_runs > 0);
-}
-
 Phrase fuzz_headline(const FuzzOutcome& outcome) {
   const Phrase runs = plural(outcome.report.runs, "{} run", "{} runs");
   if (outcome.counterexample) return phrase("Violation found after {}", {runs});
-  if (outcome.report.runaway_runs > 0) {
+  using Gap = FuzzOutcome::Gap;
+  if (outcome.gap == Gap::runaway_runs) {
     return phrase("Undecided: {} of {} took too many steps, which suggests a livelock",
                   {count_phrase(outcome.report.runaway_runs), runs});
   }
-  if (is_undecided(outcome)) return phrase("Undecided: a limit stopped every run before its end");
+  if (outcome.gap == Gap::no_complete_run)
+    return phrase("Undecided: a limit stopped every run before its end");
+  if (outcome.gap == Gap::undecided_property) {
+    return phrase("Undecided: in some runs, a limit left {} undecided",
+                  {names_phrase(outcome.report.undecided)});
+  }
+  if (outcome.gap == Gap::unreached_claim)
+    return phrase("Undecided: none of {} reached {}", {runs, names_phrase(outcome.unreached)});
   const fuzz::Report& report = outcome.report;
   Phrase headline = outcome.already_violated.empty()
                         ? plural(report.runs, "No violation in {} run", "No violation in {} runs")
@@ -167,10 +98,10 @@ std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t
 std::string fuzz_json(const FuzzOutcome& outcome) {
   const fuzz::Report& report = outcome.report;
   Json json = Json::object();
-  json["result"] = outcome.counterexample  ? "violation"
-                   : is_undecided(outcome) ? "undecided"
-                                           : "no_violation";
-  json["as_expected"] = !outcome.counterexample && !is_undecided(outcome);
+  json["result"] = outcome.counterexample                       ? "violation"
+                   : outcome.verdict() == RunVerdict::undecided ? "undecided"
+                                                                : "no_violation";
+  json["as_expected"] = outcome.verdict() == RunVerdict::as_expected;
   json["seed"] = outcome.options.seed;
   json["properties"] = outcome.options.properties;
   json["skipped"] = outcome.already_violated;

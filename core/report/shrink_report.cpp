@@ -146,13 +146,6 @@ std::string describe_violation(const PropertyState& state) {
   return state.witness.why.empty() ? text : text + "    Why: " + state.witness.why + "\n";
 }
 
-std::string shrunk_title(const Scenario& original, const std::string& property) {
-  constexpr std::size_t name_bytes_max = 60;  // a scenario's title has a maximum length
-  std::string name = original.id.empty() ? protocol_label(original.setup) : original.id;
-  if (name.size() > name_bytes_max) name = "a scenario";
-  return "Shrunk run of " + name + " that violates " + property;
-}
-
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
   std::vector<CoverageLine> lines{
       {phrase("Number of schedule entries"), change(before.script.size(), after.script.size())},

@@ -5,12 +5,10 @@
 #include <vector>
 
 #include "core/report/check_report.h"
-#include "core/report/found_scenario.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/shrink.h"
 
 namespace netsplit {
-
-std::string shrunk_title(const Scenario& original, const std::string& property);
 
 // Everything that the run depends on, except a script's source.
 std::string describe_setup(const Setup& setup);

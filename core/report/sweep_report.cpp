@@ -60,6 +60,12 @@ std::uint64_t failures_of(const SweepHeader& header, const SweepTotals& totals, 
   return totals.violated[index] - (needs_model ? totals.violated_outside[index] : 0);
 }
 
+// Few of the seeds could have failed, because the fault model excuses all the others.
+bool is_weak_evidence(const SweepHeader& header, const SweepTotals& totals) {
+  return !header.modelled.empty() && totals.failing == 0 &&
+         (totals.runs - totals.outside) * 20 < totals.runs;
+}
+
 std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
                          const std::vector<JudgedProperty>& described) {
   const std::string undecided = why_undecided(header, totals).english();
@@ -77,7 +83,7 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
   if (!undecided.empty()) return "undecided: " + undecided;
 
   const std::string scope =
-      is_violated_outside
+      is_violated_outside || is_weak_evidence(header, totals)
           ? " in the " + counted(totals.runs - totals.outside, "seed", "seeds") +
                 " inside the fault model (of " + with_commas(totals.runs) + " seeds in total)"
           : " in " + counted(totals.runs, "seed", "seeds");
@@ -264,6 +270,11 @@ std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
                         const std::vector<JudgedProperty>& described, const std::string& preface) {
   std::string text = "Result: " + preface + sweep_result(header, totals, described) + "\n";
   if (totals.runs == 0) return text + empty_shard_text(header);
+  if (is_weak_evidence(header, totals)) {
+    text +=
+        "This is weak evidence, because so few seeds are inside the fault model. \"netsplit "
+        "verify\" injects only the faults that the model allows.\n";
+  }
   text += "\n";
   std::vector<const PropertyState*> holding;
   std::vector<std::string> holding_undescribed;
@@ -305,9 +316,9 @@ std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& tot
     text += "Model     " + header.fault_model + "\n          " +
             counted(totals.runs - totals.outside, "seed", "seeds") + " inside the fault model, " +
             with_commas(totals.outside) + " outside (--ignore-model counts those violations too)\n";
-    if (totals.outside > totals.runs / 2)
+    if (totals.outside > totals.runs / 2 && !is_weak_evidence(header, totals))
       text +=
-          "          Most seeds exceed the model. \"netsplit fuzz\" injects only faults that it "
+          "          Most seeds exceed the model. \"netsplit verify\" injects only faults that it "
           "allows.\n";
   }
   return text + "Total     " + counted(totals.runs, "seed", "seeds") + ", " +

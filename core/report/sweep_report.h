@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/base/phrase.h"
-#include "core/report/found_scenario.h"
-#include "core/report/run_verdict.h"
 #include "core/report/sweep_file.h"
+#include "core/search/found_scenario.h"
+#include "core/search/run_verdict.h"
 
 namespace netsplit {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "core/run/counters.h"
 #include "core/run/setup.h"
 
 namespace netsplit::check {
@@ -41,6 +41,7 @@ struct FaultBounds {
   std::optional<std::int64_t> max_at_once;
   std::optional<Time> max_duration_us;  // of an outage, a clock step or a message's latency
   std::optional<std::int64_t> max_ppm;
+  bool permanent = false;  // of a crash: the node never restarts
   friend bool operator==(const FaultBounds&, const FaultBounds&) = default;
 };
 
@@ -63,25 +64,5 @@ std::vector<bool> nodes_within(const FaultBounds& bounds, const std::vector<Node
 
 // The drift that the node's clock has at the start of a run.
 std::int64_t own_drift_ppm(const std::vector<NodeGroup>& groups, NodeId node);
-
-// Tells whether a run with injected faults is still inside a scenario's model.
-class FaultModelJudge {
- public:
-  FaultModelJudge(FaultModel model, const Setup& own);
-
-  const FaultModel& model() const { return model_; }
-  // The first kind of fault with which `run` exceeds the model, if there is one.
-  // Requires: `run` has the nodes and the links of the scenario's own setup.
-  // `counters` are those at the end of the run.
-  std::optional<FaultKind> exceeded_by(const Setup& run, const Counters& counters = {}) const;
-
- private:
-  class Walk;
-
-  FaultModel model_;
-  std::array<std::vector<bool>, fault_kinds> nodes_;
-  std::vector<Input> own_faults_;
-  std::vector<LinkSpec> own_links_;  // the network's settings, then those of each exception
-};
 
 }  // namespace netsplit::check

@@ -74,6 +74,7 @@ struct Input {
   std::int64_t after_step = -1;  // -1: by time alone
   bool by_hand = false;
   bool one_way = false;
+  bool in_order = false;  // of a delay or a duplicate: a FIFO link still keeps its order
   std::vector<std::vector<NodeId>> groups;
   MessageChoice message;
   Time duration_us = 0;

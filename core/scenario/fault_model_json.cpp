@@ -21,8 +21,9 @@ std::string name_of_kind(std::uint32_t kind) {
 std::vector<std::string> bound_keys(FaultKind kind) {
   switch (kind) {
     case FaultKind::pause:
-    case FaultKind::crash:
       return {"nodes", "max_count", "max_at_once", "max_duration"};
+    case FaultKind::crash:
+      return {"nodes", "max_count", "max_at_once", "max_duration", "permanent"};
     case FaultKind::lost_disk:
       return {"nodes", "max_count"};
     case FaultKind::unsynced_writes:
@@ -54,6 +55,9 @@ FaultBounds read_bounds(const JsonCursor& at, FaultKind kind, const SetupNames& 
   if (const auto time = at.find("max_duration"))
     bounds.max_duration_us = time->duration(0, time_max_us);
   if (const auto ppm = at.find("max_ppm")) bounds.max_ppm = ppm->integer(0, 1'000'000);
+  if (const auto permanent = at.find("permanent")) bounds.permanent = permanent->flag();
+  if (bounds.permanent && bounds.max_duration_us)
+    at.fail(R"(a permanent crash has no end; expected either "permanent" or "max_duration")");
   return bounds;
 }
 
@@ -64,6 +68,7 @@ Json bounds_json(const FaultBounds& bounds) {
   if (bounds.max_at_once) json["max_at_once"] = *bounds.max_at_once;
   if (bounds.max_duration_us) json["max_duration"] = format_duration(*bounds.max_duration_us);
   if (bounds.max_ppm) json["max_ppm"] = *bounds.max_ppm;
+  if (bounds.permanent) json["permanent"] = true;
   return bounds.allowed && !json.empty() ? json : Json(bounds.allowed);
 }
 
@@ -74,6 +79,7 @@ std::string bounds_text(const FaultBounds& bounds) {
   if (bounds.max_at_once) parts.push_back(std::to_string(*bounds.max_at_once) + " at a time");
   if (bounds.max_duration_us) parts.push_back("up to " + format_duration(*bounds.max_duration_us));
   if (bounds.max_ppm) parts.push_back("up to " + std::to_string(*bounds.max_ppm) + " ppm");
+  if (bounds.permanent) parts.emplace_back("permanent");
   return parts.empty() ? "" : " (" + listed(parts) + ")";
 }
 
@@ -116,6 +122,10 @@ FaultModel read_fault_model(const JsonCursor& at, const SetupNames& names) {
     if (model.allows(kind) && !model.allows(FaultKind::crash)) {
       at.fail(in_quotes(enumerator_name_of(kind)) +
               " happens during a crash, so the model must also allow \"crash\"");
+    }
+    if (model.allows(kind) && model.bounds(FaultKind::crash).permanent) {
+      at.fail(in_quotes(enumerator_name_of(kind)) +
+              " shows only after a restart, so crashes cannot be permanent");
     }
   }
   return model;

@@ -37,6 +37,7 @@ std::uint64_t identity_of(const Setup& setup, const check::CheckOptions& options
   if (options.down_at_once != check::faults_max) hasher.integer(options.down_at_once);
   for (const NodeId node : options.never_crash)
     hasher.integer(static_cast<std::uint64_t>(node.value));
+  if (!options.never_restart.empty()) hasher.text("permanent crashes");
   return hasher.digest();
 }
 

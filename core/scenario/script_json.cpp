@@ -55,9 +55,9 @@ constexpr std::array<ActionForm, 27> forms{{
     {Action::clock_drift, Target::nodes, {"ppm"}},
     {Action::clock_ntp, Target::nodes, {"on"}},
     {Action::drop, Target::message, {}},
-    {Action::duplicate, Target::message, {}},
+    {Action::duplicate, Target::message, {"in_order"}},
     {Action::deliver, Target::message, {"immediate"}},
-    {Action::delay, Target::message, {"by"}},
+    {Action::delay, Target::message, {"by", "in_order"}},
     {Action::alter, Target::message, {"field", "value"}},
     {Action::fire, Target::named, {"node", "arguments", "after"}},
     {Action::request, Target::named, {"node", "arguments", "immediate"}},
@@ -216,6 +216,9 @@ void read_manner(const JsonCursor& line, const SetupNames& names, const ActionFo
   if (takes(form, "one_way")) {
     if (const auto one_way = line.find("one_way")) input.one_way = one_way->flag();
   }
+  if (takes(form, "in_order")) {
+    if (const auto in_order = line.find("in_order")) input.in_order = in_order->flag();
+  }
   if (takes(form, "by")) {
     const bool is_delay = input.action == Action::delay;
     if (const auto by = line.require("by")) {
@@ -373,6 +376,7 @@ Json input_json(const Input& input, const SetupNames& names, Timing timing) {
   }
   if (takes(form, "one_way") && input.one_way) json["one_way"] = true;
   if (takes(form, "by")) json["by"] = format_duration(input.duration_us);
+  if (takes(form, "in_order") && input.in_order) json["in_order"] = true;
   if (reschedules_timer(input)) json["after"] = format_duration(input.duration_us);
   if (is_immediate(input)) json["immediate"] = true;
   if (takes(form, "ppm")) json["ppm"] = input.ppm;

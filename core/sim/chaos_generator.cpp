@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/faults/fault_entries.h"
+#include "core/faults/fault_rules.h"
 #include "core/run/clock.h"
 
 namespace netsplit {
@@ -64,7 +66,7 @@ void ChaosGenerator::note_scheduled(const Input& input, const Setup& setup) {
   if (input.generated != nullptr) spec_ = input.generated;
   if (spec_ == nullptr) {
     GeneratorSpec all_faults;
-    all_faults.faults.others = true;
+    all_faults.faults = check::default_fault_model();
     spec_ = share_spec(std::move(all_faults));
   }
   rate_ = rate_of(input);
@@ -168,27 +170,24 @@ std::optional<ChaosGenerator::Outage> ChaosGenerator::draw_node_fault(FaultKind 
   }
   if (candidates.empty()) return std::nullopt;
   const NodeId node = take_random_node(candidates, rng_);
-  const auto outage = [&](Action begin, Action end) {
-    return Outage{on_nodes(begin, 0, {node}), on_nodes(end, 0, {node})};
+  const auto outage = [&](std::int64_t amount) {
+    std::vector<Input> entries =
+        check::entries_of({kind, {node}, 0, 0, amount, bounds.permanent}, groups);
+    Outage made{std::move(entries.front()), std::nullopt};
+    if (entries.size() > 1) made.end = std::move(entries.back());
+    return made;
   };
-  if (kind == FaultKind::pause) return outage(Action::pause, Action::resume);
-  if (kind == FaultKind::crash) return outage(Action::crash, Action::restart);
-  if (kind == FaultKind::lost_disk) return outage(Action::wipe, Action::restart);
+  if (kind != FaultKind::clock_drift && kind != FaultKind::clock_step) return outage(0);
   const std::int64_t sign = rng_.below(2) == 0 ? 1 : -1;
-  if (kind == FaultKind::clock_drift) {
-    Outage drift = outage(Action::clock_drift, Action::clock_drift);
-    drift.begin.ppm = sign * std::min(chaos_drift_ppm, bounds.max_ppm.value_or(drift_max_ppm));
-    drift.end->ppm = check::own_drift_ppm(groups, node);
-    return drift;
-  }
+  if (kind == FaultKind::clock_drift)
+    return outage(sign * std::min(chaos_drift_ppm, bounds.max_ppm.value_or(drift_max_ppm)));
   // The step back is a second step, for which the model must also have room.
   std::int64_t& steps = injected_[static_cast<std::size_t>(kind)];
   if (bounds.max_count && steps + 2 > *bounds.max_count) return std::nullopt;
   ++steps;
   const Time size_us = rate_.interval_us() / 5;
-  Outage step = outage(Action::clock_step, Action::clock_step);
-  step.begin.duration_us = sign * std::min(size_us, bounds.max_duration_us.value_or(size_us));
-  step.end->duration_us = -step.begin.duration_us;
+  Outage step = outage(sign * std::min(size_us, bounds.max_duration_us.value_or(size_us)));
+  step.end = outage(-step.begin.duration_us).begin;
   return step;
 }
 
@@ -224,6 +223,7 @@ std::optional<ChaosGenerator::Outage> ChaosGenerator::draw_message_fault(FaultKi
   outage.begin.action = kind == FaultKind::loss        ? Action::drop
                         : kind == FaultKind::duplicate ? Action::duplicate
                                                        : Action::delay;
+  outage.begin.in_order = kind != FaultKind::loss;
   if (kind != FaultKind::reorder) return outage;
   const Time delay_us = rate_.interval_us() / 2;
   outage.begin.duration_us =

@@ -50,6 +50,7 @@ struct AskedBefore {
   ~AskedBefore() = default;
 
   std::uint64_t found_nothing = UINT64_MAX;  // after this step
+  bool may_read_time = true;
   std::shared_ptr<void> notes;
 };
 

@@ -135,6 +135,13 @@ class WorldBase {
   }
   void apply(const Input& input, Recorder* recorder);
   void advance_to(Time now_us) { now_us_ = std::max(now_us_, now_us); }
+  // Calls look() as if the time had advanced. Requires: nothing is due until then.
+  template <class Look>
+  void look_ahead(Time at_us, Look look) {
+    const Time now_us = std::exchange(now_us_, at_us);
+    look();
+    now_us_ = now_us;
+  }
 
   // Looking.
   const WorldTypes& types() const { return *types_; }
@@ -345,6 +352,7 @@ class WorldBase {
   std::vector<std::uint32_t> messages_where(Chosen chosen) const;
   void sweep_cut_links(Recorder* recorder);
   void release_held();
+  bool waits_for_predecessor(std::uint32_t slot);
 
   // Timers.
   std::uint32_t find_timer(NodeId id, const void* timer);
@@ -402,6 +410,8 @@ class WorldBase {
   Rng scenario_;
   std::uint64_t ntp_seed_ = 0;
   bool manual_ = false;
+  bool fifo_disturbed_ = false;  // an input with `in_order` has struck a message on a FIFO link
+  std::vector<MessageId> unordered_;  // the messages there that an input without it has struck
   Handled last_handled_;  // not part of the state
 };
 

@@ -51,6 +51,7 @@ template <class Handle>
 NETSPLIT_FLAT void WorldBase::arrive(std::uint32_t slot, Recorder* recorder, Handle handle) {
   const MessageRecord& message = messages_[slot];
   if (message.doom != LossReason::none) return lose(slot, message.doom, recorder);
+  if (fifo_disturbed_ && waits_for_predecessor(slot)) return;
   if (is_there(message.to) && must_wait(message.to)) return let_wait(slot, recorder);
   deliver(slot, recorder, handle);
 }

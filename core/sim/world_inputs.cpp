@@ -180,8 +180,15 @@ void WorldBase::apply_to_message(const Input& input, std::uint32_t slot, Recorde
   MessageRecord& message = messages_[slot];
   const MessageStatus status = message.status;
   if (input.action == Action::drop) return lose(slot, LossReason::dropped, recorder);
+  const auto note_order = [&](const MessageRecord& struck) {
+    if (!links_.link(struck.from, struck.to).fifo) return;
+    fifo_disturbed_ = fifo_disturbed_ || input.in_order;
+    if (!input.in_order) unordered_.push_back(struck.id);
+  };
+  if (input.action == Action::delay) note_order(message);
   if (input.action == Action::duplicate) {
     const std::uint32_t copy = copy_message(slot, recorder);
+    note_order(messages_[copy]);
     if (manual_) {
       messages_[copy].sequence = ++sequence_;
     } else if (status != MessageStatus::held) {  // of a held one the copy is held too

@@ -129,6 +129,27 @@ void WorldBase::release_held() {
   }
 }
 
+// With `in_order`, a delayed message holds back the later ones on its FIFO link, and a duplicate
+// directly follows its original. Reschedules the message if it must wait.
+bool WorldBase::waits_for_predecessor(std::uint32_t slot) {
+  const MessageRecord& message = messages_[slot];
+  const auto is_ordered = [&](const MessageRecord& one) {
+    return std::find(unordered_.begin(), unordered_.end(), one.id) == unordered_.end();
+  };
+  if (message.from == message.to || !links_.link(message.from, message.to).fifo ||
+      !is_ordered(message))
+    return false;
+  Time latest_us = -1;
+  each_message([&](const MessageRecord& other, const void*) {
+    if (other.from == message.from && other.to == message.to &&
+        other.send_event < message.send_event && other.status == MessageStatus::in_flight &&
+        other.doom == LossReason::none && is_ordered(other))
+      latest_us = std::max(latest_us, other.due_us);
+  });
+  if (latest_us >= 0) schedule(slot, latest_us);
+  return latest_us >= 0;
+}
+
 // What the node would have sent when its work was done never leaves.
 void WorldBase::lose_unsent(NodeId id, Recorder* recorder) {
   const auto unsent = messages_where([&](const MessageRecord& message) {

@@ -190,12 +190,30 @@ void WorldSession::check_properties(bool at_end) {
     detail::judge(properties_[i], at_end, now, [&] { return ask(i, looks); });
     looks_ += looks.count;
     before.notes = std::move(looks.notes);
+    before.may_read_time = looks.at_time;
     const bool found_nothing =
         property.kind == PropertyKind::always
             ? property.standing == PropertyStatus::holds
             : property.kind == PropertyKind::sometimes && property.standing == PropertyStatus::open;
     before.found_nothing = found_nothing ? now.steps : UINT64_MAX;
   }
+}
+
+// Time passes after the last step too, which can violate an invariant such as a deadline.
+void WorldSession::check_deadlines() {
+  const Time end_us = setup_->until_us;
+  if (setup_->manual || end_us <= world().now_us()) return;
+  const detail::Instant end{world().steps(), world().events() - 1, end_us};
+  world().look_ahead(end_us, [&] {
+    for (std::size_t i = 0; i < properties_.size(); ++i) {
+      PropertyState& property = properties_[i];
+      if (property.kind != PropertyKind::always || property.of_history ||
+          !asked_before_[i].may_read_time)
+        continue;
+      Looks looks;
+      detail::judge(property, false, end, [&] { return ask(i, looks); });
+    }
+  });
 }
 
 // At the end of a run that a limit cut off: what only its rest could tell is open, and says `why`.
@@ -217,7 +235,7 @@ static void leave_open(PropertyState& state, const Phrase& why) {
 void WorldSession::finish(Ending ending) {
   ending_ = ending;
   check_properties(true);
-  if (ending != Ending::too_many_steps) return;
+  if (ending != Ending::too_many_steps) return check_deadlines();
   const Phrase why =
       phrase("The run reached its limit of {} steps before this was decided.", {steps()});
   for (PropertyState& state : properties_) leave_open(state, why);
@@ -245,6 +263,8 @@ void WorldSession::change_setup(Setup changed) {
   if (was_cut_off) answers_judged_ = 0;  // the history is asked again
   for (PropertyState& state : properties_) {
     detail::reopen(state);
+    if (state.kind == PropertyKind::always && state.first_us > world().now_us())
+      state = detail::unjudged(state.name, state.sentence, state.kind);  // see check_deadlines()
     if (!was_cut_off || state.kind != PropertyKind::always) continue;
     if (state.standing == PropertyStatus::open) state.standing = PropertyStatus::holds;
     if (state.standing == PropertyStatus::holds) state.witness = {};

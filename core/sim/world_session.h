@@ -119,6 +119,7 @@ class WorldSession : public Session {
   Status check_traffic(const Input& input) const;
   bool asks_of_history(bool at_end);
   void check_properties(bool at_end);
+  void check_deadlines();
   void finish(Ending ending);
   void change_setup(Setup changed);
   void watch(Time time_us, Stopwatches& stopwatches) const;

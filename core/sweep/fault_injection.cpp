@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/faults/fault_entries.h"
 #include "core/run/random_requests.h"
 #include "core/sweep/varied_script.h"
 
@@ -12,12 +13,11 @@ namespace {
 constexpr std::uint32_t kinds_at_once_max = 5;
 constexpr std::uint32_t faults_of_a_kind_max = 4;
 constexpr std::int32_t listed_nodes_max = 64;
-constexpr Time until_max_us = time_max_us / 1'000;
 
 class Storm {
  public:
-  Storm(const Setup& setup, const FaultPlan& plan, std::uint64_t seed)
-      : plan_(plan), usual_(setup), setup_(setup), rng_(seed, 5, 0) {
+  Storm(const Setup& setup, const FaultPlan& plan, std::uint64_t seed, const FaultRules* rules)
+      : plan_(plan), rules_(rules), usual_(setup), setup_(setup), rng_(seed, 5, 0) {
     set_seed(setup_, seed);
     setup_.workload.clear();  // the result lists its requests
     // What lay behind the end shall not happen now that the end is later.
@@ -43,15 +43,18 @@ class Storm {
   }
 
   void add(FaultKind kind) {
+    allowed_ = rules_ != nullptr ? rules_->allowance(kind) : FaultAllowance{};
     if (kind == FaultKind::loss || kind == FaultKind::duplicate || kind == FaultKind::reorder) {
       return spoil_links(kind);
     }
-    const std::uint32_t count = 1 + below(faults_of_a_kind_max);
+    const std::uint32_t count =
+        std::min(1 + below(faults_of_a_kind_max), allowed_.count.value_or(faults_of_a_kind_max));
     const Time scale_us = log_uniform(plan_.shortest_us, plan_.longest_us);
     for (std::uint32_t i = 0; i < count; ++i) {
-      const Time from_us = rng_.between(0, plan_.storm_us - 1);
+      const Time from_us = rng_.between(plan_.first_onset_us, plan_.onsets_end_us - 1);
       const Time lasts_us = rng_.between(scale_us / 2, scale_us + scale_us / 2);
-      const Time to_us = from_us + std::max(lasts_us, plan_.shortest_us);
+      const Time to_us =
+          from_us + std::min(std::max(lasts_us, plan_.shortest_us), allowed_.longest_us);
       add(kind, from_us, to_us);
     }
   }
@@ -85,9 +88,15 @@ class Storm {
     }
     return chosen;
   }
+  NodeId victim() {
+    NodeId node = any_node();
+    while (allowed_.spared.contains(node)) node = any_node();
+    return node;
+  }
   // Mostly one, else a few or all.
   std::vector<NodeId> victims() {
-    if (!one_in(4)) return {any_node()};
+    const bool is_limited = allowed_.count || allowed_.at_once || !allowed_.spared.empty();
+    if (is_limited || !one_in(4)) return {victim()};
     return some_nodes(
         1 + static_cast<std::int32_t>(below(static_cast<std::uint32_t>(plan_.node_count))));
   }
@@ -103,53 +112,30 @@ class Storm {
   }
 
   void add(FaultKind kind, Time from_us, Time to_us) {
-    switch (kind) {
-      case FaultKind::partition:
-      case FaultKind::one_way:
-      case FaultKind::isolate:
-      case FaultKind::cut:
-        if (plan_.node_count >= 2) add_cut(kind, from_us, to_us);
-        return;
-      case FaultKind::pause:
-      case FaultKind::crash: {
-        const bool pause = kind == FaultKind::pause;
-        std::vector<NodeId> nodes = victims();
-        put(on_nodes(pause ? Action::pause : Action::crash, from_us, nodes));
-        put_end(on_nodes(pause ? Action::resume : Action::restart, to_us, std::move(nodes)));
-        return;
-      }
-      case FaultKind::lost_disk: {
-        const NodeId node = any_node();
-        put(on_nodes(Action::wipe, from_us, {node}));
-        return put_end(on_nodes(Action::restart, to_us, {node}));
-      }
-      case FaultKind::unsynced_writes: {
-        // A power failure: the nodes lose what they wrote since `from_us`, and are soon back.
-        const std::vector<NodeId> nodes = victims();
-        const Time crash_us = std::min(to_us, plan_.storm_us - 1);
-        put(on_nodes(Action::buffer_writes, from_us, nodes));
-        put(on_nodes(Action::crash, crash_us, nodes));
-        put(on_nodes(Action::flush_writes, crash_us, nodes));
-        return put_end(
-            on_nodes(Action::restart, crash_us + log_uniform(1, plan_.shortest_us), nodes));
-      }
-      case FaultKind::clock_step: {
-        Input step = on_nodes(Action::clock_step, from_us, {any_node()});
-        step.duration_us = log_uniform(plan_.shortest_us, plan_.jump_us);
-        if (one_in(2)) step.duration_us = -step.duration_us;
-        return put(std::move(step));
-      }
-      default: {
-        const NodeId node = any_node();
-        Input drift = on_nodes(Action::clock_drift, from_us, {node});
-        drift.ppm = log_uniform(1'000, 200'000);
-        if (one_in(2)) drift.ppm = -drift.ppm;
-        put(std::move(drift));
-        Input usual = on_nodes(Action::clock_drift, to_us, {node});
-        usual.ppm = own_drift_ppm(usual_.nodes, node);
-        return put_end(std::move(usual));
-      }
+    if (kind <= FaultKind::cut) {
+      if (plan_.node_count >= 2) add_cut(kind, from_us, to_us);
+      return;
     }
+    if (std::ssize(allowed_.spared) == plan_.node_count) return;
+    const bool strikes_several =
+        kind == FaultKind::pause || kind == FaultKind::crash || kind == FaultKind::unsynced_writes;
+    NodeFault fault{kind, strikes_several ? victims() : std::vector{victim()}, from_us, to_us};
+    fault.permanent = plan_.permanent_crashes;
+    if (kind == FaultKind::unsynced_writes) {
+      fault.to_us = std::min(to_us, plan_.storm_us - 1);
+      fault.amount = log_uniform(1, plan_.shortest_us);
+    } else if (kind == FaultKind::clock_step) {
+      fault.amount = std::min(log_uniform(plan_.shortest_us, plan_.jump_us), allowed_.longest_us);
+      if (one_in(2)) fault.amount = -fault.amount;
+    } else if (kind == FaultKind::clock_drift) {
+      fault.amount = within_rate(log_uniform(1'000, 200'000));
+      if (one_in(2)) fault.amount = -fault.amount;
+    }
+    for (Input& entry : entries_of(fault, usual_.nodes)) put_end(std::move(entry));
+  }
+
+  std::int64_t within_rate(std::int64_t ppm) const {
+    return std::min(ppm, allowed_.max_ppm.value_or(ppm));
   }
 
   void add_cut(FaultKind kind, Time from_us, Time to_us) {
@@ -167,8 +153,8 @@ class Storm {
       }
       if (one_in(2)) std::swap(ends[0], ends[1]);
       cut.groups = {{ends[0]}, {ends[1]}};
-      put(std::move(cut));
-      return put_end(on_link(Action::heal, to_us, ends[0], ends[1]));
+      put(cut);
+      return put_end(heal_entry(cut, to_us));
     }
     if (kind == FaultKind::isolate) {
       cut.action = Action::isolate;
@@ -185,13 +171,10 @@ class Storm {
         cut.groups = {{side.begin(), side.begin() + middle}, {side.begin() + middle, side.end()}};
       }
     }
-    put(std::move(cut));
     // Of cuts that overlap, the first that ends heals all: pair by pair would be one entry for each
     // link there is.
-    Input heal;
-    heal.action = Action::heal;
-    heal.at_us = to_us;
-    put_end(std::move(heal));
+    put(cut);
+    put_end(heal_entry(cut, to_us));
   }
 
   // On every link, from the beginning until the calm.
@@ -200,19 +183,21 @@ class Storm {
       change(setup_.network.link);
       for (LinkException& one : setup_.links) change(one.link);
     };
+    if (allowed_.count) return;  // a rate cannot keep to a number
     links_spoilt_ = true;
     if (kind == FaultKind::reorder) {
       // Some messages are very late. A link that keeps their order still does. The delay is bounded
       // and the calm longer by it: what the storm's last message begins has a whole calm, too.
       const Time spread_us =
           std::min(log_uniform(plan_.shortest_us, plan_.longest_us), latency_max_us);
-      setup_.until_us = std::min(setup_.until_us + spread_us, until_max_us);
+      setup_.until_us = std::min(setup_.until_us + spread_us, search_end_max_us);
       return spoil([&](LinkSpec& link) {
         link.latency.model = LatencyModel::uniform;
-        link.latency.spread_us = std::max(link.latency.spread_us, spread_us);
+        const Time allowed_us = std::min(spread_us, allowed_.longest_us - link.latency.base_us);
+        link.latency.spread_us = std::max(link.latency.spread_us, allowed_us);
       });
     }
-    const std::int64_t ppm = log_uniform(10'000, 400'000);
+    const std::int64_t ppm = within_rate(log_uniform(10'000, 400'000));
     spoil([&](LinkSpec& link) {
       std::int64_t& own = kind == FaultKind::loss ? link.loss_ppm : link.duplicate_ppm;
       own = std::max(own, ppm);
@@ -238,7 +223,9 @@ class Storm {
           break;
         case Action::crash:
         case Action::wipe:
-          note(down);
+          if (!plan_.permanent_crashes ||
+              std::find(usual_.script.begin(), usual_.script.end(), input) != usual_.script.end())
+            note(down);
           break;
         case Action::clock_drift:
           note(drifting);
@@ -290,21 +277,26 @@ class Storm {
   }
 
   const FaultPlan& plan_;
+  const FaultRules* rules_;
+  FaultAllowance allowed_;  // of the kind that is being added
   const Setup& usual_;
   Setup setup_;
   Rng rng_;
   bool links_spoilt_ = false;
 };
 
-}  // namespace
-
-FaultSet kinds_allowed_by(const FaultModel& model) {
-  FaultSet kinds = 0;
-  for (std::uint32_t kind = 0; kind < fault_kinds; ++kind) {
-    if (model.allows(static_cast<FaultKind>(kind))) kinds |= FaultSet{1} << kind;
+std::vector<std::pair<NodeId, NodeId>> linked_pairs(const Session& session) {
+  std::vector<std::pair<NodeId, NodeId>> pairs;
+  const std::int32_t count = session.node_count();
+  for (std::int32_t a = 0; a < count && count <= listed_nodes_max; ++a) {
+    for (std::int32_t b = a + 1; b < count; ++b) {
+      if (session.linked(NodeId{a}, NodeId{b})) pairs.emplace_back(NodeId{a}, NodeId{b});
+    }
   }
-  return kinds;
+  return pairs;
 }
+
+}  // namespace
 
 Time slowest_link_us(const Setup& setup) {
   const auto latency = [](const LinkSpec& link) {
@@ -347,19 +339,39 @@ FaultPlan plan_faults(Session& session, FaultSet kinds) {
   }
   waits_us = std::min(waits_us, time_max_us / 10'000);
   plan.calm_us =
-      std::min(plan.storm_us + 4 * waits_us + 64 * slow_us, until_max_us - plan.storm_us);
+      std::min(plan.storm_us + 4 * waits_us + 64 * slow_us, search_end_max_us - plan.storm_us);
   plan.jump_us = std::max(plan.longest_us, std::min(2 * waits_us, hours(24)));
-  if (plan.node_count <= listed_nodes_max) {
-    for (std::int32_t a = 0; a < plan.node_count; ++a) {
-      for (std::int32_t b = a + 1; b < plan.node_count; ++b) {
-        if (session.linked(NodeId{a}, NodeId{b})) plan.linked.emplace_back(NodeId{a}, NodeId{b});
-      }
-    }
-  }
+  plan.onsets_end_us = plan.storm_us;
+  plan.linked = linked_pairs(session);
   return plan;
 }
 
-Setup with_faults(const Setup& setup, const FaultPlan& plan, std::uint64_t seed, FaultSet* drawn) {
+FaultPlan plan_faults(const Session& session, const Activity& activity, Time storm_us) {
+  constexpr std::int64_t wait_steps_max = 10'000;
+  // A clock comparison sets no timer, so a step of the clock must be able to exceed every timer.
+  constexpr Time jump_factor = 1'000;
+  const Time slow_us = slowest_link_us(session.setup());
+  const Time wait_us = std::min(activity.longest_wait_us, activity.affordable_us(wait_steps_max));
+  const Time busy_us = std::max<Time>(activity.end_us - activity.begin_us, 64);
+  FaultPlan plan;
+  plan.node_count = session.node_count();
+  plan.linked = linked_pairs(session);
+  plan.storm_us = std::max(storm_us, activity.begin_us + 64);
+  const Time length_us = plan.storm_us - activity.begin_us;
+  plan.first_onset_us = std::max<Time>(activity.begin_us - busy_us / 4, 0);
+  plan.onsets_end_us = std::min(plan.storm_us, activity.begin_us + 3 * busy_us + 8 * wait_us);
+  plan.shortest_us = std::max(std::clamp<Time>(2 * slow_us, 1, length_us / 4), busy_us / 256);
+  plan.longest_us = std::max(length_us - length_us / 4, plan.shortest_us);
+  plan.jump_us = std::max(plan.longest_us,
+                          std::min(jump_factor * std::max(busy_us, wait_us), fault_length_max_us));
+  const Time calm_us = std::min(busy_us + 4 * wait_us + 64 * slow_us,
+                                std::max<Time>(search_end_max_us - plan.storm_us, 0));
+  plan.calm_us = std::max(calm_us, session.setup().until_us - plan.storm_us);
+  return plan;
+}
+
+Setup with_faults(const Setup& setup, const FaultPlan& plan, std::uint64_t seed, FaultSet* drawn,
+                  const FaultRules* rules) {
   Setup varied;
   if (plan.vary_script) {
     varied = setup;
@@ -367,7 +379,7 @@ Setup with_faults(const Setup& setup, const FaultPlan& plan, std::uint64_t seed,
     varied.workload.clear();
     varied.script = varied_script(varied, plan, seed);
   }
-  Storm storm(plan.vary_script ? varied : setup, plan, seed);
+  Storm storm(plan.vary_script ? varied : setup, plan, seed, rules);
   const FaultSet kinds = storm.draw_kinds();
   for (std::uint32_t kind = 0; kind < fault_kinds; ++kind) {
     if ((kinds >> kind & 1) != 0) storm.add(static_cast<FaultKind>(kind));

@@ -15,28 +15,21 @@
 #include <utility>
 #include <vector>
 
+#include "core/activity/activity.h"
 #include "core/base/rng.h"
-#include "core/run/fault_model.h"
+#include "core/faults/fault_rules.h"
 #include "core/run/session.h"
 
 namespace netsplit::check {
-
-// A set of kinds, a bit each.
-using FaultSet = std::uint32_t;
-// The default, which leaves out the disk faults.
-inline constexpr FaultSet all_faults = (FaultSet{1} << default_fault_kinds) - 1;
-inline constexpr FaultSet disk_faults = (FaultSet{1} << fault_kinds) - 1 - all_faults;
-constexpr FaultSet set_of(FaultKind kind) {
-  return FaultSet{1} << static_cast<std::uint32_t>(kind);
-}
-
-FaultSet kinds_allowed_by(const FaultModel& model);
 
 // What holds for all seeds of one scenario.
 struct FaultPlan {
   FaultSet kinds = all_faults;  // that may be drawn
   bool vary_script = false;     // the scenario's own faults too (core/sweep/varied_script.h)
+  bool permanent_crashes = false;
   std::int32_t node_count = 0;
+  Time first_onset_us = 0;  // a random fault begins at this time or later,
+  Time onsets_end_us = 0;   // and before this time
   Time storm_us = 0;  // faults begin before this; what still lasts then is healed
   // So long the run goes on after the storm and whatever it has delayed; it ends early when nothing
   // is left.
@@ -50,12 +43,18 @@ struct FaultPlan {
 
 // Takes the measure of a scenario: how long it is busy when left alone, how slow its links and
 // timers are. Requires: the session is at the beginning of its run; afterwards it is at the end.
+// A sweep's seeds keep their faults in every release, so this plan must not change.
 FaultPlan plan_faults(Session& session, FaultSet kinds);
 
+// A plan whose fault phase ends at `storm_us`, with the time scales that were measured.
+FaultPlan plan_faults(const Session& session, const Activity& activity, Time storm_us);
+
 // The setup with the faults of `seed`, which also becomes its seed; depends on nothing else.
-// `drawn`, when given, becomes the set of kinds that are in it.
+// `drawn`, when given, becomes the set of kinds that are in it. With `rules`, each fault keeps to
+// the nodes, number, length and rate that the model allows; the faults together may still exceed
+// it.
 Setup with_faults(const Setup& setup, const FaultPlan& plan, std::uint64_t seed,
-                  FaultSet* drawn = nullptr);
+                  FaultSet* drawn = nullptr, const FaultRules* rules = nullptr);
 
 // How long a message typically takes on the slowest link.
 Time slowest_link_us(const Setup& setup);

@@ -78,6 +78,7 @@ class Shrinker {
   // Carries out `change` on a copy of the best; keeps it when the copy still violates.
   template <class Change>
   bool attempt(Change change) {
+    if (stopped_) return false;
     Setup candidate = best_;
     change(candidate);
     return accept(std::move(candidate));
@@ -104,6 +105,7 @@ class Shrinker {
   PropertyKind kind_{};
   std::unique_ptr<Session> original_;  // at its end
   std::int64_t runs_ = 0;
+  std::uint64_t work_ = 0;
   bool stopped_ = false;
 };
 
@@ -135,17 +137,25 @@ Status Shrinker::begin(const Setup& setup) {
 bool Shrinker::violates(const Setup& setup) {
   if (stopped_) return false;
   const Result<std::unique_ptr<Session>> made = make_(setup);
+  if (made) {
+    made.value()->run_unrecorded(std::make_shared<const Setup>(setup));
+    ++runs_;
+  }
+  work_ += setup.script.size() + (made ? made.value()->steps() : 0);
+  stopped_ = runs_ >= limits_.runs_max || work_ >= limits_.work_max ||
+             (on_shrink_ && !on_shrink_(runs_, best_));
   if (!made) return false;
   Session& session = *made.value();
-  session.run_unrecorded(std::make_shared<const Setup>(setup));
-  ++runs_;
-  if (runs_ >= limits_.runs_max || (on_shrink_ && !on_shrink_(runs_, best_))) stopped_ = true;
   const PropertyState& state = *find_property(session, property_);
   if (state.standing != PropertyStatus::violated) return false;
   if (error_place(state) != error_place(*find_property(*original_, property_))) return false;
   if (kind_ != PropertyKind::always && !ends_as_well(session)) return false;
   violated_us_ = state.first_us;
-  return true;
+  if (!limits_.accepts) return true;
+  const std::uint64_t steps = session.steps();
+  const bool is_accepted = limits_.accepts(session);
+  work_ += session.steps() - steps;
+  return is_accepted;
 }
 
 // Nothing is worse at its end than at the end of the original. Links are compared where they are
@@ -216,6 +226,7 @@ void Shrinker::lower(Reach reach, std::int64_t target, bool is_time) {
 // One pass over everything. True when anything became smaller.
 bool Shrinker::round() {
   const Setup before = best_;
+  if (limits_.changes_only_faults) shorter();  // which makes every later run cheaper
   fewer_inputs();
   shorter();
   fewer_nodes();
@@ -335,11 +346,12 @@ void Shrinker::lower_link(LinkSpec& (*reach)(Setup&, std::size_t), std::size_t i
 }
 
 void Shrinker::plainer_inputs() {
-  for (std::size_t i = 0; i < best_.script.size(); ++i) plainer_input(i);
+  for (std::size_t i = 0; i < best_.script.size() && !stopped_; ++i) plainer_input(i);
 }
 
 // The order of inputs may change with their times; then the next round sees to what was missed.
 void Shrinker::plainer_input(std::size_t index) {
+  if (limits_.changes_only_faults && best_.script[index].action == Action::request) return;
   const auto change = [&](auto what) {
     return attempt([&](Setup& setup) { what(setup.script[index]); });
   };
@@ -365,6 +377,12 @@ void Shrinker::plainer_input(std::size_t index) {
   };
   if (best_.script[index].duration_us != 0) number(&Input::duration_us, true);
   if (best_.script[index].ppm != 0) number(&Input::ppm, false);
+  const Action action = best_.script[index].action;
+  if (limits_.changes_only_faults && index > 0 &&
+      (action == Action::restart || action == Action::resume || action == Action::heal)) {
+    lower([&](Setup& setup) -> Time& { return setup.script[index].at_us; },
+          best_.script[index - 1].at_us, false);
+  }
   for (const Time unit_us : {seconds(1), milliseconds(100), milliseconds(10), milliseconds(1)}) {
     const Time at_us = best_.script[index].at_us;
     if (at_us % unit_us == 0) break;

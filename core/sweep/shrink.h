@@ -25,6 +25,12 @@ struct Shrunk {
 
 struct ShrinkLimits {
   std::int64_t runs_max = 1'000'000;
+  // The steps of all runs plus the schedule entries of all candidates.
+  std::uint64_t work_max = UINT64_MAX;
+  // For a search's finding: a request may be removed but not changed, and outages become shorter.
+  bool changes_only_faults = false;
+  // A further condition on a run that violates the property. It may continue the run.
+  std::function<bool(Session&)> accepts = {};
 };
 
 // Asked after each run; false cancels.

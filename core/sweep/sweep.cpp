@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/activity/recovery.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/recording/recorded_run.h"
@@ -17,8 +18,22 @@ constexpr std::uint64_t telling_steps = 100'000;
 // The others are seen in some run of many, or never.
 bool is_judged_in_each_run(PropertyKind kind) { return kind != PropertyKind::sometimes; }
 
-Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& states,
-                                          const std::vector<std::string>& judged) {
+// A run that is still busy at its end may only be slow, so it gets more time.
+PropertyStatus status_after_recovery(const Session& run, std::size_t property) {
+  const PropertyState& state = run.properties()[property];
+  if (state.kind != PropertyKind::finally || state.standing != PropertyStatus::violated ||
+      run.ending() != Ending::end_of_time)
+    return state.standing;
+  const Recovery recovery = await_recovery(*run.clone(), property, Patience::sweep);
+  if (recovery == Recovery::too_many_steps) return PropertyStatus::open;
+  return recovery == Recovery::stalled ? PropertyStatus::violated : PropertyStatus::holds;
+}
+
+}  // namespace
+
+Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertyState>& states,
+                                                    const std::vector<std::string>& judged,
+                                                    const std::optional<FaultModel>& model) {
   std::vector<SweptProperty> properties;
   std::vector<std::string> known;
   for (const PropertyState& state : states) {
@@ -29,7 +44,8 @@ Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& stat
                  "safety, liveness or budget property",
                  {supplied(state.name)}));
     }
-    properties.push_back({state.name, state.kind, named, properties.size()});
+    properties.push_back(
+        {state.name, state.kind, named, properties.size(), model && model->covers(state.name)});
     known.emplace_back(state.name);
   }
   for (const std::string& name : judged) {
@@ -38,8 +54,6 @@ Result<std::vector<SweptProperty>> choose(const std::vector<PropertyState>& stat
   }
   return properties;
 }
-
-}  // namespace
 
 Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& judged,
                           FaultSet faults, const MakeSession& make_session, bool vary_script,
@@ -53,7 +67,8 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   Result<std::unique_ptr<Session>> made = make_session(setup);
   if (!made) return Error{made.error()};
   Sweep sweep;
-  Result<std::vector<SweptProperty>> properties = choose(made.value()->properties(), judged);
+  Result<std::vector<SweptProperty>> properties =
+      swept_properties(made.value()->properties(), judged, model);
   if (!properties) return properties.failure();
   sweep.setup_ = setup;
   sweep.make_session_ = make_session;
@@ -64,8 +79,7 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   sweep.plan_.vary_script = vary_script;
   if (!model) return sweep;
   sweep.model_.emplace(*model, setup);
-  for (SweptProperty& property : sweep.properties_)
-    property.needs_model = model->covers(property.name);
+  sweep.plan_.permanent_crashes = sweep.model_->crashes_are_permanent();
   return sweep;
 }
 
@@ -110,7 +124,7 @@ bool Sweep::leaves_model(std::uint64_t seed, const Setup& run, const Counters& c
   // The script's faults remain the scenario's own when they are moved.
   Setup own = setup_;
   own.script = varied_script(setup_, plan_, seed);
-  return FaultModelJudge(*model(), own).exceeded_by(run, counters).has_value();
+  return FaultRules(*model(), own).exceeded_by(run, counters).has_value();
 }
 
 SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
@@ -128,9 +142,13 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
     result.outside += is_outside ? 1 : 0;
     result.steps += session->steps();
     FailingSeed failing{seed, {}};
+    bool is_cut_off = session->ending() == Ending::too_many_steps;
     for (std::size_t p = 0; p < properties_.size(); ++p) {
       const PropertyState& state = session->properties()[properties_[p].place];
       if (state.standing != PropertyStatus::violated) continue;
+      const PropertyStatus status = status_after_recovery(*session, properties_[p].place);
+      is_cut_off = is_cut_off || (status == PropertyStatus::open && properties_[p].judged);
+      if (status != PropertyStatus::violated) continue;
       ++result.violated[p];
       result.violated_outside[p] += is_outside ? 1 : 0;
       if (!properties_[p].judged || (is_outside && properties_[p].needs_model)) continue;
@@ -139,8 +157,7 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
     }
     if (!failing.violations.empty()) {
       result.failing.push_back(std::move(failing));
-    } else if (session->ending() == Ending::too_many_steps &&
-               !(is_outside && model()->applies_to.empty())) {
+    } else if (is_cut_off && !(is_outside && model()->applies_to.empty())) {
       ++result.undecided;
     }
   }

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/base/result.h"
 #include "core/run/session.h"
 #include "core/sweep/fault_injection.h"
@@ -69,8 +70,14 @@ struct SeedRange {
   std::uint64_t runs_of(std::uint64_t block) const {
     return std::min(seeds_per_block - 1, last - first_of(block)) + 1;
   }
-  friend bool operator==(const SeedRange&, const SeedRange&) = default;
+  FIELDS(first, last)
 };
+
+// How each of the protocol's properties counts in a search that judges those in `judged`.
+// Errors: there is no property of a name, or it is a reachability property.
+Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertyState>& states,
+                                                    const std::vector<std::string>& judged,
+                                                    const std::optional<FaultModel>& model);
 
 class Sweep {
  public:
@@ -109,7 +116,7 @@ class Sweep {
   Setup setup_;
   MakeSession make_session_;
   FaultPlan plan_;
-  std::optional<FaultModelJudge> model_;
+  std::optional<FaultRules> model_;
   std::vector<SweptProperty> properties_;
   std::shared_ptr<const Session> session_;  // at its first moment
 };

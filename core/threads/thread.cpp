@@ -1,5 +1,6 @@
 #include "core/threads/thread.h"
 
+#include <sys/resource.h>
 #include <cstddef>
 #include <utility>
 
@@ -26,6 +27,13 @@ Thread::Thread(std::function<void()> work) : work_(std::move(work)) {
 
 Thread::~Thread() {
   if (started_) pthread_join(handle_, nullptr);
+}
+
+void run_with_script_stack(const std::function<void()>& work) {
+  rlimit limit{};
+  const bool is_small =
+      getrlimit(RLIMIT_STACK, &limit) == 0 && limit.rlim_cur < thread_stack_bytes / 2;
+  if (!is_small || !Thread(work).started()) work();
 }
 
 }  // namespace netsplit

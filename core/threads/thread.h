@@ -27,4 +27,7 @@ class Thread {
   bool started_ = false;
 };
 
+// Does the work on the main thread, or on a Thread if the main thread's stack is too small.
+void run_with_script_stack(const std::function<void()>& work);
+
 }  // namespace netsplit

@@ -85,9 +85,9 @@ one_call 'claims: ["answered"], faultModel: { others: true }'
 expect 1 check "$work/call.js"
 one_call 'claims: ["answered"], faultModel: { cut: true }'
 expect 0 check "$work/call.js"
-prints "Limitation   The fault model allows link cuts"
+prints "faults not injected: cut"
 expect 3 check redlock --states 200000 --threads 1
-prints "must take at least 8.000 s, but normally takes at most 1.000 s."
+prints "Found by simulation" # the shorter counterexample needs clocks that stand still
 one_call 'claims: ["no_fault"], faultModel: { crash: true, lostDisk: true }'
 expect 0 fuzz "$work/call.js" --runs 20
 prints "A disk fault can hide a violation"
@@ -115,7 +115,7 @@ expect 0 show fallacy-latency-batched
 prints "An outage or a delay makes a response late"
 
 # A checkpoint from before the model is kept, and the check restarts.
-sed 's/"down"/"paused"/' "$scripts/crash-any-node.js" >"$work/unbroken.js"
+sed 's/"down"/"absent"/' "$scripts/crash-any-node.js" >"$work/unbroken.js"
 expect 3 check "$work/unbroken.js" --ignore-model --states 1 --save "$work/kept"
 expect 0 check "$work/unbroken.js" --save "$work/kept" --resume
 notes "the file was renamed to $work/kept.old"

@@ -40,25 +40,25 @@ expect 1 check "$scripts/retry-forever.js" --drops 1
 prints "Loop:"
 expect 0 check "$scripts/retry-forever.js" --drops 1 --set repeats_reply=true
 lists_under answered "✓ Properties that hold"
-expect 0 check "$scripts/starved-timer.js"
+expect 3 check "$scripts/starved-timer.js"
 lists_under healthy "? Not checked"
 expect 1 check "$scripts/starved-timer.js" --repeats 3
 expect 0 check "$scripts/gossip.js"
 lists_under informed "✓ Properties that hold"
 expect 1 check "$scripts/gossip.js" --set candidates=1
-expect 0 check "$scripts/counts-forever.js"
+expect 3 check "$scripts/counts-forever.js"
 lists_under started "? Not checked" "The search for infinite loops gave up"
-expect 0 check "$scripts/counts-forever.js" --json
+expect 3 check "$scripts/counts-forever.js" --json
 prints '"standing": "open"'
 
 expect 1 check "$scripts/holds-in-time.js"
 prints "once (safety): violated unexpectedly, even with the scenario's own timing"
 expect 0 run "$scripts/holds-in-this-seed.js"
 expect 1 check "$scripts/holds-in-this-seed.js"
-expect 0 check "$scripts/fact-by.js"
-lists_under never_b "? Not checked" "The property reads the time, a counter or the origin of a fact"
+expect 3 check "$scripts/fact-by.js"
+lists_under never_b "? Not checked" "The property reads the time, a counter, the origin of a fact"
 expect 1 sweep "$scripts/fact-by.js" --count 100
-expect 0 check "$scripts/crash-while-busy.js" --crashes 1
+expect 3 check "$scripts/crash-while-busy.js" --crashes 1
 lists_under published "? Not checked" "A node could crash while it is busy and has unsent messages"
 expect 3 check "$scripts/many-choices.js"
 expect 1 check "$scripts/abort-at-start.js"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/report/history_job.h"
+#include "core/jobs/history_job.h"
 
 namespace netsplit::test::judged_history_test {
 

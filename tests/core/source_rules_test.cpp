@@ -93,15 +93,17 @@ const std::vector<std::vector<std::string>>& floors() {
       {"core/base"},
       {"core/trace"},
       {"core/run"},
+      {"core/faults"},
       {"core/sim", "core/history"},
       {"core/protocols", "core/linearizability", "core/explorer", "core/transactions",
-       "core/recording"},
+       "core/recording", "core/activity"},
       {"core/check", "core/sweep", "core/threads", "core/workloads"},
       {"core/scenario", "core/fuzz"},
       {"core/library"},
       {"core/challenge"},
+      {"core/search"},
       {"core/report", "core/picture", "core/script"},
-      {"core/script/engine", "core/script/interpreter", "core/script/wire"},
+      {"core/jobs", "core/script/engine", "core/script/interpreter", "core/script/wire"},
       {"core/script/sandbox", "core/maelstrom"},
       {"cli/process"},
       {"ui/text"},
@@ -199,10 +201,17 @@ TEST_CASE("sources: every file is in a folder that has its place, and includes p
 }
 
 TEST_CASE("sources: only protocols and what judges their states see the simulator") {
-  const std::set<std::string> inner = {
-      "core/sim",    "core/protocols",     "core/linearizability",    "core/check",
-      "core/script", "core/script/engine", "core/script/interpreter", "core/script/wire",
-      "core/fuzz",   "core/recording"};
+  const std::set<std::string> inner = {"core/sim",
+                                       "core/protocols",
+                                       "core/linearizability",
+                                       "core/check",
+                                       "core/script",
+                                       "core/script/engine",
+                                       "core/script/interpreter",
+                                       "core/script/wire",
+                                       "core/fuzz",
+                                       "core/recording",
+                                       "core/activity"};
   for_each_include(
       "", [&](const Source& source, std::size_t line, const std::string& name, bool quoted) {
         const std::string from = folder_of(source.path);
@@ -241,7 +250,7 @@ TEST_CASE(
 
 TEST_CASE("sources: what runs, checks and judges uses no third-party code") {
   const std::set<std::string> open = {"core/scenario", "core/library", "core/report",
-                                      "core/maelstrom"};
+                                      "core/search",   "core/jobs",    "core/maelstrom"};
   for_each_include("core/", [&](const Source& source, std::size_t line, const std::string& name,
                                 bool quoted) {
     if (!decides_runs(source.path) || open.contains(folder_of(source.path))) return;

@@ -42,7 +42,7 @@ TEST_CASE("timing of a way: two who hold a lock take a delay, unless messages ma
 
 TEST_CASE("timing of a way: remedies that rest on time, and one that does not") {
   const std::string window = timing_of(setup_of("idem-retry-window"), "at_most_once");
-  CHECK(window.find("must take at least 24 h") != std::string::npos);
+  CHECK(window.find("to bank must take at least 16 h") != std::string::npos);
   const std::string suspicion = timing_of(setup_of("partition-passed-on"), "accurate");
   CHECK(suspicion.find("\"beat due\" must take at least 1.500 s") != std::string::npos);
   CHECK(timing_of(setup_of("anti-entropy"), "fresh_reads").empty());

@@ -349,8 +349,8 @@ TEST_CASE("check: what cannot be judged is not passed, and a way ends where the 
   setup.script.push_back(test::ask(0, "a", "go", {{"to", "b"}, {"number", "1"}}));
   const CheckReport report = checked<P>(setup);
   CHECK(property(report, "before_noon").not_judged ==
-        "the property reads the time, a counter or the origin of a fact, which the model checker "
-        "does not track");
+        "the property reads the time, a counter, the origin of a fact or whether a node is paused, "
+        "which the model checker does not track");
   const CheckedProperty& home = property(report, "all_home");
   REQUIRE(home.standing == PropertyStatus::violated);
   REQUIRE(home.way);

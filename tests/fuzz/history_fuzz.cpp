@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/jobs/history_job.h"
 #include "core/linearizability/history_from_file.h"
-#include "core/report/history_job.h"
 
 using namespace netsplit;
 using namespace netsplit::check;

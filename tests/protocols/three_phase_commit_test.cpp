@@ -157,8 +157,8 @@ TEST_CASE(
   CHECK(report.limits.empty());
   for (const char* name : {"atomicity", "all_answered"})
     CHECK(explored(report, name).standing == PropertyStatus::holds);
-  // The termination protocol relies on timing: it restarts forever if a timer is always late.
-  CHECK(is_loop_with_delays(explored(report, "locks_released")));
+  // The termination protocol would restart forever only if a timer always fired early.
+  CHECK(explored(report, "locks_released").standing == PropertyStatus::holds);
 }
 
 TEST_CASE("three_phase_commit: all hold when each role is asked again after a crash") {

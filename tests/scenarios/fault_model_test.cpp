@@ -34,7 +34,7 @@ std::string judged(const std::string& model, const std::string& lines,
   std::stable_sort(run.script.begin(), run.script.end(),
                    [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
   const auto kind =
-      check::FaultModelJudge(scenario.fault_model.value_or(check::FaultModel{}), scenario.setup)
+      check::FaultRules(scenario.fault_model.value_or(check::FaultModel{}), scenario.setup)
           .exceeded_by(run, counters);
   return kind ? std::string(enumerator_name_of(*kind)) : "inside";
 }
@@ -80,16 +80,19 @@ TEST_CASE("fault model: kinds, nodes and bounds decide whether a run is inside")
 
 TEST_CASE("fault model: a seed that draws one kind is inside exactly when that kind is allowed") {
   const Scenario scenario = with_model("{}");
-  check::FaultPlan plan{0,          false,      4,          seconds(10), seconds(10),
-                        seconds(1), seconds(5), seconds(5), {}};
+  check::FaultPlan plan;
+  plan.node_count = 4;
+  plan.onsets_end_us = plan.storm_us = plan.calm_us = seconds(10);
+  plan.shortest_us = seconds(1);
+  plan.longest_us = plan.jump_us = seconds(5);
   for (std::uint32_t kind = 0; kind < check::default_fault_kinds; ++kind) {
     plan.kinds = check::FaultSet{1} << kind;
     check::FaultModel only;
     only.kinds[kind].emplace();
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
       const Setup run = check::with_faults(scenario.setup, plan, seed);
-      CHECK_FALSE(check::FaultModelJudge(only, scenario.setup).exceeded_by(run));
-      CHECK(check::FaultModelJudge({}, scenario.setup).exceeded_by(run) ==
+      CHECK_FALSE(check::FaultRules(only, scenario.setup).exceeded_by(run));
+      CHECK(check::FaultRules({}, scenario.setup).exceeded_by(run) ==
             static_cast<check::FaultKind>(kind));
     }
   }

@@ -1,12 +1,12 @@
 // A recorded history as a window gets it: all that it draws, and what an operation could have been
 // answered.
-#include "core/report/history_job.h"
+#include "core/jobs/history_job.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 
 namespace netsplit::test::history_job_test {
 

@@ -1,9 +1,10 @@
 // Long work as texts: requests and news survive the way, and each kind of job finds what it should.
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 #include "core/library/library.h"
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -39,7 +40,7 @@ JobRequest asked(JobKind kind, const char* id) {
   JobRequest request;
   request.kind = kind;
   request.scenario = *find_scenario(id);
-  request.repeats = 1;
+  request.check.repeats = 1;
   return request;
 }
 
@@ -64,9 +65,11 @@ TEST_CASE("job: a request is the same after the way there") {
   request.kind = JobKind::sweep;
   request.time_ms_max = 12'345;
   request.bytes_max = 99;
-  request.faults = {1, 2, 3};
-  request.repeats = check::repeats_unbounded;
-  request.symmetry = true;
+  request.check.drops = 1;
+  request.check.max_pause_us = seconds(2);
+  request.verify = {{"no_stale_write"}, 7, 100};
+  request.check.repeats = check::repeats_unbounded;
+  request.check.symmetry = true;
   request.seeds = {5, UINT64_MAX};
   request.kinds = 5;
   request.property = "no_stale_write";
@@ -89,7 +92,7 @@ TEST_CASE("job: a damaged request or news gets one sentence") {
     help.tell = [](const std::string&) { return true; };
     CHECK(parse_news(run_job(bad, help)).value().error == read.error());
   }
-  CHECK(!parse_news("{\"result\":{}}").ok());
+  CHECK(!parse_news("{\"result\":{\"kind\":\"dance\"}}").ok());
   CHECK(!parse_news("[").ok());
 }
 
@@ -117,6 +120,24 @@ TEST_CASE("job: exploring finds the stale write, and what it found is a run that
   CHECK(decode_share_link(found.link).value().scenario == scenario.value());
 }
 
+TEST_CASE("job: verify reports a violation at once, and then one verdict for each property") {
+  JobRequest request = unfenced();
+  request.kind = JobKind::verify;
+  request.verify.runs_max = 300;
+  Heard heard;
+  const JobNews last = heard.run(request);
+  REQUIRE(last.result.has_value());
+  CHECK(std::any_of(heard.news.begin(), heard.news.end(),
+                    [](const JobNews& news) { return news.result && !news.over(); }));
+  const JobFinding& stale = named(*last.result, "no_stale_write");
+  CHECK(stale.standing == PropertyStatus::violated);
+  CHECK_FALSE(stale.expected);
+  CHECK(all_as_expected(
+      run_headless(parse_scenario(stale.scenario, "found").value()).value().properties));
+  CHECK(named(*last.result, "answers_true").standing == PropertyStatus::holds);
+  CHECK(job_command(request) == "netsplit verify lock-fenced --set fencing=off");
+}
+
 TEST_CASE("job: what is found is told while the search goes on") {
   JobRequest request = asked(JobKind::explore, "lock-gc-pause");
   Heard heard;
@@ -134,7 +155,7 @@ TEST_CASE("job: what is found is told while the search goes on") {
 
 TEST_CASE("job: a limit on time ends an exploration with an honest report") {
   JobRequest request = asked(JobKind::explore, "lock-fenced");
-  request.repeats = 3;
+  request.check.repeats = 3;
   request.time_ms_max = 2'000;
   Heard heard;
   const JobNews last = heard.run(request);
@@ -152,7 +173,7 @@ TEST_CASE("job: a limit on time ends an exploration with an honest report") {
 
 TEST_CASE("job: who is told that nobody listens any more stops") {
   JobRequest request = asked(JobKind::explore, "lock-fenced");
-  request.repeats = 3;
+  request.check.repeats = 3;
   Heard heard;
   (void)heard.run(request, 200, 3);
   CHECK(heard.news.size() == 3);
@@ -219,11 +240,11 @@ TEST_CASE("job: judging names the operation that does not fit, and its moment") 
 TEST_CASE("job: the command does the same without a window") {
   JobRequest request = unfenced();
   CHECK(job_command(request) == "netsplit check lock-fenced --set fencing=off --repeats 1");
-  request.faults.drops += 2;
-  request.repeats = check::repeats_unbounded;
+  request.check.drops = 2;
+  request.check.repeats = check::repeats_unbounded;
   CHECK(job_command(request) ==
         "netsplit check lock-fenced --set fencing=off --drops 2 --repeats unbounded");
-  request.symmetry = true;
+  request.check.symmetry = true;
   CHECK(job_command(request) ==
         "netsplit check lock-fenced --set fencing=off --drops 2 --repeats unbounded --symmetry");
   request.kind = JobKind::sweep;

@@ -10,8 +10,8 @@
 
 #include "core/library/library.h"
 #include "core/report/compare.h"
-#include "core/report/found_scenario.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::test::remedies_test {

@@ -1,4 +1,4 @@
-// The variants of each small setup in core/report/checking_setups.json, for its test and benchmark.
+// The variants of each small setup in core/search/checking_setups.json, for its test and benchmark.
 #pragma once
 
 #include <algorithm>
@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/library/library.h"
-#include "core/report/checking_setup.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
+#include "core/search/checking_setup.h"
 
 namespace netsplit::test {
 

@@ -8,9 +8,9 @@
 #include <algorithm>
 
 #include "../core/support.h"
-#include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 
 namespace netsplit::test::sweep_test {
 namespace {

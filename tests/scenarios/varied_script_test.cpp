@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
-#include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::test::varied_script_test {

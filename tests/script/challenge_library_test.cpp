@@ -5,7 +5,7 @@
 
 #include "core/challenge/solver.h"
 #include "core/library/course.h"
-#include "core/report/challenge_grade.h"
+#include "core/search/challenge_grade.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::challenge_library_test {

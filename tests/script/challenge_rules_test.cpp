@@ -5,9 +5,9 @@
 #include "core/challenge/from_run.h"
 #include "core/challenge/solver.h"
 #include "core/library/share_link.h"
-#include "core/report/challenge_grade.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario_json.h"
+#include "core/search/challenge_grade.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::challenge_rules_test {

@@ -89,7 +89,7 @@ TEST_CASE("fuzzer: a pause breaks the lease lock only if the fault model allows 
   const fuzz::Report report = fuzz::search(bug.setup, options, make_session).value();
   REQUIRE(report.finding);
   const Setup shrunk =
-      fuzz::shrink_finding(bug.setup, options, *report.finding, make_session).value().setup;
+      fuzz::shrink_finding(bug.setup, nullptr, *report.finding, make_session).value().setup;
   CHECK(violates(shrunk, report.finding->property));
   CHECK(shrunk.parameters == bug.setup.parameters);
   for (const Setup* setup : {&report.finding->setup, &shrunk}) {
@@ -134,7 +134,7 @@ TEST_CASE("fuzzer: a search that is stopped before any run ends is undecided") {
   control.should_stop = [] { return true; };
   const FuzzOutcome outcome = fuzz_scenario(experiment("lock-fenced"), {}, control, {}).value();
   CHECK(outcome.report.runs == 0);
-  CHECK(is_undecided(outcome));
+  CHECK(outcome.verdict() == RunVerdict::undecided);
 }
 
 }  // namespace netsplit::test::fuzzer_test

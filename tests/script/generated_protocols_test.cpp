@@ -6,10 +6,10 @@
 
 #include "core/base/rng.h"
 #include "core/report/check_text.h"
-#include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::test::generated_protocols_test {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/report/check_report.h"
-#include "core/report/found_scenario.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/sweep.h"
 #include "tests/script/experiments.h"
 

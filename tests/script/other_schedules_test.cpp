@@ -60,6 +60,9 @@ TEST_CASE("other schedules: a snapshot is wrong when a marker overtakes money") 
   const HeadlessRun ordered =
       run_of("global-snapshot-markers", overtaken, seconds(8), "restore_order=on");
   CHECK(caption_of(ordered, "north").ends_with("total 300"));
+  std::string held_back = overtaken;
+  held_back.insert(held_back.find(R"("by")"), R"("in_order": true, )");
+  CHECK(is_held(run_of("global-snapshot-markers", held_back, seconds(8)), "audit_adds_up"));
 }
 
 TEST_CASE("other schedules: a session reads its last write, not its highest") {

@@ -5,10 +5,10 @@
 
 #include "core/report/check_report.h"
 #include "core/report/compare.h"
-#include "core/report/found_scenario.h"
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "core/sweep/sweep.h"
 #include "tests/script/experiments.h"
 

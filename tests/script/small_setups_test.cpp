@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "core/report/check_report.h"
+#include "core/search/check_search.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::small_setups_test {
@@ -20,7 +20,8 @@ TEST_CASE("small setups: the correct variant passes exhaustively, and the broken
     const auto correct = explore_setup(one.correct.scenario.setup, one.correct.options());
     REQUIRE_MESSAGE(correct.ok(), correct.error());
     CHECK(correct.value().exploration.stop == check::Stop::complete);
-    CHECK(verdict_on(one.correct.scenario, correct.value()) == RunVerdict::as_expected);
+    CHECK(check_verdict_of(one.correct.scenario, correct.value()).outcome ==
+          RunVerdict::as_expected);
     CHECK(status_of(correct.value(), one.caught_by) == PropertyStatus::holds);
 
     check::CheckOptions options = one.broken.options();

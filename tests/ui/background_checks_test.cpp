@@ -264,6 +264,12 @@ TEST_CASE("checks: at every width there is a way in, and what is shown stays ins
     REQUIRE(window.press(size.entry));
     window.frames(2);
     CHECK(window.seen()["checker"]["open"] == true);
+    window.app->command("check_cancel", "verify");
+    window.frames(2);
+    // On a phone, the switch lies below the rows of the properties.
+    if (size.width < 700) window.app->command("check_show", "explore");
+    if (size.width >= 700) REQUIRE(window.press("check.advanced"));
+    window.frames(2);
     for (const char* name : {"check.tab.explore", "check.tab.judge", "check.more.drops"}) {
       CAPTURE(name);
       const auto control = Harness::named(window.seen()["controls"], name);

@@ -87,7 +87,7 @@ TEST_CASE(
   REQUIRE(window.press("check"));
   window.frames(2);
   CHECK(window.seen()["editing"] == "");
-  CHECK(!Harness::named(window.seen()["controls"], "check.tab.explore").is_null());
+  CHECK(!Harness::named(window.seen()["controls"], "check.advanced").is_null());
 }
 
 TEST_CASE("first screen: who opens a link sees the link's run and none of it") {

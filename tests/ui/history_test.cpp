@@ -1,8 +1,8 @@
 // A recorded history that is dropped onto the window: judged beside it, drawn, and asked about.
 #include <doctest/doctest.h>
 
+#include "core/jobs/job.h"
 #include "core/library/library.h"
-#include "core/report/job.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/jobs_at_once.h"
 #include "ui/history/open_history.h"

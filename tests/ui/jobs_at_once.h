@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 #include "ui/workspace/host.h"
 
 namespace netsplit::ui {
@@ -21,7 +21,8 @@ class JobsAtOnce : public Jobs {
     const auto found = requests_.find(job);
     if (found == requests_.end()) return {};
     JobHelp help;
-    help.now_ms = [] { return std::int64_t{0}; };
+    // Each reading advances the clock a little, so that a time limit ends a job reproducibly.
+    help.now_ms = [readings = std::int64_t{0}]() mutable { return ++readings / 20; };
     help.tell = [](const std::string&) { return true; };
     std::string news = run_job(found->second, help);
     requests_.erase(found);

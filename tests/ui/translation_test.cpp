@@ -11,10 +11,10 @@
 #include <set>
 #include <string>
 
+#include "core/jobs/job.h"
 #include "core/library/course.h"
 #include "core/library/library.h"
 #include "core/library/topics.h"
-#include "core/report/job.h"
 #include "core/run/timeline.h"
 #include "core/scenario/challenge.h"
 #include "core/scenario/meters.h"

@@ -8,6 +8,7 @@
 #include "core/scenario/registry.h"
 #include "tests/scenarios/released_lesson.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/jobs_at_once.h"
 #include "ui/analysis/verdict_cause.h"
 #include "ui/analysis/what_if.h"
 
@@ -348,7 +349,7 @@ TEST_CASE("what if: fencing off is what breaks the fenced lock, found by running
 }
 
 TEST_CASE("what if: a violated property is told what would have saved it") {
-  Harness window(1440, 1500);
+  Harness window(1440, 1500, [&](Host& host) { host.jobs = std::make_shared<JobsAtOnce>(); });
   window.app->command("details:on");
   window.app->command("end");
   window.frames(2);
@@ -358,6 +359,8 @@ TEST_CASE("what if: a violated property is told what would have saved it") {
   CHECK(seen["what_if"]["saves"] == true);
   const auto found = seen["what_if"]["found"];
   CHECK(std::find(found.begin(), found.end(), "fencing = token") != found.end());
+  // A longer lease saves this run, but a longer pause breaks it again.
+  for (const auto& change : found) CHECK(!change.get<std::string>().starts_with("lease = "));
   // Without the pause nothing goes wrong either.
   CHECK(std::find(found.begin(), found.end(), "without: pause alice") != found.end());
 }

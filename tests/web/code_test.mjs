@@ -157,7 +157,7 @@ lab.test('an inherited handler has its events, and a property or meter that thro
 
 lab.test('the first protocol: its counter is broken by a check in a Worker, and mended', async (at) => {
   await begin(at, 'lesson');
-  for (const outcome of [/counter is 1/, /Bob has joined/, /counter is 2/, /in this run/, /update is lost/, /in every order/]) {
+  for (const outcome of [/counter is 1/, /Bob has joined/, /counter is 2/, /in this run/, /update is lost/, /in every run/]) {
     await at.page.locator('#show-me').click();
     await says(at, '#lesson .done', outcome);
     await at.page.locator('#next').click();

@@ -16,6 +16,21 @@ constexpr std::uint64_t seeds_tried = 24;
 // A changed run may be longer than the one that was asked of, but not without end.
 constexpr std::uint64_t steps_least = 200'000;
 
+Phrase added_faults(const Session& run, const Setup& own, const Setup& found) {
+  constexpr std::size_t named_max = 3;
+  std::vector<Phrase> faults;
+  for (const Input& entry : found.script) {
+    const bool ends_fault = entry.action == Action::restart || entry.action == Action::resume ||
+                            entry.action == Action::heal;
+    if (entry.action != Action::request && !ends_fault &&
+        std::find(own.script.begin(), own.script.end(), entry) == own.script.end())
+      faults.emplace_back(input_text(run, entry));
+  }
+  if (faults.empty()) return phrase("with another timing");
+  if (faults.size() > named_max) return phrase("with {} faults", {faults.size()});
+  return phrase("with: {}", {joined(faults, ", ")});
+}
+
 }  // namespace
 
 std::vector<std::int64_t> other_values(const ParameterInfo& info, std::int64_t value) {
@@ -82,6 +97,7 @@ void WhatIf::start(const Session& run, std::size_t property, std::uint64_t gener
     changes_.push_back(
         {Change::Kind::seed, say(t().with_seed, {std::to_string(seed)}), std::move(setup)});
   }
+  trials_ = changes_.size();
 }
 
 bool WhatIf::fits(const Session& run, std::uint64_t generation, BranchId branch) const {
@@ -128,11 +144,46 @@ void WhatIf::finish_trial() {
   if (at_ == 0) {
     unchanged_ = state;
     saves_ = state.standing == PropertyStatus::violated;
+    if (!saves_ && state.kind != PropertyKind::sometimes) unverified_.push_back({0, 0, {}});
     return;
   }
   const PropertyStatus wanted = saves_ ? PropertyStatus::holds : PropertyStatus::violated;
+  const bool is_fix = saves_ && changes_[at_].kind == Change::Kind::parameter &&
+                      state.kind != PropertyKind::sometimes;
   if (state.standing == wanted)
-    findings_.push_back({at_, state.first_us, state.witness.why_phrase()});
+    (is_fix ? unverified_ : findings_).push_back({at_, state.first_us, state.witness.why_phrase()});
+}
+
+const Setup* WhatIf::to_verify() const {
+  return unverified_.empty() ? nullptr : &changes_[unverified_.front().change].setup;
+}
+
+void WhatIf::skip_verification() {
+  unverified_.erase(unverified_.begin());
+  ++undecided_;
+}
+
+void WhatIf::note_verified(const JobFinding& verdict, const Session& run) {
+  if (verdict.standing == PropertyStatus::open) return skip_verification();
+  Finding finding = std::move(unverified_.front());
+  unverified_.erase(unverified_.begin());
+  const bool is_violated = verdict.standing == PropertyStatus::violated;
+  if (saves_ && is_violated) return refuted_.push_back(changes_[finding.change].words);
+  if (saves_) {
+    finding.why = verdict.verdict;
+    const auto later = std::find_if(findings_.begin(), findings_.end(), [&](const Finding& other) {
+      return other.change > finding.change;
+    });
+    findings_.insert(later, std::move(finding));
+    return;
+  }
+  if (!is_violated) return;
+  Result<Scenario> found = parse_scenario(verdict.scenario, "counterexample");
+  if (!found) return;
+  Setup& setup = found.value().setup;
+  findings_.insert(findings_.begin(), {changes_.size(), setup.until_us, verdict.why});
+  std::string words = translated(added_faults(run, asked_of_, setup));
+  changes_.push_back({Change::Kind::faults, std::move(words), std::move(setup)});
 }
 
 }  // namespace netsplit::ui

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 #include "core/threads/thread.h"
 #include "core/threads/threads.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/report/history_job.h"
+#include "core/jobs/history_job.h"
 
 namespace netsplit::ui {
 

@@ -1,5 +1,5 @@
 // A recorded history that is open in place of the run. The host judges it beside the window, as it
-// does all long work (core/report/history_job.h); here stands what came out and how it is looked
+// does all long work (core/jobs/history_job.h); here stands what came out and how it is looked
 // at.
 #pragma once
 
@@ -11,7 +11,7 @@
 
 #include "core/base/phrase.h"
 #include "core/base/result.h"
-#include "core/report/history_job.h"
+#include "core/jobs/history_job.h"
 #include "ui/analysis/time_view.h"
 #include "ui/history/chart.h"
 #include "ui/workspace/host.h"

@@ -40,6 +40,21 @@ void signed_text(Column& column, const StatusSign& sign, Type type, std::string_
                                  type, sign.ink, text));
 }
 
+void property_row(Column& column, Icon icon, ImU32 ink, std::string_view name,
+                  std::string_view verdict) {
+  const float indent = px(19);
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  draw_icon(list, icon, {column.x() + px(6), column.y() + face(Type::strong).line / 2}, px(12),
+            ink);
+  const auto line = [&](Type type, ImU32 colour, std::string_view text) {
+    column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
+                                   type, colour, text));
+  };
+  line(Type::strong, palette().text, capitalized(translated_name(name)));
+  line(Type::caption, ink, capitalized(std::string(verdict)));
+  column.skip(6);
+}
+
 // A label with its text beside it.
 void with_label(Column& column, std::string_view label, std::string_view text) {
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -202,14 +217,20 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   const JobFinding& finding = task.result->findings[index];
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
-  signed_text(column, sign_of(finding.standing, finding.expected), Type::strong,
-              translated(finding.verdict));
-  column.skip(1);
-  const std::string name = in_plain_words(translated(finding.name));
-  column.paragraph(Type::mono_small, p.muted,
-                   finding.kind.empty() ? name : name + " \xC2\xB7 " + translated(finding.kind));
-  column.skip(3);
-  if (kind == JobKind::judge && !finding.why.empty()) {
+  const StatusSign sign = sign_of(finding.standing, finding.expected);
+  if (kind == JobKind::verify) {
+    property_row(column, sign.icon, sign.ink, finding.name.english(), translated(finding.verdict));
+  } else {
+    signed_text(column, sign, Type::strong, translated(finding.verdict));
+    column.skip(1);
+    const std::string name = in_plain_words(translated(finding.name));
+    column.paragraph(Type::mono_small, p.muted,
+                     finding.kind.empty() ? name : name + " \xC2\xB7 " + translated(finding.kind));
+    column.skip(3);
+  }
+  if (kind == JobKind::verify && !finding.why.empty()) {
+    column.paragraph(Type::body, p.text, translated(finding.why));
+  } else if (kind == JobKind::judge && !finding.why.empty()) {
     column.paragraph(Type::body, p.text, translated(finding.why));
     column.skip(3);
     column.paragraph(Type::caption, p.muted, translated(finding.sentence));
@@ -230,7 +251,46 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   return false;
 }
 
+// Properties with the same details share a card.
+void verdict_rows(Column& column, const JobResult& result) {
+  std::vector<const JobFinding*> rows;
+  for (const JobFinding& finding : result.findings) {
+    if (finding.standing != PropertyStatus::violated) rows.push_back(&finding);
+  }
+  std::vector<bool> is_drawn(rows.size());
+  for (std::size_t first = 0; first < rows.size(); ++first) {
+    if (is_drawn[first]) continue;
+    column.begin_card();
+    for (std::size_t i = first; i < rows.size(); ++i) {
+      if (rows[i]->remark != rows[first]->remark) continue;
+      is_drawn[i] = true;
+      const StatusSign sign = sign_of(rows[i]->standing, true);
+      property_row(column, sign.icon, sign.ink, rows[i]->name.english(),
+                   translated(rows[i]->verdict));
+    }
+    if (!rows[first]->remark.empty())
+      column.paragraph(Type::caption, palette().muted, translated(rows[first]->remark));
+    column.end_card();
+  }
+}
+
 }  // namespace
+
+void pending_property_rows(Workspace& workspace, Column& column) {
+  const CheckerTask& task = workspace.checker.task(JobKind::verify);
+  if (task.job == 0 && task.result && !task.cancelled) return;
+  const Scenario& scenario = task.job != 0 ? task.request.scenario : workspace.scenario;
+  for (const PropertyState& state : workspace.session().properties()) {
+    const bool has_verdict =
+        task.result &&
+        std::any_of(task.result->findings.begin(), task.result->findings.end(),
+                    [&](const JobFinding& one) { return one.name.english() == state.name; });
+    if (has_verdict || !is_verified_by_default(scenario, state)) continue;
+    property_row(
+        column, Icon::question, palette().muted, state.name,
+        translated(task.job != 0 ? phrase("no violation so far") : phrase("not verified yet")));
+  }
+}
 
 void checker_results(Workspace& workspace, Column& column) {
   const JobKind kind = workspace.checker.shown;
@@ -249,9 +309,11 @@ void checker_results(Workspace& workspace, Column& column) {
         return one.standing == PropertyStatus::violated && !one.expected;
       });
   column.skip(4);
-  signed_text(column, sign_of(result.standing, expected), Type::title, translated(result.headline));
+  signed_text(column, sign_of(result.standing, expected), Type::title,
+              capitalized(translated(result.headline)));
   column.skip(10);
-  const bool shows_counterexample = kind == JobKind::explore && workspace.found_from() >= 0;
+  const bool shows_counterexample =
+      workspace.found_from() >= 0 && kind != JobKind::verify && !task.of_found;
   if (!is_of_this_run(workspace, kind) && !shows_counterexample) {
     column.paragraph(Type::caption, task.of_found ? p.muted : p.orange,
                      task.of_found ? t().of_found_run : t().of_another_run);
@@ -265,7 +327,9 @@ void checker_results(Workspace& workspace, Column& column) {
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
     if (comes_first(result.findings[i]) && finding_card(workspace, column, kind, task, i)) return;
   }
+  if (kind == JobKind::verify) verdict_rows(column, result);
   coverage_card(column, result);
+  if (kind == JobKind::verify) return;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
     if (!comes_first(result.findings[i]) && finding_card(workspace, column, kind, task, i)) return;
   }

@@ -5,6 +5,7 @@
 #include "ui/panels/checks.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
@@ -22,6 +23,8 @@ Words words_of(JobKind kind) {
       return {t().sweep, t().sweep_help, t().start_sweep};
     case JobKind::fuzz:
       return {t().fuzz, t().fuzz_help, t().start_fuzz};
+    case JobKind::verify:
+      return {t().check_all, t().verify_help, t().check_all};
     case JobKind::shrink:
       return {t().shrink, t().shrink_help, t().start_shrink};
     case JobKind::judge:
@@ -40,10 +43,10 @@ void tabs(Workspace& workspace, Column& column) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const Rect row = column.take(control_height(workspace));
   draw::card(list, row, p.line, p.raised, px(7));
-  const float w = row.w / static_cast<float>(job_kinds);
-  constexpr std::array<JobKind, job_kinds> order{JobKind::explore, JobKind::sweep, JobKind::fuzz,
-                                                 JobKind::shrink, JobKind::judge};
-  for (std::size_t i = 0; i < job_kinds; ++i) {
+  constexpr std::array order{JobKind::explore, JobKind::sweep, JobKind::fuzz, JobKind::shrink,
+                             JobKind::judge};
+  const float w = row.w / static_cast<float>(order.size());
+  for (std::size_t i = 0; i < order.size(); ++i) {
     const JobKind kind = order[i];
     const bool on = workspace.checker.shown == kind;
     const Rect r{row.x + w * static_cast<float>(i), row.y, w, row.h};
@@ -86,24 +89,27 @@ int stepper(Workspace& workspace, Column& column, const char* name, std::string_
 }
 
 void count_option(Workspace& workspace, Column& column, const char* name, std::string_view label,
-                  std::string_view about, std::uint32_t& value, std::uint32_t high) {
+                  std::string_view about, CheckRequest::Bound& bound) {
+  constexpr std::int64_t high = 20;
+  const std::int64_t value = bound.value_or(0);
   const int by = stepper(workspace, column, name, label, about, std::to_string(value), value > 0,
                          value < high);
-  value = static_cast<std::uint32_t>(static_cast<std::int64_t>(value) + by);
+  if (by != 0) bound = value + by;
 }
 
 void repeats_option(Workspace& workspace, Column& column) {
-  constexpr std::uint32_t high = 9;
-  std::uint32_t& value = workspace.checker.repeats;
+  constexpr std::int64_t high = 9;
+  CheckRequest::Bound& bound = workspace.checker.untimed_check.repeats;
+  const std::int64_t value = bound.value_or(0);
   const bool unbounded = value > high;
   const int by = stepper(workspace, column, "repeats", t().repeats, t().tip_repeats,
                          unbounded ? "\xE2\x88\x9E" : std::to_string(value), value > 0, !unbounded);
-  if (by > 0) value = value >= high ? check::repeats_unbounded : value + 1;
-  if (by < 0) value = unbounded ? high : value - 1;
+  if (by > 0) bound = value >= high ? check::repeats_unbounded : value + 1;
+  if (by < 0) bound = unbounded ? high : value - 1;
 }
 
 void symmetry_option(Workspace& workspace, Column& column) {
-  bool& on = workspace.checker.symmetry;
+  bool& on = workspace.checker.untimed_check.symmetry;
   const int by = stepper(workspace, column, "symmetry", t().symmetry, t().tip_symmetry,
                          on ? t().names_do_not_count : t().names_count, on, !on);
   if (by != 0) on = by > 0;
@@ -111,7 +117,9 @@ void symmetry_option(Workspace& workspace, Column& column) {
 
 void time_option(Workspace& workspace, Column& column) {
   constexpr std::array<std::int64_t, 5> notches_ms{10'000, 60'000, 600'000, 3'600'000, 0};
-  std::int64_t& value = workspace.checker.time_ms_max;
+  Checker& checker = workspace.checker;
+  std::int64_t& value =
+      checker.shown == JobKind::verify ? checker.verify_ms_max : checker.time_ms_max;
   auto at = static_cast<std::size_t>(std::find(notches_ms.begin(), notches_ms.end(), value) -
                                      notches_ms.begin());
   at = std::min(at, notches_ms.size() - 1);
@@ -186,15 +194,15 @@ void timing_option(Workspace& workspace, Column& column) {
 void explore_options(Workspace& workspace, Column& column) {
   Checker& checker = workspace.checker;
   timing_option(workspace, column);
-  check::FaultBudget& faults = checker.timed ? checker.timed_faults : checker.faults;
-  count_option(workspace, column, "drops", t().drops, t().tip_drops, faults.drops, 20);
+  CheckRequest& request = checker.check();
+  count_option(workspace, column, "drops", t().drops, t().tip_drops, request.drops);
   count_option(workspace, column, "duplicates", t().duplicates, t().tip_duplicates,
-               faults.duplicates, 20);
-  count_option(workspace, column, "crashes", t().crashes, t().tip_crashes, faults.crashes, 20);
+               request.duplicates);
+  count_option(workspace, column, "crashes", t().crashes, t().tip_crashes, request.crashes);
   if (checker.timed) {
-    count_option(workspace, column, "pauses", t().pauses, t().tip_pauses, checker.pauses, 20);
+    count_option(workspace, column, "pauses", t().pauses, t().tip_pauses, request.pauses);
     count_option(workspace, column, "clock_steps", t().clock_steps, t().tip_clock_steps,
-                 checker.clock_steps, 20);
+                 request.clock_steps);
   } else {
     repeats_option(workspace, column);
     symmetry_option(workspace, column);
@@ -331,6 +339,52 @@ void way_back(Workspace& workspace, Column& column) {
   if (back) workspace.leave_found();
 }
 
+void verify_progress(Workspace& workspace, Column& column, const CheckerTask& task) {
+  const JobProgress& at = task.progress;
+  const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 34));
+  const bool cancelled =
+      button(workspace.controls, "check.cancel", row, {.icon = Icon::close, .label = t().cancel});
+  column.skip(8);
+  progress_bar(column, static_cast<std::uint64_t>(at.elapsed_ms),
+               static_cast<std::uint64_t>(task.request.time_ms_max));
+  column.paragraph(
+      Type::caption, palette().muted,
+      translated(phrase("{} and {} so far", {plural(at.done, "{} random run", "{} random runs"),
+                                             plural(at.states, "{} state", "{} states")})));
+  column.skip(8);
+  if (cancelled) cancel_check(workspace, JobKind::verify);
+}
+
+// Switches between Verify and the single searches.
+void advanced_switch(Workspace& workspace, Column& column) {
+  const bool is_advanced = workspace.checker.shown != JobKind::verify;
+  const ButtonLook look{.icon = is_advanced ? Icon::step_back : Icon::chevron_down,
+                        .label = is_advanced ? t().back_to_verify : t().advanced_checks,
+                        .plain = true};
+  const Rect row = column.take(control_height(workspace));
+  if (button(workspace.controls, "check.advanced", {row.x, row.y, button_width(look), row.h}, look))
+    workspace.checker.shown = is_advanced ? JobKind::verify : JobKind::explore;
+  column.skip(6);
+}
+
+void verify_view(Workspace& workspace, Column& column) {
+  const CheckerTask& task = workspace.checker.task(JobKind::verify);
+  if (task.job != 0) {
+    verify_progress(workspace, column, task);
+  } else {
+    start_row(workspace, column);
+  }
+  if (task.job == 0 && !task.result) {
+    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), t().verify_help);
+    column.skip(10);
+  }
+  checker_results(workspace, column);
+  pending_property_rows(workspace, column);
+  if (task.job == 0) time_option(workspace, column);
+  column.skip(6);
+  advanced_switch(workspace, column);
+}
+
 }  // namespace
 
 void checks_link(Workspace& workspace, Column& column) {
@@ -338,8 +392,8 @@ void checks_link(Workspace& workspace, Column& column) {
   const bool narrow = workspace.places.form == Form::narrow;
   const Rect r = column.take(px(narrow ? 44 : 22));
   if (text_link(workspace.controls, "check.link", r.x + px(2), r.y + r.h / 2 + px(4), Type::caption,
-                t().check_all))
-    toggle_checks(workspace);
+                t().verify_all_runs))
+    toggle_verify(workspace);
   column.skip(8);
 }
 
@@ -352,6 +406,9 @@ void checker_panel(Workspace& workspace, Column& column) {
   }
   if (!workspace.open()) return;
   way_back(workspace, column);
+  if (workspace.checker.shown == JobKind::verify) return verify_view(workspace, column);
+  advanced_switch(workspace, column);
+  if (workspace.checker.shown == JobKind::verify) return;
   tabs(workspace, column);
   const JobKind kind = workspace.checker.shown;
   const CheckerTask& asked = workspace.checker.task(kind);

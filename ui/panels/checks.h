@@ -12,4 +12,7 @@ void checks_link(Workspace& workspace, Column& column);
 // What came out of the task that is shown; part of the panel.
 void checker_results(Workspace& workspace, Column& column);
 
+// A row for each property that is being verified, or will be, and has no verdict yet.
+void pending_property_rows(Workspace& workspace, Column& column);
+
 }  // namespace netsplit::ui

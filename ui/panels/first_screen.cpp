@@ -84,7 +84,7 @@ void course_page(Workspace& workspace, Column& column) {
     if (entry(workspace, column,
               {"start.search", Icon::branch, t().course_end, t().course_end_about, true})) {
       open(workspace, course().back().scenario);
-      workspace.command("checks", "");
+      workspace.command("verify", "");
       return;
     }
     column.skip(12);

@@ -140,9 +140,11 @@ bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::siz
   const WhatIf& what_if = lab.what_if;
   const WhatIf::Finding& finding = what_if.findings()[index];
   const WhatIf::Change& change = what_if.change(finding.change);
-  const std::string label = what_if.saves()
-                                ? say(t().saves_it, {change.words})
-                                : say(t().breaks_it, {change.words, clock_text(finding.at_us)});
+  const bool is_verified = change.kind == WhatIf::Change::Kind::parameter && !finding.why.empty();
+  const std::string label = !what_if.saves()
+                                ? say(t().breaks_it, {change.words, clock_text(finding.at_us)})
+                            : is_verified ? change.words + ": " + translated(finding.why)
+                                          : say(t().saves_it, {change.words});
   const std::string name = "try." + std::string(state.name) + "." + std::to_string(index);
   const float h = draw::paragraph(nullptr, 0, 0, column.width() - px(16), Type::caption, 0, label);
   column.skip(4);
@@ -168,7 +170,16 @@ void answer_so_far(Column& column, const WhatIf& what_if, std::size_t shown) {
                      say(t().and_more, {std::to_string(what_if.findings().size() - shown)}));
   }
   column.skip(3);
-  if (what_if.running()) {
+  if (const std::vector<std::string>& refuted = what_if.refuted(); !refuted.empty()) {
+    const std::vector<Phrase> changes(refuted.begin(), refuted.end());
+    column.paragraph(Type::caption, p.muted,
+                     translated(phrase("Not a fix, because Verify finds another violation: {}.",
+                                       {joined(changes, ", ")})));
+    column.skip(3);
+  }
+  if (!what_if.running() && what_if.to_verify() != nullptr) {
+    column.paragraph(Type::small, p.orange, translated(phrase("Verifying under other faults…")));
+  } else if (what_if.running()) {
     column.paragraph(Type::small, p.orange,
                      say(t().trying, {std::to_string(what_if.tried()), count}));
   } else if (what_if.findings().empty()) {

@@ -294,22 +294,20 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   const bool fits_check = form == Form::wide || (form == Form::medium && rect.w >= px(800));
   if (fits_check && is_available(workspace, "checks")) {
     const bool running = is_checking(workspace);
-    const bool wordy = rect.w >= px(1560);
     const ButtonLook look{.icon = Icon::branch,
                           .label = form == Form::medium ? std::string_view()
                                    : running            ? t().checking
-                                   : wordy              ? t().check_all
-                                                        : t().check_all_brief,
+                                                        : t().check_all,
                           .tip = t().tip_check_all,
-                          .tip_key = key_of("checks"),
+                          .tip_key = key_of("verify"),
                           .on = workspace.check_open};
     // The same width whether it works or not: what stands beside it must not move.
     ButtonLook other = look;
-    other.label = running ? (wordy ? t().check_all : t().check_all_brief) : t().checking;
+    other.label = running ? t().check_all : t().checking;
     const float w =
         form == Form::medium ? px(38) : std::max(button_width(look), button_width(other));
     right -= px(8) + w;
-    if (button(workspace.controls, "check", {right, y, w, h}, look)) toggle_checks(workspace);
+    if (button(workspace.controls, "check", {right, y, w, h}, look)) toggle_verify(workspace);
     if (running) {
       list->AddCircleFilled({right + w - px(7), y + px(7)}, px(3), p.sky);
     }

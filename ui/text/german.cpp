@@ -207,7 +207,7 @@ constexpr Strings in_german{
     .ask_what_breaks = "Was würde sie verletzen?",
     .ask_what_saves = "Was würde die Verletzung verhindern?",
     .breaks_it = "{}: verletzt bei {}",
-    .saves_it = "{}: gilt",
+    .saves_it = "{}: gilt in diesem Lauf",
     .breaks_unchanged = "Schon der unveränderte Lauf verletzt sie, bei {}.",
     .tip_try = "Diese Änderung als neuen Zweig ausführen",
     .trying = "{} von {} Änderungen versucht \xE2\x80\xA6",
@@ -363,12 +363,15 @@ constexpr Strings in_german{
     .legend_carried_vector = "Vektoruhr, eine Farbe je Knoten",
     .legend_carried_timestamp = "Zeitstempel des Senders",
 
-    .check_all = "Alle Abläufe prüfen",
-    .check_all_brief = "Prüfen",
-    .checking = "Prüft",
-    .tip_check_all =
-        "Mit dem Model Checker jede Reihenfolge von Nachrichten und Timern prüfen, nicht nur "
-        "diesen Lauf",
+    .check_all = "Verifizieren",
+    .verify_all_runs = "Mit anderen Störungen und Zeiten verifizieren",
+    .verify_help =
+        "Sucht mit zufälligen Läufen und mit Model Checking für jede Eigenschaft nach einer "
+        "Verletzung innerhalb des Fehlermodells.",
+    .advanced_checks = "Erweitert",
+    .back_to_verify = "Zurück zum Verifizieren",
+    .checking = "Sucht",
+    .tip_check_all = "Prüfen, ob die Eigenschaften bei Störungen gelten, nicht nur in diesem Lauf",
     .check_tab = "Prüfen",
     .this_run = "Dieser Lauf",
     .explore = "Erkunden",
@@ -720,7 +723,7 @@ constexpr Strings in_german{
     .back = "Zurück",
     .course_over = "Sie haben den ganzen Kurs gelesen.",
     .course_end = "Selbst einen Fehler finden",
-    .course_end_about = "Der Model Checker prüft jede Folge von Nachrichten, Abstürzen und Timern.",
+    .course_end_about = "Einen Entwurf verifizieren: seine Läufe nach Verletzungen absuchen.",
     .next_in_course = "Weiter im Kurs",
     .whole_course = "Der Kurs",
     .reading_word = "Lesetempo",

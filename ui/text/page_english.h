@@ -65,10 +65,11 @@ inline constexpr PageStrings page_in_english{
     .seed = "Seed",
     .branch = "Branch",
     .must_hold = "Properties",
-    .every_run = "Model checker and other checks",
+    .every_run = "Verify and other checks",
     .checks = "Checks",
     .check = "Check",
     .explore = "Check all interleavings",
+    .verify = "Verify",
     .sweep = "Sweep the seeds",
     .fuzz = "Find a bug",
     .shrink = "Shrink this run",
@@ -189,17 +190,16 @@ inline constexpr PageStrings page_in_english{
         "liveness property at the end of the code.\n"
         "The property holds in this run, but here bob starts after alice has finished.",
     .first_5 =
-        "Run the model checker\n"
-        "Does the property hold for every message order? Make a guess, then open Check and start "
-        "it.\n"
+        "Verify the protocol\n"
+        "The fault model lets any node pause. Does the property still hold in every run? Make a "
+        "guess, then press Verify.\n"
         "No. Both clients read 0 and write 1, so one update is lost. Open the counterexample and "
         "step through it.",
     .first_6 =
         "Fix the lost update\n"
-        "A handler runs atomically. Let the counter do the adding, then check again.\n"
-        "The property holds in every order, provided that no message is lost or duplicated and no "
-        "node crashes. Allow one duplicate in the check to find the next bug. Share creates a "
-        "link that includes your code.",
+        "A handler runs atomically. Let the counter do the adding, then verify again.\n"
+        "The property holds in every run with pauses. Add \"duplicate: true\" to the fault model "
+        "to find the next bug. Share creates a link that includes your code.",
     .first_next = "Next",
     .first_skip = "Skip",
     .first_end = "End the lesson",

@@ -69,10 +69,11 @@ inline constexpr PageStrings page_in_german{
     .seed = "Seed",
     .branch = "Zweig",
     .must_hold = "Eigenschaften",
-    .every_run = "Model Checker und weitere Prüfungen",
+    .every_run = "Verifizieren und weitere Prüfungen",
     .checks = "Prüfungen",
     .check = "Prüfung",
     .explore = "Alle Abläufe prüfen",
+    .verify = "Verifizieren",
     .sweep = "Viele Seeds durchgehen",
     .fuzz = "Bug finden",
     .shrink = "Diesen Lauf kürzen",
@@ -195,17 +196,18 @@ inline constexpr PageStrings page_in_german{
         "Fügen Sie diese Liveness-Eigenschaft am Ende an.\n"
         "Die Eigenschaft gilt in diesem Lauf, aber hier beginnt bob erst, als alice fertig ist.",
     .first_5 =
-        "Den Model Checker starten\n"
-        "Gilt die Eigenschaft bei jeder Reihenfolge der Nachrichten? Raten Sie, dann starten Sie "
-        "die Prüfung.\n"
+        "Das Protokoll verifizieren\n"
+        "Das Fehlermodell erlaubt jedem Knoten Pausen. Gilt die Eigenschaft trotzdem in jedem "
+        "Lauf? Raten Sie, dann drücken Sie Verifizieren.\n"
         "Nein. Beide Clients lesen 0 und schreiben 1, sodass eine Änderung verloren geht. Öffnen "
         "Sie das Gegenbeispiel und gehen Sie es durch.",
     .first_6 =
         "Das Lost Update beheben\n"
-        "Ein Handler läuft atomar. Lassen Sie den Zähler selbst addieren, und prüfen Sie erneut.\n"
-        "Die Eigenschaft gilt in jeder Reihenfolge, solange keine Nachricht verloren geht oder "
-        "dupliziert wird und kein Knoten abstürzt. Erlauben Sie der Prüfung ein Duplikat, um den "
-        "nächsten Fehler zu finden. Teilen erzeugt einen Link mit Ihrem Quelltext.",
+        "Ein Handler läuft atomar. Lassen Sie den Zähler selbst addieren, und verifizieren Sie "
+        "erneut.\n"
+        "Die Eigenschaft gilt in jedem Lauf mit Pausen. Ergänzen Sie das Fehlermodell um "
+        "„duplicate: true“, um den nächsten Fehler zu finden. Teilen erzeugt einen Link mit Ihrem "
+        "Quelltext.",
     .first_next = "Weiter",
     .first_skip = "Überspringen",
     .first_end = "Lektion beenden",

@@ -22,7 +22,7 @@ namespace netsplit::ui {
   TEXT(as_text) TEXT(controls) TEXT(play) TEXT(pause) TEXT(step_back) TEXT(step) TEXT(to_start) \
   TEXT(to_end) TEXT(heal_all) TEXT(copy_run) TEXT(back_to_picture) TEXT(how_it_runs) TEXT(speed) \
   TEXT(seed) TEXT(branch) TEXT(must_hold) TEXT(every_run) TEXT(checks) TEXT(check) TEXT(explore) \
-  TEXT(sweep) TEXT(fuzz) TEXT(shrink) TEXT(judge) TEXT(start) TEXT(cancel) \
+  TEXT(verify) TEXT(sweep) TEXT(fuzz) TEXT(shrink) TEXT(judge) TEXT(start) TEXT(cancel) \
   TEXT(back_to_run) TEXT(nodes) \
   TEXT(links) TEXT(parameters) TEXT(last_events) TEXT(experiments) TEXT(experiment) TEXT(open) \
   TEXT(open_a_file) TEXT(drawn) TEXT(lesson) TEXT(show_me) TEXT(operations) TEXT(data) \

@@ -4,9 +4,9 @@
 #include <charconv>
 #include <utility>
 
-#include "core/report/timed_check_report.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/what_if_verification.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -88,16 +88,17 @@ std::string error_text(const CheckerTask& task) {
 void forget_checks(Workspace& workspace) {
   for (std::size_t i = 0; i < job_kinds; ++i) cancel_check(workspace, static_cast<JobKind>(i));
   workspace.checker.tasks = {};
-  workspace.checker.faults =
-      check::faults_of(workspace.scenario.setup, workspace.scenario.fault_model);
-  const check::CheckOptions timed = timed_check_options_of(workspace.scenario);
-  workspace.checker.timed_faults = timed.faults;
-  workspace.checker.pauses = timed.timed->pauses;
-  workspace.checker.clock_steps = timed.timed->clock_steps;
+  Checker& checker = workspace.checker;
+  const CheckRequest earlier =
+      std::exchange(checker.untimed_check, default_check_request(workspace.scenario, false));
+  if (earlier.repeats) checker.untimed_check.repeats = earlier.repeats;
+  checker.untimed_check.symmetry = earlier.symmetry;
+  checker.timed_check = default_check_request(workspace.scenario, true);
 }
 
 void follow_checks(Workspace& workspace) {
   for (std::size_t i = 0; i < job_kinds; ++i) follow(workspace, static_cast<JobKind>(i));
+  verify_what_if(workspace);
 }
 
 bool is_checking(const Workspace& workspace) {
@@ -114,6 +115,16 @@ void toggle_checks(Workspace& workspace) {
   if (show && workspace.right_share < 0.25f) workspace.right_share = 1;
 }
 
+void toggle_verify(Workspace& workspace) {
+  toggle_checks(workspace);
+  if (!is_shown(workspace) || !workspace.open() || !workspace.host.jobs) return;
+  const CheckerTask& task = workspace.checker.task(JobKind::verify);
+  const bool is_current =
+      (task.job != 0 || task.result) && is_of_this_run(workspace, JobKind::verify);
+  if (workspace.checker.shown == JobKind::verify && !is_current)
+    start_check(workspace, JobKind::verify);
+}
+
 JobRequest request_for(const Workspace& workspace, JobKind kind) {
   const Checker& checker = workspace.checker;
   JobRequest request;
@@ -124,18 +135,20 @@ JobRequest request_for(const Workspace& workspace, JobKind kind) {
   while (all_runs && timeline.head(branch).setup().manual &&
          timeline.find_branch(branch)->parent >= 0)
     branch = timeline.find_branch(branch)->parent;
+  // A counterexample expects its violation, so the scenario that it came from is verified instead.
+  const bool leaves_counterexample =
+      kind == JobKind::verify && timeline.find_branch(workspace.found_from()) != nullptr;
+  if (leaves_counterexample) branch = workspace.found_from();
   const BranchId own = workspace.scenario_branch(branch);
   const bool is_shown_one = own == workspace.scenario_branch(timeline.branch());
   request.scenario = is_shown_one ? workspace.scenario : workspace.side_runs.at(own).scenario;
   request.scenario.setup = timeline.head(branch).setup();
-  request.time_ms_max = checker.time_ms_max;
+  if (leaves_counterexample && timeline.head().setup().code == request.scenario.setup.code)
+    request.scenario.setup.parameters = timeline.head().setup().parameters;
+  request.time_ms_max = kind == JobKind::verify ? checker.verify_ms_max : checker.time_ms_max;
   if (workspace.host.jobs) request.bytes_max = workspace.host.jobs->bytes_max();
-  request.timed = checker.timed;
-  request.faults = checker.timed ? checker.timed_faults : checker.faults;
-  request.pauses = checker.pauses;
-  request.clock_steps = checker.clock_steps;
-  request.repeats = checker.repeats;
-  request.symmetry = checker.symmetry;
+  request.check = checker.timed ? checker.timed_check : checker.untimed_check;
+  request.check.stops_at_violation = false;  // violations are shown while the check goes on
   request.seeds = {1, checker.seeds};
   request.kinds = checker.kinds;
   return request;
@@ -153,7 +166,8 @@ void start_check(Workspace& workspace, JobKind kind) {
 void start_small_check(Workspace& workspace) {
   if (!workspace.open()) return;
   JobRequest request = request_for(workspace, JobKind::explore);
-  request.small = true;
+  request.check = {};
+  request.check.small = true;
   begin(workspace, std::move(request));
 }
 
@@ -261,20 +275,22 @@ Status set_check(Workspace& workspace, std::string_view argument) {
     value = static_cast<std::decay_t<decltype(value)>>(read.value());
     return Done{};
   };
-  check::FaultBudget& faults = checker.timed ? checker.timed_faults : checker.faults;
   if (name == "timed") return number(0, 1, checker.timed);
-  if (name == "pauses") return number(0, check::faults_max, checker.pauses);
-  if (name == "clock_steps") return number(0, check::faults_max, checker.clock_steps);
-  if (name == "drops") return number(0, check::faults_max, faults.drops);
-  if (name == "duplicates") return number(0, check::faults_max, faults.duplicates);
-  if (name == "crashes") return number(0, check::faults_max, faults.crashes);
-  if (name == "repeats") return number(0, check::repeats_unbounded, checker.repeats);
-  if (name == "symmetry") return number(0, 1, checker.symmetry);
+  for (const CheckBound& bound : check_bounds()) {
+    CheckRequest& request = bound.needs_timed                       ? checker.timed_check
+                            : bound.value == &CheckRequest::repeats ? checker.untimed_check
+                                                                    : checker.check();
+    std::string option = bound.option;
+    std::replace(option.begin(), option.end(), '-', '_');
+    if (name == option && !bound.is_duration)
+      return number(bound.low, bound.high, request.*bound.value);
+  }
+  if (name == "symmetry") return number(0, 1, checker.untimed_check.symmetry);
   if (name == "seeds") return number(1, INT64_MAX, checker.seeds);
   if (name == "kinds") return number(0, check::all_faults, checker.kinds);
   if (name == "seconds") {
     const Status read = number(0, 1'000'000, checker.time_ms_max);
-    if (read) checker.time_ms_max *= 1000;
+    if (read) checker.verify_ms_max = checker.time_ms_max *= 1000;
     return read;
   }
   return Error{"There is no \"" + std::string(name.substr(0, 60)) + "\" to set."};

@@ -1,6 +1,6 @@
-// What one can ask of more than the one run that is open: explore every interleaving, sweep through
-// seeds, shrink a run, judge what its clients saw. The work is a job (core/report/job.h) that the
-// host does beside the window; here stands what was asked, how far it is and what came out.
+// What one can ask of more than the one run that is open: verify, explore every interleaving, sweep
+// through seeds, shrink a run, judge what its clients saw. The work is a job (core/jobs/job.h) that
+// the host does beside the window; here stands what was asked, how far it is and what came out.
 #pragma once
 
 #include <array>
@@ -11,16 +11,16 @@
 #include <string_view>
 #include <vector>
 
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 #include "core/run/timeline.h"
 
 namespace netsplit::ui {
 
 struct Workspace;
 
-inline constexpr std::size_t job_kinds = 5;
+inline constexpr std::size_t job_kinds = 6;
 inline constexpr std::array<std::string_view, job_kinds> job_names{"explore", "sweep", "shrink",
-                                                                   "judge", "fuzz"};
+                                                                   "judge",   "fuzz",  "verify"};
 
 struct CheckerTask {
   std::int64_t job = 0;  // the host's number while it runs
@@ -40,20 +40,19 @@ struct CheckerTask {
 std::string error_text(const CheckerTask& task);
 
 struct Checker {
-  JobKind shown = JobKind::explore;
+  JobKind shown = JobKind::verify;
   std::array<CheckerTask, job_kinds> tasks;
+  std::int64_t what_if_job = 0;  // the verification that the lab's WhatIf waits for
   // What will be asked next.
-  check::FaultBudget faults;
-  std::uint32_t repeats = 2;
-  bool symmetry = false;
   bool timed = false;
-  check::FaultBudget timed_faults;  // in addition to the schedule's
-  std::uint32_t pauses = 0;
-  std::uint32_t clock_steps = 0;
+  CheckRequest untimed_check;
+  CheckRequest timed_check;
+  std::int64_t verify_ms_max = 10'000;
   std::int64_t time_ms_max = 60'000;
   std::uint64_t seeds = 10'000;
   check::FaultSet kinds = check::all_faults;
 
+  CheckRequest& check() { return timed ? timed_check : untimed_check; }
   CheckerTask& task(JobKind kind) { return tasks[static_cast<std::size_t>(kind)]; }
   const CheckerTask& task(JobKind kind) const { return tasks[static_cast<std::size_t>(kind)]; }
 };
@@ -73,6 +72,10 @@ bool is_checking(const Workspace& workspace);
 
 // Opens the panel where it has its place, or closes it.
 void toggle_checks(Workspace& workspace);
+
+// Opens the panel and verifies the scenario, unless the panel already has that result. If the panel
+// is open, this closes it.
+void toggle_verify(Workspace& workspace);
 
 void start_check(Workspace& workspace, JobKind kind);
 // Model-checks the small setup of the open scenario's protocol.

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/challenge/rules.h"
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 
 namespace netsplit::ui {
 

@@ -591,6 +591,9 @@ const Command table[] = {
     {.name = "library", .act = toggle_library, .without_run = true, .title = &S::show_library},
     {.name = "checks",
      .act = [](Workspace& w, std::string_view) -> Status { return toggle_checks(w), Done{}; },
+     .needs_simulation = true},
+    {.name = "verify",
+     .act = [](Workspace& w, std::string_view) -> Status { return toggle_verify(w), Done{}; },
      .needs_simulation = true,
      .keys = {on(ImGuiKey_I)},
      .icon = Icon::branch,
@@ -669,7 +672,7 @@ const Command table[] = {
      .key_does = &S::keys_title},
     // Checks of more than this run. The number is the finding's.
     {.name = "check",
-     .takes = "explore, sweep, fuzz, shrink or judge",
+     .takes = "verify, explore, sweep, fuzz, shrink or judge",
      .act = on_check<start_check>,
      .needs_simulation = true},
     {.name = "check_show", .takes = "kind", .act = on_check<show_check>, .needs_simulation = true},

@@ -12,7 +12,7 @@
 namespace netsplit::ui {
 
 // Work that takes longer than a frame, done beside the window: in threads, or in a Worker of the
-// page. Requests and news are the texts of core/report/job.h. Called from the window alone.
+// page. Requests and news are the texts of core/jobs/job.h. Called from the window alone.
 class Jobs {
  public:
   virtual ~Jobs() = default;

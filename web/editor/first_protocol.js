@@ -22,6 +22,7 @@ export const scenario = {
   nodes: { alice: Client, counter: Counter },
   network: { latency: "400ms" },
   until: "5s",
+  faultModel: { pause: true },
   script: [
     { at: "500ms", request: "add", node: "alice" },
   ],
@@ -52,7 +53,7 @@ const counts = (state, value) => state.nodes.some(({ caption }) => caption === `
 /** @param {{name: string}} property */
 const is_own = ({ name }) => name !== 'no_fault';
 /** @param {Mirror} state */
-const findings = (state) => state.checker.tasks.find(({ kind, running }) => kind === 'explore' && !running)?.findings ?? [];
+const findings = (state) => state.checker.tasks.find(({ kind, running }) => kind === 'verify' && !running)?.findings ?? [];
 
 /**
  * @typedef {object} Step
@@ -83,11 +84,11 @@ export const steps = [
     command: ['end', ''],
     done: (state) => state.properties.some((one) => is_own(one) && one.standing === 'holds'),
   },
-  { command: ['check', 'explore'], done: (state) => findings(state).some((one) => is_own(one) && one.standing === 'violated') },
+  { command: ['check', 'verify'], done: (state) => findings(state).some((one) => is_own(one) && one.standing === 'violated') },
   {
     snippet: `// Counter\n${add}\n// Client\n${ask_to_add}`,
     write: (source) => source.replace(/ {2}Read\([^]*?(?=\n {2}caption)/, member(add)).replace(member(read_then_write), member(ask_to_add)),
-    command: ['check', 'explore'],
+    command: ['check', 'verify'],
     done: (state) => findings(state).some(is_own) && findings(state).every(({ standing }) => standing === 'holds'),
   },
 ];

@@ -5,7 +5,7 @@
 
 #include <emscripten.h>
 
-#include "core/report/job.h"
+#include "core/jobs/job.h"
 #include "web/interpreter_channel.h"
 
 #ifdef EM_JS_DEPS

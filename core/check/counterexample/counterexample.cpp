@@ -4,6 +4,7 @@
 #include <string>
 #include <tuple>
 
+#include "core/activity/activity.h"
 #include "core/base/encode.h"
 #include "core/check/counterexample/step_inputs.h"
 
@@ -111,7 +112,8 @@ Replay::Replay(const WorldModel& model, const Setup& setup,
 }
 
 void Replay::take(const State& state, const Transition& act) {
-  apply(input_of(state, act), false);
+  steps_.push_back(describe(state, act));
+  apply(input_of(state, act));
   const std::size_t stage =
       state.count(WorldModel::Counted::link_lines) + (act.kind == Transition::Kind::links ? 1 : 0);
   if (!model_.links().any_cut(stage) || model_.links().holds()) return;
@@ -124,27 +126,71 @@ void Replay::take(const State& state, const Transition& act) {
     Input drop;
     drop.action = Action::drop;
     drop.message.id = id;
-    apply(std::move(drop), true);
+    apply(std::move(drop));
   }
 }
 
-void Replay::apply(Input input, bool at_once) {
+auto Replay::describe(const State& state, const Transition& act) const -> Step {
+  using Kind = Transition::Kind;
+  Step step{act.kind == Kind::links ? nobody : act.node, std::nullopt, 0, setup_.script.size(),
+            world_->events()};
+  EventIndex cause = no_event;
+  if (act.kind == Kind::fire) {
+    const HashedNodeState& node =
+        model_.node(state.nodes[static_cast<std::size_t>(act.node.value)]);
+    const PendingTimer& fired = node.content->timers[act.timer];
+    step.timer_us = fired.low_us;
+    world_->each_timer(act.node, [&](const WorldBase::TimerRecord& timer, const void* content) {
+      if (world_->types().same_timer(content, fired.timer.get())) cause = timer.set_event;
+    });
+  } else if (act.letter != 0) {
+    const Envelope& letter = model_.letter(act.letter);
+    world_->each_message([&](const WorldBase::MessageRecord& message, const void* content) {
+      if (message.from == letter.from && message.to == letter.to &&
+          same_value(world_->types().message, content, letter.content.get()))
+        cause = cause == no_event ? message.send_event : std::min(cause, message.send_event);
+    });
+  }
+  for (std::size_t i = 0; cause != no_event && i < steps_.size(); ++i) {
+    if (steps_[i].first_event <= cause) step.cause = i;
+  }
+  return step;
+}
+
+void Replay::apply(Input input) {
   world_->apply(input, nullptr);
   setup_.script.push_back(std::move(input));
-  at_once_.push_back(at_once);
 }
 
 bool Replay::is_at(const State& state) const { return check::is_at(*world_, model_, state); }
 
-Setup Replay::setup(Time apart_us) const {
-  Setup made = setup_;
-  Time at_us = 0;
-  const std::size_t before = made.script.size() - at_once_.size();
-  for (std::size_t i = 0; i < made.script.size(); ++i) {
-    const bool at_once = i >= before && at_once_[i - before];
-    made.script[i].at_us = at_us += at_once ? 0 : apart_us;
+auto Replay::schedule(Time apart_us, bool may_reorder) const -> Schedule {
+  Schedule made{setup_, {}};
+  std::vector<Input>& script = made.setup.script;
+  script.resize(steps_.empty() ? script.size() : steps_.front().first_input);
+  Time start_us = 0;
+  for (Input& join : script) join.at_us = start_us += apart_us;
+  std::vector<Time> times_us;
+  for (const Step& step : steps_) {
+    Time at_us =
+        (step.cause ? times_us[*step.cause] : start_us) + std::max(step.timer_us, apart_us);
+    for (std::size_t i = 0; i < times_us.size(); ++i) {
+      const NodeId other = steps_[i].node;
+      if (!may_reorder || other == step.node || other == nobody || step.node == nobody)
+        at_us = std::max(at_us, times_us[i] + apart_us);
+    }
+    made.order.push_back(times_us.size());
+    times_us.push_back(std::min(at_us, search_end_max_us));
   }
-  made.until_us = at_us + seconds(1);
+  std::stable_sort(made.order.begin(), made.order.end(),
+                   [&](std::size_t a, std::size_t b) { return times_us[a] < times_us[b]; });
+  for (const std::size_t i : made.order) {
+    const std::size_t end =
+        i + 1 < steps_.size() ? steps_[i + 1].first_input : setup_.script.size();
+    for (std::size_t input = steps_[i].first_input; input < end; ++input)
+      script.emplace_back(setup_.script[input]).at_us = times_us[i];
+  }
+  made.setup.until_us = (script.empty() ? 0 : script.back().at_us) + seconds(1);
   return made;
 }
 

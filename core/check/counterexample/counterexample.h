@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/check/model/world_model.h"
@@ -24,17 +25,32 @@ class Replay {
   void take(const State& state, const Transition& act);
   bool is_at(const State& state) const;
   const WorldBase& world() const { return *world_; }
-  // The inputs so far, `apart_us` from one to the next, as a setup that can be run.
-  Setup setup(Time apart_us) const;
+  struct Schedule {
+    Setup setup;
+    std::vector<std::size_t> order;  // the numbers of the steps, as the setup has them
+  };
+  // The inputs so far as a setup that can be run. The steps are at least `apart_us` apart, and no
+  // timer fires early. With `may_reorder`, a step does not wait for steps that it is independent
+  // of.
+  Schedule schedule(Time apart_us, bool may_reorder) const;
 
  private:
-  void apply(Input input, bool at_once);
+  struct Step {
+    NodeId node;                       // nobody if the step concerns every node
+    std::optional<std::size_t> cause;  // the step that sent its message or set its timer
+    Time timer_us = 0;                 // the least duration of its timer
+    std::size_t first_input = 0;
+    std::int64_t first_event = 0;
+  };
+
+  Step describe(const State& state, const Transition& act) const;
+  void apply(Input input);
   Input input_of(const State& state, const Transition& act) const;
 
   const WorldModel& model_;
   Setup setup_;
   std::unique_ptr<WorldBase> world_;
-  std::vector<bool> at_once_;  // by input: it happens together with the one before
+  std::vector<Step> steps_;
 };
 
 // Clocks are perfect, and nothing happens but what the script says. Nodes that choose as they start

@@ -166,19 +166,21 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
     timing.note(replay.world(), states[i - 1], *act, states[i]);
   }
   way.timing = timing.what_is_late();
-  // Some time between the steps makes them easier to see. A protocol that looks at its clock may
-  // then do something else: its steps happen at one moment, as in the check.
-  for (const Time apart_us : {milliseconds(100), Time{0}}) {
-    way.setup = replay.setup(apart_us);
-    const std::optional<PropertyState> end = property_after_run(protocol, way.setup, property);
-    NETSPLIT_ASSERT(end.has_value());
-    if (end->standing != wanted) continue;
-    if (apart_us == 0) {
-      way.timing = phrase(
-          "These steps must all happen at the same instant: the protocol reads its clock, and "
-          "behaves differently when time passes between them.");
+  // Some time between the steps makes them easier to see. A protocol that reads its clock may then
+  // do something else, so the later attempts let each step happen as early as possible.
+  for (const auto& [apart_us, may_reorder] :
+       {std::pair{milliseconds(100), false}, {Time{0}, false}, {Time{0}, true}}) {
+    if (may_reorder && !transitions.empty()) break;  // a loop has a fixed order
+    Replay::Schedule schedule = replay.schedule(apart_us, may_reorder);
+    const std::optional<PropertyState> end = property_after_run(protocol, schedule.setup, property);
+    if (!end || end->standing != wanted) continue;
+    Path ordered = way;
+    ordered.setup = std::move(schedule.setup);
+    for (std::size_t i = 0; i < schedule.order.size(); ++i) {
+      ordered.steps[i] = way.steps[schedule.order[i]];
+      ordered.changes[i] = way.changes[schedule.order[i]];
     }
-    return way;
+    return ordered;
   }
   return std::nullopt;
 }

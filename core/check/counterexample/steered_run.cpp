@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/check/counterexample/step_inputs.h"
+#include "core/faults/fault_entries.h"
 #include "core/run/input_options.h"
 
 namespace netsplit::check {
@@ -99,6 +100,7 @@ class SteeredRun {
   using TimerKey = std::tuple<NodeId, Time, std::uint64_t>;
   struct MessagePlan {
     Fate fate;
+    bool is_late;
     Time extra_latency_us;
     const Input* entry;  // a schedule entry that has to act on the message, or null
   };
@@ -126,7 +128,7 @@ class SteeredRun {
       const bool is_armed = entry != nullptr && !prescribed_.contains(entry->at_us);
       if (is_armed && entry->action == Action::drop) continue;
       messages_[{step.node, send.to, content_hash(send.content)}].push_back(
-          {send.fate, one.extra_latency_us[i],
+          {send.fate, send.is_late, one.extra_latency_us[i],
            is_armed || send.fate == Fate::dropped ? nullptr : entry});
     }
     plan_timers(one);
@@ -370,32 +372,35 @@ class SteeredRun {
     if (plans.empty()) return;
     const MessagePlan plan = plans.front();
     plans.pop_front();
-    if (!plans.empty() && plans.front().fate == Fate::duplicate) {
-      set_latency(duplicate(id), plans.front());
+    while (!plans.empty() && plans.front().fate == Fate::duplicate) {
+      set_latency(duplicate(id, has_fifo_links(setup_)), plans.front());
       plans.pop_front();
     }
     if (plan.fate == Fate::dropped) return add_input(on_message(Action::drop, 0, id));
     const bool is_delayed = plan.entry != nullptr && plan.entry->action == Action::delay;
     set_latency(id, plan);
-    if (is_delayed) delay(id, plan.entry->duration_us);
-    if (plan.entry != nullptr && !is_delayed) duplicate(id);
+    if (is_delayed) delay(id, plan.entry->duration_us, plan.entry->in_order);
+    if (plan.entry != nullptr && !is_delayed) duplicate(id, plan.entry->in_order);
   }
 
   void set_latency(MessageId id, const MessagePlan& plan) {
-    if (plan.extra_latency_us > 0 && plan.fate != Fate::delayed) normal_latencies_.insert(id);
-    delay(id, plan.extra_latency_us);
+    if (plan.extra_latency_us > 0 && !plan.is_late) normal_latencies_.insert(id);
+    delay(id, plan.extra_latency_us, has_fifo_links(setup_));
   }
 
-  void delay(MessageId id, Time by_us) {
+  void delay(MessageId id, Time by_us, bool in_order) {
     if (by_us <= 0) return;
     Input input = on_message(Action::delay, 0, id);
     input.duration_us = by_us;
+    input.in_order = in_order;
     add_input(std::move(input));
   }
 
   // Returns the number of the copy, which is the newest message.
-  MessageId duplicate(MessageId id) {
-    add_input(on_message(Action::duplicate, 0, id));
+  MessageId duplicate(MessageId id, bool in_order) {
+    Input input = on_message(Action::duplicate, 0, id);
+    input.in_order = in_order;
+    add_input(std::move(input));
     world_->each_message(
         [&](const MessageRecord& message, const void*) { id = std::max(id, message.id); });
     return id;

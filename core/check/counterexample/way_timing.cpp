@@ -72,6 +72,11 @@ void WayTiming::note(const WorldBase& world, const State& from, const Transition
                      const State& to) {
   using Kind = Transition::Kind;
   ++steps_;
+  places_.push_back({act.kind == Kind::links ? nobody : act.node});
+  if (act.kind == Kind::line) {
+    const HashedNodeState& node = model_.node(from.nodes[static_cast<std::size_t>(act.node.value)]);
+    places_.back().scheduled_us = model_.line(act.node, node.lines).input.at_us;
+  }
   std::set<std::uint64_t> timers;
   for (std::int32_t i = 0; i < model_.topology().node_count(); ++i) {
     world.each_timer(NodeId{i}, [&](const WorldBase::TimerRecord& record, const void*) {
@@ -172,7 +177,40 @@ Phrase WayTiming::what_is_late() const {
   for (const auto& [sequence, timer] : timers_) spans.push_back({timer, steps_, false});
   for (const auto& [id, message] : messages_) spans.push_back({message, steps_, false});
   const std::vector<Bound> circle = impossible_circle(bounds_of(spans), steps_ + 1);
-  return circle.empty() ? Phrase() : sentence_of(circle);
+  if (circle.empty()) return {};
+  // A message that the path never delivers need not matter at all.
+  const bool blames_undelivered = std::any_of(circle.begin(), circle.end(), [](const Bound& bound) {
+    return bound.span != nullptr && !bound.span->over && bound.span->of.content == nullptr;
+  });
+  const Phrase delivered = blames_undelivered ? latest_delivery() : Phrase();
+  return delivered.empty() ? sentence_of(circle) : delivered;
+}
+
+// Gives each step the earliest time that its node, its cause and the schedule allow, and names the
+// message that is then the most overdue. Empty if none is.
+Phrase WayTiming::latest_delivery() const {
+  std::vector<Time> at_us(steps_ + 1);
+  for (std::size_t step = 1; step <= steps_; ++step) {
+    at_us[step] = places_[step].scheduled_us;
+    for (std::size_t before = 1; before < step; ++before) {
+      if (places_[before].node == places_[step].node)
+        at_us[step] = std::max(at_us[step], at_us[before]);
+    }
+    for (const Span& span : spans_) {
+      if (span.over && span.until == step)
+        at_us[step] = std::max(at_us[step], at_us[span.of.since] + span.of.low_us);
+    }
+  }
+  std::vector<Bound> worst;
+  Time worst_us = work_us_;
+  for (const Span& span : spans_) {
+    const Time taken_us = at_us[span.until] - at_us[span.of.since];
+    if (!span.over || span.of.content != nullptr || taken_us - worst_us <= span.of.high_us)
+      continue;
+    worst_us = taken_us - span.of.high_us;
+    worst = {{0, 0, span.of.high_us, &span}, {0, 0, -taken_us, &span}};
+  }
+  return worst.empty() ? Phrase() : sentence_of(worst);
 }
 
 // What has a longest time, and how long it would have to take.

@@ -60,6 +60,7 @@ class WayTiming {
   Pending timer_of(NodeId id, const void* content, const State& state) const;
   Pending message_of(const WorldBase::MessageRecord& record, const void* content) const;
   std::vector<Bound> bounds_of(const std::vector<Span>& spans) const;
+  Phrase latest_delivery() const;
   static Phrase sentence_of(const std::vector<Bound>& circle);
 
   const WorldModel& model_;
@@ -71,6 +72,11 @@ class WayTiming {
   std::map<std::uint64_t, Pending> timers_;  // by the sequence in which they were set
   std::map<MessageId, Pending> messages_;
   std::vector<Span> spans_;
+  struct StepPlace {
+    NodeId node;
+    Time scheduled_us = 0;  // of a request
+  };
+  std::vector<StepPlace> places_{{}};  // by step; the first is the start of all nodes
 };
 
 }  // namespace netsplit::check

@@ -16,13 +16,6 @@ std::string comes_to(const Outcomes::One& way) {
   return std::move(writer.bytes);
 }
 
-bool next_combination(std::vector<std::uint32_t>& answers, std::span<const std::uint32_t> asked) {
-  while (!answers.empty() && answers.back() + 1 >= asked[answers.size() - 1]) answers.pop_back();
-  if (answers.empty()) return false;
-  ++answers.back();
-  return true;
-}
-
 Judge::Judge(const CheckedProtocol& protocol, const Topology& topology, const void* params)
     : protocol_(protocol) {
   moment_.topology = &topology;
@@ -200,9 +193,7 @@ void HandlerRunner::set_timers(Run& run) const {
 }
 
 Outcomes::One HandlerRunner::outcome(const HashedNodeState& node, const Coming& coming,
-                                     const std::vector<std::uint32_t>& answers,
-                                     std::vector<std::uint32_t>& asked, Outcomes& all) const {
-  Choices choices{answers, nullptr, &asked};
+                                     Choices& choices, Outcomes& all) const {
   Run run{
       node.node, *node.content, copy_value(types_.node, node.content->state.get()), choices, {}};
   happen(run, coming);
@@ -241,42 +232,15 @@ bool HandlerRunner::is_unchanged(const HashedNodeState& node, const Outcomes::On
 }
 
 Outcomes HandlerRunner::outcomes(const HashedNodeState& node, const Coming& coming) const {
-  Outcomes made = all_outcomes(node, coming);
+  Outcomes made;
+  made.cut_short = !enumerate_outcomes(
+      made.list, [&](Choices& choices) { return outcome(node, coming, choices, made); }, comes_to);
   if (coming.cause == Cause::again) {
     const std::size_t changing = std::erase_if(
         made.list, [&](const Outcomes::One& way) { return !is_unchanged(node, way); });
     made.changes_node = changing > 0 || made.cut_short;
   }
   return made;
-}
-
-// Runs the handler once for every way its choices can go, depth first: what a choose(n) was not
-// told it answers with 0, and then the last answer that can be raised is raised.
-Outcomes HandlerRunner::all_outcomes(const HashedNodeState& node, const Coming& coming) const {
-  Outcomes made;
-  std::vector<std::uint32_t> answers;
-  std::vector<std::uint32_t> asked;
-  std::vector<std::string> known;  // what each outcome comes to
-  for (std::size_t tried = 1;; ++tried) {
-    asked.clear();
-    Outcomes::One one = outcome(node, coming, answers, asked, made);
-    answers.resize(asked.size());
-    one.choices = answers;
-    if (asked.empty()) {
-      made.list.push_back(std::move(one));
-      return made;
-    }
-    std::string same_as = comes_to(one);
-    if (std::find(known.begin(), known.end(), same_as) == known.end()) {
-      known.push_back(std::move(same_as));
-      made.list.push_back(std::move(one));
-    }
-    if (!next_combination(answers, asked)) return made;
-    if (tried == outcomes_max) {
-      made.cut_short = true;
-      return made;
-    }
-  }
 }
 
 // Under other names.

@@ -12,6 +12,7 @@
 #include "core/base/append_log.h"
 #include "core/base/encode.h"
 #include "core/check/checked_protocol.h"
+#include "core/check/model/choice_enumeration.h"
 #include "core/check/model/client_history.h"
 #include "core/check/model/node_state.h"
 #include "core/check/model/permutation.h"
@@ -93,14 +94,9 @@ struct Outcomes {
   bool changes_node = false;  // of `again`: there are ways that do, and are not in the list
   bool sends_after_work = false;
 };
-inline constexpr std::size_t outcomes_max = 4096;
 
 // Two ways that come to the same have the same bytes.
 std::string comes_to(const Outcomes::One& way);
-
-// Advances `answers` to the next combination of a handler's choices, depth first. `asked` holds the
-// n of each choose(n) in the last call. Returns false after the last combination.
-bool next_combination(std::vector<std::uint32_t>& answers, std::span<const std::uint32_t> asked);
 
 // Asks the protocol's properties about one state after another.
 class Judge {
@@ -200,11 +196,9 @@ class HandlerRunner {
   void take_line(Run& run, const ScriptedRequest& line) const;
   void happen(Run& run, const Coming& coming) const;
   void set_timers(Run& run) const;
-  Outcomes::One outcome(const HashedNodeState& node, const Coming& coming,
-                        const std::vector<std::uint32_t>& answers,
-                        std::vector<std::uint32_t>& asked, Outcomes& all) const;
+  Outcomes::One outcome(const HashedNodeState& node, const Coming& coming, Choices& choices,
+                        Outcomes& all) const;
   bool is_unchanged(const HashedNodeState& node, const Outcomes::One& way) const;
-  Outcomes all_outcomes(const HashedNodeState& node, const Coming& coming) const;
   InWords words_of(const ValueType& type, const void* value) const;
 
   const CheckedProtocol& protocol_;

@@ -4,20 +4,37 @@
 
 namespace netsplit::check {
 
-Status fits_checker(std::int32_t node_count) {
-  if (node_count <= checked_nodes_max) return Done{};
-  return Error{"nodes: " + std::to_string(node_count) +
-               " nodes; the model checker supports at most " + std::to_string(checked_nodes_max)};
+Status fits_checker(const CheckedProtocol& protocol, std::int32_t node_count) {
+  constexpr std::int64_t properties_max = 64;  // sets of properties are bit masks
+  constexpr std::int64_t liveness_properties_max = 32;
+  const auto too_many = [](std::int64_t count, const char* things, std::int64_t most) {
+    return std::to_string(count) + " " + things + "; the model checker supports at most " +
+           std::to_string(most);
+  };
+  if (node_count > checked_nodes_max)
+    return Error{"nodes: " + too_many(node_count, "nodes", checked_nodes_max)};
+  const std::vector<PropertyEntry>& all = protocol.properties;
+  if (std::ssize(all) > properties_max)
+    return Error{"the protocol has " + too_many(std::ssize(all), "properties", properties_max)};
+  const std::int64_t liveness = std::count_if(all.begin(), all.end(), [](const PropertyEntry& one) {
+    return one.kind == PropertyKind::finally;
+  });
+  if (liveness <= liveness_properties_max) return Done{};
+  return Error{"the protocol has " +
+               too_many(liveness, "liveness properties", liveness_properties_max)};
 }
 
 Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const Topology> topology,
                                     std::shared_ptr<const HandlerRunner> handlers,
                                     const CheckOptions& options) {
   const std::int32_t count = topology->node_count();
-  if (const Status fits = fits_checker(count); !fits) return Error{fits.error()};
+  if (const Status fits = fits_checker(handlers->protocol(), count); !fits)
+    return Error{fits.error()};
   WorldModel model(std::move(topology), std::move(handlers));
   model.faults_ = options.faults;
   for (const NodeId node : options.never_crash) model.never_crash_ |= 1U << node.value;
+  for (const NodeId node : options.never_restart) model.never_restart_ |= 1U << node.value;
+  model.faults_in_total_ = options.faults_in_total;
   model.down_at_once_ = options.down_at_once;
   model.expiries_ = options.expiries;
   model.timers_repeat_ = options.timers_repeat;
@@ -61,7 +78,8 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
   const auto& properties = model.properties();
   NETSPLIT_ASSERT(properties.size() <= 64);
   for (std::size_t i = 0; i < properties.size(); ++i) {
-    if (!model.needs_trace() && properties[i].kind != PropertyKind::budget)
+    if (!model.needs_trace() && properties[i].kind != PropertyKind::budget &&
+        !is_skipped(options, properties[i].name))
       model.judged_.push_back(i);
   }
   return model;

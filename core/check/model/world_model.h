@@ -44,7 +44,7 @@ namespace netsplit::check {
 
 // A state has a place for each node.
 inline constexpr std::int32_t checked_nodes_max = 13;
-Status fits_checker(std::int32_t node_count);
+Status fits_checker(const CheckedProtocol& protocol, std::int32_t node_count);
 
 class WorldModel {
  public:
@@ -442,6 +442,8 @@ class WorldModel {
   std::shared_ptr<const HandlerRunner> handlers_;
   FaultBudget faults_;
   std::uint32_t never_crash_ = 0;  // a bit for each node
+  std::uint32_t never_restart_ = 0;
+  std::uint32_t faults_in_total_ = faults_max;
   std::uint32_t down_at_once_ = faults_max;
   std::uint32_t expiries_ = repeats_unbounded;
   bool changes_links_ = true;

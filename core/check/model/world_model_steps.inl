@@ -114,9 +114,13 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
     made.network = network_after(state.network, network, place, nothing_done, stage, memory);
     return made;
   };
-  const bool may_drop = state.count(Counted::drops) < faults_.drops;
-  const bool may_duplicate = state.count(Counted::duplicates) < faults_.duplicates;
-  bool may_crash = state.count(Counted::crashes) < faults_.crashes;
+  const bool may_fail = faults_in_total_ == faults_max || state.count(Counted::drops) +
+                                                                  state.count(Counted::duplicates) +
+                                                                  state.count(Counted::crashes) <
+                                                              faults_in_total_;
+  const bool may_drop = may_fail && state.count(Counted::drops) < faults_.drops;
+  const bool may_duplicate = may_fail && state.count(Counted::duplicates) < faults_.duplicates;
+  bool may_crash = may_fail && state.count(Counted::crashes) < faults_.crashes;
   const bool limits_down = down_at_once_ != faults_max;
   if (may_crash && limits_down) {
     const auto is_down = [](const HashedNodeState* node) {
@@ -226,7 +230,8 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
     if (node.lines < lines_[i].size()) happens(Kind::line, Cause::line, 0, state.faults);
     if (up && may_crash && (never_crash_ >> i & 1) == 0)
       happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
-    if (node.condition == Condition::down) happens(Kind::restart, Cause::restart, 0, state.faults);
+    if (node.condition == Condition::down && (never_restart_ >> i & 1) == 0)
+      happens(Kind::restart, Cause::restart, 0, state.faults);
   }
   return whole;
 }

@@ -31,6 +31,7 @@ bool WorldModel::fits(const Permutation& renaming) const {
   for (std::size_t i = 0; i < count; ++i) {
     const NodeId id{static_cast<std::int32_t>(i)};
     if ((never_crash_ >> i & 1) != (never_crash_ >> to(i) & 1)) return false;
+    if ((never_restart_ >> i & 1) != (never_restart_ >> to(i) & 1)) return false;
     if (stays_down_.contains(id) != stays_down_.contains(renaming(id))) return false;
     for (std::size_t line = 0; line < lines_[i].size(); ++line) {
       const ScriptedRequest& own = lines_[i][line];

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/check/model/handler_runner.h"
+#include "core/base/inspect.h"
+#include "core/check/model/choice_enumeration.h"
 
 namespace netsplit::check {
 namespace {
@@ -12,10 +13,21 @@ std::size_t label_of(const ValueType& type, const void* value) {
   return type.schema->holder->size(value);
 }
 
-void add_shape(Hasher& shape, const WorldTypes& types, const ErasedEffects& effects) {
+// Adds the flags, enumerators and sizes. A number or a text may be derived from a timestamp.
+void add_without_numbers(Hasher& shape, const Row& row) {
+  const bool has_digits = row.text.find_first_of("0123456789") != std::string::npos;
+  if (row.children.empty() && !has_digits) shape.text(row.text);
+  shape.integer(row.children.size());
+  for (const Row& child : row.children) add_without_numbers(shape, child);
+}
+
+void add_shape(Hasher& shape, const WorldTypes& types, const void* state,
+               const ErasedEffects& effects) {
+  add_without_numbers(shape, inspect({}, *types.node.schema, state, {}));
   for (const ErasedEffects::Send& send : effects.sends) {
     encode(shape, send.to);
     shape.integer(label_of(types.message, send.message.get()));
+    add_without_numbers(shape, inspect({}, *types.message.schema, send.message.get(), {}));
   }
   shape.integer(effects.sends.size());
   for (const ErasedEffects::Timer& timer : effects.timers) {
@@ -47,7 +59,11 @@ std::uint64_t HandlerCache::store(const ValueType& type, Content content, Tables
   const std::uint64_t key = mix64(content_hash + salt);
   if (find(&Tables::values, key, own) != nullptr) return key;
   const std::int64_t bytes = type.size + bytes_elsewhere(*type.schema, content.get());
-  own.values.add(key, {std::move(content), content_hash, bytes});
+  BlankedValue blanked = without_call_numbers(type, content.get(), true);
+  const std::uint64_t blanked_key =
+      blanked.content == nullptr ? key : mix64(hash_of(*type.schema, blanked.content.get()) + salt);
+  own.values.add(
+      key, {std::move(content), content_hash, bytes, blanked_key, std::move(blanked.references)});
   return key;
 }
 
@@ -124,7 +140,8 @@ HandlerOutcome HandlerCache::outcome_of(Content state, std::uint32_t operations,
 }
 
 HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& node,
-                                    Time monotonic_us, Time wall_us, Tables& own) const {
+                                    const void* before, Time monotonic_us, Time wall_us,
+                                    Tables& own) const {
   const WorldTypes& types = *protocol_.types;
   HandlerResult result;
   result.node = call.node;
@@ -137,36 +154,47 @@ HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& no
   }
   Hasher hash;
   Hasher shape;
-  std::vector<std::uint32_t> answers;
-  std::vector<std::uint32_t> asked;
-  for (std::size_t tried = 1;; ++tried) {
-    asked.clear();
-    Choices choices{answers, nullptr, &asked};
-    const auto state = copy_value(types.node, value(node.state, own).content.get());
+  const auto run = [&](Choices& choices) {
+    const auto state = copy_value(types.node, before);
     std::uint32_t operations = node.operations;
     ErasedEffects effects;
     protocol_.call(
         {call.node, state.get(), operations, topology_, params_.get(), monotonic_us, wall_us},
         {call.kind, no_event, call.from, call.content}, choices, effects);
-    answers.resize(asked.size());
     result.reads_clock = result.reads_clock || effects.read_a_clock;
     for (const ErasedEffects::Timer& timer : effects.timers)
       result.sets_timer = result.sets_timer || timer.is_set;
-    add_shape(shape, types, effects);
+    if (effects.read_a_clock) add_shape(shape, types, state.get(), effects);
     HandlerOutcome outcome = outcome_of(state, operations, std::move(effects), own);
-    outcome.choices = answers;
     hash.integer(outcome.hash);
     encode(shape, outcome.state == node.state);
-    if (std::none_of(result.outcomes.begin(), result.outcomes.end(),
-                     [&](const HandlerOutcome& known) { return known.hash == outcome.hash; }))
-      result.outcomes.push_back(std::move(outcome));
-    if (!next_combination(answers, asked)) break;
-    result.is_cut_short = tried == outcomes_max;
-    if (result.is_cut_short) break;
-  }
+    return outcome;
+  };
+  result.is_cut_short = !enumerate_outcomes(
+      result.outcomes, run, [](const HandlerOutcome& outcome) { return outcome.hash; });
   result.hash = hash.digest();
   result.shape = shape.digest();
   return result;
+}
+
+std::uint64_t HandlerCache::blanked_hash(const HandlerResult& result, const Tables& own) const {
+  ByteWriter writer;
+  for (const HandlerOutcome& outcome : result.outcomes) {
+    writer.integer(value(outcome.state, own).blanked_key);
+    encode(writer, outcome.work_us);
+    for (const HandlerOutcome::Send& send : outcome.sends) {
+      encode(writer, send.to);
+      writer.integer(value(send.content, own).blanked_key);
+    }
+    for (const HandlerOutcome::TimerChange& timer : outcome.timers) {
+      encode(writer, timer.is_set ? timer.high_us : -1);
+      writer.integer(value(timer.content, own).blanked_key);
+    }
+    for (const HistoryEffect& effect : outcome.history) write_effect(writer, effect);
+  }
+  Hasher hasher;
+  hasher.text(writer.bytes);
+  return hasher.digest();
 }
 
 // A handler that does not read a clock at one time does not read it at any other time either, so
@@ -185,13 +213,31 @@ const HandlerResult& HandlerCache::call(const HandlerCall& call, const TimedNode
   encode(hasher, monotonic_us);
   encode(hasher, wall_us);
   if (const HandlerResult* known = find(&Tables::results, hasher.digest(), own)) return *known;
-  HandlerResult result = compute(call, node, monotonic_us, wall_us, own);
+  const WorldTypes& types = *protocol_.types;
+  const void* before = value(node.state, own).content.get();
+  HandlerResult result = compute(call, node, before, monotonic_us, wall_us, own);
+  const Content other_state = with_other_call_numbers(types.node, before);
+  const Content other_message = call.kind == Happening::Kind::message
+                                    ? with_other_call_numbers(types.message, call.content)
+                                    : nullptr;
+  if (other_state != nullptr || other_message != nullptr) {
+    HandlerCall other = call;
+    if (other_message != nullptr) other.content = other_message.get();
+    if (other_state != nullptr) before = other_state.get();
+    result.reads_call_number =
+        blanked_hash(compute(other, node, before, monotonic_us, wall_us, own), own) !=
+        blanked_hash(result, own);
+  }
   const std::uint64_t key = result.reads_clock ? hasher.digest() : timeless_key;
   return own.results.add(key, std::move(result));
 }
 
 void HandlerCache::absorb(Tables& own) {
   shared_.values.absorb(own.values);
+  own.results.for_each([&](std::uint64_t, const HandlerResult& result) {
+    has_read_clock_ = has_read_clock_ || result.reads_clock;
+    has_read_call_number_ = has_read_call_number_ || result.reads_call_number;
+  });
   shared_.results.absorb(own.results);
   shared_.histories.absorb(own.histories);
   shared_.histories_after.absorb(own.histories_after);

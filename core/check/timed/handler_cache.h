@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/check/call_numbers.h"
 #include "core/check/model/client_history.h"
 #include "core/check/model/intern_table.h"
 #include "core/check/timed/timed_state.h"
@@ -16,6 +17,8 @@ struct StoredValue {
   Content content;
   std::uint64_t content_hash = 0;
   std::int64_t bytes = 0;
+  std::uint64_t blanked_key = 0;  // the value's key, as it would be without its call numbers
+  std::vector<CallReference> calls;
   std::int64_t bytes_elsewhere() const { return bytes; }
 };
 
@@ -56,6 +59,7 @@ struct HandlerResult {
   std::size_t label = 0;  // the kind of message, timer or request
   std::vector<HandlerOutcome> outcomes;
   bool reads_clock = false;
+  bool reads_call_number = false;  // of a request, other than to reply to it
   bool sets_timer = false;
   bool is_cut_short = false;  // the handler has more than outcomes_max outcomes
   std::uint64_t hash = 0;
@@ -98,6 +102,9 @@ class HandlerCache {
   const void* params() const { return params_.get(); }
   const Tables& shared() const { return shared_; }
   void absorb(Tables& own);
+  // These two see only the results that were absorbed.
+  bool has_read_clock() const { return has_read_clock_; }
+  bool has_read_call_number() const { return has_read_call_number_; }
 
  private:
   template <class Value>
@@ -109,13 +116,16 @@ class HandlerCache {
   std::uint64_t store(ClientHistory history, Tables& own) const;
   HandlerOutcome outcome_of(Content state, std::uint32_t operations, ErasedEffects effects,
                             Tables& own) const;
-  HandlerResult compute(const HandlerCall& call, const TimedNode& node, Time monotonic_us,
-                        Time wall_us, Tables& own) const;
+  HandlerResult compute(const HandlerCall& call, const TimedNode& node, const void* before,
+                        Time monotonic_us, Time wall_us, Tables& own) const;
+  std::uint64_t blanked_hash(const HandlerResult& result, const Tables& own) const;
 
   const CheckedProtocol& protocol_;
   const Topology& topology_;
   Content params_;
   Tables shared_;
+  bool has_read_clock_ = false;
+  bool has_read_call_number_ = false;
 };
 
 }  // namespace netsplit::check

@@ -1,10 +1,12 @@
 #include "core/check/timed/timed_check.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "core/check/counterexample/found_way.h"
 #include "core/check/counterexample/timed_replay.h"
+#include "core/check/fault_bounds.h"
 #include "core/check/handler_coverage.h"
 #include "core/check/model/handler_runner.h"
 #include "core/explorer/explorer.h"
@@ -14,17 +16,8 @@ namespace {
 
 constexpr Time grid_points_max = 10'000;  // in a whole run
 
-bool injects_faults(const CheckOptions& options) {
-  const TimedBounds& bounds = *options.timed;
-  return options.faults != FaultBudget{} || bounds.delays > 0 || bounds.pauses > 0 ||
-         bounds.clock_steps > 0 || bounds.drift_ppm > 0;
-}
-
 CheckOptions without_injected_faults(CheckOptions options) {
-  const Time grid_us = options.timed->grid_us;
-  options.faults = {};
-  options.timed = TimedBounds{};
-  options.timed->grid_us = grid_us;
+  options.faults_in_total = 0;
   return options;
 }
 
@@ -58,8 +51,10 @@ class TimedCheck {
   // leaves a result if the full search does not finish.
   CheckReport run(const CheckOptions& options, const Executor& execute,
                   const OnProgress& on_progress) {
-    const bool has_two_searches = injects_faults(options);
-    search(without_injected_faults(options), !has_two_searches, execute, on_progress);
+    const bool has_two_searches = options.timed->starts_without_faults &&
+                                  options.faults_in_total > 0 && injected_kinds(options) != 0;
+    search(has_two_searches ? without_injected_faults(options) : options, !has_two_searches,
+           execute, on_progress);
     if (has_two_searches && report_.exploration.stop == Stop::complete) {
       const Phrase covered =
           with_coverage(phrase("all runs without injected faults"), report_.handlers,
@@ -69,7 +64,7 @@ class TimedCheck {
       if (was_exhaustive && report_.exploration.stop != Stop::complete)
         report_.whole.push_back(covered);
     }
-    add_own_violations();
+    if (options.timed->starts_without_faults) add_own_violations();
     if (has_unbounded_latency(setup_)) {
       report_.limits.push_back(
           phrase("A latency distribution has no maximum. Latencies above its base plus {} times "
@@ -87,20 +82,34 @@ class TimedCheck {
   }
 
  private:
+  // A reduction may assume something of the handlers. The search starts again if one disproves it.
   void search(const CheckOptions& options, bool is_last, const Executor& execute,
               const OnProgress& on_progress) {
-    const TimedModel model(protocol_, topology_, timetable_, protocol_.params(setup_), options);
+    if (!reductions_) reductions_ = TimedModel::initial_reductions(protocol_, options);
+    while (!try_search(options, is_last, execute, on_progress)) {
+    }
+  }
+
+  // Returns false if the search had to give up a reduction.
+  bool try_search(const CheckOptions& options, bool is_last, const Executor& execute,
+                  const OnProgress& on_progress) {
+    const TimedModel model(protocol_, topology_, timetable_, protocol_.params(setup_), options,
+                           *reductions_);
     Explorer<TimedModel> explorer(model, options.limits);
     const auto watch = [&](const Progress& progress) {
+      if (!model.is_sound()) return false;
       add_paths(model, explorer.findings(), options);
       return !model.caveats().overflows && (!on_progress || on_progress(progress));
     };
     report_.exploration = explorer.run(execute, watch);
+    reductions_ = model.sound_reductions();
+    if (!model.is_sound()) return false;
     if (model.caveats().overflows && report_.exploration.stop != Stop::violation)
       report_.exploration.stop = Stop::memory;
     add_paths(model, report_.exploration.findings, options);
     describe(model);
-    if (is_last) add_verdicts(model);
+    if (is_last) add_verdicts(model, options);
+    return true;
   }
 
   std::size_t index_of(const Finding& finding) const {
@@ -136,6 +145,10 @@ class TimedCheck {
       report_.choices_cut_short = report_.choices_cut_short || result.is_cut_short;
     });
     report_.handlers = coverage_.in_words(*protocol_.info);
+    report_.runs_no_handler = coverage_.is_empty();
+    report_.reads_clock = report_.reads_clock || model.handlers().has_read_clock();
+    report_.passes_end = model.caveats().passes_end;
+    report_.uses_all_faults = model.caveats().uses_all_faults;
     report_.uses_grid = report_.uses_grid || model.caveats().uses_grid;
     report_.time_stops = report_.time_stops || model.caveats().time_stops;
     report_.local_steps = tables.results.size();
@@ -162,7 +175,8 @@ class TimedCheck {
   }
 
   // The verdicts of the properties that have no path.
-  void add_verdicts(const TimedModel& model) {
+  void add_verdicts(const TimedModel& model, const CheckOptions& options) {
+    const TimedBounds& bounds = *options.timed;
     const TimedModel::Caveats& caveats = model.caveats();
     for (const Finding& finding : report_.exploration.findings) {
       const std::size_t index = index_of(finding);
@@ -174,6 +188,8 @@ class TimedCheck {
                  ((caveats.undecided | unconfirmed_) >> index & 1) == 0) {
         property.standing = finding.standing;
       }
+      if (property.kind == PropertyKind::finally && !bounds.proves_liveness)
+        property.standing = PropertyStatus::open;
       if (property.standing == PropertyStatus::holds && (caveats.cut_off >> index & 1) != 0) {
         property.unproven = phrase(
             "the scenario ends at {}, before some runs have satisfied the property. Use the "
@@ -181,11 +197,27 @@ class TimedCheck {
             "(--max-pause, --max-latency), and lengthen the scenario",
             {format_duration(setup_.until_us)});
       }
-      if (report_.uses_grid && property.standing != PropertyStatus::open &&
-          property.unproven.empty())
-        property.provided = {
+      if (property.standing == PropertyStatus::open || !property.unproven.empty()) continue;
+      if (report_.uses_grid) {
+        property.provided.push_back(
             phrase("The check tries only some clock readings, so it can miss a bug that needs one "
-                   "particular reading.")};
+                   "particular reading."));
+      }
+      if (report_.passes_end && property.kind == PropertyKind::always) {
+        property.provided.push_back(phrase(
+            "Some runs still have a timer or message pending after {}, where the check ends.",
+            {format_duration(setup_.until_us)}));
+      }
+      if (report_.reads_clock && bounds.clock_steps > 0) {
+        property.provided.push_back(
+            phrase("The check tries only clock steps of exactly ±{}, and no smaller ones.",
+                   {format_duration(bounds.clock_step_size_us(setup_.until_us))}));
+      }
+      if (bounds.drift_ppm > 0) {
+        property.provided.push_back(
+            phrase("The check tries only drifts of exactly ±{} ppm, and no smaller ones.",
+                   {count_phrase(static_cast<std::uint64_t>(bounds.drift_ppm))}));
+      }
     }
   }
 
@@ -194,6 +226,7 @@ class TimedCheck {
   const Topology& topology_;
   const Timetable& timetable_;
   std::uint64_t unconfirmed_ = 0;  // a bit for each property
+  std::optional<TimedReductions> reductions_;
   HandlerCoverage coverage_;
   CheckReport report_;
 };

@@ -6,9 +6,11 @@
 #include <functional>
 #include <span>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/check/timed/transitions.h"
+#include "core/check/timed/zone_covers.h"
 #include "core/explorer/model.h"
 
 namespace netsplit::check {
@@ -28,27 +30,45 @@ class TimedModel {
     std::uint64_t needs_more = 0;  // it reads the time, a counter or the origin of a fact
     std::uint64_t undecided = 0;   // a limit stopped its evaluation in some state
     std::uint64_t cut_off = 0;     // it was not yet satisfied when a run reached its end
+    bool reads_messages = false;   // some property looks at the messages in flight
     bool uses_grid = false;
+    bool passes_end = false;       // some event was pending for a time after the end of the run
+    bool uses_all_faults = false;  // some state has no fault left
     bool time_stops = false;  // in some run, which was therefore not followed to its end
     bool overflows = false;   // one batch of states had more successors than fit into memory
+  };
+  // Where a pending event belongs in the canonical order.
+  struct EventPlace {
+    std::tuple<PendingEvent::Kind, NodeId, NodeId, std::uint64_t, std::uint32_t, std::size_t> key;
+    PendingEvent event;
   };
   struct Memory {
     HandlerCache::Tables tables;
     InternTable<EncodedState> states;
+    std::vector<ZoneCover> covers;  // of the new states
     InternTable<bool> verdicts;
     Caveats caveats;
     // The state that was judged last; several properties are asked about it in a row.
     std::uint64_t judged_key = 0;
     TimedState judged;
+    // Reused, to save allocations.
+    ZoneCover candidate;
+    ByteWriter writer;
+    CallRenaming renaming;
+    TimedState outline;
+    std::vector<EventPlace> places;
   };
 
   // Requires: options.timed is set. All arguments must outlive the model.
   TimedModel(const CheckedProtocol& protocol, const Topology& topology, const Timetable& timetable,
-             const Content& params, const CheckOptions& options)
+             const Content& params, const CheckOptions& options,
+             TimedReductions reductions = {true, false, false, false})
       : protocol_(protocol),
         topology_(topology),
         handlers_(protocol, topology, params),
-        system_{*protocol.types, timetable, handlers_, options} {}
+        system_{*protocol.types, timetable, handlers_, options},
+        has_liveness_(has_liveness(protocol, options)),
+        reductions_(reductions) {}
   TimedModel(const TimedModel&) = delete;
   TimedModel& operator=(const TimedModel&) = delete;
 
@@ -89,19 +109,34 @@ class TimedModel {
     return handlers_.shared().values.find(key)->content.get();
   }
   const Caveats& caveats() const { return shared_.caveats; }
+  // The reductions that are sound for these options, unless a handler proves otherwise.
+  static TimedReductions initial_reductions(const CheckedProtocol& protocol,
+                                            const CheckOptions& options);
+  // The model's own reductions, without those that a handler has shown to be unsound.
+  TimedReductions sound_reductions() const;
+  bool is_sound() const { return sound_reductions() == reductions_; }
 
  private:
-  State store(TimedTransition& transition, std::vector<Variable>& kept, Memory& memory) const;
+  static bool has_liveness(const CheckedProtocol& protocol, const CheckOptions& options);
+  void sort_events(TimedState& state, Memory& memory) const;
+  std::uint64_t group_of(const TimedState& state, Memory& memory) const;
+  bool ignores_shift(const TimedState& state) const;
+  // With `merges`, the result may be a known state that covers the transition's successor.
+  State store(TimedTransition& transition, std::vector<Variable>& kept, bool merges,
+              Memory& memory) const;
   const std::string& bytes_of(State state, const Memory& memory) const;
   bool holds(std::size_t property, State state, Memory& memory) const;
   bool evaluate(std::size_t property, const TimedState& state, Memory& memory) const;
 
   const CheckedProtocol& protocol_;
   const Topology& topology_;
-  // These two change only in absorb(), which the explorer calls while no thread is searching.
+  // These three change only in absorb(), which the explorer calls while no thread is searching.
   mutable HandlerCache handlers_;
   mutable Memory shared_;
+  mutable ZoneCovers covers_;
   TimedSystem system_;
+  bool has_liveness_;
+  TimedReductions reductions_;
 };
 
 }  // namespace netsplit::check

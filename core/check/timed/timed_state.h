@@ -34,11 +34,13 @@ struct PendingEvent {
   Variable at = no_variable;  // no_variable: after the end of the run, or already in an inbox
   // For a message whose sender is still working: how much work remains when the message leaves.
   Time work_after_us = -1;
-  bool is_delayed = false;  // it is exempt from the order of a FIFO link
+  bool is_delayed = false;           // on a FIFO link, it can hold back later messages
+  bool is_unordered = false;         // the schedule has exempted it from a FIFO link's order
   std::uint32_t instant_causes = 0;  // how many events in a row led to it without any time passing
   // Among the messages that a later schedule entry matches: 1 for the oldest. Otherwise 0.
   std::uint32_t send_order = 0;
-  FIELDS(kind, node, from, content, at, work_after_us, is_delayed, instant_causes, send_order)
+  FIELDS(kind, node, from, content, at, work_after_us, is_delayed, is_unordered, instant_causes,
+         send_order)
 };
 
 struct TimedNode {
@@ -58,7 +60,12 @@ struct InjectedFaults {
   std::uint32_t crashes = 0;
   std::uint32_t pauses = 0;
   std::uint32_t clock_steps = 0;
-  FIELDS(drops, duplicates, delays, crashes, pauses, clock_steps)
+  std::uint32_t drifts = 0;  // nodes whose clocks have another rate than in the scenario
+  FIELDS(drops, duplicates, delays, crashes, pauses, clock_steps, drifts)
+
+  std::uint32_t total() const {
+    return drops + duplicates + delays + crashes + pauses + clock_steps + drifts;
+  }
 };
 
 struct TimedState {
@@ -69,9 +76,9 @@ struct TimedState {
   std::uint64_t history = 0;
   std::uint32_t position = 0;  // in the timetable
   std::int32_t started = 0;    // nodes, in order
-  InjectedFaults faults;
   bool has_ended = false;
-  FIELDS(nodes, pending, inbox, armed, history, position, started, faults, has_ended)
+  InjectedFaults faults;
+  FIELDS(nodes, pending, inbox, armed, history, position, started, has_ended, faults)
 
   TimedNode& node(NodeId id) { return nodes[static_cast<std::size_t>(id.value)]; }
   const TimedNode& node(NodeId id) const { return nodes[static_cast<std::size_t>(id.value)]; }
@@ -93,6 +100,7 @@ struct TimedStep {
     NodeId to;
     std::uint64_t content;
     Fate fate;
+    bool is_late;        // it exceeds its link's latency
     Variable departure;  // with departure_us added, the earliest arrival that the link allows
     Time departure_us;
     Variable arrival;                          // before the effect of `armed_entry`

@@ -45,12 +45,6 @@ const char* unsupported_feature(const CheckedProtocol& protocol, const Setup& se
 
 }  // namespace
 
-Time latency_bound(const Latency& latency) {
-  if (latency.model == LatencyModel::fixed) return latency.base_us;
-  const Time spreads = latency.model == LatencyModel::uniform ? 1 : latency_tail_spreads;
-  return latency.base_us + spreads * latency.spread_us;
-}
-
 bool reconfigures_links(Action action) {
   return cuts_or_heals(action) || action == Action::cut_random || action == Action::link;
 }
@@ -132,6 +126,11 @@ Clock Timetable::clock(NodeId node, std::int64_t drift_ppm, std::uint32_t positi
     }
   }
   return clock;
+}
+
+bool Timetable::has_clock_entries() const {
+  return std::any_of(clock_entries_.begin(), clock_entries_.end(),
+                     [](const std::vector<std::uint32_t>& entries) { return !entries.empty(); });
 }
 
 bool Timetable::changes_rate(NodeId node, std::uint32_t position) const {

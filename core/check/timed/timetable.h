@@ -9,16 +9,13 @@
 
 #include "core/base/result.h"
 #include "core/check/checked_protocol.h"
+#include "core/faults/latency_bound.h"
 #include "core/run/clock.h"
 #include "core/run/setup.h"
 #include "core/sim/link_table.h"
 
 namespace netsplit::check {
 
-// A latency without a maximum is explored up to its base plus this many times its spread.
-inline constexpr Time latency_tail_spreads = 10;
-
-Time latency_bound(const Latency& latency);
 bool reconfigures_links(Action action);
 bool targets_message(Action action);
 
@@ -46,6 +43,7 @@ class Timetable {
   // The time at which a link that is cut at `position` is healed, or a time after the run.
   Time healed_at(std::uint32_t position, NodeId from, NodeId to) const;
 
+  bool has_clock_entries() const;
   // Whether the schedule changes the rate of the node's clock after `position`.
   bool changes_rate(NodeId node, std::uint32_t position) const;
   // In these two, `drift_ppm` is the rate with which the node's clock starts.

@@ -1,6 +1,7 @@
 #include "core/check/timed/transitions.h"
 
 #include <algorithm>
+#include <iterator>
 #include <span>
 #include <utility>
 
@@ -16,6 +17,11 @@ bool has_event(const std::vector<PendingEvent>& events, PendingKind kind, NodeId
   return std::any_of(events.begin(), events.end(), [&](const PendingEvent& event) {
     return event.kind == kind && event.node == node;
   });
+}
+
+bool share_link(const PendingEvent& message, const PendingEvent& other) {
+  return other.kind == PendingKind::message && other.from == message.from &&
+         other.node == message.node && !other.is_unordered;
 }
 
 void erase_event(TimedState& state, PendingKind kind, NodeId node) {
@@ -99,16 +105,37 @@ class Expansion {
     const std::vector<PendingEvent>& pending = from.state.pending;
     const PendingEvent& event = pending[index];
     if (event.at == no_variable || from.zone.earliest(event.at) > limit_us) return false;
-    const bool keeps_order =
-        event.kind == PendingKind::message && !event.is_delayed && event.from != event.node &&
-        timetable_.links(from.state.position).link(event.from, event.node).fifo;
+    const bool keeps_order = is_on_fifo_link(from.state, event);
     for (std::size_t i = 0; i < pending.size(); ++i) {
       const PendingEvent& other = pending[i];
       if (other.at != no_variable && from.zone.bound(other.at, event.at) < 0) return false;
-      if (keeps_order && i < index && other.kind == PendingKind::message && !other.is_delayed &&
-          other.from == event.from && other.node == event.node)
+      if (!keeps_order || i >= index || !share_link(event, other)) continue;
+      // The message can only become due before a delayed predecessor, and then waits for it.
+      if (!other.is_delayed ||
+          (other.at != no_variable && from.zone.bound(other.at, event.at) <= 0))
         return false;
     }
+    return true;
+  }
+
+  bool is_on_fifo_link(const TimedState& state, const PendingEvent& event) const {
+    return event.kind == PendingKind::message && event.from != event.node && !event.is_unordered &&
+           timetable_.links(state.position).link(event.from, event.node).fifo;
+  }
+
+  // If the message has a predecessor on its FIFO link, it gets the same time as the predecessor.
+  bool hold_back(Branch& branch, std::size_t index, PendingEvent message) {
+    std::vector<PendingEvent>& pending = branch.state.pending;
+    const auto place = pending.begin() + static_cast<std::ptrdiff_t>(index);
+    const auto predecessor =
+        std::find_if(std::make_reverse_iterator(place), pending.rend(),
+                     [&](const PendingEvent& other) { return share_link(message, other); });
+    if (predecessor == pending.rend()) return false;
+    message.is_delayed = true;
+    message.at = predecessor->at;
+    postpone(branch.zone, message, 0);
+    pending.insert(place, message);
+    finish(branch);
     return true;
   }
 
@@ -121,9 +148,10 @@ class Expansion {
     for (const PendingEvent& other : branch.state.pending) {
       if (other.at != no_variable) branch.zone.constrain(event.at, other.at, 0);
     }
+    if (is_on_fifo_link(branch.state, event) && hold_back(branch, index, event)) return;
     event.at = no_variable;
     event.work_after_us = -1;
-    event.is_delayed = false;
+    event.is_delayed = event.is_unordered = false;
     switch (event.kind) {
       case PendingKind::wake:
         return wake(branch, event.node);
@@ -176,8 +204,13 @@ class Expansion {
   // Pauses and crashes. A pause that begins before the node has anything to handle is no different
   // from a shorter pause, so an injected pause begins only when a handler is about to run.
 
+  std::uint32_t faults_left(const TimedState& state) const {
+    return system_.options.faults_in_total - state.faults.total();
+  }
+
   bool may_pause(const TimedState& state, NodeId node) const {
-    return state.faults.pauses < bounds_.pauses && !bounds_.never_pause.contains(node) &&
+    return faults_left(state) > 0 && state.faults.pauses < bounds_.pauses &&
+           !bounds_.never_pause.contains(node) &&
            count_nodes(state, Condition::paused) < bounds_.paused_at_once;
   }
 
@@ -205,7 +238,8 @@ class Expansion {
       branch.step.node = node;
       if (++branch.state.faults.crashes < options.faults.crashes)
         add_event(branch, PendingKind::crash, nobody, 0, never_us);
-      add_event(branch, PendingKind::restart, node, 0, bounds_.max_downtime_us);
+      if (!options.never_restart.contains(node))
+        add_event(branch, PendingKind::restart, node, 0, bounds_.max_downtime_us);
       go_down(branch, node, Condition::down);
     }
   }
@@ -255,13 +289,16 @@ class Expansion {
     const NodeId id{from.state.started};
     std::vector<std::int64_t> rates{timetable_.drift_ppm(id)};
     for (const std::int64_t rate : {bounds_.drift_ppm, -bounds_.drift_ppm}) {
-      if (rate != 0 && rate != rates[0] && !bounds_.never_drift.contains(id)) rates.push_back(rate);
+      if (rate != 0 && rate != rates[0] && !bounds_.never_drift.contains(id) &&
+          faults_left(from.state) > 0)
+        rates.push_back(rate);
     }
     for (const std::int64_t rate : rates) {
       Branch branch = from;
       branch.step.kind = TimedStep::Kind::start;
       branch.step.node = id;
       branch.state.node(id).drift_ppm = rate;
+      if (rate != rates[0]) ++branch.state.faults.drifts;
       if (++branch.state.started == 1 && system_.options.faults.crashes > 0)
         add_event(branch, PendingKind::crash, nobody, 0, never_us);
       timetable_.joins_later(id) ? finish(branch) : come_up(branch, id);
@@ -367,16 +404,25 @@ class Expansion {
     PendingEvent message = branch.step.event = (*list)[index];
     if (list == &state.inbox) message.at = branch.step.at;
     if (input.action != Action::duplicate) take(*list, index);
-    if (input.action != Action::drop) add_changed(branch, input, message);
+    // With `in_order` the message keeps its place, and a duplicate directly follows it.
+    const std::size_t after_copy = index + (input.action == Action::duplicate ? 1 : 0);
+    const std::size_t place = !input.in_order || !is_on_fifo_link(state, message)
+                                  ? state.pending.size()
+                              : list == &state.inbox ? 0
+                                                     : after_copy;
+    if (input.action != Action::drop) add_changed(branch, input, message, place);
     finish(branch);
   }
 
   // Adds the delayed message or the duplicate that a schedule entry makes of `message`.
-  static void add_changed(Branch& branch, const Input& input, PendingEvent message) {
+  static void add_changed(Branch& branch, const Input& input, PendingEvent message,
+                          std::size_t place) {
     message.is_delayed = true;
+    message.is_unordered = message.is_unordered || !input.in_order;
     if (input.action == Action::duplicate) message.send_order = 0;
     postpone(branch.zone, message, input.action == Action::delay ? input.duration_us : 0);
-    branch.state.pending.push_back(message);
+    std::vector<PendingEvent>& pending = branch.state.pending;
+    pending.insert(pending.begin() + static_cast<std::ptrdiff_t>(place), message);
   }
 
   // Handlers.
@@ -417,14 +463,16 @@ class Expansion {
                           !bounds_.never_step.contains(call.node) &&
                           from.step.kind != TimedStep::Kind::start;
     const Time size_us = bounds_.clock_step_size_us(timetable_.until_us());
-    const std::int64_t most = may_step ? bounds_.clock_steps - state.faults.clock_steps : 0;
+    const std::int64_t most =
+        may_step ? std::min(bounds_.clock_steps - state.faults.clock_steps, faults_left(state)) : 0;
     for (std::int64_t i = 0; i <= 2 * most; ++i) {
       const std::int64_t steps = (i + 1) / 2;
       const Time step_us = (i % 2 == 0 ? -steps : steps) * size_us;
-      const auto shape_at = [&](Time at_us) {
-        return result_at(state, call, at_us, step_us).shape;
+      const auto effects_at = [&](Time at_us) {
+        const HandlerResult& result = result_at(state, call, at_us, step_us);
+        return ClockEffects{result.shape, result.hash};
       };
-      for (const Time now_us : clock_grid(first_us, last_us, bounds_.grid_us, shape_at)) {
+      for (const Time now_us : clock_grid(first_us, last_us, bounds_.grid_us, effects_at)) {
         const HandlerResult& result = result_at(state, call, now_us, step_us);
         if (step_us != 0 && result.hash == result_at(state, call, now_us, 0).hash) continue;
         Branch branch = from;
@@ -526,22 +574,23 @@ class Expansion {
       message.instant_causes = branch.step.event.instant_causes + 1;
     const auto launch = [&](Branch& into, Fate fate, Time low_us, Time high_us) {
       PendingEvent copy = message;
-      copy.is_delayed = fate == Fate::delayed;
+      copy.is_delayed = low_us > longest_us;
       if (fate != Fate::dropped) {
         copy.at = into.zone.add(base, leaves_us + low_us,
                                 high_us == never_us ? never_us : leaves_us + high_us);
         const bool applies = armed != nullptr && fate != Fate::duplicate;
         if (!applies || armed->action == Action::duplicate) into.state.pending.push_back(copy);
-        if (applies) add_changed(into, *armed, copy);
+        if (applies) add_changed(into, *armed, copy, into.state.pending.size());
       }
-      into.step.sends.push_back({sent.to, sent.content, fate, base, leaves_us + latency.base_us,
-                                 copy.at, fate == Fate::duplicate ? std::nullopt : entry});
+      into.step.sends.push_back({sent.to, sent.content, fate, copy.is_delayed, base,
+                                 leaves_us + latency.base_us, copy.at,
+                                 fate == Fate::duplicate ? std::nullopt : entry});
     };
 
     const InjectedFaults used = branch.state.faults;
     const FaultBudget& budget = system_.options.faults;
     const bool is_dropped = armed != nullptr && armed->action == Action::drop;
-    const bool may_fail = !is_local && !is_dropped;
+    const bool may_fail = !is_local && !is_dropped && faults_left(branch.state) > 0;
     if (may_fail && used.drops < budget.drops) {
       Branch faulty = branch;
       ++faulty.state.faults.drops;
@@ -555,20 +604,36 @@ class Expansion {
       }
       send_rest(faulty);
     }
-    if (may_fail && used.delays < bounds_.delays && bounds_.max_latency_us > longest_us) {
+    const auto may_delay = [&](const TimedState& state) {
+      return faults_left(state) > 0 && state.faults.delays < bounds_.delays &&
+             bounds_.max_latency_us > longest_us;
+    };
+    // Adds every possible number of duplicates. A late copy of a punctual message is the same as a
+    // punctual copy of a late message, unless the link keeps their order.
+    const auto add_copies = [&](const auto& self, Branch& into, bool may_be_late) -> void {
+      if (!is_local && faults_left(into.state) > 0 &&
+          into.state.faults.duplicates < budget.duplicates) {
+        Branch faulty = into;
+        ++faulty.state.faults.duplicates;
+        if (may_be_late && may_delay(faulty.state)) {
+          Branch late = faulty;
+          ++late.state.faults.delays;
+          launch(late, Fate::duplicate, longest_us + 1, bounds_.max_latency_us);
+          self(self, late, true);
+        }
+        launch(faulty, Fate::duplicate, latency.base_us, longest_us);
+        self(self, faulty, is_on_fifo_link(into.state, message));
+      }
+      send_rest(into);
+    };
+    if (may_fail && may_delay(branch.state)) {
       Branch faulty = branch;
       ++faulty.state.faults.delays;
       launch(faulty, Fate::delayed, longest_us + 1, bounds_.max_latency_us);
-      send_rest(faulty);
+      add_copies(add_copies, faulty, true);
     }
     launch(branch, is_dropped ? Fate::dropped : Fate::normal, latency.base_us, longest_us);
-    if (!is_local && used.duplicates < budget.duplicates) {
-      Branch faulty = branch;
-      ++faulty.state.faults.duplicates;
-      launch(faulty, Fate::duplicate, latency.base_us, longest_us);
-      send_rest(faulty);
-    }
-    send_rest(branch);
+    add_copies(add_copies, branch, is_on_fifo_link(branch.state, message));
   }
 
   // Removes and returns the first schedule entry that waits for such a message, if there is one.
@@ -583,6 +648,7 @@ class Expansion {
 
   void finish(Branch& branch) {
     const TimedState& state = branch.state;
+    if (faults_left(state) == 0) erase_event(branch.state, PendingKind::crash, nobody);
     for (const PendingEvent& event : state.inbox) {
       if (state.node(event.node).condition == Condition::up &&
           !has_event(state.pending, PendingKind::wake, event.node))

@@ -96,6 +96,22 @@ std::uint64_t hash_of_read(std::size_t property, const Reading& read, const Mome
   return hasher.digest();
 }
 
+// The model checkers do not pause a node at every point, so they cannot decide a property that a
+// pause alone would violate or reach.
+bool is_decided_by_pause(const Script& script, std::size_t property, const Moment& moment) {
+  const PropertyKind kind = script.declaration().properties[property].kind;
+  if (kind == PropertyKind::finally) return false;  // every pause ends
+  Moment paused = moment;
+  for (Condition& condition : paused.conditions) {
+    if (condition != Condition::up) continue;
+    condition = Condition::paused;
+    if (script.judge(property, RunView(paused)).holds != nothing_found(script, property).holds)
+      return true;
+    condition = Condition::up;
+  }
+  return false;
+}
+
 }  // namespace
 
 Verdict judge_after_step(const ScriptWorld& world, std::size_t property, const RunView& view,
@@ -131,6 +147,11 @@ Verdict CheckedVerdicts::judge(std::size_t property, const Moment& moment) {
   if (const std::lock_guard lock(guard_); finding.first == hash) return finding.second;
   Reading read;
   Verdict verdict = script_.interpreter().judge(EngineSurroundings(view, &read), property);
+  if (read.has(Reading::conditions) && verdict.holds == nothing_found(script_, property).holds &&
+      is_decided_by_pause(script_, property, moment)) {
+    moment.asked_for_more = true;
+    return verdict;
+  }
   if ((read.roles & ~hashed.roles) != 0 || (read.parts & ~hashed.parts) != 0) {
     ever.roles |= read.roles;
     ever.parts |= read.parts;

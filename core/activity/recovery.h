@@ -1,0 +1,31 @@
+// Decides whether a run that ends without satisfying a liveness property is stuck or only slow.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "core/run/session.h"
+
+namespace netsplit::check {
+
+enum class Recovery : std::uint8_t {
+  recovered,       // the property holds at a later time
+  stalled,         // the run went idle, or stayed busy for long, without satisfying the property
+  too_many_steps,  // a timer was still pending when the steps ran out
+  too_late,        // a timer is pending beyond the time that a search can simulate
+};
+
+// The least number of further steps after which a busy run counts as stalled. A protocol may count
+// ticks or read a clock, so the pending timers alone do not show how long it is going to wait.
+enum class Patience : std::uint32_t { shrinking = 200, sweep = 2'000, verdict = 30'000 };
+
+// Continues the run without further faults. A busy run has stalled once the patience has run out
+// and it has gone through several rounds. A round lasts until everything that was pending at its
+// beginning has been due, so the wait grows with the run's own timeouts and backoff.
+// Requires: the run has ended, and violates the liveness property with this index.
+Recovery await_recovery(Session& run, std::size_t property, Patience patience);
+
+// When everything that is pending now has been due.
+Time end_of_round_us(const Session& run);
+
+}  // namespace netsplit::check

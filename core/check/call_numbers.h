@@ -1,0 +1,46 @@
+// A script's ctx.call() numbers its calls, and gives each pending call a slot for its timer. These
+// numbers depend on the order and the count of all earlier calls, but only their equality matters.
+// Two states that differ by a renaming of the numbers therefore have the same future.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/base/value_type.h"
+#include "core/check/checked_protocol.h"
+
+namespace netsplit::check {
+
+// One place at which a value holds a call's number or slot.
+struct CallReference {
+  bool is_slot = false;
+  NodeId caller;  // nobody for the node that holds or receives the value
+  NodeId callee;
+  std::int64_t number = 0;
+};
+
+struct BlankedValue {
+  Content content;  // without the numbers; null if the value has no trace of calls
+  std::vector<CallReference> references;
+};
+
+// `value` is a node's state, a message or a timer.
+BlankedValue without_call_numbers(const ValueType& type, const void* value, bool blanks_slots);
+
+// The value with other numbers, in reverse order, in the requests that it is or holds. Null if it
+// has no request. A handler that behaves differently then has read the numbers.
+Content with_other_call_numbers(const ValueType& type, const void* value);
+
+// Numbers the calls of one state in the order in which they are first mentioned.
+class CallRenaming {
+ public:
+  void clear() { known_.clear(); }
+  // The call's new number, or the next free number if the call has none yet.
+  std::uint32_t peek(const CallReference& reference, NodeId holder) const;
+  std::uint32_t rename(const CallReference& reference, NodeId holder);
+
+ private:
+  std::vector<CallReference> known_;
+};
+
+}  // namespace netsplit::check

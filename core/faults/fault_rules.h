@@ -1,0 +1,81 @@
+// What a fault model allows in one scenario. Every search asks this class, so a key or a bound of
+// the model means the same to all of them. docs/fault-models.md describes the keys.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/run/counters.h"
+#include "core/run/fault_model.h"
+#include "core/run/setup.h"
+
+namespace netsplit::check {
+
+// A set of kinds of fault, with one bit for each.
+using FaultSet = std::uint32_t;
+// The default, which leaves out the disk faults.
+inline constexpr FaultSet all_faults = (FaultSet{1} << default_fault_kinds) - 1;
+inline constexpr FaultSet disk_faults = (FaultSet{1} << fault_kinds) - 1 - all_faults;
+constexpr FaultSet set_of(FaultKind kind) {
+  return FaultSet{1} << static_cast<std::uint32_t>(kind);
+}
+template <class... Kinds>
+constexpr FaultSet set_of(FaultKind first, Kinds... more) {
+  return (set_of(first) | ... | set_of(more));
+}
+
+FaultSet kinds_allowed_by(const FaultModel& model);
+// The model of a scenario that has none: any number of faults of every kind, except disk faults.
+FaultModel default_fault_model();
+// The kind of a crash, a pause, a clock step or a fault of a single message; otherwise nothing.
+std::optional<FaultKind> counted_kind(Action action);
+// How many faults of such a kind the schedule has.
+std::uint32_t count_in_schedule(const std::vector<Input>& schedule, FaultKind kind);
+
+// The faults of one kind that a search may add to the scenario's schedule.
+struct FaultAllowance {
+  std::optional<std::uint32_t> count;  // absent if unlimited
+  std::optional<std::uint32_t> at_once;
+  Time longest_us = never_us;
+  std::optional<std::int64_t> max_ppm;
+  std::set<NodeId> spared;  // the nodes that the fault cannot strike
+};
+
+class FaultRules {
+ public:
+  // `own` is the scenario's setup, whose schedule and network always belong to the model.
+  FaultRules(FaultModel model, const Setup& own);
+
+  const FaultModel& model() const { return model_; }
+  FaultAllowance allowance(FaultKind kind) const;
+  bool may_strike(FaultKind kind, NodeId node) const;
+  bool crashes_are_permanent() const { return model_.bounds(FaultKind::crash).permanent; }
+  // Whether the scenario's own links lose or duplicate messages at random.
+  bool happens_by_chance(FaultKind kind) const { return (by_chance_ & set_of(kind)) != 0; }
+
+  // The first kind of fault with which `run` exceeds the model, if there is one.
+  // Requires: `run` has the nodes and the links of the scenario's own setup.
+  // `counters` are those at the end of the run.
+  std::optional<FaultKind> exceeded_by(const Setup& run, const Counters& counters = {}) const;
+  // The kinds of fault that `run` adds to the scenario. Requires: the run is inside the model.
+  FaultSet injected_in(const Setup& run) const;
+  // Whether a `delay` entry only selects one of the latencies that the scenario's links have. The
+  // timed check writes such entries for links that it has fixed at their minimum latency.
+  bool is_normal_latency(const Setup& run, const Input& entry) const;
+
+ private:
+  class Walk;
+
+  bool is_own(const Input& entry) const;
+
+  FaultModel model_;
+  std::array<std::vector<bool>, fault_kinds> nodes_;
+  std::vector<Input> own_faults_;
+  std::vector<LinkSpec> own_links_;  // the network's settings, then those of each exception
+  FaultSet by_chance_ = 0;
+};
+
+}  // namespace netsplit::check

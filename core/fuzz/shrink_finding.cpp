@@ -1,0 +1,109 @@
+#include "core/fuzz/shrink_finding.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "core/activity/recovery.h"
+#include "core/base/assert.h"
+
+namespace netsplit::fuzz {
+namespace {
+
+constexpr std::int64_t shrink_runs_max = 20'000;
+constexpr std::uint64_t shrink_work_max = 1'500'000;
+constexpr int shown_rounds = 3;  // of a run that stays busy
+
+std::size_t place_of(const Session& run, const std::string& property) {
+  const std::vector<PropertyState>& states = run.properties();
+  const auto found = std::find_if(states.begin(), states.end(),
+                                  [&](const PropertyState& one) { return one.name == property; });
+  NETSPLIT_ASSERT(found != states.end());
+  return static_cast<std::size_t>(found - states.begin());
+}
+
+bool stays_violated(Session& run, const std::string& property, check::Patience patience) {
+  const std::size_t place = place_of(run, property);
+  const PropertyState& state = run.properties()[place];
+  if (state.standing != PropertyStatus::violated) return false;
+  return state.kind != PropertyKind::finally ||
+         check::await_recovery(run, place, patience) == check::Recovery::stalled;
+}
+
+bool has_entry(const Setup& run, const Input& entry) {
+  return std::find(run.script.begin(), run.script.end(), entry) != run.script.end();
+}
+
+}  // namespace
+
+bool is_confirmed(const Finding& finding, const check::MakeSession& make_session) {
+  const Result<std::unique_ptr<Session>> run = make_session(finding.setup);
+  if (!run) return false;
+  run.value()->run_unrecorded(std::make_shared<const Setup>(finding.setup));
+  return stays_violated(*run.value(), finding.property, check::Patience::verdict);
+}
+
+Setup with_early_end(const Finding& finding, const check::MakeSession& make_session) {
+  if (finding.kind != PropertyKind::finally) return finding.setup;
+  const std::unique_ptr<Session> run = make_session(finding.setup).value();
+  const std::size_t place = place_of(*run, finding.property);
+  Setup early = finding.setup;
+  early.until_us = std::max<Time>(early.script.empty() ? 0 : early.script.back().at_us, 1);
+  run->run_unrecorded(std::make_shared<const Setup>(finding.setup));
+  if (run->ending() == Ending::quiet) {
+    early.until_us = std::max(early.until_us, run->now_us());
+    return early;
+  }
+  run->run_unrecorded(std::make_shared<const Setup>(early));
+  for (int round = 0; round < shown_rounds; ++round) {
+    early.until_us = std::max(early.until_us, check::end_of_round_us(*run));
+    if (early.until_us >= finding.setup.until_us) return finding.setup;
+    run->set_until(early.until_us);
+    while (run->step_unrecorded()) {
+    }
+  }
+  return run->properties()[place].standing == PropertyStatus::violated ? early : finding.setup;
+}
+
+Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
+                                     const Finding& finding, const check::MakeSession& make_session,
+                                     const check::OnShrink& on_shrink) {
+  std::vector<Input> required = setup.script;
+  std::erase_if(required, [&](const Input& entry) {
+    return (entry.action == Action::request && finding.kind == PropertyKind::always) ||
+           !has_entry(finding.setup, entry);
+  });
+  const auto make_if_allowed = [&](const Setup& candidate) -> Result<std::unique_ptr<Session>> {
+    const auto has_links_of = [&](const Setup& other) {
+      return candidate.network == other.network && candidate.links == other.links;
+    };
+    const auto is_missing = [&](const Input& entry) {
+      return entry.at_us <= candidate.until_us && !has_entry(candidate, entry);
+    };
+    if (candidate.nodes != setup.nodes || candidate.parameters != setup.parameters ||
+        !(has_links_of(setup) || has_links_of(finding.setup)) ||
+        std::any_of(required.begin(), required.end(), is_missing) ||
+        (rules != nullptr && rules->exceeded_by(candidate)))
+      return Error{"the run is outside the scenario or its fault model"};
+    return make_session(candidate);
+  };
+  const check::ShrinkLimits limits{shrink_runs_max, shrink_work_max, true, [&](Session& run) {
+                                     return stays_violated(run, finding.property,
+                                                           check::Patience::shrinking);
+                                   }};
+  Result<check::Shrunk> shrunk =
+      check::shrink(finding.setup, finding.property, make_if_allowed, limits, on_shrink);
+  if (!shrunk) return shrunk;
+  // Shrinking has little patience, so it can turn a run that is stuck into one that is only slow.
+  Finding smaller{finding.property, finding.kind, std::move(shrunk.value().setup)};
+  if (finding.kind == PropertyKind::finally && smaller.setup != finding.setup &&
+      !is_confirmed(smaller, make_session)) {
+    smaller = finding;
+    shrunk.value().finished = false;
+  }
+  shrunk.value().setup = with_early_end(smaller, make_session);
+  return shrunk;
+}
+
+}  // namespace netsplit::fuzz

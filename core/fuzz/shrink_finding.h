@@ -1,0 +1,27 @@
+// Reduces a search's finding to a short run of the same scenario.
+#pragma once
+
+#include "core/base/result.h"
+#include "core/faults/fault_rules.h"
+#include "core/fuzz/fuzzer.h"
+#include "core/sweep/shrink.h"
+
+namespace netsplit::fuzz {
+
+// The nodes, parameters and own faults stay those of `setup`, and the added faults stay inside the
+// rules, if there are any. Requests are removed only for a safety property, because a run without
+// requests violates many liveness properties. The work is bounded.
+// Errors: the finding's run does not violate its property, or exceeds the rules.
+Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
+                                     const Finding& finding, const check::MakeSession& make_session,
+                                     const check::OnShrink& on_shrink = {});
+
+// Whether the run violates the property. A liveness property must also stay violated when the run
+// continues.
+bool is_confirmed(const Finding& finding, const check::MakeSession& make_session);
+
+// A run that violates a liveness property, ended soon after its last schedule entry. Other findings
+// stay as they are. Requires: the finding is confirmed.
+Setup with_early_end(const Finding& finding, const check::MakeSession& make_session);
+
+}  // namespace netsplit::fuzz

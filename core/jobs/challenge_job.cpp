@@ -1,0 +1,30 @@
+// The window's job that grades an attempt at a challenge.
+#include "core/jobs/job_kinds.h"
+#include "core/search/challenge_grade.h"
+
+namespace netsplit::jobs {
+
+Result<JobResult> grade_attempt(const JobRequest& request, Teller& teller) {
+  const Scenario& attempt = request.scenario;
+  const Scenario reference = attempt.challenge ? challenge::reference_of(attempt) : attempt;
+  if (const Status valid = challenge::validate(reference); !valid) return Error{valid.error()};
+  challenge::Grade grade =
+      challenge::grade(reference, attempt.setup, attempt.challenge->answered_impossible,
+                       [&] { return !teller.go_on({}); });
+  JobResult result;
+  result.standing = grade.outcome == challenge::Outcome::solved      ? PropertyStatus::holds
+                    : grade.outcome == challenge::Outcome::undecided ? PropertyStatus::open
+                                                                     : PropertyStatus::violated;
+  result.headline = std::move(grade.reason);
+  JobFinding& finding = result.findings.emplace_back();
+  finding.why = std::move(grade.witness);
+  finding.remark = std::move(grade.coverage);
+  if (grade.counterexample) {
+    Scenario found;
+    found.setup = std::move(*grade.counterexample);
+    show(finding, found, "");
+  }
+  return result;
+}
+
+}  // namespace netsplit::jobs

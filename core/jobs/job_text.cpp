@@ -1,0 +1,127 @@
+// Requests and news of jobs as JSON, and as commands for a shell.
+#include <array>
+#include <utility>
+
+#include "core/base/escape.h"
+#include "core/jobs/fields_json.h"
+#include "core/jobs/job.h"
+#include "core/library/library.h"
+#include "core/library/share_link.h"
+#include "core/report/sweep_file.h"
+#include "core/scenario/json_reader.h"
+#include "core/scenario/listed_run.h"
+#include "core/scenario/registry.h"
+
+namespace netsplit {
+namespace {
+
+template <class Value>
+Result<Value> parse_fields(std::string_view text, const char* what) {
+  const Result<Json> json = parse_json(text, what);
+  if (!json) return Error{json.error()};
+  Fault fault{what, {}};
+  const JsonCursor root(json.value(), "", fault);
+  Value value;
+  jobs::read_fields_json(root, value);
+  if (root.failed()) return Error{fault.message};
+  return value;
+}
+
+// The options that differ from the scenario's defaults.
+std::string check_words(const Scenario& scenario, const CheckRequest& request) {
+  if (request.small) return " --small";
+  std::string text = request.timed ? " --timed" : "";
+  const CheckRequest defaults = default_check_request(scenario, request.timed);
+  for (const CheckBound& bound : check_bounds()) {
+    const CheckRequest::Bound& value = request.*bound.value;
+    if (!value || value == defaults.*bound.value) continue;
+    const bool is_unbounded = bound.value == &CheckRequest::repeats && *value == bound.high;
+    text += std::string(" --") + bound.option + " " +
+            (is_unbounded        ? "unbounded"
+             : bound.is_duration ? format_duration(*value)
+                                 : std::to_string(*value));
+  }
+  return request.symmetry ? text + " --symmetry" : text;
+}
+
+// " lock-gc-pause --set fencing=on", or a link. `seeded`: what is done depends on the seed.
+std::string words_of_scenario(const Scenario& scenario, bool settable, bool seeded) {
+  const Scenario* known = scenario.id.empty() ? nullptr : find_scenario(scenario.id);
+  if (known != nullptr) {
+    Scenario same = scenario;
+    if (settable) same.setup.parameters = known->setup.parameters;
+    if (!seeded) same.setup.seed = known->setup.seed;
+    if (same == *known) {
+      std::string text = " " + scenario.id;
+      if (!settable) return text;
+      for (const ParameterInfo& info : protocol_of(scenario.setup).value().info->parameters) {
+        const auto value_in = [&](const Setup& setup) {
+          for (const auto& [name, value] : setup.parameters) {
+            if (name == info.name) return value;
+          }
+          return info.usual;
+        };
+        const std::int64_t value = value_in(scenario.setup);
+        if (value == value_in(known->setup)) continue;
+        text +=
+            " --set " + shell_quoted(std::string(info.name) + "=" + format_parameter(info, value));
+      }
+      return text;
+    }
+  }
+  ShareLink link;
+  link.scenario = scenario;
+  const Result<std::string> text = encode_share_link(link);
+  return text ? " " + shell_quoted(text.value()) : "";
+}
+
+}  // namespace
+
+std::string write_job(const JobRequest& request) {
+  return compact_json(jobs::fields_json(request));
+}
+
+Result<JobRequest> parse_job(std::string_view text) {
+  Result<JobRequest> request = parse_fields<JobRequest>(text, "job");
+  if (!request) return request;
+  if (request.value().scenario.setup.protocol.empty()) return Error{"job: expected a scenario"};
+  if (request.value().seeds.first > request.value().seeds.last)
+    return Error{"job: expected a first seed that is no larger than the last"};
+  if (Status listed = list_generated_inputs(request.value().scenario); !listed)
+    return Error{listed.error()};
+  return request;
+}
+
+std::string write_news(const JobNews& news) {
+  // Names may hold any bytes; JSON may not.
+  return jobs::fields_json(news).dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+Result<JobNews> parse_news(std::string_view text) { return parse_fields<JobNews>(text, "news"); }
+
+std::string job_command(const JobRequest& request) {
+  constexpr std::array verbs{"check", "sweep", "shrink", "judge", "fuzz", "verify"};
+  if (request.kind == JobKind::challenge) return {};
+  const bool settable = request.kind != JobKind::judge;
+  const bool seeded = request.kind == JobKind::shrink || request.kind == JobKind::judge;
+  const std::string what = words_of_scenario(request.scenario, settable, seeded);
+  if (what.empty()) return {};
+  std::string text =
+      std::string("netsplit ") + verbs[static_cast<std::size_t>(request.kind)] + what;
+  if (request.kind == JobKind::explore) text += check_words(request.scenario, request.check);
+  if (request.kind == JobKind::sweep) {
+    text += " --seeds " + std::to_string(request.seeds.first) + ".." +
+            std::to_string(request.seeds.last);
+    if (request.kinds != check::all_faults) {
+      std::string names;
+      for (const std::string& name : fault_names(request.kinds))
+        names += (names.empty() ? "" : ",") + name;
+      text += " --faults " + (names.empty() ? "none" : names);
+    }
+  }
+  if (request.kind == JobKind::shrink && !request.property.empty())
+    text += " --property " + shell_quoted(request.property);
+  return text;
+}
+
+}  // namespace netsplit

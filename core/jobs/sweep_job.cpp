@@ -1,0 +1,156 @@
+// The window's job that sweeps a range of seeds.
+#include <algorithm>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/jobs/job_kinds.h"
+#include "core/report/sweep_driver.h"
+#include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
+
+namespace netsplit::jobs {
+namespace {
+
+// "one way, clock step"
+Phrase listed_words(const std::vector<std::string>& names) {
+  std::vector<Phrase> parts;
+  parts.reserve(names.size());
+  for (const std::string& name : names) parts.push_back(supplied(words(name)));
+  return parts.empty() ? phrase("none") : joined(parts, ", ");
+}
+
+// What one run can violate: also what the scenario expects to be violated, since how often it is
+// says more than that it was expected.
+struct SweptNames {
+  std::vector<std::string> judged;
+  std::vector<std::string> expected;
+};
+
+Result<SweptNames> swept_names(const Scenario& scenario) {
+  Result<std::vector<std::string>> judged = judged_properties(scenario);
+  if (!judged) return Error{judged.error()};
+  SweptNames names{std::move(judged).value(), {}};
+  const auto session = make_session(scenario.setup);
+  for (const PropertyState& state : session.value()->properties()) {
+    const bool known =
+        std::find(names.judged.begin(), names.judged.end(), state.name) != names.judged.end();
+    const bool is_ignored = !is_claimed(scenario, state.name) &&
+                            expected_of(scenario, state.name) != PropertyStatus::violated;
+    if (known || is_ignored || state.kind == PropertyKind::sometimes) continue;
+    names.expected.emplace_back(state.name);
+  }
+  names.judged.insert(names.judged.end(), names.expected.begin(), names.expected.end());
+  return names;
+}
+
+JobFinding finding_of_seed(const check::Sweep& sweep, const FoundSeed& found, bool expected) {
+  JobFinding finding;
+  finding.name = "Seed " + std::to_string(found.failing.seed);
+  finding.standing = PropertyStatus::violated;
+  finding.expected = expected;
+  std::vector<std::string> violated;
+  violated.reserve(found.failing.violations.size());
+  for (const check::Violation& one : found.failing.violations)
+    violated.emplace_back(sweep.properties()[static_cast<std::size_t>(one.property)].name);
+  const check::Violation& first = found.failing.violations.front();
+  finding.verdict =
+      phrase("{} violated at {}", {listed_words(violated), format_time_for_people(first.at_us)});
+  finding.sentence = phrase("Faults added to the scenario: {}", {listed_words(found.faults)});
+  finding.why = found.why;
+  show(finding, found.scenario, found.link);
+  return finding;
+}
+
+// 2845 of 10000 seeds violate "no stale write", as expected: the one that most do.
+Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
+                         const SweepTotals& totals) {
+  std::size_t most = 0;
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    const auto& expected = names.expected;
+    const bool counts =
+        std::find(expected.begin(), expected.end(), header.properties[i]) != expected.end();
+    if (counts && (most == 0 || totals.violated[i] > totals.violated[most - 1])) most = i + 1;
+  }
+  return plural(
+      totals.violated[most - 1], "{} of {} violates \"{}\", as expected",
+      "{} of {} violate \"{}\", as expected",
+      {plural(totals.runs, "{} seed", "{} seeds"), supplied(words(header.properties[most - 1]))});
+}
+
+void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDriver& driver,
+                    const Teller& teller) {
+  const SweepHeader& header = driver.request().header;
+  const SweepTotals& totals = driver.totals();
+  const std::uint64_t wanted = driver.seeds_in_shard();
+  const std::uint64_t unexpected = driver.unexpected_failures().count;
+  result.standing = totals.failing > 0 ? PropertyStatus::violated : PropertyStatus::open;
+  const Phrase seeds = plural(totals.runs, "{} seed", "{} seeds");
+  const Phrase undecided = why_undecided(header, totals);
+  if (totals.failing == 0 && !undecided.empty())
+    result.headline = phrase("Undecided: {}", {undecided});
+  else if (totals.failing == 0)
+    result.headline = phrase("No violation in {}", {seeds});
+  else if (unexpected == 0)
+    result.headline = expected_headline(swept, header, totals);
+  else
+    result.headline = phrase("Violation in {} of {}", {count_phrase(unexpected), seeds});
+  result.coverage.push_back(
+      {phrase("Seeds"), phrase("{} of {}", {count_phrase(totals.runs), count_phrase(wanted)}) +
+                            ", " + plural(totals.steps, "{} step", "{} steps") + ", " +
+                            taken_text(teller.elapsed_ms(), teller.out_of_time())});
+  result.coverage.push_back({phrase("Injected"), listed_words(header.faults)});
+  if (!header.fault_model.empty()) {
+    result.coverage.push_back({phrase("Fault model"), header.fault_model});
+    result.coverage.push_back(
+        {phrase("Outside the model"), plural(totals.outside, "{} seed", "{} seeds")});
+  }
+  for (std::size_t i = 0; i < header.properties.size(); ++i) {
+    const std::string& name = header.properties[i];
+    const auto is_in = [&](const std::vector<std::string>& names) {
+      return std::find(names.begin(), names.end(), name) != names.end();
+    };
+    Phrase text = property_total_text(header, totals, i);
+    if (is_in(swept.expected)) text += phrase(", as expected");
+    if (is_in(header.unclaimed) && !is_in(header.sometimes)) text += phrase(", not claimed");
+    result.coverage.push_back({supplied(words(name)), text});
+  }
+  result.coverage.push_back(
+      {phrase("Limitation"),
+       phrase("A sweep can find a violation, but cannot prove that there is none.")});
+}
+
+}  // namespace
+
+Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& teller) {
+  const Result<SweptNames> names = swept_names(request.scenario);
+  if (!names) return Error{names.error()};
+  const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
+                                       make_session, false, request.scenario.fault_model);
+  if (!made) return made.failure();
+  const check::Sweep& sweep = made.value();
+  const SweepHeader header = sweep_header(request.scenario, sweep, request.seeds, {});
+  SweepDriver driver({request.scenario, sweep, header, names.value().expected});
+  SweepControl control;
+  control.execute = help.execute;
+  control.first_batch_size = 2;
+  control.now_ms = help.now_ms;
+  control.on_progress = [&] {
+    JobProgress at;
+    at.total = driver.seeds_in_shard();
+    at.done = driver.totals().runs;
+    at.steps = driver.totals().steps;
+    at.failing = driver.totals().failing;
+    // A complete sweep must not report that it reached the time limit.
+    return driver.is_complete() || teller.go_on(at);
+  };
+  if (const Status swept = driver.run(control); !swept) return Error{swept.error()};
+  JobResult result;
+  const bool expected = driver.unexpected_failures().count == 0;
+  const SweepFailures& shown = expected ? driver.expected_failures() : driver.unexpected_failures();
+  for (const FoundSeed& found : shown.first)
+    result.findings.push_back(finding_of_seed(sweep, found, expected));
+  describe_sweep(result, names.value(), driver, teller);
+  return result;
+}
+
+}  // namespace netsplit::jobs

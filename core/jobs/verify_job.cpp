@@ -1,0 +1,75 @@
+// The window's job that verifies a scenario.
+#include <cstdint>
+#include <utility>
+
+#include "core/jobs/job_kinds.h"
+#include "core/report/verify_report.h"
+#include "core/run/property_text.h"
+
+namespace netsplit::jobs {
+namespace {
+
+JobFinding finding_of_verified(const VerifiedProperty& property) {
+  using Status = VerifiedProperty::Status;
+  JobFinding finding;
+  finding.name = supplied(property.name);
+  finding.kind = kind_phrase(property.kind);
+  finding.sentence = supplied(property.sentence);
+  finding.standing = property.status == Status::violated     ? PropertyStatus::violated
+                     : property.status == Status::not_tested ? PropertyStatus::open
+                                                             : PropertyStatus::holds;
+  finding.expected = !property.fails();
+  finding.verdict = verdict_phrase(property);
+  finding.remark = joined(verdict_details(property), " ");
+  if (const std::optional<Counterexample>& counterexample = property.counterexample) {
+    finding.why = counterexample->why;
+    finding.steps = counterexample->steps;
+    finding.changes = counterexample->changes;
+    show(finding, counterexample->found.scenario, counterexample->found.link);
+  }
+  return finding;
+}
+
+// While the search runs, only the violations are known.
+JobResult result_of_verified(const VerifyReport& report, bool is_final) {
+  JobResult result;
+  result.kind = JobKind::verify;
+  result.headline = verify_headline(report);
+  if (report.verdict() == RunVerdict::as_expected) result.standing = PropertyStatus::holds;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.counterexample) result.standing = PropertyStatus::violated;
+    if (is_final || property.counterexample)
+      result.findings.push_back(finding_of_verified(property));
+  }
+  return result;
+}
+
+}  // namespace
+
+Result<JobResult> verify(const JobRequest& request, const JobHelp& help, Teller& teller) {
+  VerifyControl control;
+  control.execute = help.execute;
+  control.bytes_max = request.bytes_max / 2;
+  control.time_ms_max = request.time_ms_max;
+  control.now_ms = help.now_ms;
+  // The teller changes only between the parallel parts of the search.
+  control.is_cancelled = [&] { return teller.cancelled(); };
+  std::uint64_t reported = 0;
+  control.on_progress = [&](const VerifyReport& report) {
+    JobProgress at;
+    at.done = report.random.runs;
+    at.states = report.states;
+    for (const VerifiedProperty& property : report.properties)
+      at.failing += property.counterexample ? 1 : 0;
+    if (std::exchange(reported, at.failing) != at.failing)
+      teller.found(result_of_verified(report, false));
+    teller.go_on(at);
+  };
+  const Result<VerifyReport> report = verify_scenario(request.scenario, request.verify, control);
+  if (!report) return report.failure();
+  JobResult result = result_of_verified(report.value(), true);
+  result.coverage = verify_coverage(request.scenario, report.value(), teller.elapsed_ms());
+  return result;
+}
+
+}  // namespace netsplit::jobs

@@ -1,0 +1,281 @@
+#include "core/report/verify_report.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/hash.h"
+#include "core/base/names.h"
+#include "core/report/check_text.h"
+#include "core/report/disk_fault_caveat.h"
+#include "core/report/fuzz_report.h"
+#include "core/report/run_report.h"
+#include "core/run/property_text.h"
+#include "core/scenario/fault_model_json.h"
+#include "core/scenario/json_reader.h"
+
+namespace netsplit {
+namespace {
+
+using VerifiedStatus = VerifiedProperty::Status;
+
+Phrase extent_phrase(const Proof& proof) {
+  if (proof.faults == Proof::any_number) return phrase("with any number of faults");
+  if (proof.faults == 0) return phrase("without injected faults");
+  return plural(proof.faults, "with up to {} fault", "with up to {} faults");
+}
+
+std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof& proof) {
+  std::vector<Phrase> details;
+  if (proof.covered != 0) {
+    details.push_back(proof.reaches_model_limit && proof.faults != Proof::any_number
+                          ? phrase("This covers {}, as often as the fault model allows.",
+                                   {fault_kinds_phrase(proof.covered)})
+                          : phrase("This covers {}.", {fault_kinds_phrase(proof.covered)}));
+  }
+  if (proof.sampled != 0) {
+    details.push_back(plural(property.runs, "{} random run only sampled {}.",
+                             "{} random runs only sampled {}.",
+                             {fault_kinds_phrase(proof.sampled)}));
+  } else if (!proof.is_complete()) {
+    details.push_back(plural(property.runs, "{} random run found no violation either.",
+                             "{} random runs found no violation either."));
+  }
+  if (proof.until_us != never_us) {
+    details.push_back(
+        phrase("The model checker followed each run for {}.", {format_duration(proof.until_us)}));
+  }
+  if (proof.assumes_partial_synchrony)
+    details.push_back(phrase("It assumes that messages eventually arrive before timeouts expire."));
+  return details;
+}
+
+Phrase stop_reason(VerifyReport::Stop stop) {
+  switch (stop) {
+    case VerifyReport::Stop::decided:
+      return phrase("everything is decided");
+    case VerifyReport::Stop::time:
+      return phrase("time limit reached");
+    case VerifyReport::Stop::runs:
+      return phrase("run limit reached");
+    case VerifyReport::Stop::cancelled:
+      break;
+  }
+  return phrase("interrupted");
+}
+
+Phrase fault_model_phrase(const Scenario& scenario) {
+  const std::optional<check::FaultModel>& model = scenario.fault_model;
+  if (!model)
+    return phrase("the default: any number of faults of any kind and length, except disk faults");
+  Phrase text = fault_model_text(*model);
+  if (model->allows(check::FaultKind::crash) && !model->bounds(check::FaultKind::crash).permanent)
+    text += phrase("; a crashed node restarts");
+  if (!model->applies_to.empty()) text += phrase("; any fault for the other properties");
+  return text;
+}
+
+Json english_list(const std::vector<Phrase>& phrases) {
+  Json list = Json::array();
+  for (const Phrase& one : phrases) list.push_back(one.english());
+  return list;
+}
+
+Json proof_json(const Proof& proof) {
+  return {{"faults", proof.faults == Proof::any_number ? Json() : Json(proof.faults)},
+          {"reaches_model_limit", proof.reaches_model_limit},
+          {"covered", fault_kind_keys(proof.covered)},
+          {"sampled", fault_kind_keys(proof.sampled)},
+          {"until_us", proof.until_us == never_us ? Json() : Json(proof.until_us)},
+          {"partial_synchrony", proof.assumes_partial_synchrony},
+          {"exact", proof.is_exact}};
+}
+
+Json verified_json(const VerifiedProperty& property) {
+  Json json = {{"name", property.name},
+               {"kind", enumerator_name_of(property.kind)},
+               {"sentence", property.sentence},
+               {"status", enumerator_name_of(property.status)},
+               {"as_expected", !property.fails() && property.status != VerifiedStatus::not_tested},
+               {"verdict", verdict_phrase(property).english()},
+               {"details", english_list(verdict_details(property))}};
+  if (!property.counterexample) json["runs"] = property.runs;
+  if (property.proof) json["exhaustive"] = proof_json(*property.proof);
+  if (!property.counterexample) return json;
+  const Counterexample& counterexample = *property.counterexample;
+  json["why"] = counterexample.why.english();
+  json["found_by"] = enumerator_name_of(counterexample.source);
+  json["injected"] = fault_kind_keys(counterexample.injected);
+  json["steps"] = english_list(counterexample.steps);
+  json["changes"] = english_list(counterexample.changes);
+  json["trace_hash"] = format_hash(counterexample.found.trace_hash);
+  if (!counterexample.found.link.empty()) json["link"] = counterexample.found.link;
+  return json;
+}
+
+}  // namespace
+
+Phrase verify_headline(const VerifyReport& report) {
+  std::vector<std::string> failed;
+  std::vector<std::string> untested;
+  std::uint64_t expected = 0;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.fails()) failed.push_back(property.name);
+    if (property.status == VerifiedStatus::not_tested) untested.push_back(property.name);
+    if (property.status == VerifiedStatus::violated && !property.fails()) ++expected;
+  }
+  if (failed.size() == 1) return phrase("{} is violated", {supplied(failed.front())});
+  if (!failed.empty()) return phrase("{} properties are violated", {failed.size()});
+  if (untested.size() == 1)
+    return phrase("undecided: {} was not tested", {supplied(untested.front())});
+  if (!untested.empty())
+    return phrase("undecided: {} properties were not tested", {untested.size()});
+  if (expected == 0) return phrase("no violation found");
+  return plural(expected, "no unexpected violation found; {} property is violated, as expected",
+                "no unexpected violation found; {} properties are violated, as expected");
+}
+
+Phrase verdict_phrase(const VerifiedProperty& property) {
+  switch (property.status) {
+    case VerifiedStatus::violated:
+      return property.fails() ? phrase("violated") : phrase("violated, as expected");
+    case VerifiedStatus::holds:
+      return phrase("holds in every run {}", {extent_phrase(*property.proof)});
+    case VerifiedStatus::no_violation:
+      return plural(property.runs, "no violation in {} random run",
+                    "no violation in {} random runs");
+    case VerifiedStatus::reached:
+      return phrase("reached");
+    case VerifiedStatus::not_tested:
+      break;
+  }
+  return phrase("not tested: {}", {property.why_not_tested});
+}
+
+std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
+  std::vector<Phrase> details;
+  if (const std::optional<Counterexample>& counterexample = property.counterexample) {
+    details.push_back(
+        counterexample->injected == 0
+            ? phrase("The run needs no injected fault.")
+            : phrase("Injected faults: {}.", {fault_kinds_phrase(counterexample->injected)}));
+    if (!counterexample->remark.empty()) details.push_back(counterexample->remark);
+    return details;
+  }
+  if (property.status == VerifiedStatus::not_tested) return details;
+  const std::optional<Proof>& proof = property.proof;
+  if (property.status == VerifiedStatus::holds) {
+    details = proof_details(property, *proof);
+  } else if (proof && proof->faults > 0) {
+    details.push_back(
+        phrase("The model checker found none {} either, but tried only some clock readings or "
+               "latencies.",
+               {extent_phrase(*proof)}));
+  }
+  if (property.depends_on_timing) {
+    details.push_back(
+        phrase("The property depends on timing: the untimed model checker violates it by moving "
+               "requests, messages or timers further than these runs do."));
+  }
+  if (property.is_violation_expected)
+    details.push_back(phrase("The scenario expects a violation, but none was found."));
+  return details;
+}
+
+std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const VerifyReport& report,
+                                          std::int64_t elapsed_ms) {
+  std::vector<CoverageLine> lines{{phrase("Fault model"), fault_model_phrase(scenario)}};
+  const bool any_passes = std::any_of(
+      report.properties.begin(), report.properties.end(), [](const VerifiedProperty& one) {
+        return one.status == VerifiedStatus::holds || one.status == VerifiedStatus::no_violation;
+      });
+  const fuzz::Report& random = report.random;
+  if (any_passes && report.stop != VerifyReport::Stop::decided) {
+    if (!random.handlers_not_run.empty())
+      lines.push_back({phrase("Not exercised"), handlers_phrase(random.handlers_not_run)});
+    if (!random.not_reached.empty())
+      lines.push_back({phrase("Never reached"), names_phrase(random.not_reached)});
+    if (!report.unsupported.empty()) lines.push_back({phrase("Limitation"), report.unsupported});
+    if (scenario.fault_model &&
+        (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
+      lines.push_back({phrase("Note"), disk_fault_caveat()});
+  }
+  if (random.runaway_runs > 0) {
+    lines.push_back({phrase("Limitation"),
+                     plural(random.runaway_runs, "{} run took too many steps and was cut off",
+                            "{} runs took too many steps and were cut off")});
+  }
+  lines.push_back(
+      {phrase("Searched"),
+       phrase("{} and {} {}; {}", {plural(random.runs, "{} random run", "{} random runs"),
+                                   plural(report.states, "{} state", "{} states"),
+                                   elapsed_phrase(elapsed_ms), stop_reason(report.stop)})});
+  return lines;
+}
+
+std::string violation_text(const VerifiedProperty& property) {
+  const Counterexample& counterexample = *property.counterexample;
+  std::string text = "✗ " + property.name + " (" + kind_phrase(property.kind).english() +
+                     "): " + verdict_phrase(property).english() + "\n" +
+                     description_line(property.name, property.sentence);
+  if (!counterexample.why.empty()) text += "    Why: " + counterexample.why.english() + "\n";
+  text += numbered_steps_text(counterexample.steps, counterexample.changes);
+  text += "    " + joined(verdict_details(property), " ").english() + "\n";
+  const FoundScenario& found = counterexample.found;
+  return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
+}
+
+std::string verified_properties_text(const VerifyReport& report) {
+  struct Group {
+    std::string verdict;  // with its details
+    const char* mark;
+    std::vector<std::string> names;
+  };
+  std::string text;
+  std::vector<Group> groups;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.counterexample) {
+      text += violation_text(property) + "\n";
+      continue;
+    }
+    std::string verdict = verdict_phrase(property).english() + "\n";
+    if (const Phrase details = joined(verdict_details(property), " "); !details.empty())
+      verdict += "    " + details.english() + "\n";
+    auto group = std::find_if(groups.begin(), groups.end(),
+                              [&](const Group& one) { return one.verdict == verdict; });
+    if (group == groups.end()) {
+      const char* mark = property.status == VerifiedStatus::not_tested ? "? " : "✓ ";
+      group = groups.insert(group, {std::move(verdict), mark, {}});
+    }
+    group->names.push_back(property.name);
+  }
+  for (const Group& group : groups)
+    text += group.mark + names_phrase(group.names).english() + ": " + group.verdict;
+  return groups.empty() ? text : text + "\n";
+}
+
+std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
+                        const VerifyReport& report) {
+  Json json = Json::object();
+  if (!scenario.id.empty()) json["id"] = scenario.id;
+  if (!scenario.title.empty()) json["title"] = scenario.title;
+  json["protocol"] = scenario.setup.protocol;
+  json["as_expected"] = report.verdict() == RunVerdict::as_expected;
+  json["verdict"] = enumerator_name_of(report.verdict());
+  json["stop"] = enumerator_name_of(report.stop);
+  json["seed"] = request.seed;
+  json["fault_model"] = fault_model_phrase(scenario).english();
+  json["runs"] = report.random.runs;
+  json["states"] = report.states;
+  json["handlers_not_run"] = Json::array();
+  for (const fuzz::Handler& handler : report.random.handlers_not_run) {
+    json["handlers_not_run"].push_back(
+        {{"kind", enumerator_name_of(handler.kind)}, {"name", handler.name}});
+  }
+  json["not_reached"] = report.random.not_reached;
+  json["properties"] = Json::array();
+  for (const VerifiedProperty& property : report.properties)
+    json["properties"].push_back(verified_json(property));
+  return pretty_json(json);
+}
+
+}  // namespace netsplit

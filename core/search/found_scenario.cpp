@@ -1,0 +1,93 @@
+#include "core/search/found_scenario.h"
+
+#include <algorithm>
+
+#include "core/library/share_link_check.h"
+#include "core/scenario/registry.h"
+#include "core/search/headless_run.h"
+
+namespace netsplit {
+
+Result<std::vector<std::string>> judged_properties(const Scenario& scenario) {
+  const Result<std::unique_ptr<Session>> session = make_session(scenario.setup);
+  if (!session) return Error{session.error()};
+  const Result<std::vector<JudgedProperty>> known = judge(scenario, *session.value());
+  if (!known) return Error{known.error()};
+  std::vector<std::string> names;
+  for (const JudgedProperty& property : known.value()) {
+    const bool may_be_violated =
+        property.expected == PropertyStatus::violated || property.expected == PropertyStatus::open;
+    if (property.state.kind != PropertyKind::sometimes && !may_be_violated &&
+        is_claimed(scenario, property.state.name))
+      names.emplace_back(property.state.name);
+  }
+  return names;
+}
+
+Scenario without_model(Scenario scenario) {
+  scenario.claims.clear();
+  scenario.fault_model.reset();
+  return scenario;
+}
+
+Result<std::string> first_violated(const Scenario& scenario) {
+  const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
+  if (!ran) return Error{ran.error()};
+  for (const JudgedProperty& property : ran.value().properties) {
+    if (property.state.standing == PropertyStatus::violated &&
+        property.state.kind != PropertyKind::sometimes)
+      return std::string(property.state.name);
+  }
+  return Error{"this run violates no property, so there is nothing to shrink"};
+}
+
+Result<std::string> link_to(const Scenario& scenario) {
+  const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
+  if (!ran) return Error{ran.error()};
+  ShareLink link;
+  link.scenario = scenario;
+  add_run_hash(link, *ran.value().session);
+  return encode_share_link(link);
+}
+
+std::string shrunk_title(const Scenario& original, const std::string& property) {
+  constexpr std::size_t name_bytes_max = 60;  // a scenario's title has a maximum length
+  std::string name = original.id.empty() ? protocol_label(original.setup) : original.id;
+  if (name.size() > name_bytes_max) name = "a scenario";
+  return "Shrunk run of " + name + " that violates " + property;
+}
+
+Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setup,
+                                     const std::string& title, bool ends_early) {
+  FoundScenario found;
+  // The lesson and its moments are those of another run.
+  found.scenario.title = title;
+  found.scenario.setup = setup;
+  const Result<HeadlessRun> ran = run_headless(found.scenario, {}, 1);
+  if (!ran) return Error{ran.error()};
+  const Session& session = *ran.value().session;
+  for (const Position& position : original.positions) {
+    if (session.find_node(position.node) != nobody) found.scenario.positions.push_back(position);
+  }
+  for (const PropertyState& state : session.properties()) {
+    if (state.standing != PropertyStatus::violated || state.kind == PropertyKind::sometimes)
+      continue;
+    const bool is_premature = ends_early && state.kind != PropertyKind::always;
+    found.scenario.expect.push_back(
+        {std::string(state.name), is_premature ? PropertyStatus::open : PropertyStatus::violated});
+  }
+  found.trace_hash = session.trace_hash();
+  found.properties = session.properties();
+  ShareLink link;
+  link.scenario = found.scenario;
+  add_run_hash(link, session);
+  const Result<std::string> text = encode_share_link(link);
+  if (text) {
+    found.link = text.value();
+  } else {
+    found.no_link = text.error();
+  }
+  return found;
+}
+
+}  // namespace netsplit

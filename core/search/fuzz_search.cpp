@@ -1,0 +1,102 @@
+#include "core/search/fuzz_search.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/scenario/registry.h"
+
+namespace netsplit {
+namespace {
+
+// Searches every claimed property, except those whose violation the scenario already shows or
+// declares to be of no interest.
+Status choose_properties(const Scenario& scenario, const Session& own_run, FuzzOutcome& outcome) {
+  const Result<std::vector<JudgedProperty>> properties = judge(scenario, own_run);
+  if (!properties) return Error{properties.error()};
+  for (const JudgedProperty& property : properties.value()) {
+    const PropertyState& state = property.state;
+    if (state.kind == PropertyKind::sometimes || property.expected == PropertyStatus::open ||
+        !is_claimed(scenario, state.name))
+      continue;
+    const bool is_known =
+        property.expected == PropertyStatus::violated && state.standing == PropertyStatus::violated;
+    (is_known ? outcome.already_violated : outcome.options.properties).emplace_back(state.name);
+  }
+  if (!outcome.options.properties.empty()) return Done{};
+  return Error{
+      "there is no property to search, because the scenario claims none that it expects to hold; "
+      "name one with --property"};
+}
+
+Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
+                                                 const FuzzOutcome& outcome,
+                                                 const check::OnShrink& on_shrink) {
+  const fuzz::Finding& finding = *outcome.report.finding;
+  std::optional<check::FaultRules> rules;
+  if (scenario.fault_model && scenario.fault_model->covers(finding.property))
+    rules.emplace(*scenario.fault_model, scenario.setup);
+  const Result<check::Shrunk> shrunk = fuzz::shrink_finding(
+      scenario.setup, rules ? &*rules : nullptr, finding, make_session, on_shrink);
+  if (!shrunk) return Error{shrunk.error()};
+  Result<FoundScenario> found =
+      found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, finding.property),
+                     finding.kind == PropertyKind::always);
+  if (!found) return Error{found.error()};
+  const std::vector<PropertyState>& states = found.value().properties;
+  PropertyState violation = *std::find_if(states.begin(), states.end(), [&](const auto& state) {
+    return state.name == finding.property;
+  });
+  return FuzzCounterexample{std::move(found).value(), std::move(violation),
+                            shrunk.value().finished};
+}
+
+void find_gap(const Scenario& scenario, FuzzOutcome& outcome) {
+  using Gap = FuzzOutcome::Gap;
+  const fuzz::Report& report = outcome.report;
+  for (const std::string& name : report.not_reached) {
+    if (!scenario.claims.empty() && is_claimed(scenario, name)) outcome.unreached.push_back(name);
+  }
+  if (report.runaway_runs > 0) {
+    outcome.gap = Gap::runaway_runs;
+  } else if (report.complete_runs == 0) {
+    outcome.gap = Gap::no_complete_run;
+  } else if (!report.undecided.empty()) {
+    outcome.gap = Gap::undecided_property;
+  } else if (!outcome.unreached.empty()) {
+    outcome.gap = Gap::unreached_claim;
+  }
+}
+
+}  // namespace
+
+Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
+                                  const fuzz::Control& control, const check::OnShrink& on_shrink) {
+  FuzzOutcome outcome;
+  outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
+  const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);
+  if (!own_run) return Error{own_run.error()};
+  bool stopped = false;
+  while (!stopped && own_run.value()->step_unrecorded())
+    stopped = control.should_stop && control.should_stop();
+  if (request.properties.empty() && !scenario.setup.manual) {
+    const Status chosen = choose_properties(scenario, *own_run.value(), outcome);
+    if (!chosen) return Error{chosen.error()};
+  }
+  if (stopped) {  // the search would begin by repeating that run
+    find_gap(scenario, outcome);
+    return outcome;
+  }
+  Result<fuzz::Report> report =
+      fuzz::search(scenario.setup, outcome.options, make_session, control);
+  if (!report) return Error{report.error()};
+  outcome.report = std::move(report).value();
+  find_gap(scenario, outcome);
+  if (!outcome.report.finding) return outcome;
+  Result<FuzzCounterexample> counterexample = shrunk_counterexample(scenario, outcome, on_shrink);
+  if (!counterexample) return Error{counterexample.error()};
+  outcome.counterexample = std::move(counterexample).value();
+  return outcome;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,48 @@
+// What the searches of one verification have established about each property. Every counterexample
+// passes through offer(), which shrinks it, replays it and tests it against the fault model.
+#pragma once
+
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "core/search/verify.h"
+#include "core/sweep/shrink.h"
+
+namespace netsplit {
+
+class VerifyFindings {
+ public:
+  // The scenario and the report must outlive this.
+  VerifyFindings(const Scenario& scenario, VerifyReport& report, check::OnShrink on_shrink);
+
+  const Scenario& scenario() const { return scenario_; }
+  std::vector<VerifiedProperty>& properties() { return report_.properties; }
+  VerifiedProperty* find(std::string_view name);
+  // The scenario's fault model and the default model. A property has exactly one of the two.
+  const std::vector<check::FaultRules>& all_rules() const { return rules_; }
+  const check::FaultRules& rules_of(const VerifiedProperty& property) const;
+
+  // Whether a search can still change the property's verdict.
+  static bool is_open(const VerifiedProperty& property);
+
+  // Whether the timed check should look for a counterexample with fewer faults.
+  bool wants_simpler(const VerifiedProperty& property) const;
+
+  // Returns false if the run does not violate the property, or stays outside its fault model.
+  bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
+  // Keeps the stronger of this proof and the property's present one.
+  static void offer(VerifiedProperty& property, const Proof& proof);
+
+ private:
+  Setup shrunk(const VerifiedProperty& property, Setup run, const check::FaultRules* rules) const;
+  void describe_steps(const VerifiedProperty& property, Counterexample& counterexample) const;
+
+  const Scenario& scenario_;
+  VerifyReport& report_;
+  check::OnShrink on_shrink_;
+  std::vector<check::FaultRules> rules_;
+  std::set<const VerifiedProperty*> simplifiable_;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,266 @@
+#include "core/search/verify_model_checks.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/check/checked_protocol.h"
+#include "core/check/counterexample/paced_run.h"
+#include "core/check/fault_bounds.h"
+#include "core/faults/latency_bound.h"
+#include "core/scenario/registry.h"
+
+namespace netsplit {
+namespace {
+
+using check::FaultKind;
+using check::FaultSet;
+
+constexpr std::uint32_t verified_faults_max = 10;
+constexpr std::uint32_t verified_repeats_max = 2;
+constexpr std::uint64_t first_states_max = 10'000;
+constexpr std::uint64_t paced_seeds = 16;  // for a path that depends on a handler's choices
+
+// The costs, in the unit of VerifyModelChecks::Yield.
+constexpr std::uint64_t timed_transition_work = 4;
+constexpr std::uint64_t untimed_transition_work = 1;
+constexpr std::uint64_t uncounted_slice_work = 2'000;  // of the search for lassos
+constexpr std::uint64_t stage_work = 300;
+
+constexpr FaultSet counted_kinds = set_of(FaultKind::loss, FaultKind::duplicate, FaultKind::crash);
+constexpr FaultSet timing_kinds = set_of(FaultKind::reorder, FaultKind::pause);
+
+FaultSet possible_kinds(const check::FaultRules& rules) {
+  FaultSet kinds = 0;
+  for (std::uint32_t i = 0; i < check::fault_kinds; ++i) {
+    const auto kind = static_cast<FaultKind>(i);
+    if (rules.allowance(kind).count != 0 || rules.happens_by_chance(kind)) kinds |= set_of(kind);
+  }
+  return kinds;
+}
+
+// The most faults of these kinds that one run can have.
+std::uint32_t model_limit(const check::FaultRules& rules, FaultSet kinds) {
+  std::uint32_t sum = 0;
+  for (std::uint32_t i = 0; i < check::fault_kinds; ++i) {
+    const auto kind = static_cast<FaultKind>(i);
+    if ((kinds & set_of(kind)) == 0) continue;
+    const std::optional<std::uint32_t> count = rules.allowance(kind).count;
+    if (!count || rules.happens_by_chance(kind)) return Proof::any_number;
+    sum += *count;
+  }
+  return sum;
+}
+
+// `counted` are the kinds of which the check injected at most `faults`. It covered any number of
+// the kinds in `free`.
+Proof proof_of(const check::FaultRules& rules, std::uint32_t faults, FaultSet counted,
+               FaultSet free, bool needs_no_more) {
+  const FaultSet possible = possible_kinds(rules);
+  Proof proof;
+  proof.covered = possible & (counted | free);
+  proof.sampled = possible & ~proof.covered;
+  proof.reaches_model_limit = needs_no_more || faults >= model_limit(rules, counted & possible);
+  proof.faults = proof.reaches_model_limit ? model_limit(rules, proof.covered) : faults;
+  return proof;
+}
+
+bool has_held(const check::CheckedProperty& property) {
+  return property.standing == PropertyStatus::holds && property.not_judged.empty() &&
+         property.unproven.empty();
+}
+
+const check::CheckedProperty& checked_as(const check::CheckReport& report,
+                                         const VerifiedProperty& property) {
+  return *std::find_if(
+      report.properties.begin(), report.properties.end(),
+      [&](const check::CheckedProperty& one) { return one.name == property.name; });
+}
+
+}  // namespace
+
+VerifyModelChecks::VerifyModelChecks(VerifyFindings& findings, const check::Activity& activity,
+                                     const VerifyControl& control, VerifyReport& report)
+    : findings_(findings),
+      activity_(activity),
+      control_(control),
+      report_(report),
+      setup_(findings.scenario().setup) {
+  setup_.workload.clear();  // its requests are in the schedule
+  if (protocol_of(setup_).value().checked->needs_trace) return;
+  for (std::size_t rules = 0; rules < findings.all_rules().size(); ++rules)
+    add_stage({first_states_max, 0, 0, rules});
+}
+
+bool VerifyModelChecks::is_wanted(const VerifiedProperty& property, bool timed) const {
+  return (VerifyFindings::is_open(property) || (timed && findings_.wants_simpler(property))) &&
+         !(timed ? beyond_timed_ : beyond_untimed_).contains(property.name);
+}
+
+auto VerifyModelChecks::prepare(const check::FaultRules& rules, std::uint32_t faults,
+                                bool timed) const -> Attempt {
+  Attempt attempt;
+  for (const check::PropertyEntry& entry : protocol_of(setup_).value().checked->properties) {
+    VerifiedProperty* property = findings_.find(entry.name);
+    const bool can_check =
+        entry.kind == PropertyKind::always || entry.kind == PropertyKind::finally;
+    if (property != nullptr && can_check && &findings_.rules_of(*property) == &rules &&
+        is_wanted(*property, timed)) {
+      attempt.properties.push_back(property);
+    } else {
+      attempt.options.skipped.emplace_back(entry.name);
+    }
+  }
+  if (timed) {
+    check::TimedBounds& bounds = attempt.options.timed.emplace();
+    bounds.starts_without_faults = bounds.proves_liveness = false;
+  }
+  attempt.options.limits.stop_at_violation = false;
+  attempt.options.limits.bytes_max = control_.bytes_max;
+  if (!attempt.properties.empty()) check::allow_faults(attempt.options, rules, setup_, faults);
+  return attempt;
+}
+
+Result<check::CheckReport> VerifyModelChecks::explore(const Setup& setup, Attempt& attempt,
+                                                      const Yield& yield) {
+  const bool timed = attempt.options.timed.has_value();
+  std::set<std::string>& beyond = timed ? beyond_timed_ : beyond_untimed_;
+  attempt.options.on_found = [&](const check::CheckedProperty& found) {
+    VerifiedProperty* property = findings_.find(found.name);
+    if (property == nullptr || !found.way || found.standing != PropertyStatus::violated) return;
+    beyond.insert(found.name);
+    if (!timed) return follow_untimed_path(*property, found.way->setup);
+    findings_.offer(*property, found.way->setup, Counterexample::Source::timed_check);
+  };
+  check::Progress last{};
+  const auto on_progress = [&](const check::Progress& progress) {
+    if (progress.generated < last.generated) last = {};  // the timed check has started again
+    const std::uint64_t transitions = progress.generated - last.generated;
+    report_.states += progress.distinct - std::min(last.distinct, progress.distinct);
+    last = progress;
+    const std::uint64_t work =
+        transitions * (timed ? timed_transition_work : untimed_transition_work);
+    return yield(work == 0 && !timed ? uncounted_slice_work : work) &&
+           std::any_of(attempt.properties.begin(), attempt.properties.end(),
+                       [&](const VerifiedProperty* one) { return is_wanted(*one, timed); });
+  };
+  Result<check::CheckReport> report =
+      explore_setup(setup, attempt.options, control_.execute, on_progress);
+  // A check that found a violation, or cannot evaluate a property, would do so again.
+  for (const VerifiedProperty* property : attempt.properties) {
+    const bool is_complete = report && report.value().exploration.stop == check::Stop::complete;
+    if (!report || report.value().exploration.stop == check::Stop::memory ||
+        !checked_as(report.value(), *property).not_judged.empty() ||
+        (is_complete && property->kind == PropertyKind::always &&
+         !has_held(checked_as(report.value(), *property))))
+      beyond.insert(property->name);
+  }
+  return report;
+}
+
+void VerifyModelChecks::run_timed(const Yield& yield) {
+  bool continues = true;
+  for (std::uint32_t faults = 0; continues && faults <= verified_faults_max; ++faults) {
+    continues = false;
+    for (const check::FaultRules& rules : findings_.all_rules()) {
+      if (!yield(stage_work)) return;
+      continues = run_timed_stage(rules, faults, yield) || continues;
+    }
+  }
+}
+
+// Returns whether a stage with one more fault has anything to do.
+bool VerifyModelChecks::run_timed_stage(const check::FaultRules& rules, std::uint32_t faults,
+                                        const Yield& yield) {
+  constexpr std::int64_t wait_steps_max = 10'000;
+  Attempt attempt = prepare(rules, faults, true);
+  if (attempt.properties.empty()) return false;
+  // If the nodes always give up, a distant end costs nothing. Otherwise each fault gets a timeout.
+  Setup setup = setup_;
+  const Time wait_us = std::min(activity_.longest_wait_us, activity_.affordable_us(wait_steps_max));
+  const Time more_us = activity_.us_per_step == never_us
+                           ? check::fault_length_max_us
+                           : (faults + 1) * wait_us + 16 * check::latency_bound(setup);
+  setup.until_us =
+      std::max(activity_.end_us, std::min(activity_.end_us + more_us, check::search_end_max_us));
+  if (!setup.script.empty()) setup.until_us = std::max(setup.until_us, setup.script.back().at_us);
+  const Result<check::CheckReport> made = explore(setup, attempt, yield);
+  if (!made) report_.unsupported = made.error().substr(0, made.error().find("; use "));
+  if (!made || made.value().exploration.stop != check::Stop::complete) return made.ok();
+  const check::CheckReport& report = made.value();
+  const FaultSet injected = check::injected_kinds(attempt.options);
+  // Clock steps are tried only with their largest size, and drifts with their largest rate.
+  const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
+  Proof proof =
+      proof_of(rules, faults, counted_kinds | timing_kinds,
+               report.reads_clock ? 0 : set_of(FaultKind::clock_step), !report.uses_all_faults);
+  proof.until_us = report.passes_end ? setup.until_us : never_us;
+  proof.is_exact = !report.uses_grid && report.limits.empty();
+  const FaultSet tried_clock_kinds =
+      injected & (report.reads_clock ? clock_kinds : set_of(FaultKind::clock_drift));
+  const bool is_last = proof.reaches_model_limit &&
+                       (!report.uses_all_faults || (faults > 0 && tried_clock_kinds == 0) ||
+                        possible_kinds(rules) == 0);
+  for (VerifiedProperty* property : attempt.properties) {
+    if (has_held(checked_as(report, *property))) VerifyFindings::offer(*property, proof);
+    if (is_last) beyond_timed_.insert(property->name);
+  }
+  return !is_last;
+}
+
+void VerifyModelChecks::add_stage(Stage stage) {
+  if (known_stages_.emplace(stage.faults, stage.repeats, stage.rules).second)
+    stages_.push_back(stage);
+}
+
+void VerifyModelChecks::take_untimed_turn(const Yield& yield) {
+  const auto cheapest =
+      std::min_element(stages_.begin(), stages_.end(),
+                       [](const Stage& a, const Stage& b) { return a.states_max < b.states_max; });
+  const Stage stage = *cheapest;
+  stages_.erase(cheapest);
+  const check::FaultRules& rules = findings_.all_rules()[stage.rules];
+  Attempt attempt = prepare(rules, stage.faults, false);
+  if (attempt.properties.empty() || !yield(stage_work)) return;
+  attempt.options.repeats = stage.repeats;
+  attempt.options.limits.states_max = stage.states_max;
+  const Result<check::CheckReport> made = explore(setup_, attempt, yield);
+  if (!made) return;
+  const check::CheckReport& report = made.value();
+  if (report.exploration.stop == check::Stop::states)
+    stages_.push_back({4 * stage.states_max, stage.faults, stage.repeats, stage.rules});
+  if (report.exploration.stop != check::Stop::complete) return;
+
+  // If the bound on timers cut runs off, only the search for lassos has followed them further.
+  const bool is_bounded = report.exploration.held_back > 0;
+  const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
+  Proof proof = proof_of(rules, stage.faults, counted_kinds,
+                         is_bounded ? 0 : timing_kinds | clock_kinds, false);
+  proof.assumes_partial_synchrony = is_bounded;
+  for (VerifiedProperty* property : attempt.properties) {
+    const bool is_proved = !is_bounded || (property->kind == PropertyKind::finally &&
+                                           stage.repeats == verified_repeats_max);
+    if (is_proved && report.limits.empty() && has_held(checked_as(report, *property)))
+      VerifyFindings::offer(*property, proof);
+  }
+  const std::uint64_t states_max = std::max(first_states_max, 4 * report.exploration.distinct);
+  if (is_bounded && stage.repeats < verified_repeats_max)
+    add_stage({states_max, stage.faults, stage.repeats + 1, stage.rules});
+  if (!proof.reaches_model_limit && stage.faults < verified_faults_max)
+    add_stage({states_max, stage.faults + 1, stage.repeats, stage.rules});
+}
+
+void VerifyModelChecks::follow_untimed_path(VerifiedProperty& property, const Setup& path) {
+  const check::CheckedProtocol& protocol = *protocol_of(setup_).value().checked;
+  const bool has_choices = std::any_of(path.script.begin(), path.script.end(),
+                                       [](const Input& entry) { return !entry.choices.empty(); });
+  const bool restarts = !findings_.rules_of(property).crashes_are_permanent();
+  for (std::uint64_t i = 0; i < (has_choices ? paced_seeds : 1); ++i) {
+    if (findings_.offer(property,
+                        check::paced_setup(protocol, setup_, path, restarts, setup_.seed + i),
+                        Counterexample::Source::untimed_check))
+      return;
+  }
+  property.depends_on_timing = true;
+}
+
+}  // namespace netsplit
