@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The step of action.yml. It installs the static binary on x86-64 Linux, and the npm package on other runners.
+# The first step of action.yml. It installs the static binary on x86-64 Linux, and the npm package on other runners.
 set -euo pipefail
 
 fail() {

@@ -1,4 +1,4 @@
-# The GitHub Action installs the static binary, and refuses a damaged one.   action_test.sh PROGRAM
+# The GitHub Action installs the static binary, refuses a damaged one, and verifies.   action_test.sh PROGRAM
 # shellcheck source=tests/cli/prelude.sh
 . "$(dirname "$0")/../cli/prelude.sh"
 # shellcheck source=tests/packaging/release.sh
@@ -8,6 +8,21 @@ publish "$1" netsplit-linux-x86_64
 run_action Linux X64 "$release_tag" || fail "the action installs the binary"
 netsplit=$(cat "$work/path")/netsplit
 expect 0 run lock-gc-pause
+
+# verify_step STATUS SCENARIO...
+verify_step() {
+  local wanted=$1
+  shift
+  : >"$work/summary"
+  PATH=$(cat "$work/path"):$PATH NETSPLIT_SCENARIOS=$(printf '%s\n' "$@") NETSPLIT_OPTIONS='--runs 300' RUNNER_TEMP=$work \
+    GITHUB_STEP_SUMMARY=$work/summary bash packaging/action/verify.sh >"$work/out" 2>"$work/err"
+  [ $? = "$wanted" ] || fail "verifying $* ends with status $wanted"
+}
+cp tests/cli/searches/retry-never-faulted.js "$work/a broken client.js"
+verify_step 0 lock-fenced
+verify_step 1 "$work/*client.js" '' lock-fenced
+[ "$(grep -c '^    Result: ' "$work/summary")" = 2 ] || fail "the summary has both reports"
+verify_step 2 "$work/none-*.js" "$work/*client.js"
 
 ! run_action Linux X64 main || fail "a branch is not a release"
 prints 'expected a tag such as'

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# The second step of action.yml. It verifies each scenario, and adds the reports to the job summary.
+set -uo pipefail
+
+read -ra options <<<"$NETSPLIT_OPTIONS"
+report=$(mktemp "$RUNNER_TEMP/netsplit.XXXXXX")
+token=$RANDOM$RANDOM$RANDOM
+worst=0
+
+verify() {
+  local status
+  netsplit verify "$1" ${options[@]+"${options[@]}"} >"$report" 2>&1 </dev/null
+  status=$?
+  # A report quotes the scenario, so the runner must read it neither as commands nor as Markdown.
+  echo "::stop-commands::$token"
+  cat "$report"
+  echo "::$token::"
+  { sed 's/^/    /' "$report" && printf '\n---\n\n'; } >>"$GITHUB_STEP_SUMMARY"
+  # An error outranks a violation, which outranks an undecided result.
+  case $worst:$status in
+    *:0 | 2:* | 1:3) ;;
+    *) worst=$status ;;
+  esac
+}
+
+while read -r line; do
+  [ -n "$line" ] || continue
+  matches=$(compgen -G "$line") || matches=$line
+  while IFS= read -r scenario; do verify "$scenario"; done < <(sort <<<"$matches")
+done <<<"$NETSPLIT_SCENARIOS"
+exit "$worst"
