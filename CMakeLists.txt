@@ -61,7 +61,7 @@ function(netsplit_core_part name)
 endfunction()
 
 netsplit_sources(engine_sources core/base core/trace core/run core/faults core/sim)
-netsplit_sources(search_sources RECURSE core/activity core/explorer core/check core/sweep core/fuzz core/linearizability)
+netsplit_sources(search_sources RECURSE core/activity core/explain core/explorer core/check core/sweep core/fuzz core/linearizability)
 netsplit_sources(history_sources core/history core/transactions core/workloads)
 netsplit_sources(format_sources core/scenario core/library core/challenge core/search core/report core/jobs)
 netsplit_embed_scenarios(embedded_scenarios)
@@ -147,7 +147,7 @@ endif()
 
 # --- The window: the same sources on the desktop and in the browser. --------------------------------------------
 netsplit_sources(ui_sources ui ui/analysis ui/challenge ui/editor ui/history ui/lesson ui/network ui/panels ui/space_time ui/text ui/toolkit
-  ui/views ui/workspace)
+  ui/sequence ui/views ui/workspace)
 netsplit_embed_translations(embedded_translations)
 add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations})
 target_link_libraries(netsplit_ui PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)

@@ -101,6 +101,7 @@ struct VerifyWords {
   std::vector<std::string> set;
   std::string out;
   std::string junit;
+  std::string markdown;
   bool regression = false;
   bool strict = false;
   bool json = false;
@@ -148,6 +149,8 @@ struct DrawWords {
   std::string out;
   std::string steps;
   std::string frames;
+  std::string property;
+  std::string page;
   std::vector<std::string> set;
 };
 int draw(const DrawWords& words);

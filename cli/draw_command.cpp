@@ -1,5 +1,4 @@
-// `netsplit draw`: the network at a moment and the space-time diagram, as SVG or PNG, without a
-// window.
+// `netsplit draw`: the network at a moment, the space-time diagram or the sequence diagram.
 #include <algorithm>
 #include <cstdio>
 
@@ -7,9 +6,13 @@
 #include "cli/common.h"
 #include "cli/output_file.h"
 #include "cli/story.h"
+#include "core/base/names.h"
 #include "core/picture/system_fonts.h"
+#include "core/report/explanation_text.h"
 #include "core/scenario/registry.h"
+#include "core/search/found_scenario.h"
 #include "ui/run_picture.h"
+#include "ui/workspace/explained_run.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::cli {
@@ -25,6 +28,8 @@ struct Plan {
   float width = 1200, height = 800;
   float scale = 2;
   bool png = false;
+  bool is_sequence = false;
+  bool is_text = false;     // Mermaid or Markdown
   std::int64_t frames = 0;  // 0: one picture
 };
 
@@ -45,7 +50,7 @@ Result<Plan> plan_of(const DrawWords& words) {
     if (!at) return Error{"--at: " + at.error()};
     plan.at_us = std::max<Time>(at.value(), 0);
   }
-  const std::vector<std::string> kinds{"network", "space-time", "both"};
+  const std::vector<std::string> kinds{"network", "space-time", "both", "sequence"};
   if (std::find(kinds.begin(), kinds.end(), words.what) == kinds.end())
     return Error{"--what \"" + words.what + "\": " + expected_names(words.what, kinds)};
   const std::vector<std::string> themes{"light", "dark"};
@@ -68,7 +73,16 @@ Result<Plan> plan_of(const DrawWords& words) {
   // A picture that is told its size has that many pixels.
   plan.scale = words.size.empty() ? 2.f : 1.f;
   plan.png = words.out.ends_with(".png");
-  if (!plan.png && !words.out.ends_with(".svg") && words.out != "-")
+  plan.is_sequence = words.what == "sequence";
+  plan.is_text = words.out.ends_with(".mmd") || words.out.ends_with(".md");
+  if (!plan.is_sequence && (plan.is_text || !words.property.empty()))
+    return Error{(plan.is_text ? "-o " + words.out : "--property") + ": requires --what sequence"};
+  if (plan.is_sequence && !words.frames.empty())
+    return Error{"--frames cannot be combined with --what sequence"};
+  if (plan.is_sequence && !plan.png && !plan.is_text && !words.out.ends_with(".svg") &&
+      words.out != "-")
+    return Error{"-o " + words.out + ": expected a name that ends in .svg, .png, .mmd or .md"};
+  if (!plan.png && !plan.is_text && !words.out.ends_with(".svg") && words.out != "-")
     return Error{"-o " + words.out + ": expected a name that ends in .svg or .png, or - for SVG"};
   if (!words.frames.empty()) {
     const auto frames = parse_integer(words.frames, 2, frames_max);
@@ -83,7 +97,7 @@ Result<Plan> plan_of(const DrawWords& words) {
 
 Result<std::string> bytes_of(const picture::Picture& drawn, const Plan& plan) {
   if (!plan.png) return picture::to_svg(drawn);
-  const auto pixels = picture::paint(drawn, plan.scale);
+  const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, plan.scale));
   if (!pixels) return Error{pixels.error()};
   return picture::to_png(pixels.value());
 }
@@ -143,6 +157,24 @@ int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out)
   return as_expected;
 }
 
+Result<std::string> sequence_bytes(ui::Workspace& window, const Plan& plan,
+                                   const DrawWords& words) {
+  const std::string& property = window.sequence.property = snake_case(words.property);
+  const Explanation explanation = ui::explanation_of(window);
+  if (!property.empty() && explanation.property != property) {
+    std::vector<std::string> violated;
+    for (const PropertyState& state : window.timeline->head().properties()) {
+      if (state.standing == PropertyStatus::violated) violated.emplace_back(state.name);
+    }
+    return Error{"--property " + words.property + ": the run does not violate it" +
+                 (violated.empty() ? "" : "; " + expected_names(property, violated))};
+  }
+  if (words.out.ends_with(".mmd")) return mermaid_text(explanation);
+  if (!plan.is_text) return bytes_of(ui::sequence_picture(window, explanation, plan.width), plan);
+  const Result<std::string> link = link_to(window.scenario);
+  return markdown_text(explanation, window.scenario.title, link ? words.page + link.value() : "");
+}
+
 }  // namespace
 
 int draw(const DrawWords& words) {
@@ -162,7 +194,9 @@ int draw(const DrawWords& words) {
     if (!place) return refuse(place.error());
     file = std::move(place).value();
   }
-  const Status there = go_to(timeline, plan.value().at_us, source.value().link);
+  // A sequence diagram explains the whole run, whatever moment its link shows.
+  const Status there = go_to(timeline, plan.value().at_us,
+                             plan.value().is_sequence ? std::nullopt : source.value().link);
   if (!there) return refuse(there.error());
 
   picture::use_system_fonts();
@@ -171,9 +205,10 @@ int draw(const DrawWords& words) {
   window.show_run(scenario, std::move(timeline));
   window.refresh();
   if (plan.value().frames > 0) return draw_frames(window, plan.value(), words.out);
-  const picture::Picture drawn =
-      ui::run_picture(window, plan.value().part, plan.value().width, plan.value().height);
-  const Result<std::string> bytes = bytes_of(drawn, plan.value());
+  const Plan& how = plan.value();
+  const Result<std::string> bytes =
+      how.is_sequence ? sequence_bytes(window, how, words)
+                      : bytes_of(ui::run_picture(window, how.part, how.width, how.height), how);
   if (!bytes) return refuse(bytes.error());
   note_missing_letters(plan.value());
   if (words.out == "-") {

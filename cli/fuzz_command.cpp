@@ -65,6 +65,7 @@ std::string fuzz_text(const FuzzWords& words, const Scenario& scenario, const Fu
   std::string text = report_heading(scenario) + "Result: " + headline + "\n\n";
   if (const auto& counterexample = outcome.counterexample) {
     text += describe_violation(counterexample->violation) +
+            describe_steps(counterexample->found.scenario.setup, counterexample->violation.name) +
             "\nThe fuzzer shrank the failing run to this scenario:\n" +
             describe_setup(counterexample->found.scenario.setup) + "\n";
     if (!counterexample->fully_shrunk)

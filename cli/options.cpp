@@ -179,6 +179,8 @@ void describe_verify(CLI::App& app, Arguments& arguments) {
                  "Write the first counterexample to FILE as a scenario (- for standard output)");
   command.flag("--regression", words.regression, regression_help);
   command.option("--junit", "FILE", words.junit, "Write the verdicts to FILE as JUnit XML");
+  command.option("--markdown", "FILE", words.markdown,
+                 "Write the report to FILE as Markdown, with sequence diagrams");
   command.flag("--json", words.json, json_help);
   command.flag("--strict", words.strict, strict_help);
   command.option("--memory", "SIZE", arguments.memory, memory_help);
@@ -466,16 +468,22 @@ void describe_shrink(CLI::App& app, Arguments& arguments) {
 
 void describe_draw(CLI::App& app, Arguments& arguments) {
   DrawWords& words = arguments.draw;
-  Subcommand command(app, "draw", "Draw the network and the space-time diagram of a run");
+  Subcommand command(app, "draw", "Draw a run's network, space-time diagram or sequence diagram");
   command.scenario(words.scenario);
   command
       .option("-o,--out", "FILE", words.out,
-              "Write to FILE, which ends in .svg or .png (- for SVG on standard output)")
+              "Write to FILE, which ends in .svg or .png (- for SVG on standard output). A "
+              "sequence diagram can also be Mermaid (.mmd) or Markdown (.md)")
       ->required();
   command.option("--at", "DURATION", words.at,
                  "The simulated time to draw, such as 7.4s [default: the end of the run, or the "
                  "time that a share link shows]");
-  command.option("--what", "VIEW", words.what, "Draw network, space-time or both [default: both]");
+  command.option("--what", "VIEW", words.what,
+                 "Draw network, space-time, both or sequence [default: both]");
+  command.option("--property", "NAME", words.property,
+                 "Explain the violation of this property in the sequence diagram");
+  command.option("--page", "URL", words.page,
+                 "Prefix the share link in Markdown with the address of the browser lab");
   command.option("--theme", "THEME", words.theme, "Use light or dark colours [default: light]");
   command.option("--size", "WIDTHxHEIGHT", words.size,
                  "Size in pixels [default: 1200x800 for both views, 1200x600 for network, "
@@ -489,7 +497,9 @@ void describe_draw(CLI::App& app, Arguments& arguments) {
   command.help({"",
                 {{"Draw a whole run", {"netsplit draw lock-gc-pause -o run.svg"}},
                  {"Draw only the network, 7.4 seconds into the run",
-                  {"netsplit draw lock-gc-pause --at 7.4s --what network -o network.png"}}},
+                  {"netsplit draw lock-gc-pause --at 7.4s --what network -o network.png"}},
+                 {"Explain a violation in Markdown, for an issue",
+                  {"netsplit draw lock-gc-pause --what sequence -o bug.md"}}},
                 {{as_expected, "The picture was written, whatever the verdicts are"},
                  {bad_input,
                   "The input is invalid, a file cannot be read or written, or the run reached the "

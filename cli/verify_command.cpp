@@ -32,6 +32,7 @@ struct VerifySettings {
   std::string code_file;  // that a regression test refers to
   OutputFile counterexample;
   OutputFile junit;
+  OutputFile markdown;
 };
 
 Status open_unless_printed(const char* option, const std::string& path, OutputFile& file) {
@@ -39,6 +40,11 @@ Status open_unless_printed(const char* option, const std::string& path, OutputFi
   if (!opened) return opened.failure();
   file = std::move(opened).value();
   return Done{};
+}
+
+int printed_files(const VerifyWords& words) {
+  return (words.out == "-" ? 1 : 0) + (words.junit == "-" ? 1 : 0) +
+         (words.markdown == "-" ? 1 : 0);
 }
 
 Status read_settings(const VerifyWords& words, VerifySettings& settings) {
@@ -57,15 +63,16 @@ Status read_settings(const VerifyWords& words, VerifySettings& settings) {
   const Result<Shard> shard = shard_of(words.shard);
   if (!shard) return shard.failure();
   request.seed += shard.value().index - 1;
-  if ((words.out == "-" ? 1 : 0) + (words.junit == "-" ? 1 : 0) + (words.json ? 1 : 0) > 1)
-    return Error{"only one of --json, --out - and --junit - can use standard output"};
+  if (printed_files(words) + (words.json ? 1 : 0) > 1)
+    return Error{"only one of --json, --out -, --junit - and --markdown - can use standard output"};
   if (words.regression) {
     Result<std::string> code_file = code_file_for(words.what, words.out);
     if (!code_file) return code_file.failure();
     settings.code_file = std::move(code_file).value();
   }
-  const Status opened = open_unless_printed("--out", words.out, settings.counterexample);
-  return opened ? open_unless_printed("--junit", words.junit, settings.junit) : opened;
+  Status opened = open_unless_printed("--out", words.out, settings.counterexample);
+  if (opened) opened = open_unless_printed("--junit", words.junit, settings.junit);
+  return opened ? open_unless_printed("--markdown", words.markdown, settings.markdown) : opened;
 }
 
 // Shows the counts on one changing line, and each violation on a line that stays.
@@ -115,8 +122,8 @@ std::string verify_junit(const VerifyWords& words, const Scenario& scenario,
       test.outcome = TestCase::Outcome::error;
     if (!property.fails()) continue;
     test.outcome = TestCase::Outcome::failed;
-    if (!property.counterexample->why.empty())
-      test.message += ": " + property.counterexample->why.english();
+    if (!property.counterexample->explanation.why.empty())
+      test.message += ": " + property.counterexample->explanation.why.english();
     test.details = violation_text(property);
   }
   return junit_xml(cases);
@@ -173,7 +180,7 @@ int verify(const VerifyWords& words) {
   if (words.json) {
     print(json_with_warnings(verify_json(scenario, settings.request, report), warnings,
                              words.strict));
-  } else if (words.out != "-" && words.junit != "-") {
+  } else if (printed_files(words) == 0) {
     print_report(
         verify_text(words, scenario, report, elapsed_ms, words.strict && !warnings.empty()));
   }
@@ -186,6 +193,8 @@ int verify(const VerifyWords& words) {
   }
   if (written && !words.junit.empty())
     written = write_or_show(settings.junit, verify_junit(words, scenario, report, elapsed_ms));
+  if (written && !words.markdown.empty())
+    written = write_or_show(settings.markdown, verify_markdown(scenario, report, elapsed_ms));
   if (!written) return refuse(written.error());
   if (is_interrupted()) end_as_interrupted();
   return with_warnings(exit_status_of(report.verdict()), warnings, words.strict);

@@ -489,9 +489,24 @@ void write_live_state(JsonBuilder& out, Workspace& workspace) {
     write_button(action_word(generator), enumerator_name_of(generator), {},
                  rate_at_cursor(workspace, generator).is_on());
   }
+  write_button(t().sequence_diagram, "sequence", {}, workspace.sequence.is_open);
   out.close(']').key("feed_title").text(translated(phrase("What just happened")));
   out.key("feed").open('[');
   for (const FeedLine& line : feed_lines(workspace, 8)) out.text(line.time + " " + line.text);
+  out.close(']').close('}');
+}
+
+void write_sequence_state(JsonBuilder& out, const Workspace& workspace) {
+  const SequenceState& sequence = workspace.sequence;
+  if (!sequence.is_open || !sequence.explanation) return;
+  const Explanation& explanation = *sequence.explanation;
+  out.key("sequence").open('{').key("property").text(explanation.property);
+  out.key("row").number(static_cast<std::int64_t>(sequence.row)).key("rows").open('[');
+  const std::vector<Phrase> sentences = timed_sentences(explanation);
+  const std::vector<Phrase> changes = joined_changes(explanation);
+  for (std::size_t i = 0; i < sentences.size(); ++i)
+    out.text(translated(joined(std::array{sentences[i], changes[i]}, ". ")));
+  if (!explanation.property.empty()) out.text(translated(explanation.why));
   out.close(']').close('}');
 }
 

@@ -13,4 +13,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace);
 // The feed, the switches and the suggestions.
 void write_live_state(JsonBuilder& out, Workspace& workspace);
 
+// The sentences of the sequence diagram, while it is open.
+void write_sequence_state(JsonBuilder& out, const Workspace& workspace);
+
 }  // namespace netsplit::ui

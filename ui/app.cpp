@@ -72,6 +72,10 @@ void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
 
 void narrow_frame(Workspace& workspace, Panels& panels) {
   const Places& at = workspace.places;
+  if (workspace.sequence.is_open) {
+    const ImVec2 size = ImGui::GetIO().DisplaySize;
+    return panels.sequence.frame(workspace, Rect::between({0, at.top.bottom()}, size));
+  }
   network(workspace, panels, at.canvas);
   network_overlays(workspace, panels, at.canvas);
   network_stops(workspace);
@@ -137,9 +141,7 @@ void staged_command(Workspace& workspace, const std::string& command) {
   }
 }
 
-void wide_frame(Workspace& workspace, Panels& panels) {
-  const Places at = workspace.places;
-  if (at.left.w > px(40)) left_column(workspace, panels, at.left);
+void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
   const bool beside = legend_is_beside(at);
   Rect rest = at.canvas;
   if (beside) {
@@ -156,6 +158,16 @@ void wide_frame(Workspace& workspace, Panels& panels) {
   if (beside) legend_beside(workspace, at.legend);
   network_overlays(workspace, panels, at.canvas);
   network_stops(workspace);
+}
+
+void wide_frame(Workspace& workspace, Panels& panels) {
+  const Places at = workspace.places;
+  if (at.left.w > px(40)) left_column(workspace, panels, at.left);
+  const bool shows_sequence = workspace.sequence.is_open;
+  if (shows_sequence)
+    panels.sequence.frame(workspace, Rect::between(at.canvas.min(), at.time.max()));
+  else
+    network_and_chart(workspace, panels, at);
   if (at.right.w > px(40) && !workspace.editing) right_column(workspace, panels, at.right);
   const float grip = px(7);
   if (has_left_column(workspace)) {
@@ -163,8 +175,10 @@ void wide_frame(Workspace& workspace, Panels& panels) {
              {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h}, true,
              workspace.left_share, usual_left(workspace, at.top.w), 1);
   }
-  splitter(workspace, "split time", {at.canvas.x, at.time.y - grip / 2, at.canvas.w, grip}, false,
-           workspace.time_share, usual_time(at.time.bottom()), -1);
+  if (!shows_sequence) {
+    splitter(workspace, "split time", {at.canvas.x, at.time.y - grip / 2, at.canvas.w, grip}, false,
+             workspace.time_share, usual_time(at.time.bottom()), -1);
+  }
   if (at.form == Form::wide) {
     splitter(workspace, "split right", {at.right.x - grip / 2, at.top.bottom(), grip, at.right.h},
              true, workspace.right_share, usual_right(workspace, at.top.w), -1);
@@ -202,6 +216,8 @@ App::App(Host host)
       challenge_view_(std::make_unique<ChallengeView>()) {
   workspace_->host = std::move(host);
   workspace_->draw_run = [panels = panels_.get()](Scene& scene) {
+    if (scene.sequence.is_open && scene.sequence.explanation)
+      return sequence_picture(scene, *scene.sequence.explanation, 1200);
     return run_picture(scene, PicturePart::both, 1200, 800, panels->compare.scenes());
   };
   workspace_->touch = workspace_->host.touch;
@@ -367,6 +383,7 @@ void App::frame(double dt_seconds) {
 bool App::seeking() const {
   return workspace_->pending_seek.has_value() ||
          (workspace_->guide.moving() && !workspace_->guide.animated) ||
+         (workspace_->sequence.is_open && !workspace_->sequence.explanation) ||
          workspace_->views.catching_up();
 }
 
@@ -403,6 +420,7 @@ std::string App::mirror() const {
   JsonBuilder out;
   write_ui_state(out.open('{'), *workspace_);
   write_live_state(out, *workspace_);
+  write_sequence_state(out, *workspace_);
   panels_->home.write_state(out);
   panels_->history.write_state(out);
   return out.close('}').dump();

@@ -1,13 +1,16 @@
 #include "ui/run_picture.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "core/report/explanation_text.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
+#include "ui/sequence/sequence_drawing.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -17,6 +20,7 @@ namespace netsplit::ui {
 namespace {
 
 constexpr float picture_title_css = 44;
+constexpr float tall_sequence_css = 1'200;  // such a diagram repeats its names at the bottom
 constexpr float network_share = 0.62f;
 
 std::string run_title(const Scene& scene) {
@@ -141,6 +145,35 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   draw_title(scene, whole, surface);
   scene.places = places;
   scene.network = std::move(network);
+  return picture;
+}
+
+picture::Picture sequence_picture(const Scene& scene, const Explanation& explanation, float width) {
+  const SequenceDrawing drawing(explanation, px(width));
+  picture::Picture picture;
+  picture.ground = written(palette().ground);
+  picture.title = run_title(scene);
+  picture.description =
+      translated(joined(std::array{explanation_verdict(explanation), explanation.why}, ": "));
+  const Surface surface(picture);
+  const float room = drawing.width() - px(32);
+  float y = px(14) + draw::paragraph(surface, px(16), px(12), room, Type::title, palette().text,
+                                     picture.title);
+  const float names_y = y;
+  y += SequenceDrawing::names_height();
+  drawing.draw_rows(surface, {0, y}, std::nullopt);
+  drawing.draw_names(surface, {0, names_y});
+  y += drawing.height() + px(6);
+  if (drawing.height() > px(tall_sequence_css)) {
+    drawing.draw_names(surface, {0, y});
+    y += SequenceDrawing::names_height();
+  }
+  if (!explanation.left_out.empty()) {
+    y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted,
+                         translated(explanation.left_out));
+  }
+  picture.width = std::ceil(drawing.width() / scale());
+  picture.height = std::ceil(y / scale()) + 8;
   return picture;
 }
 

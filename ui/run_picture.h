@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <span>
 
+#include "core/explain/explanation.h"
 #include "core/picture/picture.h"
 #include "ui/workspace/scene.h"
 
@@ -17,6 +18,9 @@ enum class PicturePart : std::uint8_t { network, space_time, both };
 // Requires: a run is open, and an ImGui context has the window's fonts.
 picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height,
                              std::span<Scene* const> variants = {});
+
+// The sequence diagram, as high as its rows, and at least `width` wide.
+picture::Picture sequence_picture(const Scene& scene, const Explanation& explanation, float width);
 
 // What a picture needs where there is no window: fonts to measure words with, and a theme.
 // Requires: there is no other ImGui context.

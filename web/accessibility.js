@@ -50,6 +50,15 @@
     }
   };
 
+  // A browser that refuses to copy the picture downloads it.
+  netsplit.copy_picture = async function (bytes) {
+    try {
+      await navigator.clipboard.write([new ClipboardItem({ 'image/png': new Blob([bytes], { type: 'image/png' }) })]);
+    } catch {
+      netsplit.save('netsplit.png', bytes);
+    }
+  };
+
   // --- The address ----------------------------------------------------------------------------------------------
   // The run stands in the fragment, which browsers send to no server. What is done to an experiment replaces it; another
   // experiment gets an entry of its own, so that Back leaves the experiment and not the page.
@@ -234,6 +243,13 @@
     set_list(by_id('mirror-feed'), feed.slice(1), () => element('li'), set_text);
   }
 
+  function show_sequence({ rows, row: selected } = { rows: [] }) {
+    set_list(by_id('mirror-sequence'), rows.map((text, row) => ({ text, row })), () => element('li', element('button')), (item, { text, row }) => {
+      set_button(item.children[0], text, 'sequence_step', String(row + 1));
+      item.children[0].ariaCurrent = String(row === selected);
+    });
+  }
+
   function show_views(views) {
     set_list(by_id('mirror-views'), views, () => element('li', element('span'), element('ul')), (item, { title, lines }) => {
       set_text(item.children[0], title);
@@ -368,6 +384,7 @@
     show_challenge(state.challenge);
     show_lesson(state.lesson);
     show_live(state.live);
+    show_sequence(state.sequence);
     show_properties(state.properties);
     show_checks(state.checker);
     show_views(state.views);

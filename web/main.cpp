@@ -31,6 +31,8 @@
 EM_JS_DEPS(page, "$UTF8ToString,$stringToUTF8");
 #endif
 EM_JS(void, js_copy, (const char* text), { netsplit.copy(UTF8ToString(text)); });
+EM_JS(void, js_copy_picture, (const char* bytes, int count),
+      { netsplit.copy_picture(HEAPU8.slice(bytes, bytes + count)); });
 EM_JS(void, js_link, (const char* text), { netsplit.link_changed(UTF8ToString(text)); });
 EM_JS(void, js_choose_file, (), { netsplit.choose_file(); });
 EM_JS(void, js_save, (const char* name, const char* bytes, int count),
@@ -218,6 +220,9 @@ void after_scripts(const char* command, std::string_view id);
 ui::Host host() {
   ui::Host host;
   host.copy_text = [](const std::string& text) { js_copy(text.c_str()); };
+  host.copy_picture = [](const std::string& png) {
+    js_copy_picture(png.data(), static_cast<int>(png.size()));
+  };
   host.link_changed = [](const std::string& link) { js_link(link.c_str()); };
   host.other_run = js_other_run;
   host.open_in_full = js_open_in_full;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/faults/fault_entries.h"
+#include "core/run/faulty_property.h"
 #include "core/sim/world_base.h"
 
 namespace netsplit::check {
@@ -113,7 +114,8 @@ class ActivityMeter {
   bool step() {
     if (++activity_.steps % steps_per_stop_check == 0 && should_stop_ && should_stop_())
       is_stopped_ = true;
-    if (is_stopped_ || !run_->step_unrecorded()) return false;
+    if (is_stopped_ || handler_error(run_->properties()) != nullptr || !run_->step_unrecorded())
+      return false;
     timers_.observe(run_->current_world());
     return true;
   }

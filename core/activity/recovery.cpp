@@ -5,6 +5,7 @@
 #include "core/activity/activity.h"
 #include "core/base/assert.h"
 #include "core/faults/fault_entries.h"
+#include "core/run/faulty_property.h"
 #include "core/sim/world_base.h"
 
 namespace netsplit::check {
@@ -48,6 +49,8 @@ Recovery await_recovery(Session& run, std::size_t property, Patience patience) {
     return run.properties()[property].standing == PropertyStatus::violated;
   };
   NETSPLIT_ASSERT(run.ending() != Ending::running && is_violated());
+  const auto has_failed = [&] { return handler_error(run.properties()) != nullptr; };
+  if (has_failed()) return Recovery::failed;
   if (run.setup().manual || run.ending() == Ending::quiet) return Recovery::stalled;
   const Time first_end_us = run.setup().until_us;
   const std::uint64_t first_steps = run.steps();
@@ -69,6 +72,7 @@ Recovery await_recovery(Session& run, std::size_t property, Patience patience) {
       return rounds >= rounds_min ? Recovery::stalled : Recovery::too_late;
     run.set_until(end_us);
     while (run.steps() - first_steps < steps_min + recovery_spare_steps && run.step_unrecorded()) {
+      if (has_failed()) return Recovery::failed;
     }
     if (run.ending() == Ending::running || run.ending() == Ending::too_many_steps)
       return rounds >= rounds_min ? Recovery::stalled : Recovery::too_many_steps;

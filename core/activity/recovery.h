@@ -11,6 +11,7 @@ namespace netsplit::check {
 enum class Recovery : std::uint8_t {
   recovered,       // the property holds at a later time
   stalled,         // the run went idle, or stayed busy for long, without satisfying the property
+  failed,          // a script's handler has failed, so the run says nothing about the protocol
   too_many_steps,  // a timer was still pending when the steps ran out
   too_late,        // a timer is pending beyond the time that a search can simulate
 };

@@ -27,8 +27,6 @@ bool is_absent(const Row& row) {
 
 enum class AbsentFields : std::uint8_t { omitted, printed };
 
-Phrase printed_value(const Row& row);
-
 Phrase printed_fields(const Row& group, AbsentFields absent = AbsentFields::omitted) {
   if (group.hint != Hint::group) return is_absent(group) ? Phrase() : printed_value(group);
   std::vector<Phrase> fields;
@@ -38,6 +36,80 @@ Phrase printed_fields(const Row& group, AbsentFields absent = AbsentFields::omit
   }
   return joined(fields, ", ");
 }
+
+// The namesake of a child of `parent`. It usually has the same position, which keeps long logs
+// fast.
+const Row* counterpart_in(const Row& group, const Row& parent, const Row& own) {
+  const std::string& name = own.name;
+  const auto position = static_cast<std::size_t>(&own - parent.children.data());
+  if (position < group.children.size() && group.children[position].name == name)
+    return &group.children[position];
+  const auto found = std::find_if(group.children.begin(), group.children.end(),
+                                  [&](const Row& child) { return child.name == name; });
+  return found == group.children.end() ? nullptr : &*found;
+}
+
+// Of two long lists, only the part that differs is printed.
+Phrase printed_difference(const Row& list, const Row& other) {
+  constexpr std::size_t whole_elements_max = 6;
+  const std::vector<Row>& own = list.children;
+  if (list.hint != Hint::list || other.hint != Hint::list ||
+      std::max(own.size(), other.children.size()) <= whole_elements_max)
+    return printed_value(list);
+  const auto is_same = [](const Row& a, const Row& b) {
+    return a.text == b.text && a.children == b.children;
+  };
+  const auto [first, other_first] =
+      std::mismatch(own.begin(), own.end(), other.children.begin(), other.children.end(), is_same);
+  const auto last =
+      std::mismatch(own.rbegin(), std::make_reverse_iterator(first), other.children.rbegin(),
+                    std::make_reverse_iterator(other_first), is_same)
+          .first.base();
+  std::vector<Phrase> elements;
+  if (first != own.begin()) elements.emplace_back("…");
+  for (auto element = first; element != last; ++element)
+    elements.push_back(printed_value(*element));
+  if (last != own.end() && (first != last || first == own.begin())) elements.emplace_back("…");
+  return "[" + joined(elements, ", ") + "]";
+}
+
+// Either row is null where a map lacks the key.
+void add_changes(std::vector<FieldChange>& changes, const Phrase& path, const Row* before,
+                 const Row* after) {
+  const bool both = before != nullptr && after != nullptr;
+  if (both && *before == *after) return;
+  const bool are_groups = both && before->hint == Hint::group && after->hint == Hint::group;
+  const bool are_logs = both && before->hint == Hint::log && after->hint == Hint::log;
+  if (!are_groups && !are_logs) {
+    const auto printed = [&](const Row* own, const Row* other) {
+      if (own == nullptr) return phrase("none");
+      return both ? printed_difference(*own, *other) : printed_value(*own);
+    };
+    const Phrase from = printed(before, after);
+    const Phrase to = printed(after, before);
+    if (from == to) return;
+    const std::string field = path.english();
+    changes.push_back({field.substr(0, field.find('[')), both && after->hint == Hint::time,
+                       both && after->number < before->number,
+                       path + (path.empty() ? "" : ": ") + from + " → " + to});
+    return;
+  }
+  const auto path_to = [&](const Row& child) {
+    if (are_logs) return path + "[" + child.name + "]";
+    return path + (path.empty() ? "" : ".") + printed_name(child);
+  };
+  for (const Row& child : after->children) {
+    const Row* earlier = counterpart_in(*before, *after, child);
+    if (earlier == nullptr || *earlier != child)
+      add_changes(changes, path_to(child), earlier, &child);
+  }
+  for (const Row& child : before->children) {
+    if (counterpart_in(*after, *before, child) == nullptr)
+      add_changes(changes, path_to(child), &child, nullptr);
+  }
+}
+
+}  // namespace
 
 Phrase printed_value(const Row& row) {
   if (row.hint == Hint::group) return "{" + printed_fields(row) + "}";
@@ -55,39 +127,6 @@ Phrase printed_value(const Row& row) {
   return is_word ? supplied(row.text) : Phrase(row.text);
 }
 
-const Row* child_named(const Row& group, const std::string& name) {
-  const auto found = std::find_if(group.children.begin(), group.children.end(),
-                                  [&](const Row& child) { return child.name == name; });
-  return found == group.children.end() ? nullptr : &*found;
-}
-
-// Either row is null where a map lacks the key.
-void add_changes(std::vector<Phrase>& changes, const Phrase& path, const Row* before,
-                 const Row* after) {
-  const bool both = before != nullptr && after != nullptr;
-  if (both && *before == *after) return;
-  const bool are_groups = both && before->hint == Hint::group && after->hint == Hint::group;
-  const bool are_logs = both && before->hint == Hint::log && after->hint == Hint::log;
-  if (!are_groups && !are_logs) {
-    const Phrase from = before == nullptr ? phrase("none") : printed_value(*before);
-    const Phrase to = after == nullptr ? phrase("none") : printed_value(*after);
-    if (from != to) changes.push_back(path + (path.empty() ? "" : ": ") + from + " → " + to);
-    return;
-  }
-  const auto path_to = [&](const Row& child) {
-    if (are_logs) return path + "[" + child.name + "]";
-    return path + (path.empty() ? "" : ".") + printed_name(child);
-  };
-  for (const Row& child : after->children)
-    add_changes(changes, path_to(child), child_named(*before, child.name), &child);
-  for (const Row& child : before->children) {
-    if (child_named(*after, child.name) == nullptr)
-      add_changes(changes, path_to(child), &child, nullptr);
-  }
-}
-
-}  // namespace
-
 Phrase with_fields(std::string_view name, const Row& content) {
   const Phrase fields = printed_fields(content, AbsentFields::printed);
   return fields.empty() ? supplied(name) : supplied(name) + "(" + fields + ")";
@@ -98,10 +137,16 @@ Phrase quoted_with_fields(std::string_view name, const Row& content) {
   return phrase("\"{}\"", {supplied(words(name))}) + (fields.empty() ? "" : " (" + fields + ")");
 }
 
-Phrase changed_fields(const Row& before, const Row& after) {
-  std::vector<Phrase> changes;
+std::vector<FieldChange> field_changes(const Row& before, const Row& after) {
+  std::vector<FieldChange> changes;
   add_changes(changes, {}, &before, &after);
-  return joined(changes, "; ");
+  return changes;
+}
+
+Phrase changed_fields(const Row& before, const Row& after) {
+  std::vector<Phrase> texts;
+  for (FieldChange& change : field_changes(before, after)) texts.push_back(std::move(change.text));
+  return joined(texts, "; ");
 }
 
 }  // namespace netsplit

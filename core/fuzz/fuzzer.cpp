@@ -10,6 +10,7 @@
 #include "core/fuzz/corpus.h"
 #include "core/fuzz/observer.h"
 #include "core/recording/recorded_run.h"
+#include "core/run/faulty_property.h"
 
 namespace netsplit::fuzz {
 namespace {
@@ -298,7 +299,9 @@ RunResult Fuzzer::run(RunPlan plan) const {
     if (++result.steps % steps_per_stop_check == 0 && control_.should_stop &&
         control_.should_stop())
       return result;
-    if (look_for_violation(*session, result)) break;
+    // A handler that exceeds its limit is very slow, and would do so again and again.
+    if (look_for_violation(*session, result) || handler_error(session->properties()) != nullptr)
+      break;
     result.ran_away = !plan.is_own_run && is_runaway(*session);
     if (result.ran_away) break;
     if (plan.is_sweep) continue;
@@ -333,9 +336,11 @@ void Fuzzer::finish(const Session& session, RunResult& result) const {
   result.finished = true;
   result.ran_away = result.ran_away || session.ending() == Ending::too_many_steps;
   result.complete = session.ending() == Ending::quiet || session.ending() == Ending::end_of_time;
+  const bool has_failed = handler_error(session.properties()) != nullptr;
   for (const PropertyState& state : session.properties()) {
     result.satisfied.push_back(state.standing == PropertyStatus::holds);
-    result.undecided.push_back(result.complete && state.standing == PropertyStatus::open);
+    result.undecided.push_back(result.complete ? state.standing == PropertyStatus::open
+                                               : has_failed && state.kind == PropertyKind::finally);
   }
   if (!result.finding) look_for_violation(session, result);
 }
@@ -373,7 +378,8 @@ bool Fuzzer::look_for_violation(const Session& session, RunResult& result) const
           check::await_recovery(*continued, property.place, check::Patience::verdict);
       result.steps += continued->steps() - session.steps();
       result.steps_in_calm += continued->steps() - session.steps();
-      if (recovery == check::Recovery::too_many_steps) result.undecided[property.place] = true;
+      if (recovery == check::Recovery::too_many_steps || recovery == check::Recovery::failed)
+        result.undecided[property.place] = true;
       if (recovery == check::Recovery::too_late) result.complete = false;
       if (recovery != check::Recovery::stalled) continue;
     }

@@ -22,9 +22,9 @@ JobFinding finding_of_verified(const VerifiedProperty& property) {
   finding.verdict = verdict_phrase(property);
   finding.remark = joined(verdict_details(property), " ");
   if (const std::optional<Counterexample>& counterexample = property.counterexample) {
-    finding.why = counterexample->why;
-    finding.steps = counterexample->steps;
-    finding.changes = counterexample->changes;
+    finding.why = counterexample->explanation.why;
+    finding.steps = timed_sentences(counterexample->explanation);
+    finding.changes = joined_changes(counterexample->explanation);
     show(finding, counterexample->found.scenario, counterexample->found.link);
   }
   return finding;

@@ -308,6 +308,12 @@ std::string fitted(std::string_view text, Font font, float size, float width) {
   return short_text + "\xE2\x80\xA6";
 }
 
+float paintable_scale(const Picture& picture, float scale) {
+  constexpr float side_pixels_max = 4096;
+  const float side = std::max(picture.width, picture.height);
+  return side * scale <= side_pixels_max ? scale : (side_pixels_max - 1) / side;
+}
+
 Result<Pixels> paint(const Picture& picture, float scale) {
   if (picture.width * scale > pixels_max / 2 || picture.height * scale > pixels_max / 2)
     return Error{"The picture is too large to paint: at most 4096 pixels a side."};

@@ -113,6 +113,8 @@ struct Pixels {
 };
 // `scale` pixels to a CSS pixel. Errors: too large, or no fonts were built in.
 Result<Pixels> paint(const Picture& picture, float scale);
+// The given scale, or a smaller one if the picture would be too large to paint.
+float paintable_scale(const Picture& picture, float scale);
 // The file's bytes. Requires: width and height fit the pixels.
 Result<std::string> to_png(const Pixels& pixels);
 

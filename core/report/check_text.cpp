@@ -106,9 +106,8 @@ const char* path_heading(const check::CheckedProperty& property) {
     case check::WayKind::own_run:
       break;
   }
-  if (property.way->steps.empty())
-    return "A simulated run violates it before any request or fault occurs.";
-  return "Found by simulation, with this schedule:";
+  if (property.way->steps.empty()) return "A simulated run violates it before its first step.";
+  return "Found by simulation:";
 }
 
 // Indents the changes below their step, and breaks long lines between two changes.

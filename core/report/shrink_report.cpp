@@ -6,6 +6,8 @@
 #include "core/base/names.h"
 #include "core/base/phrase.h"
 #include "core/challenge/rules.h"
+#include "core/explain/explanation.h"
+#include "core/report/check_text.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
@@ -146,6 +148,15 @@ std::string describe_violation(const PropertyState& state) {
   return state.witness.why.empty() ? text : text + "    Why: " + state.witness.why + "\n";
 }
 
+std::string describe_steps(const Setup& setup, std::string_view property) {
+  const Explanation explanation = explain_run(*make_session(setup).value(), property);
+  std::string text = numbered_steps_text(timed_sentences(explanation), joined_changes(explanation));
+  for (const Phrase& remark : {explanation.ending, explanation.left_out}) {
+    if (!remark.empty()) text += "    " + remark.english() + "\n";
+  }
+  return text;
+}
+
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after) {
   std::vector<CoverageLine> lines{
       {phrase("Number of schedule entries"), change(before.script.size(), after.script.size())},
@@ -171,8 +182,8 @@ std::string shrink_text(const Scenario& original, const std::string& property,
   for (const PropertyState& state : found.properties) {
     if (state.name == property) text += describe_violation(state);
   }
-  text += "\n" + describe_setup(shrunk.setup) + "\nShrinking tried " +
-          counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") +
+  text += describe_steps(shrunk.setup, property) + "\n" + describe_setup(shrunk.setup) +
+          "\nShrinking tried " + counted(static_cast<std::uint64_t>(shrunk.runs), "run", "runs") +
           ". Compared with the original:\n";
   for (const CoverageLine& line : shrink_changes(original.setup, shrunk.setup))
     text += "    " + line.label.english() + ": " + line.text.english() + "\n";

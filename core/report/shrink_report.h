@@ -15,6 +15,9 @@ std::string describe_setup(const Setup& setup);
 // The property's name, verdict, description and witness, on up to three lines.
 std::string describe_violation(const PropertyState& state);
 
+// The numbered steps that explain the violation in the run of this setup.
+std::string describe_steps(const Setup& setup, std::string_view property);
+
 // What got smaller: "inputs", then "3 (was 12)".
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after);
 

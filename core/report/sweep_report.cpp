@@ -5,6 +5,7 @@
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/report/disk_fault_caveat.h"
+#include "core/report/run_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 

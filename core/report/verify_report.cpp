@@ -7,6 +7,7 @@
 #include "core/base/names.h"
 #include "core/report/check_text.h"
 #include "core/report/disk_fault_caveat.h"
+#include "core/report/explanation_text.h"
 #include "core/report/fuzz_report.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
@@ -41,18 +42,19 @@ std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof&
                              "{} random runs found no violation either."));
   }
   if (proof.until_us != never_us) {
-    details.push_back(
-        phrase("The model checker followed each run for {}.", {format_duration(proof.until_us)}));
+    details.push_back(phrase("The model checker followed each run for {} of simulated time.",
+                             {format_duration(proof.until_us)}));
   }
   if (proof.assumes_partial_synchrony)
-    details.push_back(phrase("It assumes that messages eventually arrive before timeouts expire."));
+    details.push_back(phrase(
+        "The model checker assumes that messages eventually arrive before timeouts expire."));
   return details;
 }
 
 Phrase stop_reason(VerifyReport::Stop stop) {
   switch (stop) {
     case VerifyReport::Stop::decided:
-      return phrase("everything is decided");
+      return phrase("stopped early, because the verdicts are known");
     case VerifyReport::Stop::time:
       return phrase("time limit reached");
     case VerifyReport::Stop::runs:
@@ -102,11 +104,11 @@ Json verified_json(const VerifiedProperty& property) {
   if (property.proof) json["exhaustive"] = proof_json(*property.proof);
   if (!property.counterexample) return json;
   const Counterexample& counterexample = *property.counterexample;
-  json["why"] = counterexample.why.english();
+  json["why"] = counterexample.explanation.why.english();
   json["found_by"] = enumerator_name_of(counterexample.source);
   json["injected"] = fault_kind_keys(counterexample.injected);
-  json["steps"] = english_list(counterexample.steps);
-  json["changes"] = english_list(counterexample.changes);
+  json["steps"] = english_list(timed_sentences(counterexample.explanation));
+  json["changes"] = english_list(joined_changes(counterexample.explanation));
   json["trace_hash"] = format_hash(counterexample.found.trace_hash);
   if (!counterexample.found.link.empty()) json["link"] = counterexample.found.link;
   return json;
@@ -129,6 +131,9 @@ Phrase verify_headline(const VerifyReport& report) {
     return phrase("undecided: {} was not tested", {supplied(untested.front())});
   if (!untested.empty())
     return phrase("undecided: {} properties were not tested", {untested.size()});
+  if (report.properties.size() == 1 && report.properties.front().name == "no_fault" &&
+      expected == 0)
+    return phrase("no script error found, but no property of your own was verified");
   if (expected == 0) return phrase("no violation found");
   return plural(expected, "no unexpected violation found; {} property is violated, as expected",
                 "no unexpected violation found; {} properties are violated, as expected");
@@ -199,6 +204,12 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
         (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
       lines.push_back({phrase("Note"), disk_fault_caveat()});
   }
+  const Setup setup = verified_setup(scenario.setup);
+  if (!setup.script.empty() && setup.script.back().at_us > setup.until_us) {
+    lines.push_back(
+        {phrase("Limitation"), phrase("the schedule's entries after \"until\" ({}) were ignored",
+                                      {format_duration(setup.until_us)})});
+  }
   if (random.runaway_runs > 0) {
     lines.push_back({phrase("Limitation"),
                      plural(random.runaway_runs, "{} run took too many steps and was cut off",
@@ -217,8 +228,10 @@ std::string violation_text(const VerifiedProperty& property) {
   std::string text = "✗ " + property.name + " (" + kind_phrase(property.kind).english() +
                      "): " + verdict_phrase(property).english() + "\n" +
                      description_line(property.name, property.sentence);
-  if (!counterexample.why.empty()) text += "    Why: " + counterexample.why.english() + "\n";
-  text += numbered_steps_text(counterexample.steps, counterexample.changes);
+  if (!counterexample.explanation.why.empty())
+    text += "    Why: " + counterexample.explanation.why.english() + "\n";
+  text += numbered_steps_text(timed_sentences(counterexample.explanation),
+                              joined_changes(counterexample.explanation));
   text += "    " + joined(verdict_details(property), " ").english() + "\n";
   const FoundScenario& found = counterexample.found;
   return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
@@ -234,7 +247,7 @@ std::string verified_properties_text(const VerifyReport& report) {
   std::vector<Group> groups;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) {
-      text += violation_text(property) + "\n";
+      text.insert(property.name == "no_fault" ? 0 : text.size(), violation_text(property) + "\n");
       continue;
     }
     std::string verdict = verdict_phrase(property).english() + "\n";
@@ -251,6 +264,26 @@ std::string verified_properties_text(const VerifyReport& report) {
   for (const Group& group : groups)
     text += group.mark + names_phrase(group.names).english() + ": " + group.verdict;
   return groups.empty() ? text : text + "\n";
+}
+
+std::string verify_markdown(const Scenario& scenario, const VerifyReport& report,
+                            std::int64_t elapsed_ms) {
+  const auto escaped = [](const Phrase& text) { return markdown_escaped(text.english()); };
+  std::string text =
+      "## " + escaped(scenario.title.empty() ? protocol_label(scenario.setup) : scenario.title) +
+      ": " + escaped(verify_headline(report)) + "\n\n| Property | Verdict |\n|---|---|\n";
+  for (const VerifiedProperty& property : report.properties) {
+    text += "| " + escaped(property.name) + " | " + escaped(verdict_phrase(property)) + ". " +
+            escaped(joined(verdict_details(property), " ")) + " |\n";
+  }
+  text += "\n";
+  for (const CoverageLine& line : verify_coverage(scenario, report, elapsed_ms))
+    text += "- " + escaped(line.label) + ": " + escaped(line.text) + "\n";
+  for (const VerifiedProperty& property : report.properties) {
+    if (const std::optional<Counterexample>& found = property.counterexample)
+      text += "\n" + markdown_text(found->explanation, {}, found->found.link);
+  }
+  return text;
 }
 
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,

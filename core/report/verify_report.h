@@ -31,4 +31,8 @@ std::string verified_properties_text(const VerifyReport& report);
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
                         const VerifyReport& report);
 
+// The verdicts as a table, and each counterexample with its sequence diagram.
+std::string verify_markdown(const Scenario& scenario, const VerifyReport& report,
+                            std::int64_t elapsed_ms);
+
 }  // namespace netsplit

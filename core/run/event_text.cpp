@@ -29,25 +29,6 @@ Phrase tampering(Action action, std::vector<Phrase> message_from_to) {
   }
 }
 
-Phrase loss_reason(LossReason reason, const Phrase& receiver) {
-  switch (reason) {
-    case LossReason::cut:
-      return phrase("the link is cut");
-    case LossReason::receiver_down:
-      return phrase("{} is down", {receiver});
-    case LossReason::receiver_absent:
-      return phrase("{} is not in the cluster", {receiver});
-    case LossReason::dropped:
-      return phrase("an injected fault drops it");
-    case LossReason::sender_down:
-      return phrase("the sender crashed before transmitting it");
-    case LossReason::network:
-    case LossReason::none:
-      break;
-  }
-  return phrase("the network drops it");
-}
-
 Phrase network_change(const Session& session, const Event& event) {
   std::vector<Phrase> groups;
   std::int64_t named = 0;
@@ -110,6 +91,25 @@ Phrase operation_event(const Session& session, const Event& event, const Phrase&
 }
 
 }  // namespace
+
+Phrase loss_reason(LossReason reason, const Phrase& receiver) {
+  switch (reason) {
+    case LossReason::cut:
+      return phrase("the link is cut");
+    case LossReason::receiver_down:
+      return phrase("{} is down", {receiver});
+    case LossReason::receiver_absent:
+      return phrase("{} is not in the cluster", {receiver});
+    case LossReason::dropped:
+      return phrase("an injected fault drops it");
+    case LossReason::sender_down:
+      return phrase("the sender crashed before transmitting it");
+    case LossReason::network:
+    case LossReason::none:
+      break;
+  }
+  return phrase("the network drops it");
+}
 
 Phrase link_change_phrase(Action action, const std::vector<Phrase>& groups, bool one_way,
                           bool names_all) {

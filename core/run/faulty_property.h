@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/run/property.h"
 
@@ -13,5 +14,13 @@ inline constexpr std::string_view faulty_words = "The property itself fails: ";
 
 inline Verdict faulty(const std::string& why) { return violated(std::string(faulty_words) + why); }
 inline bool is_faulty(const Verdict& verdict) { return verdict.why.starts_with(faulty_words); }
+
+// A script's property `no_fault`, if a handler has thrown an error or exceeded a limit; else null.
+inline const PropertyState* handler_error(const std::vector<PropertyState>& properties) {
+  for (const PropertyState& state : properties) {
+    if (state.standing == PropertyStatus::violated && state.name == "no_fault") return &state;
+  }
+  return nullptr;
+}
 
 }  // namespace netsplit

@@ -1,7 +1,7 @@
 // Type declarations of the Netsplit protocol API, for completion and type checking in editors.
 /// <reference lib="es2023" />
 
-/** A number of microseconds, or a string such as "5s", "250ms" or "1m". */
+/** A number of microseconds, or a string such as "5s", "250ms" or "1min". */
 type Duration = number | string;
 
 /** A node in the network. Compare nodes with `===`. */

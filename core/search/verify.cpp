@@ -186,6 +186,7 @@ class Verifier {
         is_error_check_open = is_open;
         continue;
       }
+      if (property.kind == PropertyKind::finally && has_handler_error()) continue;
       any_open = any_open || is_open;
       any_passing = any_passing || property.status == VerifyStatus::no_violation ||
                     property.status == VerifyStatus::reached;
@@ -231,6 +232,13 @@ class Verifier {
            (scenario_.id.empty() && idle_messages > 0);
   }
 
+  bool has_handler_error() const {
+    return std::any_of(report_.properties.begin(), report_.properties.end(),
+                       [](const VerifiedProperty& one) {
+                         return one.name == "no_fault" && one.status == VerifyStatus::violated;
+                       });
+  }
+
   void conclude(VerifiedProperty& property) const {
     const fuzz::Report& random = report_.random;
     const bool needs_whole_run = property.kind != PropertyKind::always;
@@ -238,9 +246,15 @@ class Verifier {
     const std::optional<Proof>& proof = property.proof;
     if (random.runs > 0 && needs_request(property)) {
       set_not_tested(property, phrase("no request was made; add one to the scenario's schedule"));
+    } else if (property.kind == PropertyKind::finally && has_handler_error()) {
+      set_not_tested(property, phrase("a handler fails; fix that error first"));
     } else if (proof && proof->is_exact &&
                (proof->faults > 0 || (proof->reaches_model_limit && proof->sampled == 0))) {
       property.status = VerifyStatus::holds;
+    } else if (random.runs == 0 && report_.stop == VerifyReport::Stop::time) {
+      set_not_tested(property,
+                     phrase("the time ran out during the scenario's own run; if the scenario is "
+                            "small, look for an endless loop of messages or timers"));
     } else if (property.runs < 2) {
       set_not_tested(property,
                      report_.stop == VerifyReport::Stop::time
@@ -294,6 +308,14 @@ bool is_verified_by_default(const Scenario& scenario, const PropertyState& state
   return is_claimed(scenario, state.name) && expected != PropertyStatus::open;
 }
 
+Setup verified_setup(Setup setup) {
+  const Time default_us = Setup().until_us;
+  if (setup.until_us == default_us && !setup.script.empty() &&
+      setup.script.back().at_us > default_us)
+    setup.until_us = std::min(setup.script.back().at_us + default_us, check::search_end_max_us / 8);
+  return setup;
+}
+
 RunVerdict VerifyReport::verdict() const {
   RunVerdict verdict = RunVerdict::as_expected;
   for (const VerifiedProperty& property : properties) {
@@ -315,7 +337,7 @@ Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyReque
   Result<std::vector<VerifiedProperty>> properties = properties_to_verify(scenario, request);
   if (!properties) return properties.failure();
   Scenario trimmed = scenario;
-  trimmed.setup = check::without_late_entries(scenario.setup);
+  trimmed.setup = check::without_late_entries(verified_setup(scenario.setup));
   return Verifier(trimmed, request, control, std::move(properties).value()).run();
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/fields.h"
+#include "core/explain/explanation.h"
 #include "core/faults/fault_rules.h"
 #include "core/fuzz/fuzzer.h"
 #include "core/search/found_scenario.h"
@@ -30,11 +31,9 @@ struct Counterexample {
   enum class Source : std::uint8_t { random_run, timed_check, untimed_check };
   Source source{};
   FoundScenario found;
-  Phrase why;
   check::FaultSet injected = 0;
   std::uint64_t complexity = 0;  // grows with the steps and the injected faults
-  std::vector<Phrase> steps;
-  std::vector<Phrase> changes;  // for each step, the fields that changed in its node
+  Explanation explanation;
   Phrase remark;                // what the steps leave out, and how the run continues
 };
 
@@ -98,6 +97,9 @@ struct VerifyControl {
 // Whether a request without properties includes this one. A reachability property counts only if
 // `claims` lists it, as in a sweep.
 bool is_verified_by_default(const Scenario& scenario, const PropertyState& state);
+
+// The setup with a later end, if its schedule goes beyond the default end of a run.
+Setup verified_setup(Setup setup);
 
 // Errors: the scenario is invalid, a recording or in manual mode; a property is unknown; the
 // scenario claims no property.

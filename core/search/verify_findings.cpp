@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "core/base/assert.h"
-#include "core/check/counterexample/found_way.h"
 #include "core/fuzz/shrink_finding.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
@@ -17,7 +16,6 @@
 namespace netsplit {
 namespace {
 
-constexpr std::size_t listed_steps_max = 60;
 constexpr std::uint64_t fault_complexity = 4;  // in steps
 
 // Such entries pick a timer's duration, a handler's choices or the order of simultaneous events.
@@ -112,7 +110,6 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
   }
   Counterexample counterexample;
   counterexample.source = source;
-  counterexample.why = state->witness.why_phrase();
   counterexample.injected = rules.injected_in(run);
   counterexample.found = std::move(found).value();
   describe_steps(property, counterexample);
@@ -141,17 +138,12 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
 void VerifyFindings::describe_steps(const VerifiedProperty& property,
                                     Counterexample& counterexample) const {
   const Setup& run = counterexample.found.scenario.setup;
-  const check::CheckedProtocol& protocol = *protocol_of(run).value().checked;
-  std::set<MessageId> normal_latencies;
-  for (const Input& entry : run.script) {
-    if (rules_of(property).is_normal_latency(run, entry)) normal_latencies.insert(entry.message.id);
-  }
-  check::Path path =
-      check::path_of_run(protocol, run, property.name, check::WayKind::timed, normal_latencies);
+  counterexample.explanation = explain_run(*make_session(run).value(), property.name);
+  counterexample.remark = counterexample.explanation.left_out;
   // A changed link strikes messages at random, which is harder to follow than single faults.
   const Setup& own = scenario_.setup;
   const auto is_added = [&](const Input& entry) {
-    return entry.action != Action::request && !normal_latencies.contains(entry.message.id) &&
+    return entry.action != Action::request && !rules_of(property).is_normal_latency(run, entry) &&
            std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
   };
   const bool changes_links = counterexample.source == Counterexample::Source::random_run &&
@@ -159,16 +151,7 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
   const auto added =
       static_cast<std::uint64_t>(std::count_if(run.script.begin(), run.script.end(), is_added));
   counterexample.complexity =
-      path.steps.size() + fault_complexity * (added + (changes_links ? 3 : 0));
-  if (path.steps.size() > listed_steps_max) {
-    counterexample.remark =
-        phrase("The run has {} steps, so only its requests and faults are listed.",
-               {count_phrase(path.steps.size())});
-    path =
-        check::path_of_run(protocol, run, property.name, check::WayKind::own_run, normal_latencies);
-  }
-  counterexample.steps = std::move(path.steps);
-  counterexample.changes = std::move(path.changes);
+      counterexample.explanation.run_steps + fault_complexity * (added + (changes_links ? 3 : 0));
 }
 
 void VerifyFindings::offer(VerifiedProperty& property, const Proof& proof) {

@@ -26,7 +26,8 @@ PropertyStatus status_after_recovery(const Session& run, std::size_t property) {
     return state.standing;
   const Recovery recovery = await_recovery(*run.clone(), property, Patience::sweep);
   if (recovery == Recovery::too_many_steps) return PropertyStatus::open;
-  return recovery == Recovery::stalled ? PropertyStatus::violated : PropertyStatus::holds;
+  const bool is_stuck = recovery == Recovery::stalled || recovery == Recovery::failed;
+  return is_stuck ? PropertyStatus::violated : PropertyStatus::holds;
 }
 
 }  // namespace

@@ -9,13 +9,15 @@ worst=0
 
 verify() {
   local status
-  netsplit verify "$1" ${options[@]+"${options[@]}"} >"$report" 2>&1 </dev/null
+  : >"$report.md"
+  netsplit verify "$1" --markdown "$report.md" ${options[@]+"${options[@]}"} >"$report" 2>&1 </dev/null
   status=$?
-  # A report quotes the scenario, so the runner must read it neither as commands nor as Markdown.
+  # A report quotes the scenario, so the runner must not read it as commands.
   echo "::stop-commands::$token"
   cat "$report"
   echo "::$token::"
-  { sed 's/^/    /' "$report" && printf '\n---\n\n'; } >>"$GITHUB_STEP_SUMMARY"
+  if [ -s "$report.md" ]; then cat "$report.md"; else sed 's/^/    /' "$report"; fi >>"$GITHUB_STEP_SUMMARY"
+  printf '\n---\n\n' >>"$GITHUB_STEP_SUMMARY"
   # An error outranks a violation, which outranks an undecided result.
   case $worst:$status in
     *:0 | 2:* | 1:3) ;;

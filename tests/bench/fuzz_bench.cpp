@@ -192,8 +192,9 @@ void library(benchmark::State& state) {
             [](const BugTimes& a, const BugTimes& b) { return a.fuzz < b.fuzz; });
   state.counters["found_share"] = share([](const BugTimes& row) { return row.fuzz != not_found; });
   state.counters["median_seconds"] = rows[rows.size() / 2].fuzz;
-  state.counters["verify_in_time_share"] =
-      share([](const BugTimes& row) { return row.verify <= row.verify_goal(); });
+  state.counters["verify_in_time_share"] = share([](const BugTimes& row) {
+    return row.verify != not_found && row.verify <= row.verify_goal();
+  });
 }
 
 // Verifies the remedy of each hidden bug under its own claims and fault model.

@@ -35,7 +35,7 @@ violated 1 no_stale_write "$lease" --max-pause 2.1s
 schedule_has 0 '"immediate"'
 violated 1 no_stale_write "$lease" --delays 1
 expect 1 check --timed "$lease" --delays 1
-[ "$(sed -n '/^✗ no_stale_write/,/^[✓✗?] /p' "$work/out" | grep -c ' is delayed$')" = 1 ] ||
+[ "$(sed -n '/^✗ no_stale_write/,/^[✓✗?] /p' "$work/out" | grep -c '(late: ')" = 1 ] ||
   fail "the counterexample lists its one delay fault"
 expect 0 check --timed lock-fenced --pauses 1
 prints "0.680 s: lock receives Acquire from alice" # 60 ms later than the link's minimum allows

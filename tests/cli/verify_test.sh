@@ -33,7 +33,7 @@ done
 prints "a crashed node restarts"
 passes fifo-duplicate.js
 prints "holds in every run with up to 1 fault"
-prints "everything is decided"
+prints "the verdicts are known"
 
 # Retries, and runs that are only slow.
 expect 1 fuzz retry-never-faulted.js --runs 3000
@@ -86,6 +86,14 @@ expect 0 sweep sweep-outside-model.js --count 2000
 prints "weak evidence"
 expect 1 check dns-enactor.js
 prints "delay, such as a pause or a slow network: Apply(n=1"
+sed "s/at:'100ms'/at:'25s'/" others.js >late.js
+expect 1 verify late.js --runs 100
+sed "s/script:/until:'20s',script:/" late.js >cut-off.js
+expect 3 verify cut-off.js --runs 100
+prints 'entries after "until" (20s) were ignored'
+sed 's/t(ctx){}/t(ctx){ for(;;); }/; $a export const eventually={done:(w)=>"never"};' others.js >spins.js
+expect 1 verify spins.js --runs 100
+prints "done: not tested: a handler fails"
 sed '/script:/d' dns-enactor.js >idle.js
 expect 3 verify idle.js --runs 100
 prints "not tested: no request was made"

@@ -21,7 +21,8 @@ verify_step() {
 cp tests/cli/searches/retry-never-faulted.js "$work/a broken client.js"
 verify_step 0 lock-fenced
 verify_step 1 "$work/*client.js" '' lock-fenced
-[ "$(grep -c '^    Result: ' "$work/summary")" = 2 ] || fail "the summary has both reports"
+[ "$(grep -c '^## ' "$work/summary")" = 2 ] || fail "the summary has both reports"
+grep -q '^sequenceDiagram' "$work/summary" || fail "the summary has a diagram"
 verify_step 2 "$work/none-*.js" "$work/*client.js"
 
 ! run_action Linux X64 main || fail "a branch is not a release"

@@ -125,7 +125,7 @@ TEST_CASE("checks: exploring finds the stale write, shows it beside the run, and
   const auto found = window.seen();
   CHECK(found["branches"].size() == before["branches"].size() + 1);
   CHECK(found["scenario"]["title"] == "A shortest run that violates \"no stale write\"");
-  CHECK(found["time_us"] == 0);
+  CHECK(found["sequence"]["property"] == "no_stale_write");
   const auto property = Harness::named(found["properties"], "no_stale_write");
   CHECK(property["ahead"] == "violated");
   window.app->command("end");

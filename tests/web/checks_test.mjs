@@ -11,7 +11,7 @@ const ended = (at, kind) => at.shows((state) => !task(state, kind).running && (t
 async function unfenced(at) {
   await at.command('parameter', 'fencing=off');
   await at.command('check_set', 'repeats=1');
-  await at.press('check');
+  await at.command('check_show', 'explore');
   await at.shows((state) => state.checker.open, 'the panel is open');
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/scenario/meters.h"
+#include "ui/analysis/state_tables.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -70,6 +71,8 @@ void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
   const bool stale = std::exchange(plotted_changed_, false) || run != run_ || chosen != chosen_;
   if (stale) chosen_ = chosen;
   if (stale) history_.clear();
+  if (stale)
+    initial_states_ = makes_state_tables ? node_states(*timeline.at(0)) : std::vector<Row>();
   if (stale || moment != moment_) compute(timeline, chosen);
   run_ = run;
   moment_ = moment;
@@ -80,6 +83,7 @@ void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
 
 void RunViews::compute(const Timeline& timeline, const std::vector<std::string>& chosen) {
   shown_ = timeline.session().views(&timeline.trace(), chosen);
+  if (shown_.all.empty()) add_state_tables(shown_, timeline.session(), initial_states_);
   const std::size_t declared = shown_.all.size();
   add_reader_plots(timeline.session(), timeline.trace(), plotted_, shown_);
   reader_plot_count_ = shown_.all.size() - declared;

@@ -25,6 +25,7 @@ class RunViews {
   // Recomputes the views when the run has moved, and lets the plots catch up by one frame's work.
   void refresh(const Timeline& timeline, std::uint64_t generation,
                const std::vector<std::string>& chosen);
+  bool makes_state_tables = false;  // for a protocol without views; set by the caller
   bool catching_up() const { return catching_up_; }
   // How far the plots are known.
   Time plotted_us() const { return catching_up_ ? history_.replayed_us() : never_us; }
@@ -67,6 +68,7 @@ class RunViews {
   std::vector<FaultSpan> faults_;
   std::size_t inputs_seen_ = 0;
   viz::Views shown_;
+  std::vector<Row> initial_states_;  // for the state tables
   PlotHistory history_;
   bool catching_up_ = false;
   std::tuple<std::uint64_t, BranchId, std::size_t> run_{0, -1, 0};  // generation, branch, inputs

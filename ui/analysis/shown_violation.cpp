@@ -2,10 +2,14 @@
 
 #include <algorithm>
 
+#include "core/search/check_search.h"
+
 namespace netsplit::ui {
 
 bool is_watched(const Scenario& scenario, const PropertyState& property) {
-  return !scenario.playground || is_claimed(scenario, property.name);
+  if (scenario.playground) return is_claimed(scenario, property.name);
+  return !scenario.id.empty() || property.kind == PropertyKind::always ||
+         expected_of(scenario, property.name) != PropertyStatus::open;
 }
 
 const PropertyState* shown_violation(const Scenario& scenario, const Timeline& timeline,

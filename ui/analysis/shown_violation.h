@@ -13,6 +13,7 @@ enum class ViolationAge : std::uint8_t {
 };
 
 // A playground reports only the properties that it claims. The others are listed under Details.
+// So are the liveness properties that a counterexample leaves open by ending at another violation.
 bool is_watched(const Scenario& scenario, const PropertyState& property);
 
 // Returns a property violated up to the cursor, or null. Properties rank by their order in the

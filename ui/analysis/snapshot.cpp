@@ -35,7 +35,9 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
     const bool walked = !fresh && reached > step_ && (playing || reached == step_ + 1);
     take_nodes(session, walked ? now_s : -1e9, fresh);
     // The links of a recording change without a schedule.
-    if (fresh || session.inputs_applied() != applied_ || is_recording(session.setup()))
+    if (new_run) talking = observes_links ? TalkingRoles::observed_in(timeline) : TalkingRoles();
+    if (talking.add_later(session) || fresh || session.inputs_applied() != applied_ ||
+        is_recording(session.setup()))
       take_links(session);
     if (fresh) labels.clear();
     take_messages(session);
@@ -141,6 +143,10 @@ void WorldSnapshot::take_links(const Session& session) {
     }
   }
   islands = islands_of(session, links);
+  std::erase_if(links, [&](const LinkShown& link) {
+    return !talking.empty() &&
+           !talking.contains(session.node_role(link.a), session.node_role(link.b));
+  });
 }
 
 void WorldSnapshot::take_messages(const Session& session) {

@@ -13,6 +13,7 @@
 #include "core/scenario/lesson_step.h"
 #include "ui/analysis/islands.h"
 #include "ui/analysis/message_label.h"
+#include "ui/analysis/talking_roles.h"
 
 namespace netsplit::ui {
 
@@ -81,6 +82,8 @@ struct NodeShown {
 struct WorldSnapshot {
   std::vector<NodeShown> nodes;
   std::vector<LinkShown> links;
+  bool observes_links = false;  // set by the caller, for a script that is not in the library
+  TalkingRoles talking;         // if not empty, only these roles have links
   std::vector<Island> islands;
   std::vector<MessageView> messages;
   std::vector<MessageLabel> labels;  // of messages; empty where there are too many

@@ -207,6 +207,7 @@ class NetworkDrawing {
   std::int32_t placed_count_ = -1;
   std::string placed_scenario_;
   std::vector<Position> placed_positions_;
+  TalkingRoles placed_talking_;
   float zoom_ = 1;
   ImVec2 pan_{0, 0};
   Crowd crowd_;

@@ -211,12 +211,14 @@ bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces
   const bool many = count > ring_nodes_max;
   area_ = area_within(scene, rect);
   const bool anew = placed_scenario_ != scene.scenario.id || placed_count_ != count ||
-                    placed_positions_ != scene.scenario.positions;
+                    placed_positions_ != scene.scenario.positions ||
+                    placed_talking_ != scene.moment.talking;
   if (anew) {
     placed_scenario_ = scene.scenario.id;
     placed_positions_ = scene.scenario.positions;
     placed_count_ = count;
-    places_ = place_nodes(scene.scenario, scene.session(), area_.w / area_.h);
+    placed_talking_ = scene.moment.talking;
+    places_ = place_nodes(scene.scenario, scene.session(), area_.w / area_.h, placed_talking_);
     label_side_.clear();
   }
   if (fit || anew) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace netsplit::ui {
 namespace {
@@ -92,6 +93,64 @@ bool on_server_ring(const Session& session, std::vector<ImVec2>& places) {
   return true;
 }
 
+// The number of hops from a client to each node. Nodes that no message reaches come last.
+std::vector<std::size_t> hops_from_clients(const Session& session, const TalkingRoles& talking) {
+  const auto count = static_cast<std::size_t>(session.node_count());
+  const auto role_of = [&](std::size_t node) {
+    return session.node_role({static_cast<std::int32_t>(node)});
+  };
+  const auto is_client = [&](std::size_t node) {
+    return session.protocol().roles[static_cast<std::size_t>(role_of(node))].shape == Shape::client;
+  };
+  bool has_clients = false;
+  for (std::size_t node = 0; node < count; ++node) has_clients = has_clients || is_client(node);
+  std::vector<std::size_t> hops(count, count);
+  for (std::size_t node = 0; node < count; ++node) {
+    if (has_clients ? is_client(node) : role_of(node) == role_of(0)) hops[node] = 0;
+  }
+  for (std::size_t hop = 0; hop < count; ++hop) {
+    for (std::size_t from = 0; from < count; ++from) {
+      for (std::size_t to = 0; hops[from] == hop && to < count; ++to) {
+        if (talking.contains(role_of(from), role_of(to))) hops[to] = std::min(hops[to], hop + 1);
+      }
+    }
+  }
+  return hops;
+}
+
+// Columns by the distance from the clients, or rows in a high area; within one, stores come last.
+// Peers that all talk to each other are better on a ring.
+bool in_layers(const Session& session, const TalkingRoles& talking, float aspect,
+               std::vector<ImVec2>& places) {
+  constexpr std::size_t layer_nodes_max = 5;
+  const std::vector<std::size_t> hops = hops_from_clients(session, talking);
+  std::map<std::size_t, std::vector<NodeId>> layers;
+  std::map<std::int32_t, int> nodes_of_role;
+  for (NodeId node{0}; node.value < session.node_count(); ++node.value) {
+    const std::int32_t role = session.node_role(node);
+    std::vector<NodeId>& layer = layers[hops[static_cast<std::size_t>(node.value)]];
+    layer.push_back(node);
+    if (layer.size() > layer_nodes_max ||
+        (++nodes_of_role[role] > 2 && talking.contains(role, role)))
+      return false;
+  }
+  if (layers.size() < 2) return false;
+  float along = 0;
+  for (auto& [hop, layer] : layers) {
+    std::stable_partition(layer.begin(), layer.end(), [&](NodeId node) {
+      const auto role = static_cast<std::size_t>(session.node_role(node));
+      return session.protocol().roles[role].shape != Shape::storage;
+    });
+    for (std::size_t i = 0; i < layer.size(); ++i) {
+      const float across = 1000 * (static_cast<float>(i) + 0.5f) / static_cast<float>(layer.size());
+      places[static_cast<std::size_t>(layer[i].value)] =
+          aspect >= 1 ? ImVec2(along, across) : ImVec2(across, along);
+    }
+    along += 1000 / static_cast<float>(layers.size() - 1);
+  }
+  return true;
+}
+
 // Spreads a few nodes over the whole area, whatever margins their positions were given.
 void stretch(std::vector<ImVec2>& places) {
   ImVec2 low = places.front();
@@ -130,7 +189,8 @@ ImVec2 freest_place(const std::vector<ImVec2>& places, const std::vector<bool>& 
 
 }  // namespace
 
-std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session, float aspect) {
+std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session, float aspect,
+                                const TalkingRoles& talking) {
   const std::int32_t count = session.node_count();
   // A few stand at equal angles, as a reader expects of three or four.
   std::vector<ImVec2> places;
@@ -140,8 +200,9 @@ std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session
     for (std::int32_t i = 0; i < count; ++i) places.push_back(in_sunflower(i, count));
   }
   if (count > 12) on_two_rings(session, aspect, places);
-  const bool ring = count <= 12 && on_server_ring(session, places);
-  if (!ring && count > 2 && count <= 6 && aspect > 1.5f) {
+  const bool is_arranged = (!talking.empty() && in_layers(session, talking, aspect, places)) ||
+                           (count <= 12 && on_server_ring(session, places));
+  if (!is_arranged && count > 2 && count <= 6 && aspect > 1.5f) {
     // A wide area leaves the ellipse flat; pulling the sides in keeps the links apart.
     for (ImVec2& place : places) place.x = 500 + (place.x - 500) * 0.88f;
   }

@@ -7,6 +7,7 @@
 
 #include "core/run/session.h"
 #include "core/scenario/scenario.h"
+#include "ui/analysis/talking_roles.h"
 #include "ui/toolkit/draw.h"
 
 namespace netsplit::ui {
@@ -15,7 +16,8 @@ namespace netsplit::ui {
 inline constexpr std::int32_t ring_nodes_max = 24;
 
 // In thousandths of the drawing area, one per node.
-std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session, float aspect);
+std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session, float aspect,
+                                const TalkingRoles& talking = {});
 
 // How far apart the marks of a field in an area of `width` by `height` stand at the least.
 float field_spacing(std::int32_t count, float width, float height);

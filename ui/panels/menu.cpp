@@ -64,6 +64,7 @@ void contents(Workspace& workspace) {
   entry(workspace, "open_file");
   entry(workspace, "save");
   entry(workspace, "copy_scenario");
+  entry(workspace, "sequence");
   entry(workspace, "save_picture", "svg");
   entry(workspace, "save_picture", "png");
   rule();

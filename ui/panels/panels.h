@@ -15,6 +15,7 @@
 #include "ui/panels/first_screen.h"
 #include "ui/panels/home.h"
 #include "ui/panels/share.h"
+#include "ui/sequence/sequence_view.h"
 #include "ui/space_time/space_time.h"
 #include "ui/views/stage.h"
 #include "ui/workspace/workspace.h"
@@ -70,6 +71,7 @@ struct PathState {
 struct Panels {
   Canvas canvas;
   SpaceTime space_time;
+  SequenceView sequence;
   Compare compare;
   ClientsState clients;
   CostsState price;

@@ -32,7 +32,7 @@ RunStatus run_status(const Scene& scene) {
   std::string unclaimed;
   for (std::size_t i = 0; i < now.size(); ++i) {
     if (!is_watched(scene.scenario, now[i])) {
-      if (now[i].standing != PropertyStatus::violated) continue;
+      if (now[i].standing != PropertyStatus::violated || !scene.scenario.playground) continue;
       ++violations;
       unclaimed += (unclaimed.empty() ? "" : ", ") + translated_name(now[i].name);
       continue;
@@ -83,10 +83,17 @@ float status_reason_height(const RunStatus& status, float width) {
 
 float status_head_height(const Scene& scene) { return std::max(px(36), control_row_height(scene)); }
 
-void violation_buttons(Workspace& workspace, std::size_t property, const Rect& row) {
+void violation_buttons(Workspace& workspace, std::size_t property, Rect row) {
+  const std::string explain = translated(phrase("Explain"));
+  const ButtonLook look{.label = explain, .tip = t().sequence_diagram};
+  const float width = button_width(look);
+  if (button(workspace.controls, "status.explain", {row.right() - width, row.y, width, row.h},
+             look))
+    workspace.command("sequence", workspace.session().properties()[property].name);
+  row.w -= width + px(6);
   if (!is_paused_at_violation(workspace)) {
     const Time at_us = workspace.timeline->head().properties()[property].first_us;
-    const std::string label = translated(phrase("Show the evidence at {}", {clock_text(at_us, 1)}));
+    const std::string label = translated(phrase("Go to {}", {clock_text(at_us, 1)}));
     if (button(workspace.controls, "status.evidence", row, {.label = label}))
       workspace.show_bad_event(property);
     return;
@@ -96,10 +103,10 @@ void violation_buttons(Workspace& workspace, std::size_t property, const Rect& r
   const std::string back = translated(phrase("Rewind"));
   const std::string back_tip = translated(phrase("Go back to just before the last fault."));
   if (button(workspace.controls, "status.continue", {row.x, row.y, half, row.h},
-             {.icon = Icon::play, .label = resume, .loud = true}))
+             {.label = resume, .loud = true}))
     workspace.play(true);
   if (button(workspace.controls, "status.rewind", {row.right() - half, row.y, half, row.h},
-             {.icon = Icon::step_back, .label = back, .tip = back_tip}))
+             {.label = back, .tip = back_tip}))
     rewind_before_fault(workspace);
 }
 

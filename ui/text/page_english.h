@@ -157,7 +157,7 @@ inline constexpr PageStrings page_in_english{
     .code_kept = "Your draft",
     .code_download = "Download",
     .code_hint = "The run updates as you type. Click a handler for its events.",
-    .code_keys = "Ctrl+Enter plays. Escape, then Tab, leaves the editor.",
+    .code_keys = "Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.",
     .code_search =
         "Find|Replace|next|previous|all|match case|pattern|whole word|replace|replace all",
     .code_place = "Line {}, column {}:",

@@ -161,7 +161,7 @@ inline constexpr PageStrings page_in_german{
     .code_kept = "Ihr Entwurf",
     .code_download = "Speichern",
     .code_hint = "Der Lauf folgt dem Code. Ein Klick zeigt Aufrufe.",
-    .code_keys = "Strg+Enter spielt ab. Escape, dann Tab, verlässt den Editor.",
+    .code_keys = "Strg+Enter spielt ab, Strg+I verifiziert. Escape, dann Tab, verlässt den Editor.",
     .code_search =
         "Suchen|Ersetzen|weiter|zurück|alle|groß und klein|Muster|ganzes Wort|ersetzen|alle "
         "ersetzen",

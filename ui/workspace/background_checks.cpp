@@ -6,6 +6,7 @@
 
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/explained_run.h"
 #include "ui/workspace/what_if_verification.h"
 #include "ui/workspace/workspace.h"
 
@@ -187,11 +188,14 @@ void open_finding(Workspace& workspace, std::size_t index) {
   if (!found) return workspace.say_toast(found.error(), Tone::bad);
   if (found.value().setup.manual) found.value().speed_ppm = manual_speed_ppm;
   const std::string name = say(t().found_branch, {in_plain_words(finding->name.english())});
+  const std::string property = finding->name.english();
   const Status opened = workspace.open_side_run(std::move(found).value(), name);
   if (!opened) return workspace.say_toast(opened.error(), Tone::bad);
   workspace.timeline->run_ahead(opened_steps_max);
   workspace.refresh();
-  workspace.say_toast(std::string(t().found_opened));
+  workspace.sequence.property = property;
+  open_on_violation(workspace);
+  if (!workspace.sequence.is_open) workspace.say_toast(std::string(t().found_opened));
 }
 
 void share_finding(Workspace& workspace, std::size_t index) {

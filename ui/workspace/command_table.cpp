@@ -4,6 +4,7 @@
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/command_actions.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/explained_run.h"
 #include "ui/workspace/live_commands.h"
 
 namespace netsplit::ui {
@@ -36,14 +37,18 @@ const Command table[] = {
      .act = [](Workspace& w, std::string_view) -> Status { return w.play(false), Done{}; },
      .tip = &S::tip_pause},
     {.name = "step_back",
-     .act = plain<&Workspace::step_back>,
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.sequence.is_open ? go_to_sequence_step(w, "back") : (w.step_back(), Done{});
+     },
      .keys = {on(ImGuiKey_LeftArrow, Shift::without, true)},
      .icon = Icon::step_back,
      .title = &S::does_step_back,
      .tip = &S::tip_step_back,
      .key_does = &S::does_step},
     {.name = "step",
-     .act = plain<&Workspace::step>,
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.sequence.is_open ? go_to_sequence_step(w, "next") : (w.step(), Done{});
+     },
      .keys = {on(ImGuiKey_RightArrow, Shift::without, true)},
      .icon = Icon::step,
      .title = &S::does_step_on,
@@ -588,6 +593,22 @@ const Command table[] = {
      },
      .icon = Icon::picture,
      .title = &S::save_png},
+    {.name = "copy_picture",
+     .act = [](Workspace& w, std::string_view) -> Status { return w.copy_picture(); },
+     .icon = Icon::picture,
+     .title = &S::copy_picture},
+    {.name = "copy_for_issue",
+     .act = copy_for_issue,
+     .icon = Icon::duplicate,
+     .title = &S::copy_for_issue},
+    {.name = "sequence",
+     .takes = "on, off or a property",
+     .act = show_sequence,
+     .keys = {on(ImGuiKey_Q)},
+     .icon = Icon::list,
+     .title = &S::sequence_diagram,
+     .key_does = &S::sequence_diagram},
+    {.name = "sequence_step", .takes = "next, back or a number", .act = go_to_sequence_step},
     {.name = "library", .act = toggle_library, .without_run = true, .title = &S::show_library},
     {.name = "checks",
      .act = [](Workspace& w, std::string_view) -> Status { return toggle_checks(w), Done{}; },

@@ -83,15 +83,27 @@ void Workspace::save_scenario() {
   save_bytes(file_stem(scenario) + ".json", write_scenario(shared_scenario()));
 }
 
+static Result<std::string> png_of(const picture::Picture& drawn) {
+  const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, 2));
+  return pixels ? picture::to_png(pixels.value()) : pixels.failure();
+}
+
 void Workspace::save_picture(bool png) {
   const picture::Picture drawn = draw_run(*this);
   const std::string stem = file_stem(scenario);
   if (!png) return save_bytes(stem + ".svg", picture::to_svg(drawn));
-  const auto pixels = picture::paint(drawn, 2);
-  if (!pixels) return say_toast(pixels.error(), Tone::bad);
-  const auto bytes = picture::to_png(pixels.value());
+  const Result<std::string> bytes = png_of(drawn);
   if (!bytes) return say_toast(bytes.error(), Tone::bad);
   save_bytes(stem + ".png", bytes.value());
+}
+
+Status Workspace::copy_picture() {
+  if (!host.copy_picture) return save_picture(true), Done{};
+  const Result<std::string> bytes = png_of(draw_run(*this));
+  if (!bytes) return bytes.failure();
+  host.copy_picture(bytes.value());
+  say_toast(translated(phrase("Copied the picture.")), Tone::good);
+  return Done{};
 }
 
 void Workspace::merge_progress_of_other_tabs() {

@@ -28,6 +28,7 @@ class Jobs {
 
 struct Host {
   std::function<void(const std::string&)> copy_text;
+  std::function<void(const std::string& png)> copy_picture;
   std::function<void(const std::string&)> link_changed;  // the page writes it into its fragment
   std::function<void()> other_run;            // the next such link is of another experiment
   std::function<std::string()> page_address;  // before a link's "#"; a desktop has none

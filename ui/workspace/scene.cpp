@@ -23,6 +23,8 @@ void Scene::read_run() {
   if (selected_node.value >= session().node_count()) selected_node = nobody;
   static const LessonDetail everything;
   moment.set_detail(staged() ? scenario.lesson_view : everything);
+  moment.observes_links = views.makes_state_tables =
+      scenario.id.empty() && !staged() && session().setup().code.text != nullptr;
   moment.refresh(*timeline, generation, selected_node, playing, now_s);
   refresh_views();
   feed.follow(*timeline, generation, scenario.speed_ppm);

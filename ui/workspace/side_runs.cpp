@@ -46,6 +46,7 @@ void Lab::leave_found() {
   const SideRun& here = side_runs.at(scenario_branch(timeline->branch()));
   const auto [from, at_us, was_speed] = std::tuple(here.from, here.from_us, here.from_speed);
   if (timeline->find_branch(from) == nullptr) return;
+  sequence.is_open = false;
   switch_branch(from);
   set_speed(was_speed);
   seek_time(at_us);

@@ -4,12 +4,15 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
+#include "core/explain/explanation.h"
 #include "core/run/timeline.h"
 #include "core/scenario/challenge.h"
 #include "ui/analysis/causal_cone.h"
@@ -124,6 +127,17 @@ struct NetworkWish {
   bool press = false;  // what is selected, as a click would
 };
 
+// The sequence diagram, which takes the place of the network and the chart below it.
+struct SequenceState {
+  using RunKey = std::tuple<std::uint64_t, BranchId, std::size_t>;
+  bool is_open = false;
+  bool needs_violation = false;                    // it closes if the run turns out to have none
+  std::string property;                            // that the user asked about; may be empty
+  std::shared_ptr<const Explanation> explanation;  // null until the run has been simulated
+  RunKey run;                                      // what the explanation was derived from
+  std::size_t row = 0;                             // the selected one
+};
+
 struct ViewState {
   Tool tool = Tool::select;
   NodeId selected_node = nobody;
@@ -164,6 +178,7 @@ struct ViewState {
   ThemeChoice theme_choice = ThemeChoice::system;
   ReadingPace reading_pace = ReadingPace::usual;
 
+  SequenceState sequence;
   LowerChart chart = LowerChart::automatic;
   std::optional<bool> heartbeats_shown;  // unless the user chooses, only a lesson shows them
   bool details_open = false;    // the right column lists all properties, parameters and costs

@@ -15,6 +15,7 @@
 #include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/challenge_drafts.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/explained_run.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
@@ -76,6 +77,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started) {
   compared_shown = {};
   pane = 0;
   chart = LowerChart::automatic;
+  sequence = {};
   forget_run();
   return Done{};
 }
@@ -156,6 +158,7 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   const Status started = start(parsed.value());
   if (!started) return started;
   begin_playground(*this);
+  open_on_violation(*this);
   changed();
   return Done{};
 }
@@ -188,6 +191,7 @@ Status Workspace::open_link(std::string_view text) {
     toast.stays = true;
   }
   start_seek(std::move(goal));
+  if (link.cursor_us == 0 && link.cursor_step < 0) open_on_violation(*this);
   refresh();
   return Done{};
 }
@@ -212,6 +216,7 @@ void Workspace::advance(double dt_s) {
   } else {
     refresh();
   }
+  follow_sequence(*this);
   hand_out_link();
   note_finished_lesson();
   continue_questions();

@@ -67,6 +67,7 @@ struct Workspace : Lab {
   void save_scenario();
   void copy_scenario();
   void save_picture(bool png);
+  Status copy_picture();
   // Under this name, or where a person then says.
   void save_bytes(std::string name, std::string bytes);
   // Refuses the path of an existing file once; a second call with the same path replaces the file.

@@ -113,6 +113,13 @@ function play() {
   return true;
 }
 
+function verify() {
+  run();
+  netsplit.command('check_show', 'verify');
+  netsplit.command('check', 'verify');
+  return true;
+}
+
 function download() {
   netsplit.save('protocol.js', text());
   return true;
@@ -135,7 +142,7 @@ function take(source, kept) {
   refusal = shown.ran = shown.fault = '';
   edited = false;
   lesson.go_to(-1);
-  view.setState(code_state(source, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-s', run: download }]),
+  view.setState(code_state(source, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download }]),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) typed();
       if (update.selectionSet) list_calls();
@@ -243,7 +250,7 @@ function follow(state) {
   if (shown.run !== marks.run || shown.ran !== marks.ran) {
     const method = find_handler(view.state, marks.ran);
     // The text does not move under somebody who is writing it.
-    const scroll = method && shown.run === marks.run && !view.hasFocus;
+    const scroll = method && shown.run === marks.run && (!view.hasFocus || Boolean(state.sequence));
     view.dispatch({ effects: mark_handler.of(method) });
     if (scroll) view.dispatch({ effects: EditorView.scrollIntoView(EditorSelection.range(method.to, method.from), { yMargin: 30 }) });
   }

@@ -10,6 +10,7 @@ interface Mirror {
   properties: { name: string; standing: string }[];
   checker: { tasks: { kind: string; running: boolean; stale: boolean; findings: { name: string; standing: string }[] }[] };
   code?: CodeMarks;
+  sequence?: { row: number };
   challenge?: { resets: number };
 }
 

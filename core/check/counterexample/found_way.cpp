@@ -4,70 +4,12 @@
 #include <optional>
 #include <span>
 
-#include "core/base/row_text.h"
 #include "core/base/time.h"
 #include "core/check/counterexample/counterexample.h"
 #include "core/check/counterexample/way_timing.h"
-#include "core/run/event_text.h"
-#include "core/trace/trace.h"
+#include "core/explain/explanation.h"
 
 namespace netsplit::check {
-namespace {
-
-// A request or a fault in a simulated run.
-struct ExternalEvent {
-  EventIndex index;
-  std::uint64_t step;  // the number of steps before the one that made the event
-  NodeId node;         // whose state the event may change, or nobody
-};
-
-bool is_external(const Event& event) {
-  return event.kind == EventKind::request || event.kind == EventKind::tampered ||
-         (!is_local(event.kind) && event.kind >= EventKind::pause) ||
-         event.kind == EventKind::restart || event.kind == EventKind::join;
-}
-
-bool is_delay(const Event& event) {
-  return event.kind == EventKind::tampered && static_cast<Action>(event.label) == Action::delay;
-}
-
-// Waiting for a node that is merely busy is too common to be listed.
-bool is_step(const Session& session, const Event& event) {
-  if (event.kind == EventKind::wait) return session.node_condition(event.node) == Condition::paused;
-  return event.kind == EventKind::deliver || event.kind == EventKind::timer ||
-         event.kind == EventKind::lost;
-}
-
-// "1.500 s", or "1.500001 s": a counterexample can depend on a single microsecond.
-std::string exact_time(Time at_us) {
-  const std::string fraction = std::to_string(seconds(1) + at_us % seconds(1));
-  return std::to_string(at_us / seconds(1)) + "." +
-         fraction.substr(1, at_us % milliseconds(1) == 0 ? 3 : 6) + " s";
-}
-
-NodeId affected_node(const Event& event) {
-  if (event.kind == EventKind::network || event.kind == EventKind::lost) return nobody;
-  if (event.kind != EventKind::tampered) return event.node;
-  return static_cast<Action>(event.label) == Action::deliver ? event.peer : nobody;
-}
-
-// Runs a new session, and compares each event's node before and after the event's step.
-std::vector<Phrase> state_changes(Session& session, std::span<const ExternalEvent> events) {
-  const auto state_of = [&](NodeId id) { return id == nobody ? Row() : session.node(id).state; };
-  std::vector<Phrase> changes;
-  for (std::uint64_t step = 0; !events.empty(); ++step) {
-    std::vector<Row> before;  // one step can affect several nodes
-    while (before.size() < events.size() && events[before.size()].step == step)
-      before.push_back(state_of(events[before.size()].node));
-    session.step(nullptr);
-    for (std::size_t i = 0; i < before.size(); ++i)
-      changes.push_back(changed_fields(before[i], state_of(events[i].node)));
-    events = events.subspan(before.size());
-  }
-  return changes;
-}
-
-}  // namespace
 
 std::optional<PropertyState> property_after_run(const CheckedProtocol& protocol, const Setup& setup,
                                                 std::string_view property) {
@@ -186,42 +128,16 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
 }
 
 Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::string_view property,
-                 WayKind kind, std::set<MessageId> normal_latencies) {
+                 WayKind kind) {
+  const Explanation explanation = explain_run(*protocol.session(setup).value(), property);
   Path way;
   way.kind = kind;
-  const bool is_detailed = kind == WayKind::timed;
   way.setup = setup;
-  const auto session = protocol.session(setup);
-  Trace trace(session.value()->node_count());
-  std::vector<ExternalEvent> events;
-  EventIndex next = trace.size();
-  for (std::uint64_t step = 0; session.value()->step(&trace); ++step) {
-    for (next = std::max(next, trace.first()); next < trace.size(); ++next) {
-      if (is_delay(trace[next]) && normal_latencies.erase(trace[next].message) > 0) continue;
-      if (is_external(trace[next]) || (is_detailed && is_step(*session.value(), trace[next])))
-        events.push_back({next, step, affected_node(trace[next])});
-    }
-  }
-  Time end_us = setup.until_us;
-  std::uint64_t steps = UINT64_MAX;
-  for (const PropertyState& state : session.value()->properties()) {
-    const bool has_moment =
-        state.kind == PropertyKind::always || state.kind == PropertyKind::sometimes;
-    if (state.name != property || !has_moment) continue;
-    if (is_detailed) steps = state.first_step;
-    end_us = state.first_us;
-    way.setup.until_us = std::max<Time>(end_us, 1);  // a run cannot end at time 0
-  }
-  std::erase_if(events, [&](const ExternalEvent& one) {
-    return one.index < trace.first() || trace[one.index].at_us > end_us || one.step >= steps;
-  });
-  for (const ExternalEvent& one : events) {
-    const Event& event = trace[one.index];
-    way.steps.push_back(
-        (is_detailed ? exact_time(event.at_us) : format_time_for_people(event.at_us)) + ": " +
-        event_phrase(*session.value(), event));
-  }
-  way.changes = state_changes(*protocol.session(setup).value(), events);
+  // A run cannot end at time 0.
+  if (explanation.decided_us) way.setup.until_us = std::max<Time>(*explanation.decided_us, 1);
+  way.steps = timed_sentences(explanation);
+  way.changes = joined_changes(explanation);
+  way.afterwards = explanation.left_out;
   return way;
 }
 

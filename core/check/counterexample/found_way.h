@@ -3,7 +3,6 @@
 #pragma once
 
 #include <optional>
-#include <set>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -29,10 +28,8 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
                                  std::string_view property, PropertyStatus wanted,
                                  std::span<const std::uint32_t> transitions = {});
 
-// A run in time up to where it violates the property. Its steps are the requests and faults; with
-// WayKind::timed they also include every delivery and timer. The first delay of each message in
-// `normal_latencies` is not a fault, and is not listed.
+// A timed run up to where it decides the property, with the steps of its explanation.
 Path path_of_run(const CheckedProtocol& protocol, const Setup& setup, std::string_view property,
-                 WayKind kind = WayKind::own_run, std::set<MessageId> normal_latencies = {});
+                 WayKind kind = WayKind::own_run);
 
 }  // namespace netsplit::check

@@ -73,7 +73,7 @@ class SteeredRun {
                                     model.handlers().params(), setup_);
   }
 
-  std::optional<SteeredSetup> run() {
+  std::optional<Setup> run() {
     for (std::span<const ConcreteStep> rest = path_; is_valid_ && !rest.empty();) {
       const Time at_us = rest.front().at_us;
       std::size_t count = 1;
@@ -88,7 +88,7 @@ class SteeredRun {
       rest = rest.subspan(count);
     }
     if (!is_valid_) return std::nullopt;
-    return SteeredSetup{std::move(setup_), std::move(normal_latencies_)};
+    return std::move(setup_);
   }
 
  private:
@@ -100,7 +100,6 @@ class SteeredRun {
   using TimerKey = std::tuple<NodeId, Time, std::uint64_t>;
   struct MessagePlan {
     Fate fate;
-    bool is_late;
     Time extra_latency_us;
     const Input* entry;  // a schedule entry that has to act on the message, or null
   };
@@ -128,7 +127,7 @@ class SteeredRun {
       const bool is_armed = entry != nullptr && !prescribed_.contains(entry->at_us);
       if (is_armed && entry->action == Action::drop) continue;
       messages_[{step.node, send.to, content_hash(send.content)}].push_back(
-          {send.fate, send.is_late, one.extra_latency_us[i],
+          {send.fate, one.extra_latency_us[i],
            is_armed || send.fate == Fate::dropped ? nullptr : entry});
     }
     plan_timers(one);
@@ -384,7 +383,6 @@ class SteeredRun {
   }
 
   void set_latency(MessageId id, const MessagePlan& plan) {
-    if (plan.extra_latency_us > 0 && !plan.is_late) normal_latencies_.insert(id);
     delay(id, plan.extra_latency_us, has_fifo_links(setup_));
   }
 
@@ -417,16 +415,15 @@ class SteeredRun {
   // The entries whose request waits in an inbox until a prescribed instant. The schedule issues
   // such a request at that instant, which makes no difference to the trace.
   std::set<std::uint64_t> deferred_;
-  std::set<MessageId> normal_latencies_;
   EventIndex first_unseen_event_ = 0;
   bool is_valid_ = true;
 };
 
 }  // namespace
 
-std::optional<SteeredSetup> steered_setup(const TimedModel& model, const Setup& scenario,
-                                          std::span<const ConcreteStep> path,
-                                          const std::set<Time>& prescribed) {
+std::optional<Setup> steered_setup(const TimedModel& model, const Setup& scenario,
+                                   std::span<const ConcreteStep> path,
+                                   const std::set<Time>& prescribed) {
   return SteeredRun(model, scenario, path, prescribed).run();
 }
 

@@ -10,21 +10,14 @@
 
 namespace netsplit::check {
 
-struct SteeredSetup {
-  Setup setup;
-  // The first delay entry for each of these messages is not a fault: it selects one of the
-  // latencies that the link normally has.
-  std::set<MessageId> normal_latencies;
-};
-
 // The scenario with minimum latencies and no random faults. Its schedule has the path's requests
 // and faults, and gives each message and each timer the duration that it has on the path.
 //
 // At each time in `prescribed`, the schedule also lists every handler call in the path's order,
 // with its choices. At the other times the simulator breaks ties and the seed makes the choices, so
 // the run may leave the path. The result is empty if a prescribed step is then impossible.
-std::optional<SteeredSetup> steered_setup(const TimedModel& model, const Setup& scenario,
-                                          std::span<const ConcreteStep> path,
-                                          const std::set<Time>& prescribed);
+std::optional<Setup> steered_setup(const TimedModel& model, const Setup& scenario,
+                                   std::span<const ConcreteStep> path,
+                                   const std::set<Time>& prescribed);
 
 }  // namespace netsplit::check

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t shortening_steps_max = 50'000;
 
 struct ConfirmedRun {
-  SteeredSetup steered;
+  Setup steered;
   Verdict witness;
 };
 
@@ -25,10 +25,9 @@ std::optional<ConfirmedRun> confirmed_run(const TimedModel& model, const Setup& 
                                           std::span<const ConcreteStep> path,
                                           const std::set<Time>& prescribed,
                                           const CheckedProperty& property) {
-  std::optional<SteeredSetup> steered = steered_setup(model, scenario, path, prescribed);
+  std::optional<Setup> steered = steered_setup(model, scenario, path, prescribed);
   if (!steered) return std::nullopt;
-  std::optional<PropertyState> end =
-      property_after_run(model.protocol(), steered->setup, property.name);
+  std::optional<PropertyState> end = property_after_run(model.protocol(), *steered, property.name);
   if (!end || end->standing != property.standing) return std::nullopt;
   return ConfirmedRun{std::move(*steered), std::move(end->witness)};
 }
@@ -74,8 +73,7 @@ bool add_timed_path(const TimedModel& model, const Setup& scenario, const Findin
   if (!run) return false;
   property.witness = std::move(run->witness);
   property.depth = finding.depth;
-  property.way = path_of_run(model.protocol(), run->steered.setup, property.name, WayKind::timed,
-                             std::move(run->steered.normal_latencies));
+  property.way = path_of_run(model.protocol(), run->steered, property.name, WayKind::timed);
   return true;
 }
 

@@ -100,7 +100,6 @@ struct TimedStep {
     NodeId to;
     std::uint64_t content;
     Fate fate;
-    bool is_late;        // it exceeds its link's latency
     Variable departure;  // with departure_us added, the earliest arrival that the link allows
     Time departure_us;
     Variable arrival;                          // before the effect of `armed_entry`

@@ -582,9 +582,8 @@ class Expansion {
         if (!applies || armed->action == Action::duplicate) into.state.pending.push_back(copy);
         if (applies) add_changed(into, *armed, copy, into.state.pending.size());
       }
-      into.step.sends.push_back({sent.to, sent.content, fate, copy.is_delayed, base,
-                                 leaves_us + latency.base_us, copy.at,
-                                 fate == Fate::duplicate ? std::nullopt : entry});
+      into.step.sends.push_back({sent.to, sent.content, fate, base, leaves_us + latency.base_us,
+                                 copy.at, fate == Fate::duplicate ? std::nullopt : entry});
     };
 
     const InjectedFaults used = branch.state.faults;

@@ -1,0 +1,76 @@
+// The steps that explain a run or one of its violations. It is derived from the trace, and knows no
+// protocol. Reports, the sequence diagram and its exports all show it. See docs/counterexamples.md.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/phrase.h"
+#include "core/explain/run_steps.h"
+#include "core/run/session.h"
+
+namespace netsplit {
+
+struct ExplainedStep {
+  using Kind = explain::RunStep::Kind;
+  Kind kind{};
+  EventIndex event = no_event;
+  std::uint64_t run_step = 0;  // the simulator's step
+  Time at_us = 0;
+  std::size_t node = 0;  // an index into Explanation::nodes; the receiver of a message
+  Phrase sentence;
+  std::vector<Phrase> changes;  // of the node's fields and operations
+  bool is_evidence = false;     // the violation is about this step
+  bool stops_node = false;      // a pause, a crash or a departure
+  bool heals = false;           // of a change to the network
+  Phrase skipped;               // the steps that were left out before this one, if several were
+
+  // The rest describes a message.
+  std::size_t sender = 0;
+  Phrase message;  // with its fields
+  Phrase fate;     // "duplicate", "lost: the link is cut"; empty for an ordinary delivery
+  // The number of listed steps up to its sending. Set only if the message is late, or if its sender
+  // took a listed step while it was in flight; otherwise it can be drawn as arriving at once.
+  std::optional<std::size_t> sent_after;
+  bool is_late = false;
+  bool is_response = false;
+
+  bool is_message() const { return kind <= Kind::in_flight; }
+};
+
+struct Explanation {
+  std::vector<std::string> nodes;  // those that the steps involve; clients first and stores last
+  std::vector<ExplainedStep> steps;
+  std::string property;  // the violated one; empty if there is none
+  Phrase why;
+  Phrase ending;                   // how a run ends that violates a liveness property or a budget
+  Phrase left_out;                 // empty if every step is listed
+  std::optional<Time> decided_us;  // of a safety violation, or of reaching a goal
+  std::size_t run_steps = 0;       // before any was left out
+};
+
+// Returns the run as it was before the given time, or at any earlier point.
+using SessionBefore = std::function<std::unique_ptr<Session>(Time)>;
+
+// Explains the violation, or without one the run up to `last_step`. `run` has recorded `trace`.
+// Cost: linear in the trace, plus a replay from `session_before`.
+Explanation explain_run(const Session& run, const Trace& trace, const PropertyState* violated,
+                        std::uint64_t last_step, const SessionBefore& session_before);
+
+// Simulates the run from `initial`. If it does not violate the property, the whole run is
+// explained.
+Explanation explain_run(const Session& initial, std::string_view property);
+
+// For each step, its time and sentence, and its changes as one phrase.
+std::vector<Phrase> timed_sentences(const Explanation& explanation);
+std::vector<Phrase> joined_changes(const Explanation& explanation);
+
+// "1.500 s", or "1.500001 s": a counterexample can depend on a single microsecond.
+std::string exact_time(Time at_us);
+
+}  // namespace netsplit

@@ -1,0 +1,55 @@
+// Groups the events of a trace into the steps that a reader follows: a handler's call, a fault, or
+// a message that does not arrive.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/base/row_text.h"
+#include "core/run/session.h"
+
+namespace netsplit::explain {
+
+inline constexpr std::size_t no_step = SIZE_MAX;
+// A run with at most so many steps is listed completely.
+inline constexpr std::size_t short_run_steps_max = 24;
+
+struct RunStep {
+  enum class Kind : std::uint8_t {
+    message,    // is received
+    lost,       // a message
+    in_flight,  // a message that others have long waited for, and that never arrives
+    timer,
+    request,
+    operation,  // a recorded client invokes an operation
+    fault,      // of a node
+    recovery,   // a node resumes, restarts or joins
+    network,
+    silent,  // a start, or a recorded send with an unknown cause; it only orders other steps
+  };
+  Kind kind{};
+  EventIndex event = no_event;
+  NodeId node;                  // whose state the step can change, or nobody
+  std::size_t cause = no_step;  // the step that sent the message or set the timer
+  bool sends = false;
+  bool is_duplicate = false;
+  bool is_altered = false;
+  bool is_late = false;   // overtaken, or held up for long or while a timer fired
+  bool is_cause = false;  // it can have influenced the outcome
+  bool is_evidence = false;
+  bool is_ignored = false;  // the handler is known to have changed no field and sent nothing
+  std::vector<EventIndex> operations;  // the invocations and completions that it made
+  std::vector<FieldChange> changes;
+
+  bool is_message() const { return kind <= Kind::in_flight; }
+  bool is_injected() const { return kind >= Kind::fault && kind <= Kind::network; }
+};
+
+// The steps of the trace's events before `end`, in order.
+std::vector<RunStep> steps_of(const Trace& trace, EventIndex end, bool is_manual);
+
+// Marks the steps that show the violation, and those of the nodes that can have influenced them.
+// In a short run, or without a witness that names nodes, every step counts as a cause.
+void mark_causes(std::vector<RunStep>& steps, const Trace& trace, const PropertyState* violated);
+
+}  // namespace netsplit::explain

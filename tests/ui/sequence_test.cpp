@@ -1,0 +1,76 @@
+// The sequence diagram in the window: how it opens, steps and is copied.
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "core/library/library.h"
+#include "core/search/found_scenario.h"
+#include "tests/ui/harness.h"
+
+namespace netsplit::ui::sequence_test {
+namespace {
+
+std::string counterexample_link() {
+  const Scenario& scenario = *find_scenario("lock-gc-pause");
+  return found_scenario(scenario, scenario.setup, "Found").value().link;
+}
+
+}  // namespace
+
+TEST_CASE("sequence: a counterexample opens on its violation, and the run follows the steps") {
+  for (const ImVec2 size : {ImVec2(1366, 768), ImVec2(390, 844)}) {
+    CAPTURE(size.x);
+    Harness window(size.x, size.y);
+    REQUIRE(window.app->open_link(counterexample_link()).ok());
+    window.frames(10);
+    const auto opened = window.seen();
+    REQUIRE(opened.contains("sequence"));
+    CHECK(opened["sequence"]["property"] == "no_stale_write");
+    CHECK(opened["sequence"]["row"] == opened["sequence"]["rows"].size() - 1);
+    REQUIRE(window.press("sequence.back"));
+    window.key(ImGuiKey_LeftArrow);
+    window.frames(3);
+    CHECK(window.seen()["sequence"]["row"] == opened["sequence"]["rows"].size() - 3);
+    const auto time_us = window.seen()["time_us"];
+    CHECK(time_us < opened["time_us"]);
+    REQUIRE(window.press("sequence.network"));
+    window.frames(2);
+    CHECK(!window.seen().contains("sequence"));
+    CHECK(window.seen()["time_us"] == time_us);
+  }
+}
+
+TEST_CASE("sequence: an experiment opens on its network, and Explain leads to the diagram") {
+  std::string copied;
+  Harness window(1366, 768, [&](Host& host) {
+    host.copy_text = [&](const std::string& text) { copied = text; };
+  });
+  window.app->command("end");
+  window.frames(3);
+  CHECK(!window.seen().contains("sequence"));
+  REQUIRE(window.press("status.explain"));
+  window.frames(3);
+  REQUIRE(window.press("sequence.copy"));
+  CHECK(copied.starts_with("### no_stale_write is violated"));
+  CHECK(copied.find("alice is paused") != std::string::npos);
+  CHECK(copied.find("#v1.") != std::string::npos);
+  REQUIRE(window.press("sequence.play"));
+  window.frames(2);
+  CHECK(!window.seen().contains("sequence"));
+}
+
+TEST_CASE("sequence: a live run is explained up to the cursor") {
+  Harness window(1366, 768);
+  REQUIRE(window.app->open_scenario("play-raft").ok());
+  window.app->command("seek", "20000000");
+  window.frames(20);
+  window.key(ImGuiKey_Q);
+  window.frames(5);
+  const auto seen = window.seen();
+  REQUIRE(seen.contains("sequence"));
+  CHECK(seen["sequence"]["property"] == "");
+  CHECK(seen["sequence"]["rows"].size() > 5);
+  CHECK(seen["playing"] == false);
+}
+
+}  // namespace netsplit::ui::sequence_test

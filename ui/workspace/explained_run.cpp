@@ -1,0 +1,158 @@
+#include "ui/workspace/explained_run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <tuple>
+#include <utility>
+
+#include "core/report/explanation_text.h"
+#include "ui/analysis/shown_violation.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::uint64_t steps_ahead_at_once = 200;
+
+// The property that the user asked about comes first. The others rank as in the scenario's
+// `expect`, and then by time.
+const PropertyState* explained_violation(const Scene& scene) {
+  const std::vector<Expectation>& expect = scene.scenario.expect;
+  const auto rank = [&](const PropertyState& state) {
+    const auto expected = std::find_if(expect.begin(), expect.end(), [&](const Expectation& one) {
+      return one.property == state.name;
+    });
+    return std::tuple(state.name != scene.sequence.property, state.kind != PropertyKind::always,
+                      expected - expect.begin(), state.first_step);
+  };
+  const PropertyState* best = nullptr;
+  for (const PropertyState& state : scene.timeline->head().properties()) {
+    if (state.standing == PropertyStatus::violated && state.kind != PropertyKind::sometimes &&
+        is_watched(scene.scenario, state) && (best == nullptr || rank(state) < rank(*best)))
+      best = &state;
+  }
+  return best;
+}
+
+// Simulates for part of a frame. Returns whether the run has reached what is to be explained.
+bool simulate_ahead(Scene& scene) {
+  const auto deadline = std::chrono::steady_clock::now() + frame_budget;
+  while (!scene.is_live() && scene.timeline->run_ahead(steps_ahead_at_once)) {
+    if (std::chrono::steady_clock::now() > deadline) return false;
+  }
+  return true;
+}
+
+std::size_t sequence_row_count(const Explanation& explanation) {
+  return explanation.steps.size() + (explanation.property.empty() ? 0 : 1);
+}
+
+}  // namespace
+
+Explanation explanation_of(const Scene& scene) {
+  const Timeline& timeline = *scene.timeline;
+  // A run without a violation is explained as a whole while the cursor is still at its start.
+  const bool is_whole = !scene.is_live() && timeline.cursor_us() == 0;
+  return explain_run(
+      timeline.head(), timeline.trace(), explained_violation(scene),
+      is_whole ? timeline.head().steps() : timeline.cursor_step(), [&](Time time_us) {
+        return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
+      });
+}
+
+void open_sequence(Workspace& workspace) {
+  workspace.sequence.is_open = true;
+  workspace.sequence.explanation.reset();
+  workspace.playing = false;
+}
+
+void open_on_violation(Workspace& workspace) {
+  const Scenario& scenario = workspace.scenario;
+  const bool expects_violation =
+      std::any_of(scenario.expect.begin(), scenario.expect.end(),
+                  [](const Expectation& one) { return one.standing == PropertyStatus::violated; });
+  const bool is_finding = scenario.id.empty() && !scenario.playground && expects_violation;
+  if (!scenario.lesson.empty() || workspace.embedded || workspace.staged()) return;
+  if (!is_finding && !workspace.is_recording()) return;
+  open_sequence(workspace);
+  workspace.sequence.needs_violation = true;
+}
+
+void follow_sequence(Workspace& workspace) {
+  SequenceState& sequence = workspace.sequence;
+  if (!workspace.open() || workspace.playing || workspace.staged()) sequence.is_open = false;
+  if (!sequence.is_open || workspace.pending_seek) return;
+  const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
+                                  workspace.timeline->head().setup().script.size()};
+  if (run != sequence.run) sequence.explanation.reset();
+  if (sequence.explanation || !simulate_ahead(workspace)) return;
+  if (std::exchange(sequence.needs_violation, false) && explained_violation(workspace) == nullptr) {
+    sequence.is_open = false;
+    return;
+  }
+  sequence.run = run;
+  sequence.explanation = std::make_shared<const Explanation>(explanation_of(workspace));
+  const std::size_t rows = sequence_row_count(*sequence.explanation);
+  sequence.row = 0;
+  if (rows > 0) select_sequence_row(workspace, rows - 1);
+}
+
+void select_sequence_row(Workspace& workspace, std::size_t row) {
+  const Explanation& explanation = *workspace.sequence.explanation;
+  workspace.sequence.row = row;
+  if (row >= explanation.steps.size() && !explanation.ending.empty()) {
+    workspace.selected_event = no_event;
+    workspace.to_end();
+  } else if (!explanation.steps.empty()) {
+    workspace.seek_event(explanation.steps[std::min(row, explanation.steps.size() - 1)].event);
+  }
+}
+
+namespace actions {
+
+Status show_sequence(Workspace& workspace, std::string_view argument) {
+  if (argument == "off" || (argument.empty() && workspace.sequence.is_open)) {
+    workspace.sequence.is_open = false;
+    workspace.selected_event = no_event;
+    return Done{};
+  }
+  workspace.sequence.property = argument == "on" ? std::string_view() : argument;
+  workspace.sequence.needs_violation = false;
+  open_sequence(workspace);
+  return Done{};
+}
+
+Status go_to_sequence_step(Workspace& workspace, std::string_view argument) {
+  const SequenceState& sequence = workspace.sequence;
+  if (!sequence.is_open || !sequence.explanation)
+    return Error{translated(phrase("The sequence diagram is not open."))};
+  const std::size_t rows = sequence_row_count(*sequence.explanation);
+  if (argument == "next" || argument == "back") {
+    const std::size_t row = argument == "next" ? sequence.row + 1 : sequence.row - 1;
+    if (row < rows) select_sequence_row(workspace, row);
+    return Done{};
+  }
+  const Result<std::int64_t> number = parse_integer(argument, 1, static_cast<std::int64_t>(rows));
+  if (!number) return number.failure();
+  select_sequence_row(workspace, static_cast<std::size_t>(number.value() - 1));
+  return Done{};
+}
+
+Status copy_for_issue(Workspace& workspace, std::string_view) {
+  if (!workspace.host.copy_text) return Error{translated(phrase("There is no clipboard."))};
+  const Result<std::string> link = workspace.share_link();
+  const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
+  const SequenceState& sequence = workspace.sequence;
+  workspace.host.copy_text(markdown_text(
+      sequence.is_open && sequence.explanation ? *sequence.explanation : explanation_of(workspace),
+      translated(workspace.scenario, workspace.scenario.title), link ? page + link.value() : "",
+      [](const Phrase& text) { return translated(text); }));
+  workspace.say_toast(translated(phrase("Copied the steps and the diagram as Markdown.")),
+                      Tone::good);
+  return Done{};
+}
+
+}  // namespace actions
+}  // namespace netsplit::ui

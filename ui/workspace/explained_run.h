@@ -1,0 +1,34 @@
+// The explanation that the sequence diagram shows, and the commands that open, step through and
+// export it.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+#include "core/explain/explanation.h"
+
+namespace netsplit::ui {
+
+struct Scene;
+struct Workspace;
+
+// Explains the violation that the run is about, or else the run up to the cursor.
+// Requires: a run is open.
+Explanation explanation_of(const Scene& scene);
+
+// Opens the sequence diagram if the run is a counterexample or a failing recording.
+void open_on_violation(Workspace& workspace);
+void open_sequence(Workspace& workspace);
+// Keeps an open diagram in step with the run. Call this once in each frame.
+void follow_sequence(Workspace& workspace);
+// Moves the cursor to the step. The row after the last step is the violation.
+void select_sequence_row(Workspace& workspace, std::size_t row);
+
+namespace actions {
+Status show_sequence(Workspace& workspace, std::string_view argument);
+Status go_to_sequence_step(Workspace& workspace, std::string_view argument);
+Status copy_for_issue(Workspace& workspace, std::string_view argument);
+}  // namespace actions
+
+}  // namespace netsplit::ui
