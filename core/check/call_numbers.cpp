@@ -39,7 +39,8 @@ class Blanker {
     if (const PackedTree* pending = member_of(tree, "_#pending"); pending && pending->parts.empty())
       erase_member(tree, "_#pending");
     if (const PackedTree* route = member_of(tree, "_#route"); route && route->parts.size() == 2) {
-      take(member_of(tree, "call"), {false, node_in(&route->parts[0]), node_in(&route->parts[1])});
+      take(member_of(tree, "call"),
+           {false, node_in(route->parts.data()), node_in(&route->parts[1])});
     } else if (const PackedTree* callee = member_of(tree, "_#callee")) {
       take(member_of(tree, "call"), {false, nobody, node_in(callee)});
     }

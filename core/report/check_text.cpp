@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "core/base/names.h"
+#include "core/explain/explanation.h"
 #include "core/report/run_report.h"
 #include "core/report/timed_check_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
+#include "core/scenario/registry.h"
 
 namespace netsplit {
 namespace {
@@ -124,9 +126,14 @@ std::string changes_text(std::string_view changes) {
   return text;
 }
 
-std::string path_text(const check::Path& path) {
-  return numbered_steps_text(path.steps, path.changes, path.loop_start) +
-         remark_line(path.afterwards) + remark_line(path.timing);
+// A timed path already has the steps of its explanation, and a loop needs every one of its steps.
+std::string path_text(const check::Path& path, std::string_view property) {
+  const std::string remarks = remark_line(path.afterwards) + remark_line(path.timing);
+  if (!path.setup.manual || path.loop_start)
+    return numbered_steps_text(path.steps, path.changes, path.loop_start) + remarks;
+  const Explanation explanation = explain_run(*make_session(path.setup).value(), property);
+  return numbered_steps_text(timed_sentences(explanation), joined_changes(explanation)) +
+         remark_line(explanation.left_out) + remarks;
 }
 
 const char* status_mark(const check::CheckedProperty& property) {
@@ -224,7 +231,8 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
               description_line(property.name, property.sentence);
       if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
       if (property.way)
-        text += std::string("    ") + path_heading(property) + "\n" + path_text(*property.way);
+        text += std::string("    ") + path_heading(property) + "\n" +
+                path_text(*property.way, property.name);
       text += remark_line(joined(property.provided, " ")) + "\n";
       continue;
     }

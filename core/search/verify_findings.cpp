@@ -72,7 +72,8 @@ Setup VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
     return fuzz::with_early_end(finding, make_session);
   Result<check::Shrunk> smaller =
       fuzz::shrink_finding(scenario_.setup, rules, finding, make_session, on_shrink_);
-  return smaller ? std::move(smaller.value().setup) : finding.setup;
+  if (!smaller) return finding.setup;
+  return std::move(smaller.value().setup);
 }
 
 bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample::Source source) {

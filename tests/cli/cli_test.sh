@@ -90,7 +90,7 @@ prints "Explored     40,415 states and 116,509 transitions to depth 24,"
 prints "; exhaustive within the bounds"
 prints "no_stale_write (safety): violated, as expected"
 prints "Why: storage accepted bob's write with token 1 after a write with token 2."
-prints "     11  storage receives Write(value="
+prints " s: storage receives Write(value="
 lists_under all_answered "✓ Properties that hold within the bounds"
 prints "For liveness, the check assumes partial synchrony: eventually, messages arrive before timeouts expire."
 [ "$(grep -c "does not advance clocks" "$work/out")" = 1 ] || fail "the verdicts share one note about clocks"
@@ -133,7 +133,7 @@ cat >"$work/alike.json" <<'JSON'
 JSON
 expect 0 check "$work/alike.json" --repeats 1 --symmetry
 prints "interchangeable nodes: {alice, bob}; one state stands for up to 2 permutations"
-prints "     11  storage receives Write(value="
+prints " s: storage receives Write(value="
 lists_under answers_true "✓ Properties that hold within the bounds"
 prints "The check does not advance clocks, so it can miss a bug that depends on clock readings."
 expect 3 check lock-gc-pause --repeats 1 --json --save "$work/kept" --states 20000

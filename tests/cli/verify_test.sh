@@ -91,7 +91,7 @@ expect 1 verify late.js --runs 100
 sed "s/script:/until:'20s',script:/" late.js >cut-off.js
 expect 3 verify cut-off.js --runs 100
 prints 'entries after "until" (20s) were ignored'
-sed 's/t(ctx){}/t(ctx){ for(;;); }/; $a export const eventually={done:(w)=>"never"};' others.js >spins.js
+sed 's/ t(){}/ t(){ for(;;); }/; $a export const eventually={done:(w)=>"never"};' others.js >spins.js
 expect 1 verify spins.js --runs 100
 prints "done: not tested: a handler fails"
 sed '/script:/d' dns-enactor.js >idle.js

@@ -121,10 +121,9 @@ lab.test('the fuzzer finds the stale write', async (at) => {
 
 lab.test('the same by keyboard as text: start, hear the answer, open it, go back', async (at) => {
   await at.command('parameter', 'fencing=off');
-  await at.command('check_set', 'repeats=1');
   await at.focus('#mirror-check');
   await at.page.keyboard.press('Enter');
-  await at.page.getByText(/^Violated in/).first().waitFor({ state: 'attached', timeout: 60_000 });
+  await at.page.getByText(/no.stale.write is violated/i).first().waitFor({ state: 'attached', timeout: 60_000 });
   const open = at.page.locator('#mirror-findings button', { hasText: 'Open no_stale_write' });
   await open.focus();
   await at.page.keyboard.press('Enter');

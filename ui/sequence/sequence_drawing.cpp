@@ -40,7 +40,7 @@ void draw_arrowhead(Surface surface, ImVec2 from, ImVec2 tip, ImU32 color) {
 }  // namespace
 
 SequenceDrawing::SequenceDrawing(const Explanation& explanation, float width)
-    : explanation_(explanation), gutter_(px(width < px(560) ? 26 : 104)) {
+    : explanation_(explanation), visible_width_(width), gutter_(px(width < px(560) ? 26 : 112)) {
   const auto columns = static_cast<float>(std::max<std::size_t>(explanation.nodes.size(), 1));
   column_width_ = std::clamp((width - gutter_ - px(8)) / columns, px(sequence_column_min_css),
                              px(sequence_column_max_css));
@@ -94,7 +94,7 @@ float SequenceDrawing::lay_out_arrow(const ExplainedStep& step, DiagramRow& row,
   const float from = column_x(step.sender);
   const float to = column_x(step.node);
   const float room =
-      std::min(width_ - gutter_ - px(28),
+      std::min(visible_width_ - gutter_ - px(28),
                std::max({std::abs(to - from) - px(16), 1.7f * column_width_, px(300)}));
   const float center = (from + to) / 2;
   row.label = text_block(Type::body, {translated(step.message)}, room, 4);
@@ -107,7 +107,7 @@ float SequenceDrawing::lay_out_arrow(const ExplainedStep& step, DiagramRow& row,
 
 auto SequenceDrawing::lay_out(const ExplainedStep& step, float top) const -> DiagramRow {
   const float padding = px(card_padding_css);
-  const float all = width_ - gutter_ - px(28);
+  const float all = visible_width_ - gutter_ - px(28);
   const float card_room = std::min(all, std::max(1.7f * column_width_, px(300)));
   DiagramRow row;
   row.top = top;
@@ -135,7 +135,7 @@ auto SequenceDrawing::lay_out(const ExplainedStep& step, float top) const -> Dia
 }
 
 auto SequenceDrawing::lay_out_violation(float top) const -> DiagramRow {
-  const float room = std::min(width_ - gutter_ - px(32), px(720));
+  const float room = std::min(visible_width_ - gutter_ - px(32), px(720));
   const float center = (gutter_ + width_) / 2;
   DiagramRow row;
   row.top = top;

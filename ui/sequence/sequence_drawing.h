@@ -57,6 +57,7 @@ class SequenceDrawing {
   void draw_words(Surface surface, ImVec2 origin, std::size_t index) const;
 
   const Explanation& explanation_;
+  float visible_width_ = 0;  // no text is wider
   float gutter_ = 0;
   float column_width_ = 0;
   float width_ = 0;

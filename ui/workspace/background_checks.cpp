@@ -136,9 +136,9 @@ JobRequest request_for(const Workspace& workspace, JobKind kind) {
   while (all_runs && timeline.head(branch).setup().manual &&
          timeline.find_branch(branch)->parent >= 0)
     branch = timeline.find_branch(branch)->parent;
-  // A counterexample expects its violation, so the scenario that it came from is verified instead.
+  // A counterexample expects its violation, so the scenario that it came from is searched instead.
   const bool leaves_counterexample =
-      kind == JobKind::verify && timeline.find_branch(workspace.found_from()) != nullptr;
+      all_runs && timeline.find_branch(workspace.found_from()) != nullptr;
   if (leaves_counterexample) branch = workspace.found_from();
   const BranchId own = workspace.scenario_branch(branch);
   const bool is_shown_one = own == workspace.scenario_branch(timeline.branch());
