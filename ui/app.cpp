@@ -376,7 +376,10 @@ void App::frame(double dt_seconds) {
     for (const auto& [name, refusal] : fields->refused)
       workspace.refused.emplace_back(name, refusal.sentence);
   }
-  if (toast_bubble(workspace, workspace.controls, workspace.places.canvas)) workspace.toast = {};
+  // Over a sequence diagram, a toast stays clear of the names and the verdict.
+  Rect toast_place = workspace.places.canvas;
+  if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
+  if (toast_bubble(workspace, workspace.controls, toast_place)) workspace.toast = {};
   workspace.controls.draw_focus();
 }
 

@@ -212,7 +212,8 @@ class ExplanationWriter {
             return steps_[other].node == sender && steps_[other].kind == RunStep::Kind::fault;
           });
       const Phrase sending =
-          phrase("{} sent it at {}", {run_.node_name(sender), exact_time(cause.at_us)});
+          phrase("{} sent it {} earlier",
+                 {run_.node_name(sender), format_time_for_people(event.at_us - cause.at_us)});
       if (step.is_late || outlives_sender)
         remarks.push_back(step.is_late ? phrase("late: {}", {sending}) : sending);
     }

@@ -122,6 +122,19 @@ void promote_last_steps(std::vector<RankedStep>& ranked, const std::vector<RunSt
   }
 }
 
+// A message that is listed should not come from a node that never heard of the matter.
+void promote_requests(std::vector<RankedStep>& ranked, const std::vector<RunStep>& steps) {
+  std::set<std::size_t> causes;
+  for (const RankedStep& candidate : ranked) {
+    const RunStep& step = steps[candidate.index];
+    if (candidate.score >= score_min && step.is_message()) causes.insert(step.cause);
+  }
+  for (RankedStep& candidate : ranked) {
+    if (causes.contains(candidate.index) && steps[candidate.index].is_message())
+      candidate.score = std::max(candidate.score, score_min);
+  }
+}
+
 std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps,
                                       std::size_t first_inspected) {
   const std::vector<bool> productive = productive_steps(steps);
@@ -148,6 +161,7 @@ std::vector<std::size_t> select_steps(const std::vector<RunStep>& steps, const T
   if (ranked.size() > short_run_steps_max) {
     discount_repetitions(ranked, steps, trace);
     promote_last_steps(ranked, steps, trace);
+    promote_requests(ranked, steps);
   }
   std::sort(ranked.begin(), ranked.end(), [](const RankedStep& a, const RankedStep& b) {
     return std::pair(a.score, a.index) > std::pair(b.score, b.index);

@@ -34,8 +34,8 @@ std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof&
                           : phrase("This covers {}.", {fault_kinds_phrase(proof.covered)}));
   }
   if (proof.sampled != 0) {
-    details.push_back(plural(property.runs, "{} random run only sampled {}.",
-                             "{} random runs only sampled {}.",
+    details.push_back(plural(property.runs, "These were only sampled, in {} random run: {}.",
+                             "These were only sampled, in {} random runs: {}.",
                              {fault_kinds_phrase(proof.sampled)}));
   } else if (!proof.is_complete()) {
     details.push_back(plural(property.runs, "{} random run found no violation either.",
@@ -203,6 +203,11 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
     if (scenario.fault_model &&
         (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
       lines.push_back({phrase("Note"), disk_fault_caveat()});
+  }
+  if (any_passes && scenario.title.starts_with(shrunk_title_prefix)) {
+    lines.push_back({phrase("Limitation"),
+                     phrase("this scenario is a shrunk counterexample, which may lack requests; "
+                            "verify the original scenario too")});
   }
   const Setup setup = verified_setup(scenario.setup);
   if (!setup.script.empty() && setup.script.back().at_us > setup.until_us) {

@@ -54,7 +54,7 @@ std::string shrunk_title(const Scenario& original, const std::string& property) 
   constexpr std::size_t name_bytes_max = 60;  // a scenario's title has a maximum length
   std::string name = original.id.empty() ? protocol_label(original.setup) : original.id;
   if (name.size() > name_bytes_max) name = "a scenario";
-  return "Shrunk run of " + name + " that violates " + property;
+  return shrunk_title_prefix + name + " that violates " + property;
 }
 
 Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setup,

@@ -26,6 +26,7 @@ Result<std::string> first_violated(const Scenario& scenario);
 // A link to the scenario's run, which is run for it. Errors: as make_session and encode_share_link.
 Result<std::string> link_to(const Scenario& scenario);
 
+inline constexpr const char* shrunk_title_prefix = "Shrunk run of ";
 std::string shrunk_title(const Scenario& original, const std::string& property);
 
 struct FoundScenario {

@@ -79,7 +79,7 @@ TEST_CASE("explanation: a late message is overtaken, and one that never arrives 
       std::string(pay) + "{ at: '1s', delay: { label: 'Pay' }, by: '2s' }", "once");
   CHECK(late.steps.back().is_late);
   CHECK(late.steps.back().sent_after == 1);
-  CHECK(mentions(late, "bank receives Pay from ann (late: ann sent it at 1.000 s)"));
+  CHECK(mentions(late, "bank receives Pay from ann (late: ann sent it 2.010 s earlier)"));
   CHECK(mermaid_text(late).find("Note over n0: sends Pay, which arrives in step 5") !=
         std::string::npos);
   const Explanation missing = explained_payment(

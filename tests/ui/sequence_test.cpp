@@ -37,6 +37,9 @@ TEST_CASE("sequence: a counterexample opens on its violation, and the run follow
     window.frames(2);
     CHECK(!window.seen().contains("sequence"));
     CHECK(window.seen()["time_us"] == time_us);
+    REQUIRE(window.press("time.sequence"));
+    window.frames(2);
+    CHECK(window.seen()["sequence"]["row"] == opened["sequence"]["rows"].size() - 3);
   }
 }
 

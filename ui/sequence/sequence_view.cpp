@@ -61,7 +61,7 @@ void sequence_heading(Workspace& workspace, const Explanation* explanation, cons
   const auto height_of = [&](const Phrase& text) {
     return draw::paragraph(nullptr, 0, 0, bar.rest().w, type, 0, translated(text));
   };
-  Phrase title = is_violated ? explanation->why : phrase("No violation");
+  Phrase title = is_violated ? explanation->why : phrase("No violation in this run");
   if (height_of(title) > rect.h)
     title = phrase("Violated: {}", {translated_name(explanation->property)});
   const float height = height_of(title);

@@ -71,6 +71,12 @@ void SpaceTime::draw_header(Lab& lab) {
     right -= px(2);
     return pressed;
   };
+  if (lab.sequence.explanation && !lab.is_live() &&
+      right_button("time.sequence", Icon::none, translated(phrase("Sequence")),
+                   t().sequence_diagram, key_of("sequence"))) {
+    lab.sequence.is_open = true;
+    lab.playing = false;
+  }
   if (lab.seeks_long() && right_button("time.cancel", Icon::none, t().cancel, t().tip_stop_seek))
     lab.stop_seek();
   if (!view_->whole() &&

@@ -86,13 +86,18 @@ void follow_sequence(Workspace& workspace) {
   if (!sequence.is_open || workspace.pending_seek) return;
   const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
                                   workspace.timeline->head().setup().script.size()};
-  if (run != sequence.run) sequence.explanation.reset();
+  if (run != sequence.run && sequence.explanation) {
+    sequence.explanation.reset();
+    // Editing the code discards a finding. The user's own run would then look like its repair.
+    sequence.needs_violation = sequence.is_of_finding && workspace.found_from() < 0;
+  }
   if (sequence.explanation || !simulate_ahead(workspace)) return;
   if (std::exchange(sequence.needs_violation, false) && explained_violation(workspace) == nullptr) {
     sequence.is_open = false;
     return;
   }
   sequence.run = run;
+  sequence.is_of_finding = workspace.found_from() >= 0;
   sequence.explanation = std::make_shared<const Explanation>(explanation_of(workspace));
   const std::size_t rows = sequence_row_count(*sequence.explanation);
   sequence.row = 0;
@@ -116,6 +121,7 @@ Status show_sequence(Workspace& workspace, std::string_view argument) {
   if (argument == "off" || (argument.empty() && workspace.sequence.is_open)) {
     workspace.sequence.is_open = false;
     workspace.selected_event = no_event;
+    if (workspace.places.form == Form::narrow) workspace.sheet = Sheet::time;
     return Done{};
   }
   workspace.sequence.property = argument == "on" ? std::string_view() : argument;
