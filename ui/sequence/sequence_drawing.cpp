@@ -16,7 +16,7 @@ using SequenceKind = ExplainedStep::Kind;
 
 constexpr float sequence_column_min_css = 78;
 constexpr float sequence_column_max_css = 320;
-constexpr float card_padding_css = 5;
+constexpr float label_padding_css = 5;
 constexpr float row_gap_css = 7;
 constexpr float lost_arrow_columns = 0.25f;  // how far before its receiver it ends
 
@@ -106,7 +106,7 @@ float SequenceDrawing::lay_out_arrow(const ExplainedStep& step, DiagramRow& row,
 }
 
 auto SequenceDrawing::lay_out(const ExplainedStep& step, float top) const -> DiagramRow {
-  const float padding = px(card_padding_css);
+  const float padding = px(label_padding_css);
   const float all = visible_width_ - gutter_ - px(28);
   const float card_room = std::min(all, std::max(1.7f * column_width_, px(300)));
   DiagramRow row;
@@ -167,7 +167,7 @@ void SequenceDrawing::draw_card(Surface surface, ImVec2 origin, const TextBlock&
   if (border == 0) {
     draw::fill(surface, {text.x - px(3), text.y, text.w + px(6), text.h}, palette().ground, px(4));
   } else {
-    const Rect card = text.grown(px(card_padding_css) - px(1));
+    const Rect card = text.grown(px(label_padding_css) - px(1));
     draw::card(surface, {card.x - px(3), card.y, card.w + px(6), card.h}, border, palette().raised,
                px(6));
   }
