@@ -25,8 +25,9 @@ int new_protocol(const std::string& path, const std::string& from) {
                   "\"");
   if (std::filesystem::exists(path))
     return refuse("new: " + path + " already exists and was not changed; choose another name");
-  if (!from.empty() && script::twin_text(from).empty()) {
-    const std::vector<std::string> names(script::twins.begin(), script::twins.end());
+  if (!from.empty() && script::template_text(from).empty()) {
+    std::vector<std::string> names(script::designs.begin(), script::designs.end());
+    names.insert(names.end(), script::twins.begin(), script::twins.end());
     return refuse("--from: there is no template \"" + from + "\"; " + expected_names(from, names));
   }
   const std::string text = script::text_to_begin_with(from, path);

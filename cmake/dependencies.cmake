@@ -82,7 +82,8 @@ elseif(NOT EMSCRIPTEN)
 endif()
 
 # --- QuickJS, which runs protocols that are written as scripts ------------------------------------------------------
-# quickjs_inside.c includes a patched copy of its main source; the patch gives the reason for each change.
+# quickjs_snapshot.c includes quickjs_inside.c, which includes a patched copy of the main source. The patch gives the reason for
+# each change.
 netsplit_fetch(quickjs quickjs.h)
 find_program(PATCH patch REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 set(quickjs_patch ${PROJECT_SOURCE_DIR}/core/script/interpreter/quickjs.patch)
@@ -92,7 +93,7 @@ add_custom_command(OUTPUT ${quickjs_patched}
   COMMAND ${PATCH} -f -s -F 0 -o ${quickjs_patched} -i ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c
   DEPENDS ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c COMMENT "Patching QuickJS ${quickjs_VERSION}" VERBATIM)
 set_source_files_properties(${quickjs_patched} PROPERTIES HEADER_FILE_ONLY ON)
-add_library(quickjs STATIC core/script/interpreter/quickjs_inside.c ${quickjs_patched}
+add_library(quickjs STATIC core/script/interpreter/quickjs_snapshot.c ${quickjs_patched}
   ${quickjs_SOURCE}/libregexp.c ${quickjs_SOURCE}/libunicode.c ${quickjs_SOURCE}/cutils.c ${quickjs_SOURCE}/dtoa.c)
 target_include_directories(quickjs SYSTEM PUBLIC ${quickjs_SOURCE}
   PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED}/quickjs)

@@ -32,8 +32,9 @@ endfunction()
 # What protocols in JavaScript find beside it and begin with: the functions of core/script/embedded_texts.h.
 function(netsplit_embed_script_texts out)
   set(folder ${PROJECT_SOURCE_DIR}/core/script)
-  file(GLOB twins CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/protocols/*.js)
-  set(files ${twins} ${folder}/interpreter/prelude.js ${folder}/starter.js ${folder}/netsplit.d.ts)
+  file(GLOB files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/protocols/*.js ${PROJECT_SOURCE_DIR}/scenarios/11-designs/*.js
+    ${folder}/interpreter/*.js ${folder}/parts/*.js)
+  list(APPEND files ${folder}/starter.js ${folder}/netsplit.d.ts)
   set(generated ${NETSPLIT_GENERATED}/embedded_script_texts.cpp)
   add_custom_command(OUTPUT ${generated}
     COMMAND ${CMAKE_COMMAND} -D KIND=script_texts -D OUT=${generated} -D "FILES=${files}"

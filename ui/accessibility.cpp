@@ -424,7 +424,11 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
       scene.selected_event != no_event ? scene.selected_event : session.events() - 1;
   out.key("code").open('{').key("shown").flag(scene.coding);
   out.key("run").number(static_cast<std::int64_t>(scene.generation));
-  out.key("ran").text(handler_at(session, trace, chosen)).key("faults").open('[');
+  out.key("ran").text(handler_at(session, trace, chosen)).key("waiting").open('[');
+  for (std::int32_t id = 0; scene.coding && id < std::min(session.node_count(), 100); ++id) {
+    for (const std::int64_t line : session.suspended(NodeId{id}).lines) out.number(line);
+  }
+  out.close(']').key("faults").open('[');
   for (const PropertyState& state : scene.timeline->head().properties()) {
     const bool thrown = state.name == "no_fault" && state.standing == PropertyStatus::violated;
     if (!thrown && !is_faulty(state.witness)) continue;

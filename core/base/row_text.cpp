@@ -49,9 +49,13 @@ const Row* counterpart_in(const Row& group, const Row& parent, const Row& own) {
   return found == group.children.end() ? nullptr : &*found;
 }
 
-// Of two long lists, only the part that differs is printed.
+bool has_records(const Row& list) {
+  return list.hint == Hint::list && !list.children.empty() && list.children[0].hint == Hint::group;
+}
+
+// Of two long lists, or two lists of records, only the part that differs is printed.
 Phrase printed_difference(const Row& list, const Row& other) {
-  constexpr std::size_t whole_elements_max = 6;
+  const std::size_t whole_elements_max = has_records(list) ? 0 : 6;
   const std::vector<Row>& own = list.children;
   if (list.hint != Hint::list || other.hint != Hint::list ||
       std::max(own.size(), other.children.size()) <= whole_elements_max)
@@ -80,6 +84,14 @@ void add_changes(std::vector<FieldChange>& changes, const Phrase& path, const Ro
   if (both && *before == *after) return;
   const bool are_groups = both && before->hint == Hint::group && after->hint == Hint::group;
   const bool are_logs = both && before->hint == Hint::log && after->hint == Hint::log;
+  if (both && has_records(*before) && has_records(*after) &&
+      before->children.size() == after->children.size()) {
+    for (std::size_t i = 0; i < after->children.size(); ++i) {
+      add_changes(changes, path + "[" + std::to_string(i) + "]", &before->children[i],
+                  &after->children[i]);
+    }
+    return;
+  }
   if (!are_groups && !are_logs) {
     const auto printed = [&](const Row* own, const Row* other) {
       if (own == nullptr) return phrase("none");

@@ -10,12 +10,18 @@
 namespace netsplit::check {
 namespace {
 
-// The hidden fields are those of core/script/interpreter/prelude.js.
+// The hidden fields are those of core/script/interpreter/prelude.js and async_runtime.js.
 
 PackedTree* member_of(PackedTree& group, std::string_view name) {
   const auto found = std::find(group.names.begin(), group.names.end(), name);
   if (found == group.names.end()) return nullptr;
   return &group.parts[static_cast<std::size_t>(found - group.names.begin())];
+}
+
+// The number of an awaited call is hidden.
+PackedTree* call_number_in(PackedTree& group) {
+  PackedTree* hidden = member_of(group, "_#call");
+  return hidden != nullptr ? hidden : member_of(group, "call");
 }
 
 void erase_member(PackedTree& group, std::string_view name) {
@@ -39,10 +45,9 @@ class Blanker {
     if (const PackedTree* pending = member_of(tree, "_#pending"); pending && pending->parts.empty())
       erase_member(tree, "_#pending");
     if (const PackedTree* route = member_of(tree, "_#route"); route && route->parts.size() == 2) {
-      take(member_of(tree, "call"),
-           {false, node_in(route->parts.data()), node_in(&route->parts[1])});
+      take(call_number_in(tree), {false, node_in(route->parts.data()), node_in(&route->parts[1])});
     } else if (const PackedTree* callee = member_of(tree, "_#callee")) {
-      take(member_of(tree, "call"), {false, nobody, node_in(callee)});
+      take(call_number_in(tree), {false, nobody, node_in(callee)});
     }
     if (blanks_slots_)
       take(member_of(tree, "_#slot"), {true, nobody, node_in(member_of(tree, "to"))});
@@ -96,7 +101,7 @@ class Blanker {
 
 void reverse_numbers(PackedTree& tree) {
   constexpr std::int64_t large_number = 1'000'003;
-  PackedTree* number = member_of(tree, "_#route") != nullptr ? member_of(tree, "call") : nullptr;
+  PackedTree* number = member_of(tree, "_#route") != nullptr ? call_number_in(tree) : nullptr;
   if (number != nullptr) number->number = large_number - number->number;
   for (PackedTree& part : tree.parts) reverse_numbers(part);
 }

@@ -7,11 +7,13 @@ namespace netsplit::check {
 Phrase HandlerCoverage::in_words(const ProtocolInfo& info) const {
   std::vector<Phrase> handled;
   std::vector<Phrase> missed;
-  for (std::size_t i = 0; i < info.messages.size() && i < labels_max; ++i)
-    (messages_[i] ? handled : missed).push_back(phrase("message {}", {info.messages[i].name}));
+  for (std::size_t i = 0; i < info.messages.size() && i < labels_max; ++i) {
+    if (!info.messages[i].is_built_in)
+      (messages_[i] ? handled : missed).push_back(phrase("message {}", {info.messages[i].name}));
+  }
   for (std::size_t i = 0; i < info.timers.size() && i < labels_max; ++i) {
     // `Never` is the timer type of a protocol without timers.
-    if (info.timers[i].name != "never")
+    if (info.timers[i].name != "never" && !info.timers[i].is_built_in)
       (timers_[i] ? handled : missed).push_back(phrase("timer {}", {info.timers[i].name}));
   }
   if (handled.empty()) return phrase("no message or timer handler ran");

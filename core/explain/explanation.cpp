@@ -48,17 +48,26 @@ void add_changes(std::span<RunStep> steps, const Trace& trace, Session& replay) 
     const std::uint64_t number = trace[steps.front().event].step;
     while (replay.steps() + 1 < number && replay.step(nullptr)) {
     }
-    std::map<NodeId, std::pair<RunStep*, Row>> before;  // one step can affect several nodes
+    struct Before {
+      RunStep* step;
+      Row state;
+      Session::Suspended suspended;
+    };
+    std::map<NodeId, Before> before;  // one step can affect several nodes
     for (; !steps.empty() && trace[steps.front().event].step == number; steps = steps.subspan(1)) {
       RunStep& step = steps.front();
       if (step.is_cause && step.node != nobody && step.kind != RunStep::Kind::silent)
-        before.try_emplace(step.node, &step, replay.node(step.node).state);
+        before.try_emplace(
+            step.node, Before{&step, replay.node(step.node).state, replay.suspended(step.node)});
     }
     if (replay.steps() < number) replay.step(nullptr);
     for (const auto& [node, earlier] : before) {
-      RunStep& step = *earlier.first;
-      step.changes = field_changes(earlier.second, replay.node(node).state);
-      step.is_ignored = step.changes.empty() && !step.sends && step.operations.empty() &&
+      RunStep& step = *earlier.step;
+      step.changes = field_changes(earlier.state, replay.node(node).state);
+      step.advances_handler = earlier.suspended.hash != replay.suspended(node).hash;
+      if (step.kind == RunStep::Kind::fault) step.awaited_lines = earlier.suspended.lines;
+      step.is_ignored = step.changes.empty() && !step.sends && !step.advances_handler &&
+                        step.operations.empty() &&
                         replay.setup().protocol != "recording";  // whose fields are unknown
     }
   }
@@ -244,6 +253,11 @@ class ExplanationWriter {
     made.is_evidence = step.is_evidence;
     made.stops_node = event.kind == EventKind::pause || event.kind == EventKind::crash ||
                       event.kind == EventKind::leave;
+    if (made.stops_node && !step.awaited_lines.empty()) {
+      std::vector<Phrase> lines;
+      for (const std::int64_t line : step.awaited_lines) lines.push_back(phrase("line {}", {line}));
+      made.sentence += phrase(", waiting at {}", {joined(lines, ", ")});
+    }
     made.heals =
         event.kind == EventKind::network && static_cast<Action>(event.label) == Action::heal;
     made.skipped = skipped(place == 0 ? 0 : selected_[place - 1] + 1, selected_[place]);

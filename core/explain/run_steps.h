@@ -37,9 +37,11 @@ struct RunStep {
   bool is_late = false;   // overtaken, or held up for long or while a timer fired
   bool is_cause = false;  // it can have influenced the outcome
   bool is_evidence = false;
+  bool advances_handler = false;  // it starts, resumes or ends an async handler of a script
   bool is_ignored = false;  // the handler is known to have changed no field and sent nothing
   std::vector<EventIndex> operations;  // the invocations and completions that it made
   std::vector<FieldChange> changes;
+  std::vector<std::int64_t> awaited_lines;  // of a script's node that a fault strikes
 
   bool is_message() const { return kind <= Kind::in_flight; }
   bool is_injected() const { return kind >= Kind::fault && kind <= Kind::network; }

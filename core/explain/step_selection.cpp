@@ -143,7 +143,8 @@ std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps,
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const RunStep& step = steps[i];
     if (step.kind == RunStep::Kind::silent) continue;
-    const bool does_nothing = step.kind == RunStep::Kind::timer && !step.sends && !has_effect(step);
+    const bool does_nothing = step.kind == RunStep::Kind::timer && !step.sends &&
+                              !has_effect(step) && !step.advances_handler;
     if (chains.contains(i)) {
       candidates.push_back({i, evidence_weight * (step.is_evidence ? 100 : 1)});
     } else if (step.is_cause && !does_nothing && (i >= first_inspected || step.is_injected())) {

@@ -427,7 +427,9 @@ void Fuzzer::list_gaps() {
   std::size_t number = 0;
   const auto list = [&](Handler::Kind kind, const auto& infos) {
     for (const auto& info : infos) {
-      if (!handlers_run_[number++]) report_.handlers_not_run.push_back({kind, info.name});
+      bool counts = !handlers_run_[number++];
+      if constexpr (requires { info.is_built_in; }) counts = counts && !info.is_built_in;
+      if (counts) report_.handlers_not_run.push_back({kind, info.name});
     }
   };
   list(Handler::Kind::message, protocol.messages);

@@ -24,13 +24,15 @@ struct RoleInfo {
 };
 
 struct MessageInfo {
-  std::string name;  // "Granted"
+  std::string name;          // "Granted"
+  bool is_built_in = false;  // only Netsplit's own code handles it, so coverage leaves it out
 };
 
 struct TimerInfo {
   std::string name;                    // "lease_over"
   bool lease = false;                  // while it runs, something is held
   std::vector<std::string> arguments;  // names of its fields
+  bool is_built_in = false;
 };
 
 struct RequestInfo {

@@ -130,6 +130,12 @@ class Session {
   virtual NodeView node_excerpt(NodeId id, std::size_t /*items_max*/) const { return node(id); }
   // The value of the node's field `state`, `role`, `status` or `phase`, in words; may be empty.
   virtual std::string node_state_name(NodeId /*id*/) const { return {}; }
+  // A script's async handlers that are in progress at a node.
+  struct Suspended {
+    std::vector<std::int64_t> lines;  // at which the script's own code waits, sorted
+    std::uint64_t hash = 0;           // changes whenever a handler has advanced
+  };
+  virtual Suspended suspended(NodeId /*id*/) const { return {}; }
   virtual NodeId find_node(std::string_view name) const = 0;     // nobody when there is none
   virtual std::vector<MessageView> messages() const = 0;         // by number
   virtual Row message_content(MessageId id) const = 0;           // of one that has not arrived

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "core/base/plain_text.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 
@@ -118,6 +119,10 @@ Result<Scenario> with_script(const Scenario& scenario, std::string_view source, 
 Result<std::string> with_script_beside(std::string text, std::string_view where,
                                        const ReadBeside& read) {
   text = plain_text(text);
+  if (is_javascript(text)) {
+    Result<std::string> bundle = with_imported_files(std::move(text), read);
+    return bundle ? bundle : Error{std::string(where) + ": " + bundle.error()};
+  }
   if (text.find("\"code\"") == std::string::npos) return text;
   Result<Json> json = parse_json(text, where);
   if (!json || !json.value().is_object()) return text;
@@ -126,9 +131,15 @@ Result<std::string> with_script_beside(std::string text, std::string_view where,
   if (code == scenario.end() || !code->is_object() || !code->contains("file") ||
       !code->at("file").is_string())
     return text;
-  const Result<std::string> source = read(code->at("file").get<std::string>());
+  const std::string file = code->at("file").get<std::string>();
+  Result<std::string> source = read(file);
+  if (source) {
+    const std::string folder = file.substr(0, file.rfind('/') + 1);
+    source = with_imported_files(plain_text(source.value()),
+                                 [&](const std::string& path) { return read(folder + path); });
+  }
   if (!source) return Error{std::string(where) + ": code.file: " + source.error()};
-  *code = plain_text(source.value());
+  *code = source.value();
   return compact_json(scenario);
 }
 

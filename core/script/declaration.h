@@ -87,8 +87,9 @@ struct Declaration {
   bool tells_effects = false;
   bool value_is_node = false;  // of a client's operation
   std::vector<Fault> warnings;  // the mistakes that show without a run
+  std::vector<std::string> built_in_events;  // the messages and timers that only Netsplit handles
   FIELDS(title, sentence, roles, messages, timers, requests, parameters, properties, meters,
-         history, scenario, links, tells_effects, value_is_node, warnings)
+         history, scenario, links, tells_effects, value_is_node, warnings, built_in_events)
 };
 
 }  // namespace netsplit::script

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/packed.h"
@@ -24,6 +25,10 @@ struct Node {
   std::size_t index() const { return kind; }
   friend bool operator==(const Node&, const Node&) = default;
 };
+
+// The hidden fields of a node with async handlers in progress: their snapshot, and their lines.
+inline constexpr std::string_view suspended_field = "_#suspended";
+inline constexpr std::string_view awaited_lines_field = "_#lines";
 
 // A message, a timer or a request: a group of its arguments.
 struct Event {

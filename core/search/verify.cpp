@@ -21,6 +21,9 @@ using VerifyStatus = VerifiedProperty::Status;
 // The random runs get this share of the work, and a third of that goes to sweeps. The timed check
 // gets two thirds of the rest.
 constexpr std::uint64_t random_percent = 65;
+// If the runs come to an end, covering all of them with one fault is usually within reach, and is
+// worth more than further random runs. The timed check then gets most of the work until it is done.
+constexpr std::uint64_t early_random_percent = 25;
 constexpr std::uint32_t sweep_percent = 33;
 // The model checkers start first, because their counterexamples have the fewest faults.
 constexpr std::uint64_t head_start_work = 15'000;
@@ -99,12 +102,16 @@ class Verifier {
       charge(untimed_, 0);
     };
     checks.run_timed([&](std::uint64_t work) {
+      is_first_proof_near_ = random_->activity().goes_idle && checks.timed_faults() <= 1;
       while (yield(timed_, std::exchange(work, 0))) {
-        if (!checks.has_untimed_turn() || 2 * spent(untimed_) >= spent(timed_)) return true;
+        const std::uint64_t timed_share = is_first_proof_near_ ? 8 : 2;
+        if (!checks.has_untimed_turn() || timed_share * spent(untimed_) >= spent(timed_))
+          return true;
         take_untimed_turn();
       }
       return may_simplify();
     });
+    is_first_proof_near_ = false;
     while (is_running() && checks.has_untimed_turn()) take_untimed_turn();
     while (is_running()) take_random_turn();
     conclude();
@@ -142,8 +149,9 @@ class Verifier {
     charge(account, work);
     report_progress();
     const std::uint64_t checked = spent(timed_) + spent(untimed_);
+    const std::uint64_t percent = is_first_proof_near_ ? early_random_percent : random_percent;
     const std::uint64_t due =
-        (checked - std::min(checked, head_start_work)) * random_percent / (100 - random_percent);
+        (checked - std::min(checked, head_start_work)) * percent / (100 - percent);
     while (is_running() && spent(random_account_) < due) take_random_turn();
     return is_running();
   }
@@ -293,6 +301,7 @@ class Verifier {
   fuzz::Control fuzz_control_;
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
+  bool is_first_proof_near_ = false;
   Account random_account_;
   Account timed_;
   Account untimed_;

@@ -64,6 +64,42 @@ Proof proof_of(const check::FaultRules& rules, std::uint32_t faults, FaultSet co
   return proof;
 }
 
+// A path may hold messages back until a timer of a day fires. Thousands of retries then arrive at
+// once, and simulating them takes minutes, although the fault model excludes such a delay.
+bool is_far_outside(const Setup& run, const check::FaultRules& rules) {
+  constexpr Time factor = 100;
+  const check::FaultAllowance delays = rules.allowance(FaultKind::reorder);
+  return delays.count != 0 &&
+         std::any_of(run.script.begin(), run.script.end(), [&](const Input& entry) {
+           return entry.action == Action::delay && entry.duration_us / factor > delays.longest_us;
+         });
+}
+
+// The longest crash, pause or delay that the model allows: 0 if none, never_us if it sets no bound.
+Time longest_fault_us(const check::FaultRules& rules) {
+  Time longest_us = 0;
+  for (const FaultKind kind : {FaultKind::crash, FaultKind::pause, FaultKind::reorder}) {
+    const check::FaultAllowance allowance = rules.allowance(kind);
+    if (allowance.count != 0) longest_us = std::max(longest_us, allowance.longest_us);
+  }
+  return longest_us;
+}
+
+// How far the timed check follows the runs beyond the end of the scenario's own run.
+Time extension_us(const check::Activity& activity, const check::FaultRules& rules,
+                  const Setup& setup, std::uint32_t faults) {
+  constexpr std::int64_t wait_steps_max = 10'000;
+  constexpr Time recovery_rounds = 8;
+  // If the nodes always give up, a distant end costs nothing. Otherwise each fault gets a timeout.
+  if (activity.us_per_step == never_us) return check::fault_length_max_us;
+  Time wait_us = std::min(activity.longest_wait_us, activity.affordable_us(wait_steps_max));
+  // A system that goes idle usually does so again after a bounded fault, which decides liveness.
+  const Time fault_us = longest_fault_us(rules);
+  if (activity.goes_idle && fault_us > 0 && fault_us <= check::fault_length_max_us)
+    wait_us = fault_us + recovery_rounds * wait_us;
+  return (faults + 1) * wait_us + 16 * check::latency_bound(setup);
+}
+
 bool has_held(const check::CheckedProperty& property) {
   return property.standing == PropertyStatus::holds && property.not_judged.empty() &&
          property.unproven.empty();
@@ -161,6 +197,7 @@ void VerifyModelChecks::run_timed(const Yield& yield) {
   bool continues = true;
   for (std::uint32_t faults = 0; continues && faults <= verified_faults_max; ++faults) {
     continues = false;
+    timed_faults_ = faults;
     for (const check::FaultRules& rules : findings_.all_rules()) {
       if (!yield(stage_work)) return;
       continues = run_timed_stage(rules, faults, yield) || continues;
@@ -171,15 +208,10 @@ void VerifyModelChecks::run_timed(const Yield& yield) {
 // Returns whether a stage with one more fault has anything to do.
 bool VerifyModelChecks::run_timed_stage(const check::FaultRules& rules, std::uint32_t faults,
                                         const Yield& yield) {
-  constexpr std::int64_t wait_steps_max = 10'000;
   Attempt attempt = prepare(rules, faults, true);
   if (attempt.properties.empty()) return false;
-  // If the nodes always give up, a distant end costs nothing. Otherwise each fault gets a timeout.
   Setup setup = setup_;
-  const Time wait_us = std::min(activity_.longest_wait_us, activity_.affordable_us(wait_steps_max));
-  const Time more_us = activity_.us_per_step == never_us
-                           ? check::fault_length_max_us
-                           : (faults + 1) * wait_us + 16 * check::latency_bound(setup);
+  const Time more_us = extension_us(activity_, rules, setup, faults);
   setup.until_us =
       std::max(activity_.end_us, std::min(activity_.end_us + more_us, check::search_end_max_us));
   if (!setup.script.empty()) setup.until_us = std::max(setup.until_us, setup.script.back().at_us);
@@ -255,10 +287,9 @@ void VerifyModelChecks::follow_untimed_path(VerifiedProperty& property, const Se
                                        [](const Input& entry) { return !entry.choices.empty(); });
   const bool restarts = !findings_.rules_of(property).crashes_are_permanent();
   for (std::uint64_t i = 0; i < (has_choices ? paced_seeds : 1); ++i) {
-    if (findings_.offer(property,
-                        check::paced_setup(protocol, setup_, path, restarts, setup_.seed + i),
-                        Counterexample::Source::untimed_check))
-      return;
+    Setup run = check::paced_setup(protocol, setup_, path, restarts, setup_.seed + i);
+    if (is_far_outside(run, findings_.rules_of(property))) break;
+    if (findings_.offer(property, std::move(run), Counterexample::Source::untimed_check)) return;
   }
   property.depends_on_timing = true;
 }

@@ -27,6 +27,8 @@ class VerifyModelChecks {
 
   // Runs the timed check with ever more faults, until there is nothing left for it to decide.
   void run_timed(const Yield& yield);
+  // The number of faults that the timed check is exploring.
+  std::uint32_t timed_faults() const { return timed_faults_; }
 
   bool has_untimed_turn() const { return !stages_.empty(); }
   // Runs one untimed check. If that check reaches its state limit, a later turn repeats it with a
@@ -57,6 +59,7 @@ class VerifyModelChecks {
   const VerifyControl& control_;
   VerifyReport& report_;
   Setup setup_;
+  std::uint32_t timed_faults_ = 0;
   std::vector<Stage> stages_;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::size_t>> known_stages_;
   // The properties that the timed and the untimed check can say nothing more about.

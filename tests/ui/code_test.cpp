@@ -89,7 +89,7 @@ TEST_CASE("code: a twin keeps the experiment's lesson until it is changed") {
   Writer writer;
   writer.does({"open:lock-gc-pause", "seek:3000000"});
   const auto compiled = writer.seen();
-  const std::string twin(script::twin_text("lease_lock"));
+  const std::string twin(script::template_text("lease_lock"));
   REQUIRE(writer.app->change_code(twin, CodeChange::forked));
   writer.does({"code:close"});
   CHECK(writer.seen()["step"] == compiled["step"]);
@@ -97,7 +97,8 @@ TEST_CASE("code: a twin keeps the experiment's lesson until it is changed") {
   CHECK(writer.types(twin + "\n").empty());
   CHECK(writer.seen()["step"] == compiled["step"]);
   CHECK(writer.seen()["scenario"]["summary"] == "");
-  for (const std::string_view name : script::twins) CHECK_FALSE(script::twin_text(name).empty());
+  for (const std::string_view name : script::twins)
+    CHECK_FALSE(script::template_text(name).empty());
 }
 
 TEST_CASE("code: the editor gives way to what lies over the window") {

@@ -313,7 +313,7 @@ TEST_CASE("views: they stay in view while the editor is open") {
 TEST_CASE("views: a protocol that is opened as code keeps its views") {
   const auto as_code = [](const char* id) {
     const Scenario& compiled = netsplit::test::experiment(id);
-    Viewed viewed(with_script(compiled, script::twin_text(compiled.setup.protocol)).value());
+    Viewed viewed(with_script(compiled, script::template_text(compiled.setup.protocol)).value());
     CHECK(viewed.at(0).text().find("Error") == std::string::npos);
     viewed.at_end();
     return viewed;

@@ -136,10 +136,10 @@ Result<std::string> read_file(const std::string& path) {
   return text.str();
 }
 
-// A scenario may name the file of its code, relative to its own.
+// A scenario may name the file of its code, and a script may import files, relative to its own.
 Result<std::string> read_with_code(const std::string& path) {
   Result<std::string> text = read_file(path);
-  if (!text || !path.ends_with(".json")) return text;
+  if (!text || !(path.ends_with(".json") || path.ends_with(".js"))) return text;
   return with_script_beside(text.value(), path, [&](const std::string& name) {
     return read_file((std::filesystem::path(path).parent_path() / name).string());
   });

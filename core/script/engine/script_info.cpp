@@ -1,5 +1,7 @@
 #include "core/script/engine/script_info.h"
 
+#include <algorithm>
+
 #include "core/base/names.h"
 #include "core/run/setup.h"
 
@@ -12,9 +14,14 @@ ProtocolInfo info_of(const Declaration& declaration) {
   info.sentence = declaration.sentence;
   for (const auto& role : declaration.roles)
     info.roles.push_back({snake_case(role.name), role.shape});
-  for (const std::string& message : declaration.messages) info.messages.push_back({message});
+  const auto is_built_in = [&](const std::string& name) {
+    const std::vector<std::string>& all = declaration.built_in_events;
+    return std::find(all.begin(), all.end(), name) != all.end();
+  };
+  for (const std::string& message : declaration.messages)
+    info.messages.push_back({message, is_built_in(message)});
   for (const auto& timer : declaration.timers)
-    info.timers.push_back({snake_case(timer.name), timer.lease, {}});
+    info.timers.push_back({snake_case(timer.name), timer.lease, {}, is_built_in(timer.name)});
   for (const auto& request : declaration.requests) {
     RequestInfo made{snake_case(request.name), {}, {}};
     if (const auto arguments = packed_tree(request.arguments.bytes))

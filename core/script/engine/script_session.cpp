@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/hash.h"
 #include "core/script/engine/script_verdicts.h"
 #include "core/script/engine/script_views.h"
 
@@ -76,6 +77,25 @@ bool ScriptSession::stopwatch_runs(std::size_t stopwatch, Looks& looks) const {
 std::string ScriptSession::caption(NodeId id) const {
   return script().interpreter().caption(EngineSurroundings(world_.topology().names()),
                                         world_.node(id).state);
+}
+
+Session::Suspended ScriptSession::suspended(NodeId id) const {
+  const std::string& bytes = world_.node(id).state.content.bytes;
+  if (bytes.find(suspended_field) == std::string::npos) return {};
+  const PackedTree state = packed_tree(bytes).value_or(PackedTree());
+  Suspended found;
+  for (std::size_t i = 0; i < state.names.size(); ++i) {
+    if (state.names[i] == suspended_field) {
+      Hasher hasher;
+      hasher.text(packed_of(state.parts[i]).bytes);
+      found.hash = hasher.digest();
+    } else if (state.names[i] == awaited_lines_field) {
+      for (const PackedTree& line : state.parts[i].parts) found.lines.push_back(line.number);
+    }
+  }
+  std::sort(found.lines.begin(), found.lines.end());
+  found.lines.erase(std::unique(found.lines.begin(), found.lines.end()), found.lines.end());
+  return found;
 }
 
 void ScriptSession::add_views(viz::Views& views) const {

@@ -29,6 +29,7 @@ class ScriptSession final : public WorldSession {
     return world_.params().values[static_cast<std::size_t>(index)];
   }
   std::vector<std::string> warnings() const override { return script().warnings(); }
+  Suspended suspended(NodeId id) const override;
   std::string meter_fault(std::int64_t index) const override;
   std::string describe_operation(const OperationRecord& record) const override;
   std::string describe_answer(const OperationRecord& record) const override;

@@ -26,6 +26,7 @@ HandlerCalls::~HandlerCalls() { machine_.calls = nullptr; }
 void HandlerCalls::add_natives(Machine& machine, JSValueConst native) {
   machine.response_marker = machine.names().atom("_#callee");
   machine.timeout_marker = machine.names().atom("_#slot");
+  machine.wait_marker = machine.names().atom("_#wait");
   machine.add_function(native, "frame", 0,
                        [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
                          HandlerCalls* calls = Machine::of(context).calls;
@@ -49,12 +50,13 @@ JSValueConst HandlerCalls::frame() {
 
 bool HandlerCalls::ends_a_call() const {
   const auto has = [&](JSAtom marker) { return !JS_IsUndefined(quickjs_own(content_, marker)); };
-  return JS_IsObject(content_) && (has(machine_.response_marker) || has(machine_.timeout_marker));
+  return JS_IsObject(content_) && !has(machine_.wait_marker) &&
+         (has(machine_.response_marker) || has(machine_.timeout_marker));
 }
 
 Owned HandlerCalls::end_call() {
   JSValueConst ctx = machine_.context_object.get();
-  return machine_.call(machine_.end_call.get(), JS_UNDEFINED, 1, &ctx);
+  return machine_.call(machine_.end_pending_call.get(), JS_UNDEFINED, 1, &ctx);
 }
 
 Owned HandlerCalls::state() {

@@ -24,14 +24,14 @@ class HandlerCalls {
   Owned end_call();
   // The object to save as the node's state: `self`, with the call tables if they were needed.
   Owned state();
-
- private:
+  // The prelude's `Frame`; an exception if it cannot be created.
   JSValueConst frame();
 
+ private:
   Machine& machine_;
   JSValueConst self_;
   JSValueConst content_;
-  Owned frame_;  // the prelude's `Frame`, created on first use
+  Owned frame_;  // created on first use
 };
 
 }  // namespace netsplit::script

@@ -5,6 +5,7 @@
 
 #include "core/run/faulty_property.h"
 #include "core/run/setup.h"
+#include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
 #include "core/script/interpreter/interpreter_machine.h"
 
@@ -143,10 +144,12 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   const Role& role = machine.roles.at(node.kind);
   const Owned* handler = handler_of(role, happening);
   const Call call(machine, around, &Machine::handler);
-  if (handler == nullptr) {
+  AsyncHandlers* const async = machine.async_handlers.get();
+  if (handler == nullptr && (async == nullptr || !AsyncHandlers::may_end_wait(happening))) {
     machine.mistakes.note_unhandled(role, happening);
     return std::nullopt;
   }
+  const JSValueConst function = handler != nullptr ? handler->get() : JS_UNDEFINED;
   machine.names().tidy();
   machine.asked = 0;
   std::string state;
@@ -171,6 +174,7 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
       given[count++] = content.get();
     }
     HandlerCalls calls(machine, self.get(), content.get());
+    if (async != nullptr && !async->resume(self.get(), calls)) return false;
     Owned ended;
     if (calls.ends_a_call()) {
       ended = calls.end_call();
@@ -183,21 +187,29 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
       if (happening.kind == Happening::Kind::message) ++count;
       given[count - 1] = ended.get();
     }
-    if (machine.call(handler->get(), self.get(), count, given).failed()) return false;
+    if (async != nullptr ? !async->run(function, {given, static_cast<std::size_t>(count)})
+                         : machine.call(function, self.get(), count, given).failed())
+      return false;
     const Owned saved = calls.state();
-    if (saved.failed()) return false;
+    if (saved.failed() || (async != nullptr && !async->suspend(self.get(), saved.get())))
+      return false;
     std::vector<PackedValues::Alias> aliases;
     if (!machine.values().write_state(saved.get(), Place{nullptr, role.name, -1}, state, aliases))
       return false;
     const auto alias = std::find_if(aliases.begin(), aliases.end(), [&](const auto& one) {
       return machine.mistakes.may_change(one.object);
     });
-    if (alias != aliases.end())
-      machine.mistakes.note_alias(handler->get(), alias->first, alias->second);
+    if (alias != aliases.end() && machine.is_own_function(role.constructor.get()))
+      machine.mistakes.note_alias(function, alias->first, alias->second);
     return true;
   }();
   machine.handler = nullptr;
-  if (!done) return machine.fault(handler->get());
+  if (async != nullptr) async->finish();
+  if (!done) {
+    Fault fault = machine.fault(function);
+    if (fault.line == 0 && async != nullptr) fault.line = async->blamed_line();
+    return fault;
+  }
   node.content.bytes = std::move(state);
   return std::nullopt;
 }

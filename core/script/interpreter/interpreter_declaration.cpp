@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/names.h"
+#include "core/script/interpreter/quickjs_snapshot.h"
 
 namespace netsplit::script {
 namespace {
@@ -197,6 +198,8 @@ class Reader {
         return at_name(machine_, name,
                        name + " must be a function: " + name +
                            "(world) { … }, or a predicate: { holds: (world) => … }");
+      if (quickjs_is_async_function(function.get()) != 0)
+        return at_name(machine_, name, "a property reads one state and cannot wait: remove async");
       machine_.declaration.properties.push_back({snake_case(name), sentence_of(name), kind});
       machine_.properties.push_back(std::move(function));
       machine_.limits.emplace_back();
@@ -310,6 +313,12 @@ class Reader {
 
   std::optional<Fault> read_scenario() {
     const Owned given = machine_.field(exports_, "scenario");
+    if (!given.exists() && machine_.source().has_text("netsplit/parts") &&
+        machine_.source().has_import()) {
+      return at_name(machine_, "netsplit/parts",
+                     "a script with parts must list its nodes: export const scenario = design({ "
+                     "shop: Shop, cache: Cache })");
+    }
     if (!given.exists()) return std::nullopt;
     JSValueConst value = given.get();
     const Owned text =

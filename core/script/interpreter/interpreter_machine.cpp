@@ -6,7 +6,9 @@
 
 #include "core/base/names.h"
 #include "core/script/embedded_texts.h"
+#include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
+#include "core/script/interpreter/modules.h"
 
 namespace netsplit::script {
 namespace {
@@ -16,7 +18,9 @@ constexpr std::size_t memory_max = std::size_t{64} << 20;
 // that can be measured is the smaller part of what the browser needs.
 constexpr std::size_t stack_max = std::size_t{1} << (sizeof(void*) == 4 ? 18 : 20);
 constexpr std::int32_t interrupts_max = 500;
-constexpr std::string_view file_name = "protocol.js";
+constexpr std::string_view file_name = script_file_name;
+// The fields of the parts' messages are shown, and hashed, in this order.
+constexpr const char* part_fields = "table action name key id where set row value body";
 
 constexpr std::size_t sentence_max = 500;
 
@@ -57,6 +61,7 @@ Machine::Machine(std::string_view source) : source_(std::string(source)) {
   JS_SetMemoryLimit(engine_.runtime, memory_max);
   JS_SetMaxStackSize(engine_.runtime, stack_max);
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
+  if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);
   mentions_author = std::any_of(
       source_.tokens().begin(), source_.tokens().end(),
@@ -121,7 +126,7 @@ std::optional<Fault> Machine::run_prelude_text() {
   guard_role = field(made.get(), "guard_role");
   view_of = field(made.get(), "view_of");
   scenario = field(made.get(), "scenario");
-  end_call = field(made.get(), "end_call");
+  end_pending_call = field(made.get(), "end_call");
   state_with_calls = field(made.get(), "state_with_calls");
   values_.set_prototype(PackedValues::lock, field(made.get(), "lock").release());
   values_.set_prototype(PackedValues::log, field(made.get(), "log").release());
@@ -136,11 +141,16 @@ std::optional<Fault> Machine::run_prelude_text() {
     return own(JS_Call(context_, guard.get(), JS_UNDEFINED, 1, &named));
   };
   values_.set_prototype(PackedValues::disk, guard_of("disk").release());
+  parameters_guard = guard_of("ctx.parameters");
   add_handler_context(*this, guard_of("ctx").get());
   add_world(*this, guard_of("world").get());
   JSValueConst ctx = context_object.get();
   const Owned add_calls = field(made.get(), "add_calls");
   if (own(JS_Call(context_, add_calls.get(), JS_UNDEFINED, 1, &ctx)).failed()) return fault();
+  if (!source_.has_async() && !source_.has_import()) return std::nullopt;
+  add_module_loader(*this);
+  async_handlers = std::make_unique<AsyncHandlers>(*this);
+  if (!async_handlers->load_runtime(native.get(), made.get())) return fault();
   return std::nullopt;
 }
 
@@ -150,14 +160,14 @@ std::optional<Fault> Machine::run_script() {
     return JS_Eval(context_, text.c_str(), text.size(), std::string(file_name).c_str(),
                    JS_EVAL_TYPE_MODULE | JS_EVAL_FLAG_COMPILE_ONLY);
   };
-  std::string text = source_.text() + "\nexport {";
+  const std::string own_code(source_.own_code());
+  std::string text = own_code + "\nexport {";
   for (const std::string_view name : source_.classes())
     text.append(name).append(" as role$").append(name).append(",");
   JSValue module = compile(text + "};");
   if (JS_IsException(module)) {
-    const Owned alone = own(compile(source_.text()));
-    Fault found = fault();
-    return found.line != 0 ? found : source_.refusal().value_or(found);  // an import has no line
+    if (!source_.has_import()) own(compile(own_code));  // without the added exports
+    return at_import(*this, fault());
   }
   if (auto refusal = source_.refusal()) return refusal;
   auto* definition = static_cast<JSModuleDef*>(JS_VALUE_GET_PTR(module));
@@ -165,28 +175,42 @@ std::optional<Fault> Machine::run_script() {
   const Owned done = own(JS_EvalFunction(context_, module));
   if (!done.failed() && JS_PromiseState(context_, done.get()) == JS_PROMISE_REJECTED)
     JS_Throw(context_, JS_PromiseResult(context_, done.get()));
-  if (JS_HasException(context_)) return fault();
+  if (JS_HasException(context_)) return at_import(*this, fault());
+  if (JS_PromiseState(context_, done.get()) == JS_PROMISE_PENDING) return source_.top_level_await();
   const Owned exports = own(JS_GetModuleNamespace(context_, definition));
+  if (async_handlers && !async_handlers->connect_nodes(exports.get())) return fault();
   if (auto refused = declare(*this, exports.get())) return refused;
   mistakes.find_in_declaration();
   if (quickjs_fix_heap(context_) < 0) return fault();
   variables_ = quickjs_remember_variables(context_);
+  if (async_handlers && !async_handlers->number_heap()) return fault();
   names_.keep();
   return std::nullopt;
 }
 
-Owned Machine::call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments) {
+void Machine::begin_call() {
   JS_UpdateStackTop(engine_.runtime);
   quickjs_count_steps_anew(context_);
   interrupts_ = 0;
-  Owned result = own(JS_Call(context_, function, self, count, arguments));
-  if (variables_ != nullptr && quickjs_restore_variables(context_, variables_) != 0 &&
-      !result.failed()) {
-    return own(throw_text(context_,
-                          "this changes a global variable, which is not saved between handlers: "
-                          "keep state in a role's fields"));
+}
+
+bool Machine::end_call(bool succeeded) {
+  const bool changed =
+      variables_ != nullptr && quickjs_restore_variables(context_, variables_) != 0;
+  if (changed && succeeded) {
+    throw_text(context_,
+               "this changes a global variable, which is not saved between handlers: "
+               "keep state in a role's fields");
   }
-  return result;
+  return succeeded && !changed;
+}
+
+bool Machine::is_interrupted() const { return interrupts_ > interrupts_max; }
+
+Owned Machine::call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments) {
+  begin_call();
+  Owned result = own(JS_Call(context_, function, self, count, arguments));
+  return end_call(!result.failed()) ? std::move(result) : own(JS_EXCEPTION);
 }
 
 std::string Machine::text(JSValueConst value) const {
@@ -215,7 +239,7 @@ Fault Machine::fault(JSValueConst blamed) {
     // QuickJS throws null where it has no memory for an error.
     fault.text = JS_IsNull(thrown.get()) ? "out of memory" : text(thrown.get());
   }
-  if (interrupts_ > interrupts_max)
+  if (is_interrupted())
     fault.text = "this takes more than 5 million steps: is there an infinite loop?";
   quickjs_count_steps_anew(context_);
   interrupts_ = 0;
@@ -226,12 +250,17 @@ Fault Machine::fault(JSValueConst blamed) {
     fault = source_.fault_at(source_.word_at(offset, word), std::move(fault.text));
   } else {
     fault.text = improved(std::move(fault.text), source_.text().size());
-    if (JS_IsFunction(context_, blamed) != 0) {
+    if (JS_IsFunction(context_, blamed) != 0 && is_own_function(blamed)) {
       JS_ToInt32(context_, &fault.line, field(blamed, "lineNumber").get());
       JS_ToInt32(context_, &fault.column, field(blamed, "columnNumber").get());
     }
   }
   return fault;
+}
+
+bool Machine::is_own_function(JSValueConst function) const {
+  const Owned file = field(function, "fileName");
+  return !file.exists() || text(file.get()).ends_with(file_name);
 }
 
 Fault Machine::located(std::string_view stack, std::string_view word, std::string text) const {
@@ -254,6 +283,8 @@ std::string Machine::improved(std::string message, std::size_t offset) const {
   if (text.ends_with("' is not defined")) {
     std::vector<std::string> names = {"token", "epoch", "logIndex", "lock",  "log",
                                       "Math",  "Map",   "Set",      "equal", "hash"};
+    if (source_.has_import() && is_part_name(name))
+      return "there is no " + name + ": import it from \"netsplit/parts\"";
     for (const std::string_view one : source_.declared()) names.emplace_back(one);
     const std::string meant = nearest_name(name, names);
     return "there is no " + name + (meant.empty() ? "" : ": did you mean " + meant + "?");
@@ -309,6 +340,12 @@ std::int32_t Machine::role_index(JSValueConst constructor) {
         JS_VALUE_GET_PTR(constructor) == JS_VALUE_GET_PTR(roles[i].constructor.get()))
       return static_cast<std::int32_t>(i);
   }
+  // A part that was configured with Part.with() is a subclass of the imported class.
+  for (std::size_t i = 0;
+       async_handlers && JS_IsConstructor(context_, constructor) != 0 && i < roles.size(); ++i) {
+    if (JS_IsInstanceOf(context_, roles[i].prototype.get(), constructor) == 1)
+      return static_cast<std::int32_t>(i);
+  }
   throw_text(context_, "expected a role's class, as in first(Server)");
   return -1;
 }
@@ -316,10 +353,7 @@ std::int32_t Machine::role_index(JSValueConst constructor) {
 JSValue Machine::parameters(const Parameters& parameters) {
   if (!parameter_object_.exists() || parameters.values != parameter_values_) {
     parameter_values_ = parameters.values;
-    const Owned name = own(text_value("ctx.parameters"));
-    JSValueConst given = name.get();
-    const Owned behind = own(JS_Call(context_, guard.get(), JS_UNDEFINED, 1, &given));
-    Owned object = own(JS_NewObjectProto(context_, behind.get()));
+    Owned object = own(JS_NewObjectProto(context_, parameters_guard.get()));
     for (std::size_t i = 0; i < declaration.parameters.size(); ++i) {
       const Declaration::Parameter& parameter = declaration.parameters[i];
       const std::int64_t value =

@@ -26,7 +26,11 @@
 
 namespace netsplit::script {
 
+class AsyncHandlers;
 class HandlerCalls;
+
+// The name that the script has in stack traces.
+inline constexpr const char* script_file_name = "protocol.js";
 
 // A value of the script that is freed with its owner.
 class Owned {
@@ -104,8 +108,16 @@ class Machine {
 
   // Calls a function of the script, with steps and memory of its own.
   Owned call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments);
+  // The two ends of call(), for several functions that share its limits. end_call() returns false
+  // with an exception unless the functions have succeeded and changed no global variable.
+  void begin_call();
+  bool end_call(bool succeeded);
+  bool is_interrupted() const;
   // What was thrown; `blamed` is the function whose line is told when nothing better is known.
   Fault fault(JSValueConst blamed = JS_UNDEFINED);
+
+  // False for the functions of netsplit/parts, whose lines mean nothing in the script.
+  bool is_own_function(JSValueConst function) const;
 
   // At the first place in the script that a trace of calls names, and there at `word`.
   Fault located(std::string_view stack, std::string_view word, std::string text) const;
@@ -144,13 +156,16 @@ class Machine {
   Owned guard_role;
   Owned view_of;
   Owned scenario;
-  Owned end_call;
+  Owned end_pending_call;
   Owned state_with_calls;
   JSAtom response_marker = JS_ATOM_NULL;  // the hidden fields of the events that end a call
   JSAtom timeout_marker = JS_ATOM_NULL;
+  JSAtom wait_marker = JS_ATOM_NULL;  // of the events that end an await instead
 
   Owned context_object;  // `ctx`
   Owned world_object;    // `world`
+  Owned parameters_guard;
+  std::unique_ptr<AsyncHandlers> async_handlers;  // null unless the script uses async or import
 
   Declaration declaration;
   std::vector<Role> roles;                   // as they are declared, and the rest likewise

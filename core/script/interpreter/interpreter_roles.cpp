@@ -4,6 +4,7 @@
 
 #include "core/base/encode.h"
 #include "core/base/names.h"
+#include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/interpreter_declaration.h"
 
 namespace netsplit::script {
@@ -62,6 +63,8 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
           machine, role, name.text,
           "properties use this name for the node's own " + name.text + ": rename the field");
     }
+    if (name.text.starts_with("_#"))
+      return at_member(machine, role, name.text, "names that begin with _# are reserved");
     field.name = name.atom;
     field.is_disk = name.text == "disk";
     if (!machine.values().write(quickjs_own(made.get(), field.name), {}, field.bytes))
@@ -79,8 +82,10 @@ std::vector<std::string> methods_of(Machine& machine, const Role& role) {
   while (JS_IsObject(at.get()) && JS_VALUE_GET_PTR(at.get()) != end &&
          quickjs_kind(at.get()) == QUICKJS_OBJECT) {
     for (const std::string& name : names_in(machine, at.get(), 0)) {
-      const Owned method = machine.field(role.prototype.get(), name.c_str());
-      if (JS_IsFunction(context, method.get()) != 0 && name != "constructor" &&
+      const JSAtom atom = JS_NewAtom(context, name.c_str());
+      const JSValueConst method = quickjs_own(at.get(), atom);  // without calling a getter
+      JS_FreeAtom(context, atom);
+      if (JS_IsFunction(context, method) != 0 && name != "constructor" &&
           std::count(names.begin(), names.end(), name) == 0)
         names.push_back(name);
     }
@@ -193,6 +198,7 @@ void read_methods(Machine& machine, Role& role) {
   };
   for (const std::string& name : methods_of(machine, role)) {
     Owned handler = machine.field(role.prototype.get(), name.c_str());
+    if (JS_IsFunction(machine.context(), handler.get()) == 0) continue;  // a getter hides it
     if (name == "start") {
       role.start = std::move(handler);
     } else if (name == "restart") {
@@ -203,7 +209,8 @@ void read_methods(Machine& machine, Role& role) {
       const std::size_t place = place_of(declaration.messages, name);
       add_to(machine, machine.message_index, name, place);
       put(role.messages, place, std::move(handler));
-    } else if (machine.source().has_text(name) && !is_request(name)) {
+    } else if (machine.source().has_text(name) && !is_request(name) &&
+               machine.is_own_function(handler.get())) {
       const std::size_t place =
           place_of(declaration.timers, Declaration::Timer{packed_name(name), false});
       add_to(machine, machine.timer_index, name, place);
@@ -212,33 +219,80 @@ void read_methods(Machine& machine, Role& role) {
   }
 }
 
+std::optional<Fault> declare_role(Machine& machine, std::string name, Owned constructor) {
+  JSContext* context = machine.context();
+  Role role;
+  role.name = std::move(name);
+  role.constructor = std::move(constructor);
+  role.prototype = machine.field(role.constructor.get(), "prototype");
+  Declaration::Role declared{role.name, {}, {}};
+  if (auto fault = read_shape(machine, role, declared.shape)) return fault;
+  if (auto fault = read_state(machine, role)) return fault;
+  declared.state.bytes = role.state;
+  const auto index = static_cast<std::uint16_t>(machine.roles.size());
+  if (auto fault = read_requests(machine, role, index)) return fault;
+  if (auto fault = read_timers(machine, role)) return fault;
+  read_methods(machine, role);
+  const Owned text = machine.own(machine.text_value(role.name));
+  JSValueConst given[] = {role.constructor.get(), text.get()};
+  const Owned guarded =
+      machine.own(JS_Call(context, machine.guard_role.get(), JS_UNDEFINED, 2, given));
+  role.view = machine.own(JS_Call(context, machine.view_of.get(), JS_UNDEFINED, 1, given));
+  if (guarded.failed() || role.view.failed()) return machine.fault();
+  machine.declaration.roles.push_back(std::move(declared));
+  machine.roles.push_back(std::move(role));
+  return std::nullopt;
+}
+
+// The parts, and the classes of imported files.
+std::optional<Fault> declare_imported_roles(Machine& machine, JSValueConst classes) {
+  for (std::uint32_t i = 0; i < quickjs_length(classes); ++i) {
+    const JSValueConst one = quickjs_element(classes, i);
+    std::string name = machine.text(machine.field(one, "name").get());
+    const auto namesake = std::find_if(machine.roles.begin(), machine.roles.end(),
+                                       [&](const Role& role) { return role.name == name; });
+    if (namesake == machine.roles.end()) {
+      Owned constructor = machine.own(JS_DupValue(machine.context(), one));
+      if (auto fault = declare_role(machine, std::move(name), std::move(constructor))) return fault;
+    } else if (JS_VALUE_GET_PTR(namesake->constructor.get()) != JS_VALUE_GET_PTR(one)) {
+      return at_member(machine, *namesake, {}, "two roles are named " + name + ": rename one");
+    }
+  }
+  return std::nullopt;
+}
+
+// Adds the events of async_runtime.js, and marks those that no code of the script handles.
+void declare_built_in_events(Machine& machine) {
+  Declaration& all = machine.declaration;
+  for (const std::string name : {"Reply", "Failure"})
+    add_to(machine, machine.message_index, name, place_of(all.messages, name));
+  for (const std::string name : {"timeout", "sleep"})
+    add_to(machine, machine.timer_index, name,
+           place_of(all.timers, Declaration::Timer{name, false}));
+  const auto is_built_in = [&](std::vector<Owned> Role::*handlers, std::size_t kind) {
+    return std::none_of(machine.roles.begin(), machine.roles.end(), [&](const Role& role) {
+      const std::vector<Owned>& own = role.*handlers;
+      return kind < own.size() && own[kind].exists() && machine.is_own_function(own[kind].get());
+    });
+  };
+  for (std::size_t i = 0; i < all.messages.size(); ++i)
+    if (is_built_in(&Role::messages, i)) all.built_in_events.push_back(all.messages[i]);
+  for (std::size_t i = 0; i < all.timers.size(); ++i)
+    if (is_built_in(&Role::timers, i)) all.built_in_events.push_back(all.timers[i].name);
+}
+
 }  // namespace
 
 std::optional<Fault> declare_roles(Machine& machine, JSValueConst exports) {
-  JSContext* context = machine.context();
   for (const std::string_view name : machine.source().classes()) {
-    Role role;
-    role.name = name;
-    role.constructor = machine.field(exports, ("role$" + role.name).c_str());
-    const bool is_exported = machine.field(exports, role.name.c_str()).exists();
-    if (!is_exported && !machine.field(role.constructor.get(), "shape").exists()) continue;
-    role.prototype = machine.field(role.constructor.get(), "prototype");
-    Declaration::Role declared{role.name, {}, {}};
-    if (auto fault = read_shape(machine, role, declared.shape)) return fault;
-    if (auto fault = read_state(machine, role)) return fault;
-    declared.state.bytes = role.state;
-    const auto index = static_cast<std::uint16_t>(machine.roles.size());
-    if (auto fault = read_requests(machine, role, index)) return fault;
-    if (auto fault = read_timers(machine, role)) return fault;
-    read_methods(machine, role);
-    const Owned text = machine.own(machine.text_value(role.name));
-    JSValueConst given[] = {role.constructor.get(), text.get()};
-    const Owned guarded =
-        machine.own(JS_Call(context, machine.guard_role.get(), JS_UNDEFINED, 2, given));
-    role.view = machine.own(JS_Call(context, machine.view_of.get(), JS_UNDEFINED, 1, given));
-    if (guarded.failed() || role.view.failed()) return machine.fault();
-    machine.declaration.roles.push_back(std::move(declared));
-    machine.roles.push_back(std::move(role));
+    Owned constructor = machine.field(exports, ("role$" + std::string(name)).c_str());
+    const bool is_exported = machine.field(exports, std::string(name).c_str()).exists();
+    if (!is_exported && !machine.field(constructor.get(), "shape").exists()) continue;
+    if (auto fault = declare_role(machine, std::string(name), std::move(constructor))) return fault;
+  }
+  if (machine.async_handlers) {
+    if (auto fault = declare_imported_roles(machine, machine.async_handlers->roles())) return fault;
+    declare_built_in_events(machine);
   }
   if (machine.roles.empty()) {
     return Fault{

@@ -413,6 +413,8 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
       return write_entries(value, place, bytes, depth, false);
     case QUICKJS_FUNCTION:
       return refuse(place, "a function: state and messages can contain only data");
+    case QUICKJS_PROMISE:
+      return refuse(place, "a promise: await it, and store or send its result");
     case QUICKJS_PROXY:
     case QUICKJS_OTHER:
       return refuse(place, "not serializable: use numbers, strings, arrays or plain objects");

@@ -51,6 +51,12 @@ class PackedValues {
     return number_prototypes_[static_cast<std::size_t>(kind)];
   }
 
+  // Appends every prototype, borrowed.
+  void add_prototypes_to(std::vector<JSValue>& list) const {
+    list.insert(list.end(), made_by_.begin(), made_by_.end());
+    list.insert(list.end(), number_prototypes_.begin(), number_prototypes_.end());
+  }
+
   // A value of its own. Frees nothing that is given; on a fault the answer is JS_EXCEPTION.
   JSValue read(std::string_view bytes, bool is_disk = false);
   // What is read while this is set can never change.

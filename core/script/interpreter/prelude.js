@@ -13,12 +13,27 @@
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => Frame} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
+ * @property {(time: Duration) => number} microseconds  these three only in a script with async
+ * @property {(value: unknown) => boolean} isAsync
+ * @property {(value: unknown) => boolean} isClass
+ */
+/**
+ * @typedef {object} Prelude  what async_runtime.js and named_nodes.js use of this file
+ * @property {PromiseConstructor} Promise
+ * @property {(text: string, word?: string) => never} say
+ * @property {(what: string) => object} guard
+ * @property {(value: unknown) => value is Record<string, any>} is_record
+ * @property {(what: string, options: unknown, names: string[]) => Record<string, any>} checked_options
+ * @property {(message: unknown, fields: unknown, usage: string) => object} payload
+ * @property {() => CallTables} call_tables
+ * @property {(name: string, of: any) => {name: string, role: any, count: number}} node_entry
  */
 /**
  * @typedef {object} Frame  the handler that is running
  * @property {Record<string, any>} self
  * @property {Record<string, any> | undefined} content  its message, timer or request
  * @property {CallTables} [tables]
+ * @property {Wait[]} waits  only in a script with async
  */
 /**
  * @typedef {object} PendingCall
@@ -38,6 +53,7 @@
   "use strict";
 
   const ProxyOfOurs = Proxy;
+  const PromiseOfOurs = Promise;
   // With the word that is to blame, where one stands in the script.
   /** @type {(text: string, word?: string) => never} */
   const say = (text, word = "") => {
@@ -50,7 +66,8 @@
   const gone = (from, name, text) =>
     Object.defineProperty(from, name, { get: say.bind(null, text, name), configurable: true });
 
-  const wait = 'handlers are synchronous: set a timer with ctx.after("1s", "name")';
+  const wait = 'in an async handler, use await ctx.sleep("1s"); or set a timer with ' +
+    'ctx.after("1s", "name")';
   for (const [name, text] of Object.entries({
     Date: "Date is not deterministic: use ctx.clock() or ctx.wallClock()",
     Promise: wait, setTimeout: wait, setInterval: wait, queueMicrotask: wait,
@@ -163,10 +180,13 @@
     const meant = native.nearest(name, names_of(object));
     say(`${what} has no ${name}${meant ? `: did you mean ${meant}?` : ""}`, name);
   };
+  // JSON.stringify and await look for these members in any object.
+  /** @param {string} name */
+  const is_probed = (name) => name === "toJSON" || name === "then";
   /** @param {string} what */
   const guard = (what) => new ProxyOfOurs(Object.prototype, {
     get(target, name, object) {
-      if (typeof name === "symbol" || name in target || name === "toJSON")
+      if (typeof name === "symbol" || name in target || is_probed(name))
         return Reflect.get(target, name);
       return unknown(what, name, object);
     },
@@ -176,7 +196,7 @@
   // Stands behind messages and nodes. A missing field is still undefined, but may get a warning.
   const watcher = new ProxyOfOurs({}, {
     get(target, name, object) {
-      if (typeof name === "symbol" || name in target || name === "toJSON")
+      if (typeof name === "symbol" || name in target || is_probed(name))
         return Reflect.get(target, name, object);
       const warning = native.missingField(object, name);
       if (warning) native.warn(new Error().stack, name, warning);
@@ -223,6 +243,18 @@
   /** @type {(value: unknown) => value is Record<string, any>} */
   const is_record = (value) => typeof value === "object" && value !== null &&
     [Object.prototype, watcher, null].includes(Object.getPrototypeOf(value));
+
+  /** @type {Prelude["checked_options"]} */
+  const checked_options = (what, options = {}, names) => {
+    if (!is_record(options))
+      say(`the options of ${what} are ${shown(options)}: expected an object with ${names.join(", ")}`);
+    for (const name of Object.keys(options).filter((one) => !names.includes(one))) {
+      const meant = native.nearest(name, names);
+      say(`${what} has no option ${name}: ` +
+        (meant ? `did you mean ${meant}?` : `expected ${names.join(", ")}`), name);
+    }
+    return { ...options };
+  };
 
   // Returns a copy of a message's fields. A request that is passed on loses its number and route.
   /** @type {(message: unknown, fields: unknown, usage: string) => object} */
@@ -291,7 +323,8 @@
       say(given.length > 2
         ? `the request to reply to is ${shown(saved)}: expected a whole message that ctx.call sent`
         : "this handler is not handling a message that ctx.call sent: use ctx.send, or pass a " +
-          'saved request, as in ctx.reply("Value", { value }, request)');
+          'saved request, as in ctx.reply("Value", { value }, request)' +
+          (native.frame().waits ? "; to answer an awaited call, return the value" : ""));
     }
     const [caller, callee] = request["_#route"];
     ctx.send(caller, message, { ...response, call: request.call, "_#callee": callee });
@@ -320,7 +353,7 @@
 
   /** @param {Context} ctx */
   const add_calls = (ctx) => Object.defineProperties(ctx, {
-    call: { value: start_call.bind(null, ctx) },
+    call: { value: start_call.bind(null, ctx), writable: true },
     reply: { value: reply.bind(null, ctx) },
   });
 
@@ -343,12 +376,17 @@
       object[by_node.has(key) ? name : snake(name)] = file_value(part, snake(name));
     return object;
   };
-  /** @param {Record<string, any>} nodes */
-  const file_nodes = (nodes) => Object.entries(nodes).map(([name, of]) => {
+  /** @type {(name: string, of: any) => {name: string, role: any, count: number, more: any}} */
+  const node_entry = (name, of) => {
     const [role, count, more] = Array.isArray(of) ? of : typeof of === "function" ? [of]
-      : [of.role, of.count, of];
+      : [of?.role, of?.count, of];
     if (typeof role !== "function")
       say(`the scenario's node ${name} needs a role: ${name}: Server, or ${name}: [Server, 5]`);
+    return { name, role, count, more };
+  };
+  /** @param {Record<string, any>} nodes */
+  const file_nodes = (nodes) => Object.entries(nodes).map(([name, of]) => {
+    const { role, count, more } = node_entry(name, of);
     const rest = file_value({ ...more });
     return { ...rest, name, role: snake(role.name), ...(count > 1 ? { count } : {}) };
   });
@@ -369,5 +407,6 @@
   return {
     lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario,
     add_calls, end_call, state_with_calls,
+    Promise: PromiseOfOurs, say, is_record, checked_options, payload, call_tables, node_entry,
   };
 })

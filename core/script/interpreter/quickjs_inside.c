@@ -22,6 +22,7 @@ static double power(double base, double exponent) {
 static int calls_are_too_deep(JSRuntime* rt);
 static void count_elements(JSContext* ctx, uint32_t count);
 static JSClassCall counted_call;
+static void report_mistake(JSContext* ctx, JSValueConst thrown);
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
@@ -78,6 +79,22 @@ static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst 
   return made;
 }
 
+/* Errors that reveal a mistake in the script go to the rejection tracker, without a promise. Those
+   of Netsplit's own API have the field "word". */
+static void report_mistake(JSContext* ctx, JSValueConst thrown) {
+  JSRuntime* rt = ctx->rt;
+  if (!rt->host_promise_rejection_tracker || !JS_IsError(ctx, thrown)) return;
+  const void* prototype = quickjs_prototype(thrown);
+  const JSAtom word = JS_NewAtom(ctx, "word");
+  if (prototype == JS_VALUE_GET_PTR(ctx->native_error_proto[JS_TYPE_ERROR]) ||
+      prototype == JS_VALUE_GET_PTR(ctx->native_error_proto[JS_REFERENCE_ERROR]) ||
+      prototype == JS_VALUE_GET_PTR(ctx->native_error_proto[JS_INTERNAL_ERROR]) ||
+      !JS_IsUndefined(quickjs_own(thrown, word)))
+    rt->host_promise_rejection_tracker(ctx, JS_UNDEFINED, thrown, FALSE,
+                                       rt->host_promise_rejection_tracker_opaque);
+  JS_FreeAtom(ctx, word);
+}
+
 QuickjsKind quickjs_kind(JSValueConst object) {
   switch (JS_VALUE_GET_OBJ(object)->class_id) {
     case JS_CLASS_OBJECT:
@@ -93,7 +110,10 @@ QuickjsKind quickjs_kind(JSValueConst object) {
     case JS_CLASS_BOUND_FUNCTION:
     case JS_CLASS_C_FUNCTION_DATA:
     case JS_CLASS_GENERATOR_FUNCTION:
+    case JS_CLASS_ASYNC_FUNCTION:
       return QUICKJS_FUNCTION;
+    case JS_CLASS_PROMISE:
+      return QUICKJS_PROMISE;
     case JS_CLASS_PROXY:
       return QUICKJS_PROXY;
     default:

@@ -17,6 +17,7 @@ typedef enum {
   QUICKJS_SET,
   QUICKJS_FUNCTION,
   QUICKJS_PROXY,
+  QUICKJS_PROMISE,
   QUICKJS_OTHER,
 } QuickjsKind;
 

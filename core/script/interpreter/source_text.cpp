@@ -21,7 +21,42 @@ bool is_in_word(char c) { return (begins_word(c) && c != '#') || is_digit(c); }
 
 }  // namespace
 
-SourceText::SourceText(std::string source) : source_(std::move(source)) { read(); }
+SourceText::SourceText(std::string source) : source_(std::move(source)) {
+  read();
+  for (std::size_t i = 0; i < tokens_.size(); ++i) {
+    // Methods and fields may be named async or await.
+    const bool is_member =
+        is_at(i + 1, "(") || is_at(i + 1, "=") || is_at(i + 1, ";") || is_at(i + 1, ",");
+    has_async_ = has_async_ || (!is_member && (is_keyword(i, "async") || is_keyword(i, "await")));
+    const bool is_export_from = tokens_[i].depth == 0 && is_keyword(i, "from") &&
+                                i + 1 < tokens_.size() && tokens_[i + 1].kind == TokenKind::text;
+    has_import_ = has_import_ || is_keyword(i, "import") || is_export_from;
+  }
+  if (has_import_) files_ = bundled_files(source_);
+}
+
+bool SourceText::is_at(std::size_t index, std::string_view text) const {
+  return index < tokens_.size() && tokens_[index].text == text;
+}
+
+bool SourceText::is_keyword(std::size_t index, std::string_view word) const {
+  return is_at(index, word) && tokens_[index].kind == TokenKind::word &&
+         (index == 0 || !is_at(index - 1, ".")) && !is_at(index + 1, ":");
+}
+
+std::string_view SourceText::own_code() const {
+  return std::string_view(source_).substr(0, files_.empty() ? source_.size() : files_[0].marker);
+}
+
+Fault SourceText::top_level_await() const {
+  const SourceToken* outermost = nullptr;
+  for (const SourceToken& token : tokens_) {
+    if (token.text == "await" && (outermost == nullptr || token.depth < outermost->depth))
+      outermost = &token;
+  }
+  return fault_at(outermost != nullptr ? outermost->begin : 0,
+                  "await is allowed only in async functions: move this code into a handler");
+}
 
 void SourceText::add(TokenKind kind, std::size_t begin, std::size_t end) {
   tokens_.push_back({kind, depth_, begin, std::string_view(source_).substr(begin, end - begin)});
@@ -110,12 +145,8 @@ void SourceText::read() {
 std::optional<Fault> SourceText::refusal() const {
   for (std::size_t i = 0; i < tokens_.size(); ++i) {
     const SourceToken& token = tokens_[i];
-    const auto is_next = [&](std::string_view text) {
-      return i + 1 < tokens_.size() && tokens_[i + 1].text == text;
-    };
-    const bool is_name = (i > 0 && tokens_[i - 1].text == ".") || is_next(":");
-    if (token.kind != TokenKind::word || is_name) continue;
     const std::string_view word = token.text;
+    if (!is_keyword(i, word)) continue;
     if (token.depth == 0 && (word == "let" || word == "var") && i + 1 < tokens_.size()) {
       return fault_at(token.begin, "global variables are not allowed: make " +
                                        std::string(tokens_[i + 1].text) +
@@ -128,19 +159,19 @@ std::optional<Fault> SourceText::refusal() const {
               " is private, and private fields are not saved between handlers: rename it to " +
               std::string(word.substr(1)));
     }
-    if ((word == "async" && !is_next("(") && !is_next("=") && !is_next(";") && !is_next(",")) ||
-        (word == "await" && !is_next("(") && !is_next("="))) {
+    const bool is_generator = is_at(i + 1, "*") || (is_at(i + 1, "function") && is_at(i + 2, "*"));
+    if ((word == "async" && is_generator) || (word == "for" && is_at(i + 1, "await"))) {
       return fault_at(token.begin,
-                      "handlers are synchronous: set a timer with ctx.after(\"1s\", \"name\"), and "
-                      "continue in the method name(ctx)");
+                      "async generators and for await are not supported: use await in a loop");
     }
     if (is_digit(word.front()) && word.back() == 'n') {
       return fault_at(token.begin,
                       "BigInt is not supported, and numbers are exact up to 2^53: write " +
                           std::string(word.substr(0, word.size() - 1)) + " without the n");
     }
-    if (word == "import") {
-      return fault_at(token.begin, "import is not supported: a protocol must be a single file");
+    if (word == "import" && (is_at(i + 1, "(") || is_at(i + 1, "."))) {
+      return fault_at(token.begin,
+                      "import() and import.meta are not supported: write an import declaration");
     }
   }
   return unknown_fact();
@@ -177,7 +208,7 @@ std::optional<Fault> SourceText::unknown_fact() const {
 
 std::vector<std::string_view> SourceText::classes() const {
   std::vector<std::string_view> names;
-  for (std::size_t i = 0; i + 1 < tokens_.size(); ++i) {
+  for (std::size_t i = 0; i + 1 < tokens_.size() && tokens_[i].begin < own_code().size(); ++i) {
     const bool stands_alone = i == 0 || tokens_[i - 1].text != "=";
     if (tokens_[i].depth == 0 && tokens_[i].kind == TokenKind::word && tokens_[i].text == "class" &&
         tokens_[i + 1].kind == TokenKind::word && stands_alone)
@@ -215,8 +246,12 @@ Fault SourceText::fault_at(std::size_t offset, std::string text) const {
   const auto column = std::count_if(in_line.begin(), in_line.end(), [](char c) {
     return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
   });
-  return {static_cast<std::int32_t>(std::count(before.begin(), before.end(), '\n')) + 1,
-          static_cast<std::int32_t>(column) + 1, std::move(text)};
+  const auto line = static_cast<std::int32_t>(std::count(before.begin(), before.end(), '\n')) + 1;
+  for (const BundledFile& file : files_) {
+    if (offset >= file.begin && offset <= file.end)
+      text += " (" + file.path + ":" + std::to_string(line - file.lines_before) + ")";
+  }
+  return {line, static_cast<std::int32_t>(column) + 1, std::move(text)};
 }
 
 Fault SourceText::fault_at_member(std::string_view of_class, std::string_view member,

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/run/script_bundle.h"
 #include "core/script/declaration.h"
 
 namespace netsplit::script {
@@ -29,9 +30,16 @@ class SourceText {
   const std::string& text() const { return source_; }
   const std::vector<SourceToken>& tokens() const { return tokens_; }
 
+  bool has_async() const { return has_async_; }
+  bool has_import() const { return has_import_; }
+  // The imported files that follow the script's own code.
+  const std::vector<BundledFile>& files() const { return files_; }
+  std::string_view own_code() const;
+  Fault top_level_await() const;
+
   // The first thing in it that would make a run depend on more than its setup.
   std::optional<Fault> refusal() const;
-  // Names of the classes that stand in no other, in order.
+  // Names of the classes of its own code that stand in no other, in order.
   std::vector<std::string_view> classes() const;
   // Names that are declared outside of all functions and classes.
   std::vector<std::string_view> declared() const;
@@ -50,6 +58,9 @@ class SourceText {
 
  private:
   std::optional<Fault> unknown_fact() const;
+  bool is_at(std::size_t index, std::string_view text) const;
+  // Whether that token is this word, and not the name of a member.
+  bool is_keyword(std::size_t index, std::string_view word) const;
   void read();
   std::size_t skip_text(std::size_t at, char quote) const;
   std::size_t skip_pattern(std::size_t at) const;
@@ -59,6 +70,9 @@ class SourceText {
   std::string source_;
   std::vector<SourceToken> tokens_;
   std::int32_t depth_ = 0;
+  bool has_async_ = false;
+  bool has_import_ = false;
+  std::vector<BundledFile> files_;
 };
 
 }  // namespace netsplit::script

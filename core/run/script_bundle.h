@@ -1,0 +1,34 @@
+// A script and the files that it imports, as one text. Each imported file follows the script, after
+// a line "//# file: PATH". Scenarios and share links hold this text, so a run never reads a file.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.h"
+
+namespace netsplit {
+
+struct BundledFile {
+  std::string path;        // relative to the script's folder
+  std::size_t marker = 0;  // the offsets of the line that names the file, and of the file's code
+  std::size_t begin = 0;
+  std::size_t end = 0;
+  std::int32_t lines_before = 0;
+};
+std::vector<BundledFile> bundled_files(std::string_view bundle);
+
+bool is_relative_import(std::string_view specifier);
+// The path of the file that `specifier` names in the file `importer`.
+std::string import_path(std::string_view importer, std::string_view specifier);
+
+// Appends the files that the script imports, directly or not, unless it already contains them.
+// Errors: those of `read`, with the line of the import.
+Result<std::string> with_imported_files(
+    std::string script, const std::function<Result<std::string>(const std::string&)>& read);
+
+}  // namespace netsplit

@@ -1,0 +1,187 @@
+#include "core/script/interpreter/async_handlers.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "core/script/embedded_texts.h"
+#include "core/script/interpreter/calls.h"
+
+namespace netsplit::script {
+namespace {
+
+constexpr std::size_t rejections_max = 1'000;
+
+JSValue in_microseconds(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  const std::optional<Time> time = duration_of(Machine::of(context), given[0]);
+  return time ? JS_NewInt64(context, *time) : JS_EXCEPTION;
+}
+
+JSValue is_async(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  return JS_NewBool(context, quickjs_is_async_function(given[0]));
+}
+
+JSValue is_class(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  const bool is_constructor = JS_IsConstructor(context, given[0]) != 0;
+  return JS_NewBool(context,
+                    is_constructor && Machine::of(context).text(given[0]).starts_with("class"));
+}
+
+// Each file of the runtime is one function expression.
+Owned run_runtime_file(Machine& machine, std::string_view source, const char* name,
+                       std::span<JSValueConst> given) {
+  JSContext* context = machine.context();
+  const std::string text(source);
+  Owned function =
+      machine.own(JS_Eval(context, text.c_str(), text.size(), name, JS_EVAL_TYPE_GLOBAL));
+  if (function.failed()) return function;
+  return machine.own(
+      JS_Call(context, function.get(), JS_UNDEFINED, static_cast<int>(given.size()), given.data()));
+}
+
+// Removes a hidden field, which the script must not be able to replace.
+Owned take_field(Machine& machine, JSValueConst object, std::string_view name) {
+  const JSAtom atom = machine.names().atom(name);
+  Owned value = machine.own(JS_DupValue(machine.context(), quickjs_own(object, atom)));
+  if (value.exists()) JS_DeleteProperty(machine.context(), object, atom, 0);
+  return value;
+}
+
+bool put_field(Machine& machine, JSValueConst object, std::string_view name, Owned value) {
+  return JS_DefinePropertyValue(machine.context(), object, machine.names().atom(name),
+                                value.release(), JS_PROP_C_W_E | JS_PROP_THROW) >= 0;
+}
+
+}  // namespace
+
+AsyncHandlers::~AsyncHandlers() {
+  finish();
+  quickjs_free_heap(machine_.context(), heap_);
+}
+
+bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
+  machine_.add_function(native, "microseconds", 1, in_microseconds);
+  machine_.add_function(native, "isAsync", 1, is_async);
+  machine_.add_function(native, "isClass", 1, is_class);
+  prelude_ = machine_.own(JS_DupValue(machine_.context(), prelude));
+  std::array given{native, prelude, machine_.context_object.get(), machine_.world_object.get()};
+  runtime_ = run_runtime_file(machine_, async_runtime_text(), "async_runtime.js", given);
+  if (runtime_.failed()) return false;
+  dispatch_ = machine_.field(runtime_.get(), "dispatch");
+  wake_ = machine_.field(runtime_.get(), "wake");
+  failure_class_ = machine_.field(runtime_.get(), "Failure");
+  connect_ = run_runtime_file(machine_, named_nodes_text(), "named_nodes.js", given);
+  return !connect_.failed();
+}
+
+bool AsyncHandlers::connect_nodes(JSValueConst exports) {
+  const Owned found = machine_.call(connect_.get(), JS_UNDEFINED, 1, &exports);
+  if (found.failed()) return false;
+  roles_ = machine_.field(found.get(), "roles");
+  machine_.views = machine_.field(found.get(), "views");
+  return true;
+}
+
+bool AsyncHandlers::number_heap() {
+  std::vector<JSValue> roots{prelude_.get(), runtime_.get(), machine_.context_object.get(),
+                             machine_.world_object.get(), machine_.parameters_guard.get()};
+  for (const Role& role : machine_.roles) roots.push_back(role.constructor.get());
+  machine_.values().add_prototypes_to(roots);
+  heap_ = quickjs_number_heap(machine_.context(), roots.data(), static_cast<int>(roots.size()),
+                              script_file_name);
+  return heap_ != nullptr;
+}
+
+bool AsyncHandlers::may_end_wait(const Happening& happening) {
+  const auto* event = static_cast<const Event*>(happening.content);
+  return event != nullptr && event->content.bytes.find("_#wait") != std::string::npos;
+}
+
+void AsyncHandlers::blame_first_of(JSValueConst lines) {
+  if (JS_IsArray(machine_.context(), lines) == 1 && quickjs_length(lines) > 0)
+    JS_ToInt32(machine_.context(), &blamed_line_, quickjs_element(lines, 0));
+}
+
+bool AsyncHandlers::resume(JSValueConst self, HandlerCalls& calls) {
+  JSContext* context = machine_.context();
+  quickjs_discard_jobs(context);  // those of properties and views
+  JS_SetHostPromiseRejectionTracker(JS_GetRuntime(context), track_rejection, this);
+  blamed_line_ = 0;
+  blame_first_of(take_field(machine_, self, awaited_lines_field).get());
+  const Owned snapshot = take_field(machine_, self, suspended_field);
+  waits_ = machine_.own(snapshot.exists() ? quickjs_restore(context, heap_, snapshot.get(), self)
+                                          : JS_NewArray(context));
+  if (waits_.failed() || JS_IsException(calls.frame()) != 0) return false;
+  return JS_SetPropertyStr(context, calls.frame(), "waits", JS_DupValue(context, waits_.get())) >=
+         0;
+}
+
+void AsyncHandlers::track_rejection(JSContext* context, JSValueConst promise, JSValueConst reason,
+                                    JS_BOOL is_handled, void* handlers) {
+  auto& self = *static_cast<AsyncHandlers*>(handlers);
+  if (is_handled != 0) {
+    std::erase_if(self.rejections_, [&](const Rejection& one) {
+      return one.promise.exists() &&
+             JS_VALUE_GET_PTR(one.promise.get()) == JS_VALUE_GET_PTR(promise);
+    });
+  } else if (self.rejections_.size() < rejections_max) {
+    self.rejections_.push_back({Owned(context, JS_DupValue(context, promise)),
+                                Owned(context, JS_DupValue(context, reason))});
+  }
+}
+
+// The whole step shares one limit, so a loop that awaits nothing real comes to an end.
+bool AsyncHandlers::run_jobs() {
+  JSContext* context = machine_.context();
+  for (;;) {
+    JSContext* job_context = nullptr;
+    const int ran = JS_ExecutePendingJob(JS_GetRuntime(context), &job_context);
+    if (ran < 0) return false;
+    if (machine_.is_interrupted()) {
+      if (!rejections_.empty()) JS_Throw(context, rejections_.back().reason.release());
+      return false;
+    }
+    if (ran > 0) continue;
+    const Owned woke = machine_.own(JS_Call(context, wake_.get(), JS_UNDEFINED, 0, nullptr));
+    if (woke.failed()) return false;
+    if (JS_ToBool(context, woke.get()) == 0) return true;
+  }
+}
+
+bool AsyncHandlers::run(JSValueConst handler, std::span<const JSValueConst> given) {
+  JSContext* context = machine_.context();
+  std::vector<JSValueConst> arguments{handler};
+  arguments.insert(arguments.end(), given.begin(), given.end());
+  machine_.begin_call();
+  const Owned result = machine_.own(JS_Call(context, dispatch_.get(), JS_UNDEFINED,
+                                            static_cast<int>(arguments.size()), arguments.data()));
+  if (!machine_.end_call(!result.failed() && run_jobs())) return false;
+  // A Failure that nobody catches only ends its function, like a failed background job.
+  for (std::size_t i = 0; i < rejections_.size(); ++i) {
+    Owned reason = std::move(rejections_[i].reason);
+    if (JS_IsInstanceOf(context, reason.get(), failure_class_.get()) == 1) continue;
+    JS_Throw(context, reason.release());
+    return false;
+  }
+  return true;
+}
+
+bool AsyncHandlers::suspend(JSValueConst self, JSValueConst state) {
+  if (quickjs_length(waits_.get()) == 0) return true;
+  JSContext* context = machine_.context();
+  Owned lines = machine_.own(JS_NewArray(context));
+  if (lines.failed()) return false;
+  Owned snapshot = machine_.own(quickjs_save(context, heap_, waits_.get(), self, lines.get()));
+  blame_first_of(lines.get());
+  return !snapshot.failed() && put_field(machine_, state, suspended_field, std::move(snapshot)) &&
+         put_field(machine_, state, awaited_lines_field, std::move(lines));
+}
+
+void AsyncHandlers::finish() {
+  JS_SetHostPromiseRejectionTracker(JS_GetRuntime(machine_.context()), nullptr, nullptr);
+  quickjs_discard_jobs(machine_.context());
+  rejections_.clear();
+  waits_ = Owned();
+}
+
+}  // namespace netsplit::script

@@ -1,0 +1,240 @@
+// The methods of ctx that can be awaited, and the replies of handlers. It runs after prelude.js, in
+// scripts that use async or import. async_handlers.cpp calls what is returned.
+//
+// A node keeps a list of waits, each with the functions that settle its promise. Between two
+// handlers, this list and the suspended functions behind it are saved in the node's state. The
+// numbers of a call are in a ticket, which core/check/call_numbers.cpp recognizes by its fields.
+/**
+ * @typedef {object} Wait
+ * @property {(value?: any) => void} resolve
+ * @property {(failure: Failure) => void} [reject]  of a call
+ * @property {Record<string, any>} [ticket]  of a call or a sleep
+ * @property {() => unknown} [condition]  of ctx.until()
+ */
+(function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
+  /** @type {Context} */ ctx) {
+  "use strict";
+
+  const { Promise, say, is_record, payload, call_tables, checked_options } = prelude;
+  const default_timeout = "3s";
+  const backoff_factor_max = 16;
+  // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
+  const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
+
+  // It is no real Error, whose stack trace would make equal states differ.
+  class Failure {
+    /** @param {string} code */
+    constructor(code, { unknown = false } = {}) {
+      if (typeof code !== "string") say('a Failure needs a code: new Failure("sold out")');
+      this.code = code;
+      this.unknown = unknown;
+    }
+    get name() { return "Failure"; }
+    get message() { return this.code; }
+  }
+  Object.setPrototypeOf(Failure.prototype, Error.prototype);
+  Object.defineProperties(globalThis, {
+    Promise: { value: Promise },
+    Failure: { value: Failure },
+    microseconds: { value: native.microseconds },
+    checkedOptions: { value: checked_options },
+  });
+
+  // --- Waiting ----------------------------------------------------------------------------------
+  /** @type {() => Wait[]} */
+  const waits = () => native.frame().waits;
+  /** @param {Wait} wait */
+  const rank = ({ ticket }) => ticket ? ticket.to?.id ?? -1 : Infinity;
+
+  // The list is ordered by receiver, so it does not record how calls to different nodes interleaved.
+  /** @type {(wait: Omit<Wait, "resolve">, can_fail?: boolean) => Promise<any>} */
+  const wait_for = (wait, can_fail = false) => new Promise((resolve, reject) => {
+    const added = can_fail ? { ...wait, resolve, reject } : { ...wait, resolve };
+    const list = waits();
+    const later = list.findIndex((other) => rank(other) > rank(added));
+    list.splice(later < 0 ? list.length : later, 0, added);
+  });
+
+  // A timer takes the lowest free slot, as in prelude.js, so that a loop sets the same timer again.
+  /** @param {NetworkNode | null | undefined} to  undefined for a sleep */
+  const free_slot = (to) => {
+    const taken = waits().filter(({ ticket }) => ticket && ticket.to === to);
+    let slot = 0;
+    while (taken.some(({ ticket }) => ticket?.["_#slot"] === slot)) ++slot;
+    return slot;
+  };
+
+  /** @param {Record<string, any>} ticket */
+  const timeout_fields = ({ request, to, "_#slot": slot }) =>
+    ({ request, to, "_#slot": slot, "_#wait": ending.timer });
+
+  /** @param {Record<string, any>} record */
+  const without_undefined = (record) =>
+    Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined));
+
+  /** @type {(to: any, message: string, fields: any, options?: object) => Promise<any>} */
+  const call = (to, message, fields, options) => {
+    const { timeout = default_timeout } = checked_options("an awaited call", options, ["timeout"]);
+    if (Array.isArray(to))
+      say("an awaited call has one receiver: use Promise.all(nodes.map((to) => ctx.call(to, …)))");
+    const request = payload(message, is_record(fields) ? without_undefined(fields) : fields,
+      'await ctx.call(to, "Get", { key })');
+    const numbers = call_tables()["_#numbers"];
+    const number = (numbers.get(to) ?? 0) + 1;
+    const ticket = { "_#call": number, "_#callee": to, "_#slot": free_slot(to), to, request: message };
+    ctx.send(to, message, { ...request, "_#call": number, "_#route": [ctx.self, to] });
+    numbers.set(to, number);
+    ctx.after(timeout, "timeout", timeout_fields(ticket));
+    return wait_for({ ticket }, true);
+  };
+
+  /** @type {Context["sleep"]} */
+  const sleep = (time) => {
+    const slot = free_slot(undefined);
+    ctx.after(time, "sleep", { "_#slot": slot, "_#wait": ending.timer });
+    return wait_for({ ticket: { "_#call": 0, "_#slot": slot } });
+  };
+
+  /** @type {Context["until"]} */
+  const until = (condition) => {
+    if (typeof condition !== "function") say("ctx.until needs a function: () => !this.busy");
+    return wait_for({ condition });
+  };
+
+  // Ends one wait, so that the next condition sees what the resumed function has done.
+  const wake = () => {
+    const index = waits().findIndex(({ condition }) => condition?.());
+    if (index >= 0) waits().splice(index, 1)[0].resolve();
+    return index >= 0;
+  };
+
+  // A response after the timeout, or a second response, finds no wait.
+  /** @param {Record<string, any>} content */
+  const end_wait = (content) => {
+    const { "_#wait": kind, "_#call": number, "_#callee": callee, "_#slot": slot, ...fields } =
+      { ...content };
+    const index = waits().findIndex(({ ticket }) => ticket && (kind === ending.timer
+      ? ticket["_#slot"] === slot && ticket.to === fields.to
+      : ticket["_#call"] === number && ticket.to === callee));
+    if (index < 0) return;
+    const [{ ticket = {}, resolve, reject }] = waits().splice(index, 1);
+    if (!reject) return resolve();
+    if (kind === ending.timer) return reject(new Failure("timeout", { unknown: true }));
+    ctx.cancel("timeout", timeout_fields(ticket));
+    if (kind === ending.failure) return reject(new Failure(fields.code, fields));
+    resolve(kind === ending.record ? fields : fields.value);
+  };
+
+  // --- Combining calls --------------------------------------------------------------------------
+  /** @param {Failure} failure */
+  const is_unknown = (failure) => failure.unknown;
+
+  /** @type {Context["retry"]} */
+  const retry = async (attempt, options) => {
+    const { attempts = 3, backoff = "500ms", when = is_unknown } =
+      checked_options("ctx.retry", options, ["attempts", "backoff", "when"]);
+    if (typeof attempt !== "function") say("ctx.retry needs a function: () => cache.get(key)");
+    // An earlier attempt may still take effect, whatever a later attempt reports.
+    let unknown = false;
+    for (let left = attempts, factor = 1; ; --left) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error;
+        unknown ||= error.unknown;
+        if (!(left > 1) || !when(error)) throw new Failure(error.code, { unknown });
+      }
+      await sleep(factor * native.microseconds(backoff));
+      factor = Math.min(2 * factor, backoff_factor_max);
+    }
+  };
+
+  /** @type {Context["quorum"]} */
+  const quorum = (count, calls) => {
+    if (!Array.isArray(calls) || !(count >= 1 && count <= calls.length))
+      say("ctx.quorum needs a number, and an array of at least that many calls");
+    return new Promise((resolve, reject) => {
+      /** @type {any[]} */
+      const results = [];
+      let spare = calls.length - count;
+      for (const one of calls) {
+        Promise.resolve(one).then((result) => {
+          if (results.length < count && results.push(result) === count) resolve(results);
+        }, (error) => {
+          if (!(error instanceof Failure)) throw error;
+          if (--spare < 0) reject(new Failure("no quorum", { unknown: true }));
+        });
+      }
+    });
+  };
+
+  // --- Running a handler ------------------------------------------------------------------------
+  /** @type {(ticket: Record<string, any>, message: string, fields: object, kind: number) => void} */
+  const respond = ({ "_#route": [caller, callee], "_#call": number, awaited }, message, fields,
+    kind) => {
+    const own = awaited ? { "_#call": number, "_#wait": kind } : { call: number };
+    ctx.send(caller, message, { ...fields, ...own, "_#callee": callee });
+  };
+
+  /** @type {(ticket: Record<string, any>, value: unknown) => void} */
+  const reply = (ticket, value) => {
+    if (value === undefined) return respond(ticket, "Reply", {}, ending.nothing);
+    if (!is_record(value) || "call" in value) return respond(ticket, "Reply", { value }, ending.value);
+    respond(ticket, "Reply", without_undefined(value), ending.record);
+  };
+
+  /** @type {(ticket: Record<string, any> | undefined, error: unknown) => void} */
+  const fail = (ticket, error) => {
+    if (!(error instanceof Failure)) throw error;
+    const { code, unknown } = error;
+    if (ticket) respond(ticket, "Failure", unknown ? { code, unknown } : { code }, ending.failure);
+  };
+
+  /** @type {(ticket: Record<string, any>, result: Promise<unknown>) => Promise<void>} */
+  const reply_later = async (ticket, result) => {
+    try {
+      reply(ticket, await result);
+    } catch (error) {
+      fail(ticket, error);
+    }
+  };
+
+  // Takes the address of the reply out of a request, unless its handler answers with ctx.reply().
+  /** @type {(content: Record<string, any>, handler: Function) => Record<string, any> | undefined} */
+  const take_ticket = (content, handler) => {
+    if (!Object.hasOwn(content, "_#route")) return undefined;
+    const awaited = Object.hasOwn(content, "_#call");
+    if (!awaited && !native.isAsync(handler)) return undefined;
+    const number = awaited ? "_#call" : "call";
+    const ticket = { "_#call": content[number], "_#route": content["_#route"], awaited };
+    delete content[number];
+    delete content["_#route"];
+    return ticket;
+  };
+
+  /** @type {(handler: Function | undefined, ...given: unknown[]) => void} */
+  const dispatch = (handler, ...given) => {
+    const { self, content = {} } = native.frame();
+    if (Object.hasOwn(content, "_#wait")) return end_wait(content);
+    if (!handler) return;
+    // The options of a part's methods are optional fields, which deserve no warning.
+    if ("connect" in self.constructor) Object.setPrototypeOf(content, Object.prototype);
+    const ticket = take_ticket(content, handler);
+    try {
+      const result = handler.apply(self, given);
+      if (ticket) (result instanceof Promise ? reply_later : reply)(ticket, result);
+    } catch (error) {
+      fail(ticket, error);
+    }
+  };
+
+  const call_with_callbacks = ctx.call;
+  /** @type {(to: any, message: string, fields: any, options?: any) => unknown} */
+  const either_call = (to, message, fields, options) => is_record(options) && "onTimeout" in options
+    ? call_with_callbacks(to, message, fields, /** @type {CallOptions} */ (options))
+    : call(to, message, fields, options);
+  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum }))
+    Object.defineProperty(ctx, name, { value });
+
+  return { dispatch, wake, Failure };
+})

@@ -1,0 +1,111 @@
+// Gives the keys of a scenario's nodes a meaning in the script: ctx.parts has a handle that calls
+// each, and world.parts shows each to properties. async_handlers.cpp calls the returned function
+// with the script's exports, before the heap is frozen.
+/**
+ * @typedef {object} Group
+ * @property {string} name
+ * @property {any} role
+ * @property {boolean} is_single
+ * @property {boolean} shares_role  with another group
+ */
+(function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
+  /** @type {Context} */ ctx, /** @type {World} */ world) {
+  "use strict";
+
+  const { say, guard, node_entry, checked_options } = prelude;
+
+  /** @type {(scenario: any) => Group[]} */
+  const groups_of = (scenario) => {
+    if (typeof scenario?.nodes !== "object" || Array.isArray(scenario.nodes)) return [];
+    const entries = Object.entries(scenario.nodes ?? {}).map(([name, of]) => node_entry(name, of));
+    return entries.map(({ name, role, count }) => ({
+      name, role, is_single: !(count > 1),
+      shares_role: entries.some((other) => other.role === role && other.name !== name),
+    }));
+  };
+
+  // A role finds its nodes even if a scenario file has renamed them or added some.
+  /** @type {<T extends { name: string }>(group: Group, nodes: T[]) => T[]} */
+  const members = ({ name, is_single, shares_role }, nodes) => !shares_role ? nodes
+    : nodes.filter((node) => (is_single ? node.name : node.name.replace(/\d+$/, "")) === name);
+
+  /** @type {(group: Group) => Link} */
+  const link_to = (group) => ({
+    name: group.name,
+    ctx,
+    call(message, fields, options) {
+      const nodes = members(group, ctx.all(group.role));
+      const to = nodes.length > 1 ? nodes[ctx.choose(nodes.length)] : nodes[0] ?? null;
+      return ctx.call(to, message, fields, options);
+    },
+  });
+
+  /** @type {(role: any, message: string) => boolean} */
+  const handles = (role, message) => /^[A-Z]/.test(message) && message in role.prototype;
+
+  /** @type {(role: any, link: Link) => object} */
+  const service_handle = (role, link) => {
+    /** @type {Record<string, Function>} */
+    const handle = {};
+    for (let at = role.prototype; at !== Object.prototype; at = Object.getPrototypeOf(at)) {
+      for (const message of Object.getOwnPropertyNames(at).filter((name) => handles(role, name))) {
+        handle[message] = (/** @type {object} */ fields, /** @type {object} */ options) =>
+          link.call(message, fields, checked_options(`${link.name}.${message}`, options, ["timeout"]));
+      }
+    }
+    return handle;
+  };
+
+  /** @param {Group[]} groups */
+  const add_parts = (groups) => {
+    const handles_by_name = {};
+    const seen_by_name = {};
+    for (const group of groups) {
+      const { name, role } = group;
+      const link = link_to(group);
+      const handle = "connect" in role ? role.connect(link) : service_handle(role, link);
+      Object.defineProperty(handles_by_name, name,
+        { value: Object.setPrototypeOf(handle, guard(name)), enumerable: true });
+      const get = () => {
+        const nodes = members(group, world.all(role));
+        return group.is_single ? nodes[0] ?? say(`the run has no node ${name}`) : nodes;
+      };
+      Object.defineProperty(seen_by_name, name, { get, enumerable: true });
+    }
+    const services = groups.filter(({ role }) => !("connect" in role));
+    /** @type {Context["handlersOf"]} */
+    const handlersOf = (message) => services.filter(({ role }) => handles(role, message))
+      .map((group) => members(group, ctx.all(group.role)));
+    Object.defineProperties(ctx, {
+      parts: { value: Object.setPrototypeOf(handles_by_name, guard("the scenario")) },
+      handlersOf: { value: handlersOf },
+    });
+    Object.defineProperty(world, "parts",
+      { value: Object.setPrototypeOf(seen_by_name, guard("the scenario")) });
+  };
+
+  // Two configurations of one part are two classes with one name.
+  /** @param {Group[]} groups */
+  const rename_namesakes = (groups) => {
+    const clashes = groups.filter(({ role }) =>
+      !role.name || groups.some((other) => other.role !== role && other.role.name === role.name));
+    for (const { name, role } of clashes) {
+      if ("connect" in role || !role.name)
+        Object.defineProperty(role, "name", { value: name[0].toUpperCase() + name.slice(1) });
+    }
+  };
+
+  /** @param {Record<string, any>} exports */
+  return (exports) => {
+    const groups = groups_of(exports.scenario);
+    rename_namesakes(groups);
+    add_parts(groups);
+    const exported = Object.entries(exports)
+      .filter(([name, value]) => !name.startsWith("role$") && native.isClass(value));
+    const roles = [...new Set([...groups.map(({ role }) => role), ...exported.map(([, role]) => role)])];
+    const viewed = roles.filter((role) => "connect" in role && "views" in role);
+    /** @type {Views} */
+    const views = () => viewed.flatMap((role) => world.all(role).flatMap((node) => role.views(node)));
+    return { roles, views: viewed.length > 0 ? views : undefined };
+  };
+})

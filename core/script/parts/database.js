@@ -1,0 +1,383 @@
+// A relational database with row locks and three isolation levels, after PostgreSQL 15.
+// tests/parts/postgres_test.mjs compares it with a real server.
+import { Part, requester } from "netsplit/parts";
+import { database_handle } from "./database_handle.js";
+import { Replica } from "./replica.js";
+import { TableStore, by_id, is_object, matches } from "./tables.js";
+
+/** @typedef {import("./tables.js").Write} Write */
+/**
+ * @typedef {object} Transaction
+ * @property {number | null} id  null for a single statement, and once the commit has begun
+ * @property {string} isolation
+ * @property {Write[]} writes
+ * @property {string[]} locks
+ * @property {string[]} wants  the locks that it waits for
+ * @property {string | null} failure  why it was aborted
+ * @property {{ table: string, where: Record<string, any> }[]} reads  if it is serializable
+ * @property {(Write & { before: TableRow | null, serializable: boolean })[] | null} missed  the
+ *   commits since its snapshot, in order; null if it has no snapshot
+ */
+
+/** @type {(table: string, id: Key) => string} */
+const row_lock = (table, id) => JSON.stringify([table, id]);
+/** @type {(table: string, id: Key) => (write: Write) => boolean} */
+const is_row = (table, id) => (write) => write.table === table && write.id === id;
+
+export class Database extends TableStore {
+  static crashes = true;
+  static options = {
+    tables: {}, unique: {}, isolation: "read committed", idleTimeout: "10s",
+    replica: false, lag: "1s", synchronous: "off", failover: false,
+  };
+  static choices = {
+    isolation: ["read committed", "snapshot", "repeatable read", "serializable"],
+    synchronous: ["off", "on", "remote apply"],
+  };
+  static timers = { idle: {} };
+
+  /** @type {(link: Link) => DatabaseHandle} */
+  static connect(link) { return database_handle(link, this.check.bind(this)); }
+
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    super.check(options);
+    if (options.replica === false && (options.failover || options.synchronous !== "off"))
+      throw new TypeError("the options failover and synchronous need replica: true");
+    if (Object.values(options.tables ?? {}).flat().some((row) => row?.id === undefined))
+      throw new TypeError("each initial row needs an id: tables: { stock: [{ id: 1, left: 3 }] }");
+  }
+
+  /** @type {typeof Part.companions} */
+  static companions() {
+    const { options } = this;
+    const replica = class extends Replica {
+      static options = options;
+      /** @param {Link} link */
+      static connect(link) { return { request: requester(link) }; }
+    };
+    return options.replica ? { replica: Object.defineProperty(replica, "name", { value: "Replica" }) } : {};
+  }
+
+  /** @type {Transaction[]} */
+  _open = [];
+  _recovering = false;
+  _shipping = false;
+
+  // --- Statements -------------------------------------------------------------------------------
+  /** @type {OnCall} */
+  async Get(ctx, from, { id, ...statement }) {
+    return (await this.Select(ctx, from, { ...statement, where: { id } }))[0] ?? null;
+  }
+
+  /** @type {OnMessage} */
+  Select(ctx, from, { tx, table, where, forUpdate }) {
+    return this.statement(ctx, tx, (open) =>
+      forUpdate ? this.lockRows(ctx, open, table, where) : this.read(open, table, where));
+  }
+
+  /** @type {OnMessage} */
+  Update(ctx, from, { tx, table, where, set }) {
+    return this.statement(ctx, tx, async (open) => {
+      const rows = await this.lockRows(ctx, open, table, where);
+      for (const row of rows) await this.change(ctx, open, table, row, set);
+      return rows.length;
+    });
+  }
+
+  /** @type {OnMessage} */
+  Delete(ctx, from, { tx, table, where }) {
+    return this.statement(ctx, tx, async (open) => {
+      const rows = await this.lockRows(ctx, open, table, where);
+      for (const row of rows) this.write(open, table, row.id, null);
+      return rows.length;
+    });
+  }
+
+  /** @type {OnMessage} */
+  Insert(ctx, from, { tx, table, row: given, onConflict }) {
+    return this.statement(ctx, tx, async (open) => {
+      const row = { ...given, id: given.id ?? this.nextId(table) };
+      for (;;) {
+        await this.waitFor(ctx, open, this.keyLocks(table, row));
+        const [rival] = this.rivals(open, table, row);
+        if (!rival) break;
+        if (!onConflict || (onConflict === "update" && rival.id !== row.id))
+          throw new Failure("duplicate key");
+        if (onConflict === "update") await this.waitFor(ctx, open, [row_lock(table, row.id)]);
+        this.checkUnchanged(open, table, rival.id);
+        if (onConflict === "ignore") return null;
+        const current = this.latest(open, table, row.id);
+        if (!current) continue;
+        await this.change(ctx, open, table, current, row);
+        return row.id;
+      }
+      this.write(open, table, row.id, row);
+      return row.id;
+    });
+  }
+
+  /** @type {OnCall} */
+  async Position(ctx) {
+    await this.recovered(ctx);
+    return this.disk._position;
+  }
+
+  /** @type {(ctx: Context, id: number | undefined, run: (open: Transaction) => any) => Promise<any>} */
+  async statement(ctx, id, run) {
+    await this.recovered(ctx);
+    const open = id === undefined ? this.begin(null, this.options.isolation) : await this.resume(ctx, id);
+    if (open.isolation !== "read committed") open.missed ??= [];
+    let result;
+    try {
+      result = await run(open);
+    } catch (failure) {
+      this.close(ctx, open);
+      throw failure;
+    }
+    if (id === undefined) await this.commit(ctx, open);
+    else ctx.after(this.options.idleTimeout, "idle", { tx: id });
+    return result;
+  }
+
+  // --- Rows -------------------------------------------------------------------------------------
+  // A snapshot is the latest data with the missed commits undone.
+  /** @type {(open: Transaction, table: string, in_snapshot: boolean) => TableRow[]} */
+  visible(open, table, in_snapshot) {
+    /** @type {Map<Key, TableRow | null>} */
+    const rows = new Map(this.disk.tables.get(table));
+    for (const commit of in_snapshot ? [...open.missed ?? []].reverse() : [])
+      if (commit.table === table) rows.set(commit.id, commit.before);
+    for (const write of open.writes) if (write.table === table) rows.set(write.id, write.row);
+    return [...rows.values()].flatMap((row) => row ?? []).sort(by_id);
+  }
+
+  /** @type {(open: Transaction, table: string, id: Key) => TableRow | null} */
+  latest(open, table, id) {
+    const own = open.writes.find(is_row(table, id));
+    return own ? own.row : this.row(table, id);
+  }
+
+  /** @type {(open: Transaction, table: string, where: Record<string, any>) => TableRow[]} */
+  read(open, table, where) {
+    if (open.isolation === "serializable") open.reads.push({ table, where });
+    return this.visible(open, table, true).filter((row) => matches(row, where));
+  }
+
+  /** @type {(open: Transaction, table: string, id: Key) => void} */
+  checkUnchanged(open, table, id) {
+    if (open.missed?.some(is_row(table, id)) && !open.writes.some(is_row(table, id)))
+      throw new Failure("serialization failure");
+  }
+
+  // After waiting for a row, read committed tests the condition again on the row's new version.
+  /** @type {(ctx: Context, open: Transaction, table: string, where: any) => Promise<TableRow[]>} */
+  async lockRows(ctx, open, table, where) {
+    const locked = [];
+    for (const { id } of this.read(open, table, where)) {
+      this.checkUnchanged(open, table, id);
+      await this.waitFor(ctx, open, [row_lock(table, id)]);
+      this.checkUnchanged(open, table, id);
+      const row = this.latest(open, table, id);
+      if (row) this.hold(open, [row_lock(table, id)]);
+      if (row && matches(row, where)) locked.push(row);
+    }
+    return locked;
+  }
+
+  /** @type {(ctx: Context, open: Transaction, table: string, old: TableRow, set: object) => Promise<void>} */
+  async change(ctx, open, table, old, set) {
+    const row = { ...old };
+    for (const [column, value] of Object.entries(set))
+      row[column] = is_object(value) && "add" in value ? (old[column] ?? 0) + value.add : value;
+    if (row.id !== old.id) throw new TypeError("an update cannot change a row's id");
+    this.hold(open, [row_lock(table, row.id), ...this.keyLocks(table, old)]);
+    await this.waitFor(ctx, open, this.keyLocks(table, row));
+    if (this.rivals(open, table, row).some((rival) => rival.id !== row.id))
+      throw new Failure("duplicate key");
+    this.write(open, table, row.id, row);
+  }
+
+  /** @type {(open: Transaction, table: string, id: Key, row: TableRow | null) => void} */
+  write(open, table, id, row) {
+    const versions = [this.latest(open, table, id), row].flatMap((one) => one ?? []);
+    this.hold(open, [row_lock(table, id), ...versions.flatMap((one) => this.keyLocks(table, one))]);
+    open.writes = [...open.writes.filter((write) => !is_row(table, id)(write)), { table, id, row }];
+  }
+
+  // A sequence never rolls back.
+  /** @param {string} table */
+  nextId(table) {
+    while (this.row(table, ++this.disk._serial));
+    return this.disk._serial;
+  }
+
+  // --- Unique keys and locks --------------------------------------------------------------------
+  /** @type {(table: string, row: TableRow) => string[]} */
+  keyColumns(table, row) {
+    return ["id", ...this.options.unique[table] ?? []].filter((column) => (row[column] ?? null) !== null);
+  }
+
+  // A writer locks its rows' unique values, so an insert waits for a writer but not for a reader.
+  /** @type {(table: string, row: TableRow) => string[]} */
+  keyLocks(table, row) {
+    return this.keyColumns(table, row).map((column) => JSON.stringify([table, column, row[column]]));
+  }
+
+  // The rows that share a unique value with `row`, even outside the snapshot; by id first.
+  /** @type {(open: Transaction, table: string, row: TableRow) => TableRow[]} */
+  rivals(open, table, row) {
+    return this.keyColumns(table, row).flatMap((column) =>
+      this.visible(open, table, false).filter((other) => equal(other[column] ?? null, row[column])));
+  }
+
+  /** @type {(open: Transaction, locks: string[]) => void} */
+  hold(open, locks) { open.locks = [...new Set([...open.locks, ...locks])].sort(); }
+
+  /** @param {Transaction} open */
+  blocker(open) {
+    return this._open.find((other) => other !== open && open.wants.some((one) => other.locks.includes(one)));
+  }
+
+  /** @type {(ctx: Context, open: Transaction, locks: string[]) => Promise<void>} */
+  async waitFor(ctx, open, locks) {
+    open.wants = locks;
+    for (let blocker; !open.failure && (blocker = this.blocker(open));) {
+      this.breakDeadlock(ctx, open);
+      await ctx.until(() => open.failure || this.blocker(open) !== blocker);
+    }
+    open.wants = [];
+    if (open.failure) throw new Failure(open.failure);
+  }
+
+  /** @type {(ctx: Context, open: Transaction) => void} */
+  breakDeadlock(ctx, open) {
+    const chain = [open];
+    let next = this.blocker(open);
+    for (; next && !chain.includes(next); next = this.blocker(next)) chain.push(next);
+    if (next === open) this.close(ctx, chain[ctx.choose(chain.length)], "deadlock");
+  }
+
+  // --- Transactions -----------------------------------------------------------------------------
+  /** @type {OnCall} */
+  async Begin(ctx, from, { isolation = this.options.isolation }) {
+    await this.recovered(ctx);
+    const tx = ++this.disk._transactions;
+    this.begin(tx, isolation);
+    ctx.after(this.options.idleTimeout, "idle", { tx });
+    return tx;
+  }
+
+  /** @type {OnCall} */
+  async Commit(ctx, from, { tx }) { await this.commit(ctx, await this.resume(ctx, tx)); }
+
+  /** @type {OnMessage} */
+  Rollback(ctx, from, { tx }) { this.idle(ctx, { tx }); }
+
+  /** @type {On<{ tx: number }>} */
+  idle(ctx, { tx }) {
+    const open = this._open.find((one) => one.id === tx);
+    if (open) this.close(ctx, open);
+  }
+
+  /** @type {(id: number | null, isolation: string) => Transaction} */
+  begin(id, isolation) {
+    const open = { id, isolation, writes: [], locks: [], wants: [], failure: null, reads: [], missed: null };
+    this._open.push(open);
+    return open;
+  }
+
+  // A connection runs one statement at a time.
+  /** @type {(ctx: Context, id: number) => Promise<Transaction>} */
+  async resume(ctx, id) {
+    const open = this._open.find((one) => one.id === id);
+    if (open && open.wants.length > 0) await ctx.until(() => open.wants.length === 0);
+    if (!open || open.failure || open.id !== id) throw new Failure("aborted");
+    ctx.cancel("idle", { tx: id });
+    return open;
+  }
+
+  /** @type {(ctx: Context, open: Transaction, failure?: string) => void} */
+  close(ctx, open, failure = "aborted") {
+    if (open.id !== null) ctx.cancel("idle", { tx: open.id });
+    open.failure ??= failure;
+    this._open = this._open.filter((other) => other !== open);
+  }
+
+  // A writer is serialized at its commit, so nothing that it has read may have changed. Only other
+  // serializable transactions count, as in PostgreSQL.
+  /** @param {Transaction} open */
+  hasStaleRead(open) {
+    const committing = this._open.filter((other) => other !== open && other.id === null &&
+      other.isolation === "serializable" && other.wants.length === 0);
+    const commits = [...open.missed ?? [], ...committing.flatMap((other) => this.commitsOf(other))];
+    return commits.some(({ table, before, row, serializable }) => serializable && open.reads
+      .some((read) => read.table === table && (matches(before, read.where) || matches(row, read.where))));
+  }
+
+  /** @param {Transaction} open */
+  commitsOf({ writes, isolation }) {
+    return writes.map((write) =>
+      ({ ...write, before: this.row(write.table, write.id), serializable: isolation === "serializable" }));
+  }
+
+  /** @type {(ctx: Context, open: Transaction) => Promise<void>} */
+  async commit(ctx, open) {
+    const { writes } = open;
+    if (writes.length > 0 && this.hasStaleRead(open)) {
+      this.close(ctx, open);
+      throw new Failure("serialization failure");
+    }
+    open.id = null;
+    if (writes.length > 0 && this.options.replica) await this.replicate(ctx, writes);
+    for (const other of this._open) other.missed?.push(...this.commitsOf(open));
+    this.apply(writes);
+    this.close(ctx, open);
+  }
+
+  // --- Replication ------------------------------------------------------------------------------
+  // A synchronous commit keeps its locks, and stays invisible, until the replica has it.
+  /** @type {(ctx: Context, writes: Write[]) => Promise<void>} */
+  async replicate(ctx, writes) {
+    const commit = { position: ++this.disk._position, writes };
+    this.disk._log.push(commit);
+    this.ship(ctx);
+    if (this.options.synchronous !== "off") await ctx.until(() => !this.disk._log.includes(commit));
+  }
+
+  /** @type {OnAsync} */
+  async ship(ctx) {
+    if (this._shipping) return;
+    this._shipping = true;
+    if (this.options.synchronous === "off") await ctx.sleep([0, this.options.lag]);
+    for (; this.disk._log.length > 0; this.disk._log.shift())
+      await this.callReplica(ctx, "Replicate", this.disk._log[0]);
+    this._shipping = false;
+  }
+
+  /** @type {(ctx: Context, message: string, fields: object) => Promise<any>} */
+  callReplica(ctx, message, fields) {
+    const replica = ctx.parts[`${ctx.self.name}_replica`];
+    return ctx.retry(() => replica.request(message, { ...fields, _epoch: this.disk._epoch }),
+      { attempts: Infinity });
+  }
+
+  /** @type {OnAsync} */
+  async restart(ctx) {
+    if (!this.options.failover) {
+      for (const { writes } of this.disk._log) this.apply(writes);
+      if (this.disk._log.length > 0) this.ship(ctx);
+      return;
+    }
+    this._recovering = true;
+    this.disk._epoch += 1;
+    this.disk._log = [];
+    const { tables, position } = await this.callReplica(ctx, "Promote", {});
+    this.disk.tables = tables;
+    this.disk._position = position;
+    this._recovering = false;
+  }
+
+  /** @type {(ctx: Context) => Promise<void> | undefined} */
+  recovered(ctx) { return this._recovering ? ctx.until(() => !this._recovering) : undefined; }
+}

@@ -1,0 +1,76 @@
+// What all parts share: options, and the way in which their handles send requests.
+
+/** @type {(value: any) => string} */
+export const shown = (value) => {
+  if (Array.isArray(value)) return `[${value.map(shown).join(", ")}]`;
+  if (typeof value !== "object" || value === null || "toJSON" in value) return String(value);
+  if (value instanceof Set) return shown([...value]);
+  const entries = value instanceof Map ? [...value] : Object.entries(value);
+  return `{${entries.map(([name, part]) => `${name}=${shown(part)}`).join(", ")}}`;
+};
+
+export class Part {
+  /** @type {Record<string, any>} The defaults. */
+  static options = {};
+  // Whether the default fault model crashes the part.
+  static crashes = false;
+  /** @type {string[]} The options that are durations which the default faults must outlast. */
+  static timeouts = [];
+
+  // The nodes that design() adds beside the part, by the suffix of their names.
+  /** @returns {Record<string, Function>} */
+  static companions() { return {}; }
+
+  // Returns a subclass with other options.
+  /** @param {Record<string, any>} changes */
+  static with(changes) {
+    const options = {
+      ...this.options, ...checkedOptions(this.name, changes, Object.keys(this.options)),
+    };
+    this.check(options);
+    const configured = class extends this { static options = options; };
+    return Object.defineProperty(configured, "name", { value: this.name });
+  }
+
+  /** @type {Record<string, unknown[]>} The allowed values of those options that are choices. */
+  static choices = {};
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    for (const [name, allowed] of Object.entries(this.choices)) {
+      if (name in options && !allowed.includes(options[name])) {
+        throw new TypeError(`the option ${name} of ${this.name} is ${JSON.stringify(options[name])}` +
+          `: expected one of ${allowed.map((one) => JSON.stringify(one)).join(", ")}`);
+      }
+    }
+  }
+
+  // Returns the object that `ctx.parts` holds for the part.
+  /** @type {(link: Link) => object} */
+  static connect() { return {}; }
+
+  // Returns a view with a row for each record. The first field labels the row.
+  /** @type {typeof import("netsplit/parts").Part.table} */
+  static table(part, records, title = part.name) {
+    const columns = [...new Set(records.flatMap((record) => Object.keys(record)))];
+    const rows = records.map((record) => {
+      const [label, ...cells] = columns.map((column) => shown(record[column] ?? ""));
+      return { label, cells };
+    });
+    return { kind: "table", title, owner: part.node, columns, rows };
+  }
+
+  /** @returns {Record<string, any>} */
+  get options() { return /** @type {typeof Part} */ (this.constructor).options; }
+}
+
+// Returns a function that calls a handler of the part. The caller's options become fields of the
+// request; `names` lists the options that the method accepts beside `timeout`.
+/** @type {typeof import("netsplit/parts").requester} */
+export const requester = (link) => (message, fields, options, names = []) => {
+  const { timeout = "1s", ...rest } = checkedOptions(
+    `${link.name}.${message[0].toLowerCase()}${message.slice(1)}`, options, [...names, "timeout"]);
+  for (const [name, value] of Object.entries(fields)) {
+    if (value === undefined) throw new TypeError(`the ${name} in this call to ${link.name} is undefined`);
+  }
+  return link.call(message, { ...fields, ...rest }, { timeout });
+};

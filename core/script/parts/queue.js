@@ -1,0 +1,156 @@
+// A message queue with a visibility timeout, after Amazon SQS. It pushes to its consumers.
+import { Part, requester } from "netsplit/parts";
+
+/**
+ * @typedef {object} Item
+ * @property {number} id
+ * @property {string} message
+ * @property {any} body
+ * @property {number} receives
+ * @property {Key | null} _group
+ * @property {boolean} _hidden  its timer "visibility" is running
+ */
+
+const irregular = "10%";  // of the messages of a standard queue are held back, and as many repeated
+const irregular_delay = "1s";
+const deduplication_time = "5min";
+
+export class Queue extends Part {
+  static shape = "storage";
+  static options = {
+    visibility: "30s", maxReceives: Infinity, fifo: false, reorders: true, duplicates: true,
+  };
+  static timeouts = ["visibility"];
+  static timers = { visibility: {}, duplicate: {}, deduplication: {} };
+
+  /** @type {(link: Link) => QueueHandle} */
+  static connect(link) {
+    const request = requester(link);
+    const known = this.options.fifo ? ["group", "deduplicationId"] : ["delay"];
+    return {
+      send(message, body, options) {
+        if (link.ctx.handlersOf(message).length === 0)
+          throw new TypeError(`no service in the scenario has a handler named ${message}`);
+        return request("Send", { name: message, body }, options, known);
+      },
+      delete: (receipt, options) => request("Delete", { receipt }, options),
+      extend: (receipt, duration, options) => request("Extend", { receipt, duration }, options),
+      redrive: (options) => request("Redrive", {}, options),
+    };
+  }
+
+  /** @type {{ items: Item[], dead: Item[], _sent: number, _recent: Set<Key> }} */
+  disk = { items: [], dead: [], _sent: 0, _recent: new Set() };
+
+  get messages() { return this.disk.items.map((item) => item.body); }
+  get dead() { return this.disk.dead.map((item) => item.body); }
+
+  /** @type {On} */
+  restart(ctx) {
+    for (const item of this.disk.items) if (item._hidden) this.hide(ctx, item, this.options.visibility);
+    for (const id of this.disk._recent) ctx.after(deduplication_time, "deduplication", { id });
+  }
+
+  /** @type {OnMessage} */
+  Send(ctx, from, { name, body, delay, group = null, deduplicationId }) {
+    if (deduplicationId !== undefined) {
+      if (this.disk._recent.has(deduplicationId)) return;
+      this.disk._recent.add(deduplicationId);
+      ctx.after(deduplication_time, "deduplication", { id: deduplicationId });
+    }
+    const item = this.add(name, body, group);
+    const { fifo, reorders } = this.options;
+    if (delay !== undefined) this.hide(ctx, item, delay);
+    else if (!fifo && reorders && ctx.chance(irregular)) this.hide(ctx, item, irregular_delay);
+    this.deliver(ctx);
+  }
+
+  /** @type {OnMessage} */
+  Delete(ctx, from, { receipt }) {
+    const { item, is_current } = this.find(receipt);
+    if (this.options.fifo && item && !is_current) throw new Failure("expired receipt");
+    if (!item || (!is_current && ctx.chance("50%"))) return;
+    ctx.cancel("visibility", { id: item.id });
+    this.disk.items.splice(this.disk.items.indexOf(item), 1);
+    this.deliver(ctx);
+  }
+
+  /** @type {OnMessage} */
+  Extend(ctx, from, { receipt, duration }) {
+    const { item, is_current } = this.find(receipt);
+    if (!item || !is_current) throw new Failure("expired receipt");
+    this.hide(ctx, item, duration);
+  }
+
+  /** @type {OnMessage} */
+  Redrive(ctx) {
+    for (const { message, body, _group } of this.disk.dead.splice(0)) this.add(message, body, _group);
+    this.deliver(ctx);
+  }
+
+  /** @type {On<{ id: number }>} */
+  visibility(ctx, { id }) {
+    const { items, dead } = this.disk;
+    const index = items.findIndex((item) => item.id === id);
+    items[index]._hidden = false;
+    if (items[index].receives >= this.options.maxReceives) dead.push(...items.splice(index, 1));
+    this.deliver(ctx);
+  }
+
+  // The copy comes from another server of the queue, which may have missed the deletion.
+  /** @type {On<{ id: number, name: string, body: any }>} */
+  duplicate(ctx, { id, name, body }) { this.push(ctx, name, body, `${id}.0`); }
+
+  /** @type {On<{ id: Key }>} */
+  deduplication(ctx, { id }) { this.disk._recent.delete(id); }
+
+  /** @type {(message: string, body: any, group: Key | null) => Item} */
+  add(message, body, group) {
+    const item = { id: ++this.disk._sent, message, body, receives: 0, _group: group, _hidden: false };
+    this.disk.items.push(item);
+    return item;
+  }
+
+  // A receipt is the message's id and the number of its delivery.
+  /** @param {string} receipt */
+  find(receipt) {
+    const [id, delivery] = String(receipt).split(".").map(Number);
+    const item = this.disk.items.find((one) => one.id === id);
+    return { item, is_current: item?.receives === delivery };
+  }
+
+  /** @type {(ctx: Context, item: Item, duration: Duration) => void} */
+  hide(ctx, item, duration) {
+    item._hidden = true;
+    ctx.after(duration, "visibility", { id: item.id });
+  }
+
+  /** @type {On} */
+  deliver(ctx) {
+    const { fifo, duplicates, visibility } = this.options;
+    const blocked = new Set();
+    for (const item of this.disk.items) {
+      const waits = item._hidden || (fifo && blocked.has(item._group));
+      blocked.add(item._group);
+      if (waits) continue;
+      this.push(ctx, item.message, item.body, `${item.id}.${++item.receives}`);
+      this.hide(ctx, item, visibility);
+      if (!fifo && duplicates && item.receives === 1 && ctx.chance(irregular))
+        ctx.after(irregular_delay, "duplicate", { id: item.id, name: item.message, body: item.body });
+    }
+  }
+
+  /** @type {(ctx: Context, message: string, body: any, receipt: string) => void} */
+  push(ctx, message, body, receipt) {
+    const consumers = ctx.handlersOf(message).flat();
+    ctx.send(consumers[ctx.choose(consumers.length)], message, { body, receipt });
+  }
+
+  /** @type {(queue: Seen<Queue>) => ProtocolView[]} */
+  static views(queue) {
+    const { items, dead } = queue.disk;
+    const { rows, ...table } = this.table(queue,
+      [...items, ...dead].map(({ id, body, receives }) => ({ id, body, receives })));
+    return [{ ...table, rows: rows.map((row, i) => i < items.length ? row : { ...row, status: "bad" }) }];
+  }
+}

@@ -1,0 +1,43 @@
+// A database's standby. design() adds it as the node NAME_replica.
+import { TableStore, matches } from "./tables.js";
+
+export class Replica extends TableStore {
+  /** @type {On} */
+  restart() { this.replay(Infinity); }
+
+  /** @type {OnCall} */
+  async Select(ctx, from, { table, where, after = 0 }) {
+    if (this.applied() < after) await ctx.until(() => this.applied() >= after);
+    return this.rows(table).filter((row) => matches(row, where));
+  }
+
+  /** @type {OnCall} */
+  async Get(ctx, from, { table, id, after }) {
+    return (await this.Select(ctx, from, { table, where: { id }, after }))[0] ?? null;
+  }
+
+  /** @type {OnMessage} */
+  Replicate(ctx, from, { position, writes, _epoch }) {
+    if (_epoch !== this.disk._epoch || position !== this.disk._position + 1) return;
+    this.disk._position = position;
+    this.disk._log.push({ position, writes });
+    // With synchronous_commit = on, a standby acknowledges a commit before it applies the commit.
+    if (this.options.synchronous !== "on") this.replay(position);
+    else ctx.sleep([0, this.options.lag]).then(() => this.replay(position));
+  }
+
+  /** @type {OnMessage} */
+  Promote(ctx, from, { _epoch }) {
+    this.disk._epoch = Math.max(this.disk._epoch, _epoch);
+    this.replay(Infinity);
+    return { tables: this.disk.tables, position: this.disk._position };
+  }
+
+  applied() { return this.disk._position - this.disk._log.length; }
+
+  /** @param {number} position */
+  replay(position) {
+    while (this.disk._log.length > 0 && this.disk._log[0].position <= position)
+      this.apply(this.disk._log.shift().writes);
+  }
+}
