@@ -36,6 +36,7 @@ tests    package                     fonts-dejavu-core    -                    t
 tests    package                     fonts-wqy-microhei   -                    a Chinese font
 tests    package                     -                    coreutils            GNU coreutils
 tests    package                     -                    gnu-sed              GNU sed
+postgres package                     postgresql           -                    PostgreSQL
 lint     command:clang-tidy          clang-tidy           llvm                 clang-tidy
 lint     command:shellcheck          shellcheck           shellcheck           ShellCheck
 lint     package                     pyflakes3            flake8               Pyflakes

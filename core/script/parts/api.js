@@ -22,7 +22,8 @@ export class Api extends Part {
     return {
       perform: (action, id, fields = {}, options) =>
         request("Perform", { ...fields, action, id }, options, ["idempotencyKey"]),
-      put: (id, fields, options) => request("Put", { id, set: fields }, options, ["idempotencyKey"]),
+      put: (id, fields, options) =>
+        request("Put", { id, set: fields }, options, ["idempotencyKey"]),
       get: (id, options) => request("Get", { id }, options),
     };
   }
@@ -48,10 +49,12 @@ export class Api extends Part {
     for (const event of this.disk._undelivered) this.deliver(ctx, event);
   }
 
-  /** @type {OnMessage} */
-  Perform(ctx, from, { idempotencyKey, ...effect }) { return this.perform(ctx, idempotencyKey, effect); }
+  /** @type {OnCall} */
+  Perform(ctx, from, { idempotencyKey, ...effect }) {
+    return this.perform(ctx, idempotencyKey, effect);
+  }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Put(ctx, from, { id, set, idempotencyKey }) {
     return this.once(ctx, idempotencyKey, { id, set }, () => {
       const before = this.object(id);
@@ -87,7 +90,9 @@ export class Api extends Part {
   validate() {}
 
   // The first response to a key is saved and repeated, whatever it was.
-  /** @type {(ctx: Context, key: Key | undefined, request: unknown, act: () => any) => Promise<any>} */
+  /**
+   * @type {(ctx: Context, key: Key | undefined, request: unknown, act: () => any) => Promise<any>}
+   */
   async once(ctx, key, request, act) {
     const { processing } = this.options;
     const earlier = key === undefined ? undefined : this.disk._keys.get(key);
@@ -156,8 +161,10 @@ export class Payments extends Api {
     const request = requester(link);
     return {
       ...super.connect(link),
-      charge: (id, amount, options) => request("Charge", { id, amount }, options, ["idempotencyKey"]),
-      refund: (id, amount, options) => request("Refund", { id, amount }, options, ["idempotencyKey"]),
+      charge: (id, amount, options) =>
+        request("Charge", { id, amount }, options, ["idempotencyKey"]),
+      refund: (id, amount, options) =>
+        request("Refund", { id, amount }, options, ["idempotencyKey"]),
     };
   }
 
@@ -171,12 +178,12 @@ export class Payments extends Api {
     return total("charge") - total("refund");
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Charge(ctx, from, { id, amount, idempotencyKey }) {
     return this.perform(ctx, idempotencyKey, { action: "charge", id, amount });
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Refund(ctx, from, { id, amount, idempotencyKey }) {
     return this.perform(ctx, idempotencyKey, { action: "refund", id, amount });
   }
@@ -199,7 +206,7 @@ export class Email extends Api {
 
   get sent() { return this.done("send"); }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Send(ctx, from, { recipient, idempotencyKey }) {
     return this.perform(ctx, idempotencyKey, { action: "send", id: recipient });
   }

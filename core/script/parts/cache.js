@@ -1,6 +1,8 @@
 // A key-value cache, after Redis without persistence.
 import { Part, requester } from "netsplit/parts";
 
+/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
+
 export class Cache extends Part {
   static shape = "storage";
   static crashes = true;
@@ -31,10 +33,10 @@ export class Cache extends Part {
   start() { this.entries = new Map(Object.entries(this.options.entries)); }
   restart() {}  // the initial entries are lost too
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Get(ctx, from, { key }) { return this.value(key); }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Set(ctx, from, { key, value, ttl, ifAbsent }) {
     if (ifAbsent && this.entries.has(String(key))) return false;
     this.store(ctx, String(key), value);
@@ -42,7 +44,7 @@ export class Cache extends Part {
     return true;
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Increment(ctx, from, { key, by }) {
     const value = this.value(key) ?? 0;
     if (typeof value !== "number") throw new Failure("not a number");
@@ -50,14 +52,14 @@ export class Cache extends Part {
     return value + by;
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Expire(ctx, from, { key, ttl, ifValue }) {
     if (!this.holds(String(key), ifValue)) return false;
     this.setExpiry(ctx, String(key), ttl);
     return true;
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Delete(ctx, from, { key, ifValue }) {
     if (!this.holds(String(key), ifValue)) return false;
     this.remove(ctx, String(key));

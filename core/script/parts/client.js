@@ -10,7 +10,9 @@ export class Client extends Part {
   // Traffic counts an argument named `value` upwards, so each of its calls is a new one.
   static requests = { submit: { value: 1 } };
 
-  /** @type {Record<"confirmed" | "refused" | "unknown", number[]> & { _results: Map<number, any> }} */
+  /**
+   * @type {Record<"confirmed" | "refused" | "unknown", number[]> & { _results: Map<number, any> }}
+   */
   disk = { confirmed: [], refused: [], unknown: [], _results: new Map() };
 
   get confirmed() { return this.disk.confirmed; }
@@ -24,7 +26,8 @@ export class Client extends Part {
     const outcomes = this.options.doubleSubmit
       ? await Promise.all([this.attempt(ctx, value), this.attempt(ctx, value)])
       : [await this.attempt(ctx, value)];
-    const outcome = outcomes.includes("ok") ? "ok" : outcomes.includes("unknown") ? "unknown" : "failed";
+    const outcome = outcomes.includes("ok") ? "ok"
+      : outcomes.includes("unknown") ? "unknown" : "failed";
     const list = { ok: this.confirmed, failed: this.refused, unknown: this.unknown }[outcome];
     if (!list.includes(value)) list.push(value);
     ctx.complete(operation, outcome);

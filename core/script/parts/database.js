@@ -1,6 +1,6 @@
 // A relational database with row locks and three isolation levels, after PostgreSQL 15.
 // tests/parts/postgres_test.mjs compares it with a real server.
-import { Part, requester } from "netsplit/parts";
+import { requester } from "netsplit/parts";
 import { database_handle } from "./database_handle.js";
 import { Replica } from "./replica.js";
 import { TableStore, by_id, is_object, matches } from "./tables.js";
@@ -13,6 +13,8 @@ import { TableStore, by_id, is_object, matches } from "./tables.js";
  * @property {Write[]} writes
  * @property {string[]} locks
  * @property {string[]} wants  the locks that it waits for
+ * @property {string[]} deleted  the rows that it has deleted, even if it then reused their ids
+ * @property {string[]} vanished  the rows that others have deleted while its statement waited
  * @property {string | null} failure  why it was aborted
  * @property {{ table: string, where: Record<string, any> }[]} reads  if it is serializable
  * @property {(Write & { before: TableRow | null, serializable: boolean })[] | null} missed  the
@@ -23,6 +25,14 @@ import { TableStore, by_id, is_object, matches } from "./tables.js";
 const row_lock = (table, id) => JSON.stringify([table, id]);
 /** @type {(table: string, id: Key) => (write: Write) => boolean} */
 const is_row = (table, id) => (write) => write.table === table && write.id === id;
+
+/** @type {(old: TableRow, set: object) => TableRow} */
+const changed = (old, set) => {
+  const row = { ...old };
+  for (const [column, value] of Object.entries(set))
+    row[column] = is_object(value) && "add" in value ? (old[column] ?? 0) + value.add : value;
+  return row;
+};
 
 export class Database extends TableStore {
   static crashes = true;
@@ -48,7 +58,7 @@ export class Database extends TableStore {
       throw new TypeError("each initial row needs an id: tables: { stock: [{ id: 1, left: 3 }] }");
   }
 
-  /** @type {typeof Part.companions} */
+  /** @type {typeof TableStore.companions} */
   static companions() {
     const { options } = this;
     const replica = class extends Replica {
@@ -56,7 +66,8 @@ export class Database extends TableStore {
       /** @param {Link} link */
       static connect(link) { return { request: requester(link) }; }
     };
-    return options.replica ? { replica: Object.defineProperty(replica, "name", { value: "Replica" }) } : {};
+    Object.defineProperty(replica, "name", { value: "Replica" });
+    return options.replica ? { replica } : {};
   }
 
   /** @type {Transaction[]} */
@@ -70,31 +81,33 @@ export class Database extends TableStore {
     return (await this.Select(ctx, from, { ...statement, where: { id } }))[0] ?? null;
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Select(ctx, from, { tx, table, where, forUpdate }) {
     return this.statement(ctx, tx, (open) =>
       forUpdate ? this.lockRows(ctx, open, table, where) : this.read(open, table, where));
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Update(ctx, from, { tx, table, where, set }) {
     return this.statement(ctx, tx, async (open) => {
-      const rows = await this.lockRows(ctx, open, table, where);
-      for (const row of rows) await this.change(ctx, open, table, row, set);
+      const rows = await this.lockRows(ctx, open, table, where,
+        (row) => this.change(ctx, open, table, row, set));
       return rows.length;
     });
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Delete(ctx, from, { tx, table, where }) {
     return this.statement(ctx, tx, async (open) => {
-      const rows = await this.lockRows(ctx, open, table, where);
-      for (const row of rows) this.write(open, table, row.id, null);
+      const rows = await this.lockRows(ctx, open, table, where, ({ id }) => {
+        this.write(open, table, id, null);
+        open.deleted.push(row_lock(table, id));
+      });
       return rows.length;
     });
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnCall} */
   Insert(ctx, from, { tx, table, row: given, onConflict }) {
     return this.statement(ctx, tx, async (open) => {
       const row = { ...given, id: given.id ?? this.nextId(table) };
@@ -103,7 +116,7 @@ export class Database extends TableStore {
         const [rival] = this.rivals(open, table, row);
         if (!rival) break;
         if (!onConflict || (onConflict === "update" && rival.id !== row.id))
-          throw new Failure("duplicate key");
+          throw this.duplicate(open, table, rival);
         if (onConflict === "update") await this.waitFor(ctx, open, [row_lock(table, row.id)]);
         this.checkUnchanged(open, table, rival.id);
         if (onConflict === "ignore") return null;
@@ -112,7 +125,7 @@ export class Database extends TableStore {
         await this.change(ctx, open, table, current, row);
         return row.id;
       }
-      this.write(open, table, row.id, row);
+      this.write(open, table, row.id, onConflict === "update" ? changed({ id: row.id }, row) : row);
       return row.id;
     });
   }
@@ -123,10 +136,13 @@ export class Database extends TableStore {
     return this.disk._position;
   }
 
-  /** @type {(ctx: Context, id: number | undefined, run: (open: Transaction) => any) => Promise<any>} */
+  /**
+   * @type {(ctx: Context, id: number | undefined, run: (open: Transaction) => any) => Promise<any>}
+   */
   async statement(ctx, id, run) {
     await this.recovered(ctx);
-    const open = id === undefined ? this.begin(null, this.options.isolation) : await this.resume(ctx, id);
+    const open = id === undefined ? this.begin(null, this.options.isolation)
+      : await this.resume(ctx, id);
     if (open.isolation !== "read committed") open.missed ??= [];
     let result;
     try {
@@ -135,6 +151,7 @@ export class Database extends TableStore {
       this.close(ctx, open);
       throw failure;
     }
+    open.vanished = [];
     if (id === undefined) await this.commit(ctx, open);
     else ctx.after(this.options.idleTimeout, "idle", { tx: id });
     return result;
@@ -171,30 +188,39 @@ export class Database extends TableStore {
   }
 
   // After waiting for a row, read committed tests the condition again on the row's new version.
-  /** @type {(ctx: Context, open: Transaction, table: string, where: any) => Promise<TableRow[]>} */
-  async lockRows(ctx, open, table, where) {
+  // A row that was deleted and inserted again is another row, which the statement does not see.
+  /**
+   * @type {(ctx: Context, open: Transaction, table: string, where: any,
+   *   visit?: (row: TableRow) => unknown) => Promise<TableRow[]>}
+   */
+  async lockRows(ctx, open, table, where, visit) {
     const locked = [];
     for (const { id } of this.read(open, table, where)) {
+      const lock = row_lock(table, id);
       this.checkUnchanged(open, table, id);
-      await this.waitFor(ctx, open, [row_lock(table, id)]);
+      if (!open.vanished.includes(lock)) await this.waitFor(ctx, open, [lock]);
       this.checkUnchanged(open, table, id);
       const row = this.latest(open, table, id);
-      if (row) this.hold(open, [row_lock(table, id)]);
-      if (row && matches(row, where)) locked.push(row);
+      if (!row || open.vanished.includes(lock)) continue;
+      this.hold(open, [lock]);
+      if (!matches(row, where)) continue;
+      locked.push(row);
+      await visit?.(row);
     }
     return locked;
   }
 
-  /** @type {(ctx: Context, open: Transaction, table: string, old: TableRow, set: object) => Promise<void>} */
+  /**
+   * @type {(ctx: Context, open: Transaction, table: string, old: TableRow, set: object) =>
+   *   Promise<void>}
+   */
   async change(ctx, open, table, old, set) {
-    const row = { ...old };
-    for (const [column, value] of Object.entries(set))
-      row[column] = is_object(value) && "add" in value ? (old[column] ?? 0) + value.add : value;
+    const row = changed(old, set);
     if (row.id !== old.id) throw new TypeError("an update cannot change a row's id");
     this.hold(open, [row_lock(table, row.id), ...this.keyLocks(table, old)]);
     await this.waitFor(ctx, open, this.keyLocks(table, row));
-    if (this.rivals(open, table, row).some((rival) => rival.id !== row.id))
-      throw new Failure("duplicate key");
+    const rival = this.rivals(open, table, row).find((other) => other.id !== row.id);
+    if (rival) throw this.duplicate(open, table, rival);
     this.write(open, table, row.id, row);
   }
 
@@ -208,27 +234,40 @@ export class Database extends TableStore {
   // A sequence never rolls back.
   /** @param {string} table */
   nextId(table) {
-    while (this.row(table, ++this.disk._serial));
-    return this.disk._serial;
+    let id = this.disk._serials.get(table) ?? 0;
+    while (this.row(table, ++id));
+    this.disk._serials.set(table, id);
+    return id;
   }
 
   // --- Unique keys and locks --------------------------------------------------------------------
   /** @type {(table: string, row: TableRow) => string[]} */
   keyColumns(table, row) {
-    return ["id", ...this.options.unique[table] ?? []].filter((column) => (row[column] ?? null) !== null);
+    return ["id", ...this.options.unique[table] ?? []]
+      .filter((column) => (row[column] ?? null) !== null);
   }
 
   // A writer locks its rows' unique values, so an insert waits for a writer but not for a reader.
   /** @type {(table: string, row: TableRow) => string[]} */
   keyLocks(table, row) {
-    return this.keyColumns(table, row).map((column) => JSON.stringify([table, column, row[column]]));
+    return this.keyColumns(table, row)
+      .map((column) => JSON.stringify([table, column, row[column]]));
   }
 
   // The rows that share a unique value with `row`, even outside the snapshot; by id first.
   /** @type {(open: Transaction, table: string, row: TableRow) => TableRow[]} */
   rivals(open, table, row) {
     return this.keyColumns(table, row).flatMap((column) =>
-      this.visible(open, table, false).filter((other) => equal(other[column] ?? null, row[column])));
+      this.visible(open, table, false)
+        .filter((other) => equal(other[column] ?? null, row[column])));
+  }
+
+  // In no serial order can a transaction find a key unused, and then fail because the key is used.
+  /** @type {(open: Transaction, table: string, rival: TableRow) => Failure} */
+  duplicate(open, table, rival) {
+    const commits = open.missed?.filter(is_row(table, rival.id)) ?? [];
+    const is_stale = this.hasRead(open, commits);
+    return new Failure(is_stale ? "serialization failure" : "duplicate key");
   }
 
   /** @type {(open: Transaction, locks: string[]) => void} */
@@ -236,7 +275,8 @@ export class Database extends TableStore {
 
   /** @param {Transaction} open */
   blocker(open) {
-    return this._open.find((other) => other !== open && open.wants.some((one) => other.locks.includes(one)));
+    return this._open.find((other) =>
+      other !== open && open.wants.some((one) => other.locks.includes(one)));
   }
 
   /** @type {(ctx: Context, open: Transaction, locks: string[]) => Promise<void>} */
@@ -282,7 +322,10 @@ export class Database extends TableStore {
 
   /** @type {(id: number | null, isolation: string) => Transaction} */
   begin(id, isolation) {
-    const open = { id, isolation, writes: [], locks: [], wants: [], failure: null, reads: [], missed: null };
+    const open = {
+      id, isolation, writes: [], locks: [], wants: [], deleted: [], vanished: [], failure: null,
+      reads: [], missed: null,
+    };
     this._open.push(open);
     return open;
   }
@@ -311,14 +354,21 @@ export class Database extends TableStore {
     const committing = this._open.filter((other) => other !== open && other.id === null &&
       other.isolation === "serializable" && other.wants.length === 0);
     const commits = [...open.missed ?? [], ...committing.flatMap((other) => this.commitsOf(other))];
-    return commits.some(({ table, before, row, serializable }) => serializable && open.reads
-      .some((read) => read.table === table && (matches(before, read.where) || matches(row, read.where))));
+    return this.hasRead(open, commits);
+  }
+
+  /** @type {(open: Transaction, commits: NonNullable<Transaction["missed"]>) => boolean} */
+  hasRead({ reads }, commits) {
+    return commits.some(({ table, before, row, serializable }) => serializable &&
+      reads.some((read) =>
+        read.table === table && (matches(before, read.where) || matches(row, read.where))));
   }
 
   /** @param {Transaction} open */
   commitsOf({ writes, isolation }) {
+    const serializable = isolation === "serializable";
     return writes.map((write) =>
-      ({ ...write, before: this.row(write.table, write.id), serializable: isolation === "serializable" }));
+      ({ ...write, before: this.row(write.table, write.id), serializable }));
   }
 
   /** @type {(ctx: Context, open: Transaction) => Promise<void>} */
@@ -330,7 +380,10 @@ export class Database extends TableStore {
     }
     open.id = null;
     if (writes.length > 0 && this.options.replica) await this.replicate(ctx, writes);
-    for (const other of this._open) other.missed?.push(...this.commitsOf(open));
+    for (const other of this._open) {
+      other.missed?.push(...this.commitsOf(open));
+      if (other.wants.length > 0) other.vanished.push(...open.deleted);
+    }
     this.apply(writes);
     this.close(ctx, open);
   }

@@ -34,7 +34,7 @@ export class Session {
   get(table, id, options) { return this.read("Get", { table, id }, options); }
 
   /** @type {Statements["select"]} */
-  select(table, where, options) {
+  select(table, where = {}, options) {
     return this.read("Select", { table, where: conditions_of(where) }, options);
   }
 
@@ -75,7 +75,8 @@ export const database_handle = (link, check) => {
       try {
         result = await body(tx);
       } catch (error) {
-        tx.request("Rollback", {});  // not awaited: without it, the idle timeout ends the transaction
+        // The rollback is not awaited. If it is lost, the idle timeout ends the transaction.
+        tx.request("Rollback", {});
         throw error;
       }
       await tx.request("Commit", {}, { timeout: options.timeout });

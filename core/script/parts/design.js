@@ -1,21 +1,29 @@
 // Completes a list of nodes to a scenario, with the clients' calls, a network and a fault model.
-import { Client, Part } from "netsplit/parts";
+import { Part } from "netsplit/parts";
 
 const shortest_fault_bound_us = 60_000_000;
+const shortest_run_us = 10_000_000;
+const last_call_us = 7_000_000;  // enough for two attempts that time out
 
 /** @param {number} us */
 const duration = (us) => `${us}us`;
 
-/** @type {(name: string, entry: any) => { name: string, role: any, count: number, entry: any }[]} */
+/** @typedef {{ name: string, role: any, count: number, entry: any }} NodeGroup */
+
+/** @type {(name: string, entry: any) => NodeGroup[]} */
 const groups_of = (name, entry) => {
   const [role, count = 1] = Array.isArray(entry) ? entry : [entry?.role ?? entry, entry?.count];
   if (typeof role !== "function")
     throw new TypeError(`the node ${name} needs a class: ${name}: Shop, or ${name}: [Shop, 2]`);
   if (!is_a(role, Part)) return [{ name, role, count, entry }];
-  if (count > 1 && !is_a(role, Client))
-    throw new TypeError(`${name} is a part, which has one instance: only services and clients form groups`);
-  if (is_a(role, Client) && typeof role.options.call !== "function")
-    throw new TypeError(`${name} needs a call: Client.with({ call: ({ shop }, n) => shop.Order({ n }) })`);
+  if (count > 1 && !is_client(role)) {
+    throw new TypeError(
+      `${name} is a part, which has one instance: only services and clients form groups`);
+  }
+  if (is_client(role) && typeof role.options.call !== "function") {
+    throw new TypeError(
+      `${name} needs a call: Client.with({ call: ({ shop }, n) => shop.Order({ n }) })`);
+  }
   return [{ name, role, count, entry }, ...Object.entries(role.companions())
     .flatMap(([suffix, companion]) => groups_of(`${name}_${suffix}`, companion))];
 };
@@ -23,7 +31,11 @@ const groups_of = (name, entry) => {
 /** @type {(role: any, base: Function) => boolean} */
 const is_a = (role, base) => role === base || role.prototype instanceof base;
 
-/** @type {(group: { name: string, role: any, count: number }) => { at: number, node: string, n: number }[]} */
+// A copy of client.js does not extend Client, so a client is recognized by its members.
+/** @type {(role: any) => boolean} */
+const is_client = (role) => "call" in role.options && role.requests?.submit !== undefined;
+
+/** @type {(group: NodeGroup) => { at: number, node: string, n: number }[]} */
 const calls_of = ({ name, role: { options }, count }) =>
   Array.from({ length: options.calls * count }, (unused, i) => ({
     at: microseconds(options.at) + Math.floor(i / count) * microseconds(options.every),
@@ -36,16 +48,18 @@ export const design = (nodes, { longestFault, ...changes } = {}) => {
   const groups = Object.entries(nodes).flatMap(([name, entry]) => groups_of(name, entry));
   const parts = groups.filter(({ role }) => is_a(role, Part));
   const services = groups.filter((group) => !parts.includes(group)).map(({ name }) => name);
-  const calls = parts.filter(({ role }) => is_a(role, Client)).flatMap(calls_of);
+  const calls = parts.filter(({ role }) => is_client(role)).flatMap(calls_of);
   const timeouts = parts.flatMap(({ role }) =>
     role.timeouts.map((/** @type {string} */ name) => microseconds(role.options[name])));
   const maxDuration = duration(longestFault !== undefined ? microseconds(longestFault)
     : Math.max(shortest_fault_bound_us, 2 * Math.max(...timeouts)));
-  const crashing = [...services, ...parts.filter(({ role }) => role.crashes).map(({ name }) => name)];
+  const crashing =
+    [...services, ...parts.filter(({ role }) => role.crashes).map(({ name }) => name)];
   return {
     nodes: Object.fromEntries(groups.map(({ name, entry }) => [name, entry])),
     network: { latency: "50ms" },
     speed: "0.25x",
+    until: duration(Math.max(shortest_run_us, ...calls.map(({ at }) => at + last_call_us))),
     script: calls.map(({ at, node, n }) =>
       ({ at: duration(at), request: "submit", node, arguments: { value: n } })),
     faultModel: {

@@ -1,6 +1,8 @@
 // A lock service with leases and fencing tokens, after etcd.
 import { Part, requester } from "netsplit/parts";
 
+/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
+
 export class Locks extends Part {
   static shape = "coordinator";
   static options = { ttl: "10s" };
@@ -17,7 +19,10 @@ export class Locks extends Part {
     };
   }
 
-  /** @type {{ locks: Map<Key, { holder: NetworkNode, token: number, _ttl: Duration }>, _grants: number }} */
+  /**
+   * @type {{ locks: Map<Key, { holder: NetworkNode, token: number, _ttl: Duration }>,
+   *   _grants: number }}
+   */
   disk = { locks: new Map(), _grants: 0 };
 
   /** @param {Key} name */
@@ -29,7 +34,7 @@ export class Locks extends Part {
     for (const [name, { _ttl }] of this.disk.locks) ctx.after(_ttl, "lease", { name });
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Acquire(ctx, from, { name, ttl = this.options.ttl }) {
     if (this.disk.locks.has(name)) return null;
     const token = ++this.disk._grants;
@@ -38,7 +43,7 @@ export class Locks extends Part {
     return { name, token };
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Renew(ctx, from, { name, token }) {
     const held = this.disk.locks.get(name);
     if (!held || held.token !== token) return false;
@@ -46,7 +51,7 @@ export class Locks extends Part {
     return true;
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Release(ctx, from, { name, token }) {
     if (this.disk.locks.get(name)?.token !== token) return false;
     ctx.cancel("lease", { name });
@@ -58,7 +63,8 @@ export class Locks extends Part {
 
   /** @type {(locks: Seen<Locks>) => ProtocolView[]} */
   static views(locks) {
-    const held = [...locks.disk.locks].map(([name, { holder, token }]) => ({ name, holder, token }));
+    const held = [...locks.disk.locks]
+      .map(([name, { holder, token }]) => ({ name, holder, token }));
     return [this.table(locks, held)];
   }
 }

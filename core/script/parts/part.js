@@ -37,10 +37,10 @@ export class Part {
   /** @param {Record<string, any>} options */
   static check(options) {
     for (const [name, allowed] of Object.entries(this.choices)) {
-      if (name in options && !allowed.includes(options[name])) {
-        throw new TypeError(`the option ${name} of ${this.name} is ${JSON.stringify(options[name])}` +
-          `: expected one of ${allowed.map((one) => JSON.stringify(one)).join(", ")}`);
-      }
+      if (!(name in options) || allowed.includes(options[name])) continue;
+      const [given, ...expected] = [options[name], ...allowed].map((one) => JSON.stringify(one));
+      throw new TypeError(
+        `the option ${name} of ${this.name} is ${given}: expected one of ${expected.join(", ")}`);
     }
   }
 
@@ -70,7 +70,8 @@ export const requester = (link) => (message, fields, options, names = []) => {
   const { timeout = "1s", ...rest } = checkedOptions(
     `${link.name}.${message[0].toLowerCase()}${message.slice(1)}`, options, [...names, "timeout"]);
   for (const [name, value] of Object.entries(fields)) {
-    if (value === undefined) throw new TypeError(`the ${name} in this call to ${link.name} is undefined`);
+    if (value === undefined)
+      throw new TypeError(`the ${name} in this call to ${link.name} is undefined`);
   }
   return link.call(message, { ...fields, ...rest }, { timeout });
 };

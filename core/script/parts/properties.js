@@ -13,8 +13,10 @@ const subject = (select, otherwise) => {
 /** @type {(select: Selector<Iterable<unknown>>, world: World) => unknown[]} */
 const list_of = (select, world) => {
   const list = select(world.parts);
-  if (!Array.isArray(list) && !(list instanceof Set))
-    throw new TypeError(`${subject(select, "the selector's result")} is ${shown(list)}: expected an array`);
+  if (!Array.isArray(list) && !(list instanceof Set)) {
+    const name = subject(select, "the selector's result");
+    throw new TypeError(`${name} is ${shown(list)}: expected an array`);
+  }
   return [...list];
 };
 
@@ -27,7 +29,8 @@ export const atMostOnce = (select) => {
   return (world) => {
     const seen = new Set();
     for (const value of list_of(select, world)) {
-      if (seen.size === seen.add(hash(value)).size) return `${name} contains ${shown(value)} twice.`;
+      if (seen.size === seen.add(hash(value)).size)
+        return `${name} contains ${shown(value)} twice.`;
     }
   };
 };
@@ -35,7 +38,8 @@ export const atMostOnce = (select) => {
 /** @type {typeof import("netsplit/parts").exactlyOnce} */
 export const exactlyOnce = (selectors) => {
   if (typeof selectors !== "object")
-    throw new TypeError("exactlyOnce needs two selectors: exactlyOnce({ actual: …, required: … })");
+    throw new TypeError(
+      "exactlyOnce needs two selectors: exactlyOnce({ actual: …, required: … })");
   const { actual, required } = checkedOptions("exactlyOnce", selectors, ["actual", "required"]);
   const name = subject(actual, "The list");
   const source = subject(required, "the required list");

@@ -47,7 +47,8 @@ export class Queue extends Part {
 
   /** @type {On} */
   restart(ctx) {
-    for (const item of this.disk.items) if (item._hidden) this.hide(ctx, item, this.options.visibility);
+    for (const item of this.disk.items)
+      if (item._hidden) this.hide(ctx, item, this.options.visibility);
     for (const id of this.disk._recent) ctx.after(deduplication_time, "deduplication", { id });
   }
 
@@ -84,7 +85,8 @@ export class Queue extends Part {
 
   /** @type {OnMessage} */
   Redrive(ctx) {
-    for (const { message, body, _group } of this.disk.dead.splice(0)) this.add(message, body, _group);
+    for (const { message, body, _group } of this.disk.dead.splice(0))
+      this.add(message, body, _group);
     this.deliver(ctx);
   }
 
@@ -106,7 +108,8 @@ export class Queue extends Part {
 
   /** @type {(message: string, body: any, group: Key | null) => Item} */
   add(message, body, group) {
-    const item = { id: ++this.disk._sent, message, body, receives: 0, _group: group, _hidden: false };
+    const id = ++this.disk._sent;
+    const item = { id, message, body, receives: 0, _group: group, _hidden: false };
     this.disk.items.push(item);
     return item;
   }
@@ -136,7 +139,8 @@ export class Queue extends Part {
       this.push(ctx, item.message, item.body, `${item.id}.${++item.receives}`);
       this.hide(ctx, item, visibility);
       if (!fifo && duplicates && item.receives === 1 && ctx.chance(irregular))
-        ctx.after(irregular_delay, "duplicate", { id: item.id, name: item.message, body: item.body });
+        ctx.after(irregular_delay, "duplicate",
+          { id: item.id, name: item.message, body: item.body });
     }
   }
 
@@ -151,6 +155,8 @@ export class Queue extends Part {
     const { items, dead } = queue.disk;
     const { rows, ...table } = this.table(queue,
       [...items, ...dead].map(({ id, body, receives }) => ({ id, body, receives })));
-    return [{ ...table, rows: rows.map((row, i) => i < items.length ? row : { ...row, status: "bad" }) }];
+    return [{
+      ...table, rows: rows.map((row, i) => i < items.length ? row : { ...row, status: "bad" }),
+    }];
   }
 }

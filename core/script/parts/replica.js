@@ -1,6 +1,8 @@
 // A database's standby. design() adds it as the node NAME_replica.
 import { TableStore, matches } from "./tables.js";
 
+/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
+
 export class Replica extends TableStore {
   /** @type {On} */
   restart() { this.replay(Infinity); }
@@ -26,7 +28,7 @@ export class Replica extends TableStore {
     else ctx.sleep([0, this.options.lag]).then(() => this.replay(position));
   }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Promote(ctx, from, { _epoch }) {
     this.disk._epoch = Math.max(this.disk._epoch, _epoch);
     this.replay(Infinity);

@@ -17,25 +17,30 @@ const comparisons = {
 export const is_object = (value) =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !("toJSON" in value);
 
-// Returns `where` as an object, or throws if it has an unknown condition.
-/** @type {(where?: Where) => Record<string, any>} */
-export const conditions_of = (where = {}) => {
+// Returns `where` as an object, or throws if it has an unknown condition. An undefined value is
+// usually a misspelt name, and must not select every row.
+/** @type {(where: Where) => Record<string, any>} */
+export const conditions_of = (where) => {
+  if (where === undefined)
+    throw new TypeError("where is undefined: expected an id, or conditions, or {} for all rows");
   if (!is_object(where)) return { id: where };
   for (const name of Object.values(where).filter(is_object).flatMap(Object.keys)) {
-    if (!Object.hasOwn(comparisons, name))
-      throw new TypeError(`there is no condition ${name}: expected ${Object.keys(comparisons).join(", ")}`);
+    const known = Object.keys(comparisons);
+    if (!known.includes(name))
+      throw new TypeError(`there is no condition ${name}: expected ${known.join(", ")}`);
   }
   return where;
 };
 
 // As in SQL, a missing value is neither above nor below anything.
 /** @type {(row: TableRow | null, where: Record<string, any>) => boolean} */
-export const matches = (row, where) => row !== null && Object.entries(where).every(([column, wanted]) => {
-  const value = row[column] ?? null;
-  if (!is_object(wanted)) return equal(value, wanted);
-  return value !== null &&
-    Object.entries(wanted).every(([name, operand]) => comparisons[name](value, operand));
-});
+export const matches = (row, where) =>
+  row !== null && Object.entries(where).every(([column, wanted]) => {
+    const value = row[column] ?? null;
+    if (!is_object(wanted)) return equal(value, wanted);
+    return value !== null &&
+      Object.entries(wanted).every(([name, operand]) => comparisons[name](value, operand));
+  });
 
 /** @type {(a: TableRow, b: TableRow) => number} */
 export const by_id = (a, b) => a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
@@ -50,7 +55,7 @@ export class TableStore extends Part {
     _epoch: 0,  // counts the failovers
     _position: 0,  // counts the replicated commits
     _log: [],  // of the primary, the commits to ship; of the replica, those to apply
-    _serial: 0,  // the last generated id
+    _serials: new Map(),  // the last generated id of each table
     _transactions: 0,
   };
 
@@ -72,6 +77,7 @@ export class TableStore extends Part {
   /** @type {(store: Seen<TableStore>) => ProtocolView[]} */
   static views(store) {
     return [...store.disk.tables.keys()].map((table) => this.table(store,
-      store.rows(table).map(({ id, ...columns }) => ({ id, ...columns })), `${store.name}.${table}`));
+      store.rows(table).map(({ id, ...columns }) => ({ id, ...columns })),
+      `${store.name}.${table}`));
   }
 }

@@ -13,6 +13,8 @@ import { Part, requester } from "netsplit/parts";
 
 const rebalance_time = "3s";
 
+/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
+
 export class Topic extends Part {
   static shape = "storage";
   static options = { partitions: 1, autoCommit: "after", session: "45s" };
@@ -37,7 +39,8 @@ export class Topic extends Part {
 
   /** @type {{ partitions: any[][], cursors: Cursor[], _message: string | null }} */
   disk = {
-    partitions: Array.from({ length: this.options.partitions }, () => []), cursors: [], _message: null,
+    partitions: Array.from({ length: this.options.partitions }, () => []), cursors: [],
+    _message: null,
   };
 
   get records() {
@@ -48,17 +51,20 @@ export class Topic extends Part {
   /** @type {On} */
   restart(ctx) { for (const cursor of this.disk.cursors) this.rebalance(ctx, cursor); }
 
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Append(ctx, from, { name, values, partitionKey }) {
     const { partitions, cursors } = this.disk;
-    if ((this.disk._message ??= name) !== name)
-      throw new TypeError(`${ctx.self} carries ${this.disk._message}: use another Topic for ${name}`);
-    if (cursors.length === 0) {
-      cursors.push(...ctx.handlersOf(name).flatMap((members, group) => partitions.map((log, partition) =>
-        ({ group, partition, committed: 0, generation: 0, _position: 0, _busy: false }))));
+    if ((this.disk._message ??= name) !== name) {
+      throw new TypeError(
+        `${ctx.self} carries ${this.disk._message}: use another Topic for ${name}`);
     }
-    const partition = partitionKey === undefined ? ctx.choose(partitions.length)
-      : Math.abs(typeof partitionKey === "number" ? partitionKey : hash(partitionKey)) % partitions.length;
+    if (cursors.length === 0) {
+      cursors.push(...ctx.handlersOf(name).flatMap((members, group) =>
+        partitions.map((log, partition) =>
+          ({ group, partition, committed: 0, generation: 0, _position: 0, _busy: false }))));
+    }
+    const key = partitionKey ?? ctx.choose(partitions.length);
+    const partition = Math.abs(typeof key === "number" ? key : hash(key)) % partitions.length;
     const offset = partitions[partition].push(...values) - values.length;
     for (const cursor of cursors) this.deliver(ctx, cursor);
     return { partition, offset };
@@ -76,7 +82,9 @@ export class Topic extends Part {
   session(ctx, { group, partition }) { this.rebalance(ctx, this.cursorOf(group, partition)); }
 
   /** @type {(group: number, partition: number) => Cursor} */
-  cursorOf(group, partition) { return this.disk.cursors[group * this.options.partitions + partition]; }
+  cursorOf(group, partition) {
+    return this.disk.cursors[group * this.options.partitions + partition];
+  }
 
   /** @type {(ctx: Context, cursor: Cursor) => Promise<void>} */
   async deliver(ctx, cursor) {
@@ -128,6 +136,8 @@ export class Topic extends Part {
       topic.records.map(({ partition, offset, value }) => ({ offset, partition, value })));
     const is_committed = topic.records.map(({ partition, offset }) => topic.disk.cursors
       .every((cursor) => cursor.partition !== partition || cursor.committed > offset));
-    return [{ ...table, rows: rows.map((row, i) => is_committed[i] ? { ...row, status: "good" } : row) }];
+    return [{
+      ...table, rows: rows.map((row, i) => is_committed[i] ? { ...row, status: "good" } : row),
+    }];
   }
 }

@@ -1,0 +1,61 @@
+/* global Cache, given, log, outcome */
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { outcomes, reboot, simulate } from './harness.mjs';
+
+const run = (options, drive, more) => simulate({
+  given: options, nodes: () => ({ cache: Cache.with(given) }), drive,
+  inspect: ({ cache }) => Object.fromEntries(cache.entries), ...more,
+});
+
+test('get, set and increment', () => {
+  const result = run({ entries: { price: 5 } }, async ({ cache }) => {
+    log([await cache.get('price'), await cache.get('none')]);
+    log([await cache.set('price', 6, { ifAbsent: true }), await cache.set(1, { a: [0] }, { ifAbsent: true }), await cache.get('1')]);
+    log([await cache.increment('n'), await cache.increment('price', -2), await outcome(cache.increment(1))]);
+  }, { inspect: ({ cache }) => [cache.value('price'), cache.value('none')] });
+  assert.deepEqual(result.log, [[5, null], [false, true, { a: [0] }], [1, 3, 'failed: not a number']]);
+  assert.deepEqual(result.state, [3, null]);
+});
+
+test('delete and expire compare the value', () => {
+  const result = run({ entries: { a: 1, b: 1, c: 1, d: 1 } }, async ({ cache }) => {
+    log([await cache.delete('a', { ifValue: 2 }), await cache.delete('b', { ifValue: 1 }), await cache.delete('b'), await cache.delete('c')]);
+    log([await cache.expire('a', '1s', { ifValue: 2 }), await cache.expire('b', '1s'), await cache.expire('d', '1s', { ifValue: 1 })]);
+  });
+  assert.deepEqual([result.log, result.state], [[[false, true, false, true], [false, false, true]], { a: 1 }]);
+});
+
+test('a key expires after its ttl, which set removes and increment keeps', () => {
+  const result = run({}, async ({ cache }, ctx) => {
+    await Promise.all(['plain', 'set', 'counted'].map((key) => cache.set(key, 1, { ttl: '2s' })));
+    await Promise.all([cache.set('set', 2), cache.increment('counted')]);
+    await ctx.sleep('1750ms');
+    log([await cache.get('plain'), await cache.get('plain')]);
+  });
+  assert.deepEqual([result.log, result.state], [[[1, null]], { set: 2 }]);
+});
+
+test('a crash loses every key, even the initial ones', () => {
+  assert.deepEqual(run({ entries: { a: 1 } }, ({ cache }) => cache.set('b', 1), { script: reboot('cache', 1000) }).state, {});
+});
+
+for (const [eviction, expected] of [
+  ['any', ['[true,"ac"]', '[true,"bc"]']], ['expiring', ['[true,"ac"]']], ['none', ['["failed: out of memory","ab"]']],
+]) {
+  test(`a full cache with the eviction "${eviction}"`, () => {
+    assert.deepEqual(outcomes(6, (seed) => {
+      const result = run({ capacity: 2, eviction, entries: { a: 1 } }, async ({ cache }) => {
+        await cache.set('b', 1, { ttl: '1h' });
+        await cache.set('a', 2);
+        log(await outcome(cache.set('c', 1)));
+      }, { seed });
+      return [result.log[0], Object.keys(result.state).sort().join('')];
+    }), expected);
+  });
+}
+
+test('a write fails if no key is expiring', () => {
+  assert.deepEqual(run({ capacity: 1, eviction: 'expiring', entries: { a: 1 } },
+    async ({ cache }) => log(await outcome(cache.increment('b')))).log, ['failed: out of memory']);
+});
