@@ -25,6 +25,7 @@ inline constexpr std::string_view consensus = "7 Consensus";
 inline constexpr std::string_view eventual = "8 Eventual consistency and ordering";
 inline constexpr std::string_view next = "9 Further topics";
 inline constexpr std::string_view famous = "10 Famous failures";
+inline constexpr std::string_view designs = "11 Designs that failed";
 }  // namespace chapters
 
 inline constexpr Claim claims[] = {
@@ -367,6 +368,27 @@ inline constexpr Claim claims[] = {
     {chapters::famous,
      "No number of acknowledgements coordinates two generals, unless message loss is bounded.",
      "two-generals"},
+
+    {chapters::designs,
+     "A charge repeats if its record is lost; an idempotency key from durable state prevents that.",
+     "recharge"},
+    {chapters::designs,
+     "A late webhook overwrites newer state, unless its handler locks the row and fetches the "
+     "current state.",
+     "webhooks"},
+    {chapters::designs,
+     "Checking the stock and then reducing it can oversell; a conditional update cannot.", "stock"},
+    {chapters::designs,
+     "A job that outlasts its visibility timeout runs again, so its effects must be idempotent.",
+     "mailing"},
+    {chapters::designs,
+     "Committing an offset skips unfinished earlier records after a crash, unless the commit waits "
+     "for them.",
+     "offsets"},
+    {chapters::designs,
+     "A job that is enqueued inside a transaction can run before the commit, so it must wait for "
+     "the transaction's row.",
+     "early-job"},
 };
 
 }  // namespace netsplit

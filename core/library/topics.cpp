@@ -131,6 +131,11 @@ constexpr Topic all_topics[] = {
      "shard-move shard-move-handoff"},
     {"Famous failures", "incident, outage, post-mortem",
      "async-failover stale-cache dual-write redlock high-watermark shard-move two-generals"},
+    {"Designs that failed",
+     "webhook, visibility timeout, overselling, background job, Twilio, Laravel Cashier, "
+     "WooCommerce, pretix, sarama, Mastodon",
+     "recharge recharge-* webhooks webhooks-* stock stock-* mailing mailing-* offsets offsets-* "
+     "early-job early-job-*"},
     {"Further topics", "",
      "raft-stuck-leader raft-read-index raft-lease-read raft-add-server raft-learner "
      "raft-hand-over retry-storm session-guarantees causal-order write-skew log-exactly-once "

@@ -46,6 +46,18 @@ inline constexpr auto golden_script_hashes = std::to_array<GoldenHash>({
     {"shard-move-handoff", "7c741c69c4373d75"},
     {"two-generals", "41e240f61299fde4"},
     {"two-generals-retry", "684df6dbef744860"},
+    {"recharge", "eb52e2d58c0407e6"},
+    {"recharge-fixed", "733ea8cccd02b362"},
+    {"webhooks", "c5b6dedc2d85173a"},
+    {"webhooks-fixed", "ce9dcd8f1b5445e2"},
+    {"stock", "777944a16c271a04"},
+    {"stock-fixed", "2482e77ed0badb97"},
+    {"mailing", "3871b8cab39af204"},
+    {"mailing-fixed", "bdb230cf9cb6f27d"},
+    {"offsets", "7689f9e071b8d4c0"},
+    {"offsets-fixed", "dd9aa1db9ae3691d"},
+    {"early-job", "5c39ab79ea404117"},
+    {"early-job-fixed", "16b408904082a044"},
 });
 
 }  // namespace netsplit::test
