@@ -587,11 +587,14 @@ void describe_new(CLI::App& app, Arguments& arguments) {
   command.option("file", "FILE", arguments.new_file, "The file to create, such as mine.js")
       ->required();
   command.option("--from", "PROTOCOL", arguments.new_from,
-                 "Start from lease_lock, two_phase_commit, raft or gossip [default: a small "
-                 "client and server with a bug to find]");
+                 "Start from a design (checkout, recharge, webhooks, stock, mailing, offsets, "
+                 "early_job) or a protocol (lease_lock, two_phase_commit, raft, gossip) [default: "
+                 "a small client and server with a bug to find]");
   command.help(
       {"The command also writes netsplit.d.ts, the type declarations for editors, next to FILE.",
        {{"Create a protocol and run it", {"netsplit new mine.js", "netsplit run mine.js"}},
+        {"Test a design with a cache and a payment provider",
+         {"netsplit new checkout.js --from checkout", "netsplit verify checkout.js"}},
         {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},
        {{as_expected, "The file was created"},
         {bad_input, "FILE already exists or cannot be written, or the input is invalid"}}});

@@ -5,6 +5,7 @@
 #   tests/fuzz                                     one program per file: libFuzzer in preset asan, else a short replay
 #   tests/cli, desktop, docs, packaging            *_test.sh, which gets the path of the program it tests
 #   tests/maelstrom                                the same, for `netsplit test`, with the node programs beside them
+#   tests/parts                                    *_test.mjs: small designs, run by the program that NETSPLIT names
 #   tests/web                                      *_test.mjs: the page in a real browser (preset web)
 #   tests/bench                                    netsplit-bench, not a test
 #

@@ -58,10 +58,12 @@ netsplit_wasm_opt(netsplit-interpreter -Os ${compressible})
 
 # The editor of scripts, loaded when it is opened: CodeMirror from npm and our part, in one file.
 find_program(NPM npm REQUIRED NO_CMAKE_FIND_ROOT_PATH)
-file(GLOB editor_files CONFIGURE_DEPENDS web/editor/*.* core/protocols/*.js core/script/starter.js core/script/*.d.ts)
-add_custom_command(OUTPUT ${NETSPLIT_SITE}/editor.js
+file(GLOB editor_files CONFIGURE_DEPENDS web/editor/*.* core/protocols/*.js scenarios/11-designs/*.js
+  core/script/starter.js core/script/*.d.ts docs/designs.md docs/parts.md)
+add_custom_command(OUTPUT ${NETSPLIT_SITE}/editor.js ${NETSPLIT_SITE}/reference.html
   COMMAND ${CMAKE_COMMAND} -D NPM=${NPM} -P ${PROJECT_SOURCE_DIR}/cmake/npm_ci.cmake
   COMMAND ${NODE} bundle.mjs ${NETSPLIT_SITE}/editor.js
+  COMMAND ${NODE} reference.mjs ${NETSPLIT_SITE}/reference.html
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/web/editor DEPENDS ${editor_files} VERBATIM)
 
 # Everything else the site consists of is copied as it is. Whoever hosts the page passes on the licences with it.

@@ -75,6 +75,11 @@ class ActivityMeter {
     while (may_continue() && step()) {
     }
     activity_.goes_idle = run_->ending() == Ending::quiet;
+    const std::vector<OperationRecord> history = run_->history();
+    activity_.is_fruitless =
+        activity_.goes_idle && !history.empty() &&
+        std::none_of(history.begin(), history.end(),
+                     [](const OperationRecord& one) { return one.outcome == Outcome::ok; });
     activity_.end_us = activity_.goes_idle ? run_->now_us() : own_end_us_;
     if (!times_us_.empty()) activity_.begin_us = times_us_.front();
     note_rate(0, 0);

@@ -19,6 +19,7 @@ struct Activity {
   Time begin_us = 0;  // nothing but the start of the nodes happens earlier
   Time end_us = 0;    // when the scenario's own run goes idle; if it never does, the scenario's end
   bool goes_idle = false;
+  bool is_fruitless = false;  // it goes idle, and its clients have made operations that all failed
   // The longest timer, including those that only a lost message or a restart sets.
   Time longest_wait_us = 0;
   // How much time one step covers while the nodes keep retrying; never_us if they always give up.

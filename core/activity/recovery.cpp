@@ -13,6 +13,7 @@ namespace {
 
 constexpr int rounds_wanted = 8;
 constexpr int rounds_min = 3;  // when the steps or the time run out first
+constexpr std::uint64_t steps_per_interrupt_check = 64;
 constexpr std::uint64_t recovery_spare_steps = 200'000;
 
 struct PendingTimes {
@@ -44,7 +45,8 @@ Time end_of_round_us(const Session& run) {
   return std::max(run.now_us(), pending_times(run.current_world(), run.now_us()).last_us);
 }
 
-Recovery await_recovery(Session& run, std::size_t property, Patience patience) {
+Recovery await_recovery(Session& run, std::size_t property, Patience patience,
+                        const std::function<bool()>& should_stop) {
   const auto is_violated = [&] {
     return run.properties()[property].standing == PropertyStatus::violated;
   };
@@ -73,6 +75,8 @@ Recovery await_recovery(Session& run, std::size_t property, Patience patience) {
     run.set_until(end_us);
     while (run.steps() - first_steps < steps_min + recovery_spare_steps && run.step_unrecorded()) {
       if (has_failed()) return Recovery::failed;
+      if (run.steps() % steps_per_interrupt_check == 0 && should_stop && should_stop())
+        return Recovery::interrupted;
     }
     if (run.ending() == Ending::running || run.ending() == Ending::too_many_steps)
       return rounds >= rounds_min ? Recovery::stalled : Recovery::too_many_steps;

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 
 #include "core/run/session.h"
 
@@ -14,6 +15,7 @@ enum class Recovery : std::uint8_t {
   failed,          // a script's handler has failed, so the run says nothing about the protocol
   too_many_steps,  // a timer was still pending when the steps ran out
   too_late,        // a timer is pending beyond the time that a search can simulate
+  interrupted,     // the caller's time has run out
 };
 
 // The least number of further steps after which a busy run counts as stalled. A protocol may count
@@ -24,7 +26,8 @@ enum class Patience : std::uint32_t { shrinking = 200, sweep = 2'000, verdict = 
 // and it has gone through several rounds. A round lasts until everything that was pending at its
 // beginning has been due, so the wait grows with the run's own timeouts and backoff.
 // Requires: the run has ended, and violates the liveness property with this index.
-Recovery await_recovery(Session& run, std::size_t property, Patience patience);
+Recovery await_recovery(Session& run, std::size_t property, Patience patience,
+                        const std::function<bool()>& should_stop = {});
 
 // When everything that is pending now has been due.
 Time end_of_round_us(const Session& run);

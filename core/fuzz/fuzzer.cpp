@@ -374,13 +374,14 @@ bool Fuzzer::look_for_violation(const Session& session, RunResult& result) const
     if (property.needs_model && model_->exceeded_by(session.setup(), session.counters())) continue;
     if (property.kind == PropertyKind::finally) {
       const std::unique_ptr<Session> continued = session.clone();
-      const check::Recovery recovery =
-          check::await_recovery(*continued, property.place, check::Patience::verdict);
+      const check::Recovery recovery = check::await_recovery(
+          *continued, property.place, check::Patience::verdict, control_.should_stop);
       result.steps += continued->steps() - session.steps();
       result.steps_in_calm += continued->steps() - session.steps();
       if (recovery == check::Recovery::too_many_steps || recovery == check::Recovery::failed)
         result.undecided[property.place] = true;
-      if (recovery == check::Recovery::too_late) result.complete = false;
+      if (recovery == check::Recovery::too_late || recovery == check::Recovery::interrupted)
+        result.complete = false;
       if (recovery != check::Recovery::stalled) continue;
     }
     Setup setup = session.setup();

@@ -204,6 +204,11 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
         (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
       lines.push_back({phrase("Note"), disk_fault_caveat()});
   }
+  if (any_passes && report.is_fruitless && scenario.id.empty()) {
+    lines.push_back({phrase("Limitation"),
+                     phrase("no client operation succeeds in the scenario's own run, so the "
+                            "properties may hold only because nothing happens")});
+  }
   if (any_passes && scenario.title.starts_with(shrunk_title_prefix)) {
     lines.push_back({phrase("Limitation"),
                      phrase("this scenario is a shrunk counterexample, which may lack requests; "

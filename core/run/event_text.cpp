@@ -90,6 +90,23 @@ Phrase operation_event(const Session& session, const Event& event, const Phrase&
   }
 }
 
+// The timers behind a script's await have sentences of their own. Empty for any other timer.
+Phrase end_of_await(const Session& session, const Event& event, const Phrase& node) {
+  const std::vector<TimerInfo>& timers = session.protocol().timers;
+  if (event.label >= timers.size() || !timers[event.label].is_built_in) return {};
+  const TimerInfo& timer = timers[event.label];
+  if (timer.name == "sleep") return phrase("{} has finished waiting", {node});
+  if (timer.name != "timeout") return {};
+  const Row fields = session.describe_payload(event);
+  const auto field = [&](std::string_view name) {
+    for (const Row& child : fields.children) {
+      if (child.name == name) return printed_value(child);
+    }
+    return Phrase();
+  };
+  return phrase("{}: the call {} to {} times out", {node, field("request"), field("to")});
+}
+
 }  // namespace
 
 Phrase loss_reason(LossReason reason, const Phrase& receiver) {
@@ -156,6 +173,7 @@ Phrase event_phrase(const Session& session, const Event& event) {
       return phrase("{} from {} to {} is lost: {}",
                     {message(), node, peer, loss_reason(event.loss, peer)});
     case EventKind::timer:
+      if (Phrase ended = end_of_await(session, event, node); !ended.empty()) return ended;
       return phrase("{}: timer {} fires", {node, quoted_name(protocol.timers)});
     case EventKind::wait:
       if (event.peer == nobody)

@@ -70,6 +70,36 @@ type OnMessage<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields
 /** A handler for a timer or request whose fields have the type `Fields`. Use plain `On` for `start`, `restart` and other handlers without fields. */
 type On<Fields = void> = (ctx: Context, fields: Fields) => void;
 
+/** An async message handler. Its result is the reply. */
+type OnCall<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields) => Promise<any>;
+/** An async handler for a timer or request. Use plain `OnAsync` for `start` and `restart`. */
+type OnAsync<Fields = void> = (ctx: Context, fields: Fields) => Promise<void>;
+
+/** A call has failed or timed out. Throw one to refuse a request. It exists in scripts that use async or import, like the next two functions. */
+declare class Failure extends Error {
+  constructor(code: string, options?: { unknown?: boolean });
+  /** "timeout", or the code that the receiver threw. */
+  readonly code: string;
+  /** Whether the call may have taken effect, or may still take effect. */
+  readonly unknown: boolean;
+}
+/** Converts a duration to microseconds. */
+declare function microseconds(time: Duration): number;
+/** Returns a copy of the options, or throws if they have a key that `names` lacks. `what` names their function in the error. */
+declare function checkedOptions(what: string, options: unknown, names: string[]): Record<string, any>;
+
+interface Timeout {
+  /** How long to wait for the reply: by default 1 s for a part, and 3 s for a service. */
+  timeout?: Duration;
+}
+interface RetryOptions {
+  /** The default is 3. */
+  attempts?: number;
+  /** The first delay, 500 ms by default. It doubles each time, up to 16 times its length. */
+  backoff?: Duration;
+  /** Which failures to retry. By default, those with an unknown outcome. */
+  when?(failure: Failure): boolean;
+}
 interface CallOptions {
   /** How long to wait for the response: a duration, or a range [min, max] for a random delay. */
   timeout: Duration | [Duration, Duration];
@@ -102,6 +132,22 @@ interface Context {
   cancel(timer: string, fields?: object): void;
   /** Sends a request, as a separate call to each node if `to` is an array. Either the handler of the response or the `onTimeout` method then runs, once, with the `Call` as its last argument. */
   call(to: NetworkNode | null | readonly NetworkNode[], message: string, fields: object, options: CallOptions): void;
+  /** Calls a handler on a node, and returns its reply. Throws a Failure if the handler fails or the call times out. */
+  call(to: NetworkNode | null, message: string, fields?: object, options?: Timeout): Promise<any>;
+  /** Waits for `time`, or for a random time in the range [min, max]. */
+  sleep(time: Duration | [Duration, Duration]): Promise<void>;
+  /** Waits until the condition is true. It is tested after each handler of this node. */
+  until(condition: () => unknown): Promise<void>;
+  /** Repeats `attempt`, with exponential backoff, while it fails with an unknown outcome. */
+  retry<Result>(attempt: () => Result | Promise<Result>, options?: RetryOptions): Promise<Result>;
+  /** Returns the first `count` results of the calls. Throws a Failure when too many have failed. */
+  quorum<Result>(count: number, calls: Promise<Result>[]): Promise<Result[]>;
+  /** Reports a likely mistake in the script, once, without changing the run. */
+  warn(text: string): void;
+  /** A handle for each key of the scenario's nodes. */
+  readonly parts: Handles;
+  /** Returns the instances of each service that has a handler for the message. */
+  handlersOf(message: string): NetworkNode[][];
   /** Sends the response to the request that this handler is handling, or to `request`, a message that an earlier handler saved. */
   reply(message: string, fields?: object, request?: object): void;
 
@@ -175,6 +221,8 @@ interface World {
   readonly parameters: any;
   readonly now: number;
   readonly history: readonly SeenOperation[];
+  /** The node, or the array of nodes, for each key of the scenario's nodes. */
+  readonly parts: SeenParts;
   all<State>(role: Role<State>): Seen<State>[];
   first<State>(role: Role<State>): Seen<State> | null;
   node(which: NetworkNode | number): SeenNode & { readonly [field: string]: any };
@@ -273,3 +321,188 @@ type Views = (world: World) => readonly (
   | { stamps: readonly { event: number; clock: Cell | readonly number[] }[]; onMessages?: readonly string[]; cut?: boolean; name?: string }
   /** Declares that the protocol has its own logical clocks, so the lab hides the simulator's logical clocks. */
   | { ownLogicalClocks: boolean })[];
+
+// --- netsplit/parts: see docs/parts.md ---
+
+type Key = string | number;
+/** The usual names have types. Any other key of the scenario's nodes works too. */
+interface Handles {
+  readonly cache: CacheHandle;
+  readonly db: DatabaseHandle;
+  readonly queue: QueueHandle;
+  readonly topic: TopicHandle;
+  readonly locks: LocksHandle;
+  readonly payments: PaymentsHandle;
+  readonly email: EmailHandle;
+  readonly [name: string]: any;
+}
+interface CacheHandle {
+  /** Returns the value, or null. */
+  get(key: Key, options?: Timeout): Promise<any>;
+  /** Returns false if `ifAbsent` is set and the key exists. Without `ttl`, the key no longer expires. */
+  set(key: Key, value: unknown, options?: Timeout & { ttl?: Duration; ifAbsent?: boolean }): Promise<boolean>;
+  /** Returns the new value. A missing key counts as 0. */
+  increment(key: Key, by?: number, options?: Timeout): Promise<number>;
+  /** Sets the key's expiry. With `ifValue`, only if the key has that value. */
+  expire(key: Key, ttl: Duration, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
+  /** Deletes the key. With `ifValue`, only if the key has that value. */
+  delete(key: Key, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
+}
+type TableRow = { id: any; [column: string]: any };
+/** An id, or for each column a value or a condition: { above }, { below }, { atLeast }, { atMost } or { not }. */
+type Where = Key | Record<string, any>;
+type ReadOptions = Timeout & { forUpdate?: boolean; replica?: boolean; after?: number };
+type Isolation = "read committed" | "snapshot" | "repeatable read" | "serializable";
+interface Statements {
+  /** Returns the row, or null. */
+  get(table: string, id: Key, options?: ReadOptions): Promise<any>;
+  /** Returns the matching rows, ordered by id. */
+  select(table: string, where?: Where, options?: ReadOptions): Promise<TableRow[]>;
+  /** Returns the row's id, or null if a conflict was ignored. Otherwise a conflict fails with "duplicate key". */
+  insert(table: string, row: object, options?: Timeout & { onConflict?: "ignore" | "update" }): Promise<Key | null>;
+  /** Returns the number of changed rows. A change is a value, or { add: n }. */
+  update(table: string, where: Where, changes: object, options?: Timeout): Promise<number>;
+  /** Returns the number of deleted rows. */
+  delete(table: string, where: Where, options?: Timeout): Promise<number>;
+}
+interface DatabaseHandle extends Statements {
+  /** Runs the function in a transaction, and commits. An exception rolls the transaction back. */
+  transaction<Result>(body: (tx: Statements) => Promise<Result>, options?: Timeout & { isolation?: Isolation }): Promise<Result>;
+  /** Returns the position of the latest commit, for a read from the replica with `after`. */
+  position(options?: Timeout): Promise<number>;
+}
+/** The fields of a message that a queue delivers. */
+type Delivery<Body = any> = { body: Body; receipt: string };
+interface QueueHandle {
+  /** Delivers { body, receipt } to a service's handler named `message`, until the message is deleted. */
+  send(message: string, body: unknown, options?: Timeout & { delay?: Duration; group?: Key; deduplicationId?: Key }): Promise<void>;
+  /** Deletes the message. An old receipt may not delete it. */
+  delete(receipt: string, options?: Timeout): Promise<void>;
+  /** Hides the message for `duration` from now. */
+  extend(receipt: string, duration: Duration, options?: Timeout): Promise<void>;
+  /** Moves the dead letters back, as new messages. */
+  redrive(options?: Timeout): Promise<void>;
+}
+type TopicRecord = { partition: number; offset: number; value: any; _owner?: unknown };
+interface TopicHandle {
+  /** Appends a value, or an array of values. Each service's handler named `message` gets { records }. */
+  append(message: string, value: unknown, options?: Timeout & { partitionKey?: Key }): Promise<{ partition: number; offset: number }>;
+  /** Commits this record and all earlier records of its partition. */
+  commit(record: TopicRecord, options?: Timeout): Promise<void>;
+}
+type Lease = { name: Key; token: number };
+interface LocksHandle {
+  /** Returns a lease with a fencing token, or null if the lock is held. */
+  acquire(name: Key, options?: Timeout & { ttl?: Duration }): Promise<Lease | null>;
+  /** Returns whether the lease was still valid. */
+  renew(lease: Lease, options?: Timeout): Promise<boolean>;
+  /** Returns whether the lease was still valid. */
+  release(lease: Lease, options?: Timeout): Promise<boolean>;
+}
+type Idempotent = Timeout & { idempotencyKey?: Key };
+interface ApiHandle {
+  /** Has an effect that cannot be undone. */
+  perform(action: string, id: Key, fields?: object, options?: Idempotent): Promise<any>;
+  /** Creates or changes an object that the provider keeps. */
+  put(id: Key, fields: object, options?: Idempotent): Promise<any>;
+  /** Returns the provider's object, or null. */
+  get(id: Key, options?: Timeout): Promise<any>;
+}
+interface PaymentsHandle extends ApiHandle {
+  /** Charges the order. A repeated idempotency key returns the first response. */
+  charge(order: Key, amount: number, options?: Idempotent): Promise<any>;
+  /** Refunds at most what was charged. */
+  refund(order: Key, amount: number, options?: Idempotent): Promise<any>;
+}
+interface EmailHandle extends ApiHandle {
+  /** Sends an email, which cannot be undone. */
+  send(to: Key, options?: Idempotent): Promise<any>;
+}
+
+/** The inspection members of all parts. A node has those of its own part, and a service has its fields. */
+interface SeenPart extends SeenNode {
+  readonly confirmed: number[];
+  readonly refused: number[];
+  readonly unknown: number[];
+  readonly results: Map<number, any>;
+  rows(table: string): TableRow[];
+  row(table: string, id: Key): any;
+  value(key: Key): any;
+  readonly entries: Map<string, any>;
+  readonly messages: any[];
+  readonly dead: any[];
+  readonly records: TopicRecord[];
+  holder(name: Key): NetworkNode | null;
+  readonly effects: any[];
+  done(action: string): Key[];
+  object(id: Key): any;
+  readonly charged: Key[];
+  readonly refunded: Key[];
+  net(order: Key): number;
+  readonly sent: Key[];
+  readonly [field: string]: any;
+}
+type SeenParts = Readonly<Record<string, SeenPart & readonly SeenPart[]>>;
+type Selector<Value> = (parts: SeenParts) => Value;
+
+/** What a part's `connect` gets. `call` reaches the part's node. */
+interface Link {
+  readonly name: string;
+  readonly ctx: Context;
+  call(message: string, fields?: object, options?: Timeout): Promise<any>;
+}
+
+declare module "netsplit/parts" {
+  export class Part {
+    static options: Record<string, any>;
+    static choices: Record<string, unknown[]>;
+    static crashes: boolean;
+    static timeouts: string[];
+    /** Returns the part with other options. */
+    static with(options: Record<string, any>): typeof Part;
+    static check(options: Record<string, any>): void;
+    static companions(): Record<string, Function>;
+    static connect(link: Link): object;
+    static table(part: SeenNode, records: Record<string, any>[], title?: string): ProtocolView;
+    get options(): Record<string, any>;
+  }
+  export function requester(link: Link): (message: string, fields: object, options?: object, names?: string[]) => Promise<any>;
+
+  type Configurable<Options> = Role<Part> & { with(options: Options): Configurable<Options> };
+  type ApiOptions = { keyLifetime?: Duration; processing?: Duration; errors?: boolean; declines?: boolean; reorders?: boolean; duplicates?: boolean };
+  /** Calls the design, and repeats a call whose outcome is unknown. `n` counts the calls from 1. */
+  export const Client: Configurable<{
+    call?(parts: Handles, n: number, ctx: Context): unknown;
+    calls?: number; at?: Duration; every?: Duration; attempts?: number; backoff?: Duration; doubleSubmit?: boolean;
+  }>;
+  /** A database with transactions and row locks, after PostgreSQL. */
+  export const Database: Configurable<{
+    tables?: Record<string, TableRow[]>; unique?: Record<string, string[]>; isolation?: Isolation; idleTimeout?: Duration;
+    replica?: boolean; lag?: Duration; synchronous?: "off" | "on" | "remote apply"; failover?: boolean;
+  }>;
+  /** A cache that loses its keys in a crash, after Redis. */
+  export const Cache: Configurable<{ entries?: object; capacity?: number; eviction?: "any" | "expiring" | "none" }>;
+  /** A queue with a visibility timeout, after Amazon SQS. */
+  export const Queue: Configurable<{ visibility?: Duration; maxReceives?: number; fifo?: boolean; reorders?: boolean; duplicates?: boolean }>;
+  /** A partitioned log, after Kafka. */
+  export const Topic: Configurable<{ partitions?: number; autoCommit?: "after" | "before" | "off"; session?: Duration }>;
+  /** Leases with fencing tokens, after etcd. */
+  export const Locks: Configurable<{ ttl?: Duration }>;
+  /** An external API with idempotency keys and webhooks, after Stripe. */
+  export const Api: Configurable<ApiOptions>;
+  export const Payments: Configurable<ApiOptions>;
+  export const Email: Configurable<ApiOptions>;
+
+  /** Returns a scenario with these nodes, the clients' calls and a fault model. Other options replace keys of the scenario. */
+  export function design(nodes: Record<string, Role | [Role, number]>, options?: { longestFault?: Duration; [key: string]: any }): object;
+
+  type Property = (world: World) => Witness | undefined;
+  /** For `always`: no value occurs twice in the list. */
+  export function atMostOnce(list: Selector<Iterable<unknown>>): Property;
+  /** For `always`: no number is negative. */
+  export function neverNegative(numbers: Selector<number | number[]>): Property;
+  /** For `eventually`: each required value occurs exactly once in the actual list. */
+  export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }): Property;
+  /** For `eventually`: the two values are equal. */
+  export function agree(one: Selector<unknown>, other: Selector<unknown>): Property;
+}

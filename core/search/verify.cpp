@@ -91,6 +91,7 @@ class Verifier {
         fuzz::Search::make(scenario_.setup, options_, make_session, fuzz_control_);
     if (!random) return random.failure();
     random_ = std::move(random).value();
+    report_.is_fruitless = random_->activity().is_fruitless;
     VerifyModelChecks checks(findings_, random_->activity(), control_, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) {
@@ -194,7 +195,7 @@ class Verifier {
         is_error_check_open = is_open;
         continue;
       }
-      if (property.kind == PropertyKind::finally && has_handler_error()) continue;
+      if (has_handler_error()) continue;
       any_open = any_open || is_open;
       any_passing = any_passing || property.status == VerifyStatus::no_violation ||
                     property.status == VerifyStatus::reached;
@@ -254,7 +255,7 @@ class Verifier {
     const std::optional<Proof>& proof = property.proof;
     if (random.runs > 0 && needs_request(property)) {
       set_not_tested(property, phrase("no request was made; add one to the scenario's schedule"));
-    } else if (property.kind == PropertyKind::finally && has_handler_error()) {
+    } else if (has_handler_error()) {
       set_not_tested(property, phrase("a handler fails; fix that error first"));
     } else if (proof && proof->is_exact &&
                (proof->faults > 0 || (proof->reaches_model_limit && proof->sampled == 0))) {

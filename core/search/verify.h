@@ -78,6 +78,7 @@ struct VerifyReport {
   fuzz::Report random;
   std::uint64_t states = 0;  // that the model checkers visited
   std::string unsupported;   // why the timed check cannot explore this scenario; may be empty
+  bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
   Stop stop{};
 
   RunVerdict verdict() const;

@@ -6,6 +6,7 @@ export const title = "A job that runs before the commit";
 export const parameters = { fix: ["none", "after", "upsert"] };
 
 export class App {
+  /** @type {OnCall} */
   async Create(ctx, from, { id }) {
     const { db, queue } = ctx.parts;
     const enqueue = () => queue.send("AddItem", { id });
@@ -18,6 +19,7 @@ export class App {
 }
 
 export class Worker {
+  /** @type {OnCall} */
   async AddItem(ctx, from, { body: { id }, receipt }) {
     const { db, queue } = ctx.parts;
     // This insert waits for the app's transaction, and creates the row if that one rolls back.

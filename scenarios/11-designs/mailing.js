@@ -8,6 +8,7 @@ export const parameters = { fix: ["none", "extend", "key"] };
 const recipients = ["alice", "bob"];
 
 export class Worker {
+  /** @type {OnCall} */
   async Mail(ctx, from, { body, receipt }) {
     const { email, queue } = ctx.parts;
     const { fix } = ctx.parameters;

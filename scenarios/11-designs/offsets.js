@@ -6,6 +6,7 @@ export const title = "Concurrent records and one offset";
 export const parameters = { fix: ["none", "retry", "batch"] };
 
 export class Consumer {
+  /** @type {OnCall<{ records: TopicRecord[] }>} */
   async Resize(ctx, from, { records }) {
     const { db, topic } = ctx.parts;
     const { fix } = ctx.parameters;
@@ -16,7 +17,7 @@ export class Consumer {
       await (fix === "retry" ? ctx.retry(save, { attempts: Infinity }) : save());
       if (fix !== "batch") await topic.commit(record);
     }));
-    if (fix === "batch") await topic.commit(records.at(-1));
+    if (fix === "batch") await topic.commit(records[records.length - 1]);
   }
 }
 

@@ -6,6 +6,7 @@ export const title = "Automatic recharge";
 export const parameters = { fix: ["none", "flag", "key"] };
 
 export class Billing {
+  /** @type {OnCall} */
   async Check(ctx, from, { account }) {
     const { cache, payments } = ctx.parts;
     if (ctx.parameters.fix === "key") return this.rechargeWithKey(ctx, account);
@@ -17,6 +18,7 @@ export class Billing {
   }
 
   // The durable count of recharges names the next recharge, and only one credit can advance it.
+  /** @type {OnAsync<Key>} */
   async rechargeWithKey(ctx, id) {
     const { db, payments } = ctx.parts;
     const { balance, recharges } = await db.get("accounts", id);

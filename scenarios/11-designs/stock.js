@@ -5,6 +5,7 @@ import { Client, Database, design, neverNegative } from "netsplit/parts";
 export const title = "The last item in stock";
 export const parameters = { fix: ["none", "transaction", "condition"] };
 
+/** @type {(db: Statements, item: Key) => Promise<void>} */
 async function checkAndTake(db, item) {
   const { left } = await db.get("stock", item);
   if (left < 1) throw new Failure("sold out");
@@ -12,6 +13,7 @@ async function checkAndTake(db, item) {
 }
 
 export class Shop {
+  /** @type {OnCall} */
   async Buy(ctx, from, { item }) {
     const { db } = ctx.parts;
     if (ctx.parameters.fix === "none") return checkAndTake(db, item);

@@ -6,6 +6,7 @@ export const title = "Subscription webhooks";
 export const parameters = { fix: ["none", "check", "fetch"] };
 
 export class App {
+  /** @type {OnCall} */
   async Webhook(ctx, from, { type, id, object }) {
     const { db } = ctx.parts;
     if (ctx.parameters.fix === "fetch") return this.copyCurrent(ctx, id);
@@ -15,6 +16,7 @@ export class App {
   }
 
   // The insert locks the row, so no other handler can write between the fetch and the commit.
+  /** @type {OnAsync<Key>} */
   async copyCurrent(ctx, id) {
     const { db, provider } = ctx.parts;
     await db.transaction(async (tx) => {
@@ -24,6 +26,7 @@ export class App {
   }
 }
 
+/** @type {(parts: Handles, id: number) => Promise<void>} */
 async function subscribe({ provider }, id) {
   await provider.put(id, { status: "incomplete" });
   await provider.put(id, { status: "active" });

@@ -74,8 +74,8 @@ test('atMostOnce compares values, at every step', () => {
 test('neverNegative takes a number or a list', () => {
   const always = () => ({ p: neverNegative(({ cache }) => cache.value('a') ?? 0) });
   assert.deepEqual(violations({ a: 0 }, [['a', [0, 1]]], { always }), []);
-  assert.deepEqual(violations({ a: -1 }, [['a', 0]], { always }), ["cache.value('a') ?? 0 is -1."]);
-  assert.deepEqual(violations({ a: [1, -1] }, [], { always }), ["cache.value('a') ?? 0 is [1, -1]."]);
+  assert.deepEqual(violations({ a: -1 }, [['a', 0]], { always }), ["cache.value('a') ?? 0 is negative: -1."]);
+  assert.deepEqual(violations({ a: [1, -1] }, [], { always }), ["cache.value('a') ?? 0 is negative: [1, -1]."]);
 });
 
 test('exactlyOnce finds a missing or repeated value in the end', () => {

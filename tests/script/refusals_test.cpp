@@ -48,7 +48,7 @@ TEST_CASE("script: there is no time, no chance and no code but what the engine k
   check_fault("this.n = Math.random();", "3:19 Math.random is not deterministic: use ctx.chance(");
   check_fault("this.n = Math.sin(1);", "3:19 Math.sin cannot be used");
   check_fault("eval('1');", "3:5 eval is not supported");
-  check_fault("Promise.resolve(1);", "3:5 handlers are synchronous");
+  check_fault("Promise.resolve(1);", "3:5 in an async handler, use await ctx.sleep");
   check_fault("(() => 1).constructor('return 1')();", "3:");
   for (const char* name : {"WeakRef", "FinalizationRegistry", "Function", "setTimeout"})
     check_fault(std::string(name) + ";", "3:5 ");
@@ -77,10 +77,10 @@ TEST_CASE(
                "2:1 global variables are not allowed: make count a field");
   check_source("export class A {\n  #n = 0; }",
                "2:3 #n is private, and private fields are not saved");
-  check_source("export class A {\n  async X() {} }", "2:3 handlers are synchronous");
+  check_source("export class A {\n  async *X() {} }", "2:3 async generators and for await are not");
   check_source("export class A { n = 1; }\nconst big = 10n;",
                "2:13 BigInt is not supported, and numbers are exact up to 2^53");
-  check_source("import x from 'y';\nexport class A { }", "1:1 import is not supported");
+  check_source("import x from 'y';\nexport class A { }", "1:16 cannot import \"y\": expected");
   check_source("export class A { n = 0;\n  bar = 0.5; }", "2:3 A.bar is 0.5");
   check_source("export class A {\n  static shape = 'srver'; }", "2:10 there is no shape \"srver\"");
   check_source("export class A {\n  name = 1; }",

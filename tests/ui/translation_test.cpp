@@ -113,7 +113,9 @@ void take_experiments(Told& told) {
 }
 
 void take_protocols(std::set<std::string>& texts) {
-  const auto add = [&](std::string_view text) { texts.emplace(text); };
+  const auto add = [&](std::string_view text) {
+    if (!text.empty()) texts.emplace(text);
+  };
   std::vector<ProtocolEntry> entries(protocols().begin(), protocols().end());
   for (const Scenario& scenario : netsplit::test::scripted_experiments())
     entries.push_back(protocol_of(scenario.setup).value());

@@ -12,6 +12,13 @@
 namespace netsplit::ui {
 namespace {
 
+// A headline may begin with a property's name, such as "no_stale_write".
+std::string headline_text(const Phrase& headline) {
+  std::string text = capitalized(translated(headline));
+  std::replace(text.begin(), text.end(), '_', ' ');
+  return text;
+}
+
 struct StatusSign {
   Icon icon;
   ImU32 ink;
@@ -310,7 +317,7 @@ void checker_results(Workspace& workspace, Column& column) {
       });
   column.skip(4);
   signed_text(column, sign_of(result.standing, expected), Type::title,
-              capitalized(translated(result.headline)));
+              headline_text(result.headline));
   column.skip(10);
   const bool shows_counterexample =
       workspace.found_from() >= 0 && kind != JobKind::verify && !task.of_found;

@@ -51,7 +51,7 @@ void home_main_buttons(Workspace& workspace, Column& column) {
   if (button(workspace.controls, "start.course", left, first) || enter) enter_course(workspace);
   if (button(workspace.controls, "start.design", right, second)) {
     workspace.overlay = Overlay::none;
-    workspace.command("code", "new");
+    workspace.command("code", "checkout");
   }
 }
 

@@ -23,7 +23,7 @@ inline constexpr CodeStrings code_in_english{
     .no_twin =
         "This protocol exists only in C++. The lease lock, two-phase commit, Raft and gossip have "
         "JavaScript versions.",
-    .unknown = "There is no code \"{}\"; expected new, lesson or close.",
+    .unknown = "There is no code \"{}\"; expected new, checkout, lesson or close.",
     .in_the_page =
         "The code editor and its lesson are only in the web version. Run netsplit new mine.js to "
         "create a protocol for your own editor.",
@@ -44,7 +44,7 @@ inline constexpr CodeStrings code_in_german{
     .no_twin =
         "Dieses Protokoll gibt es nur in C++. Lease-Sperre, Zwei-Phasen-Commit, Raft und Gossip "
         "gibt es auch in JavaScript.",
-    .unknown = "Es gibt keinen Quelltext „{}“; erwartet ist new, lesson oder close.",
+    .unknown = "Es gibt keinen Quelltext „{}“; erwartet ist new, checkout, lesson oder close.",
     .in_the_page =
         "Den Editor und seine Lektion gibt es nur in der Webversion. netsplit new mine.js legt "
         "ein Protokoll für Ihren eigenen Editor an.",

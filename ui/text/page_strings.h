@@ -39,6 +39,8 @@ namespace netsplit::ui {
   TEXT(outcome_ok) TEXT(outcome_failed) TEXT(outcome_unknown) TEXT(outcome_pending) \
   /* the editor of code; a step of its lesson is three lines: title, task, outcome */ \
   TEXT(code_editor) TEXT(code_carried) TEXT(code_show) TEXT(code_not_loaded) TEXT(code_begin) \
+  TEXT(code_checkout) TEXT(code_early_job) TEXT(code_mailing) TEXT(code_offsets) \
+  TEXT(code_recharge) TEXT(code_stock) TEXT(code_webhooks) TEXT(code_reference) \
   TEXT(code_new) TEXT(code_lesson) TEXT(code_gossip) TEXT(code_lease_lock) TEXT(code_raft) \
   TEXT(code_two_phase_commit) TEXT(code_kept) TEXT(code_download) TEXT(code_hint) \
   TEXT(code_keys) TEXT(code_search) TEXT(code_place) TEXT(code_last_good) \

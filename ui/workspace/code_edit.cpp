@@ -110,7 +110,7 @@ Status write_code(Workspace& workspace, std::string_view what) {
   if (what.empty() && code == nullptr) {
     if (!has_twin(workspace)) return Error{std::string(t().code.no_twin)};
     what = workspace.session().protocol().name;
-  } else if (!what.empty() && what != "new" && what != "lesson") {
+  } else if (!what.empty() && what != "new" && what != "lesson" && what != "checkout") {
     return Error{say(t().code.unknown, {what.substr(0, 60)})};
   }
   workspace.overlay = Overlay::none;

@@ -10,11 +10,15 @@ const core = (path) => readFileSync(`../../core/${path}`, 'utf8');
 const untyped = (source) => source.replace(/^ *\/\*\*[\s*]*@(?:[^*]|\*(?!\/))*\*\/\n/gm, '').replace(/\n{3,}/g, '\n\n');
 
 const twins = readdirSync('../../core/protocols').filter((name) => name.endsWith('.js'));
+const designs = Object.fromEntries(readdirSync('../../scenarios/11-designs').filter((name) => name.endsWith('.js')).map((name) =>
+  [basename(name, '.js'), untyped(core(`../scenarios/11-designs/${name}`))]));
 const starter = core('script/starter.js');
 const sources = {
   // What stands before its title is about the command line.
   new: untyped(starter.slice(starter.indexOf('export const title'))).replace(/: netsplit run .*/, '.'),
   ...Object.fromEntries(twins.map((name) => [basename(name, '.js'), untyped(core(`protocols/${name}`))])),
+  checkout: designs.checkout,
+  ...designs,
 };
 
 await build({

@@ -1,4 +1,4 @@
-// Completes `ctx.` and `world.` by netsplit.d.ts, and `this.` and the names of messages and timers by the script itself.
+// Completes `ctx.`, `world.` and the parts' usual names by netsplit.d.ts, and `this.` and the names of messages and timers by the script itself.
 import { syntaxTree } from '@codemirror/language';
 import { methods_in } from './handlers.js';
 
@@ -6,14 +6,18 @@ import { methods_in } from './handlers.js';
 
 /** @type {(name: string) => Completion[]} */
 function members_of(name) {
-  const body = BUNDLED.declarations.match(new RegExp(`^interface ${name} \\{$([^]*?)^\\}`, 'm'))?.[1] ?? '';
-  return [...body.matchAll(/(?:\/\*\* (.*) \*\/\n)?^ {2}(?:readonly )?(\w+)([(<:].*);$/gm)].map(([, about, label, type]) => ({
+  const [, base, body = ''] = BUNDLED.declarations.match(new RegExp(`^interface ${name}(?: extends (\\w+))? \\{$([^]*?)^\\}`, 'm')) ?? [];
+  const own = [...body.matchAll(/(?:\/\*\* (.*) \*\/\n)?^ {2}(?:readonly )?(\w+)([(<:].*);$/gm)].map(([, about, label, type]) => ({
     label, type: type.startsWith(':') ? 'property' : 'method', info: [label + type, about].join('\n').trim(),
   }));
+  return base ? [...own, ...members_of(base)] : own;
 }
 
 /** @type {Record<string, Completion[]>} */
-const members = { ctx: members_of('Context'), world: members_of('World') };
+const members = Object.fromEntries(Object.entries({
+  ctx: 'Context', world: 'World', cache: 'CacheHandle', db: 'DatabaseHandle', tx: 'Statements', queue: 'QueueHandle', topic: 'TopicHandle',
+  locks: 'LocksHandle', payments: 'PaymentsHandle', email: 'EmailHandle',
+}).map(([name, type]) => [name, members_of(type)]));
 
 /** @type {(context: import('@codemirror/autocomplete').CompletionContext) => Completion[]} */
 function members_of_role({ state, pos }) {
@@ -30,7 +34,8 @@ function members_of_role({ state, pos }) {
 export function complete_protocol(context) {
   const before = context.state.sliceDoc(context.state.doc.lineAt(context.pos).from, context.pos);
   const from = context.matchBefore(/\w*/)?.from ?? context.pos;
-  const owner = before.match(/\b(ctx|world|this)\.\w*$/)?.[1];
+  const has_parts = context.state.doc.toString().includes('netsplit/parts');
+  const owner = before.match(has_parts ? /(?<![.\w])(ctx|world|this|cache|db|tx|queue|topic|locks|payments|email)\.\w*$/ : /\b(ctx|world|this)\.\w*$/)?.[1];
   if (owner) return { from, options: members[owner] ?? members_of_role(context), validFor: /^\w*$/ };
   const call = before.match(/\.(send|call|after)\([^{]*,\s*"\w*$|\.(reply|cancel)\("\w*$|\bonTimeout:\s*"\w*$/);
   if (!call) return null;

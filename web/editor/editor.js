@@ -153,7 +153,7 @@ function take(source, kept) {
 }
 
 /** @param {string | KeptDraft} what "lesson", a draft, or one of the bundled sources; with nothing the script that is open. */
-function open(what, how = what === 'new' || what === 'lesson' ? change.begun : change.forked) {
+function open(what, how = what === 'new' || what === 'lesson' || what === 'checkout' ? change.begun : change.forked) {
   if (what) {
     const source = typeof what === 'string' ? { ...BUNDLED.sources, lesson: beginning }[what] ?? '' : what.running;
     const why_not = hand_over(source, how);
@@ -180,7 +180,9 @@ function resume(address) {
 
 function show_bar() {
   fill(offers.opener, element('span', {}, words('code_begin')));
-  fill(actions, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
+  const reference = running.includes('netsplit/parts')
+    ? [button('reference', words('code_reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
+  fill(actions, ...reference, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
 }
 
 /** @type {(sentence: string, name: string) => HTMLElement} The sentence, with a link to the place that it names. */
@@ -247,14 +249,18 @@ function follow(state) {
     const source = Module.ccall('page_code', 'string');
     if (source !== running) take(source, draft_of(source));
   }
-  if (shown.run !== marks.run || shown.ran !== marks.ran) {
-    const method = find_handler(view.state, marks.ran);
+  const ran = [marks.ran, ...marks.waiting].join();
+  if (shown.run !== marks.run || shown.ran !== ran) {
+    // The lines at which async handlers wait say more than the whole handler.
+    const waiting = marks.waiting.filter((line) => line >= 1 && line <= view.state.doc.lines).map((line) => view.state.doc.line(line));
+    const marked = waiting.length > 0 ? waiting : [find_handler(view.state, marks.ran) ?? []].flat();
+    const [method] = marked;
     // The text does not move under somebody who is writing it.
     const scroll = method && shown.run === marks.run && (!view.hasFocus || Boolean(state.sequence));
-    view.dispatch({ effects: mark_handler.of(method) });
+    view.dispatch({ effects: mark_handler.of(marked) });
     if (scroll) view.dispatch({ effects: EditorView.scrollIntoView(EditorSelection.range(method.to, method.from), { yMargin: 30 }) });
   }
-  shown = { ...shown, run: marks.run, ran: marks.ran };
+  shown = { ...shown, run: marks.run, ran };
   show_bar();
   lesson.follow(state);
   show_fault(marks);

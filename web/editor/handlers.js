@@ -44,7 +44,7 @@ export function methods_in(state) {
 /** @type {(state: EditorState, handler: string) => Method | undefined} */
 export const find_handler = (state, handler) => methods_in(state).find(({ handlers }) => handlers.includes(handler));
 
-/** @type {import('@codemirror/state').StateEffectType<Method | undefined>} */
+/** @type {import('@codemirror/state').StateEffectType<{from: number, to: number}[]>} */
 export const mark_handler = StateEffect.define();
 
 const ran = Decoration.line({ class: 'ran' });
@@ -55,11 +55,10 @@ export const handler_mark = StateField.define({
     const effect = effects.find((one) => one.is(mark_handler));
     if (!effect) return marks.map(changes);
     const lines = [];
-    const { from = 0, to = -1 } = effect.value ?? {};
-    for (let at = from; at <= to; at = newDoc.lineAt(at).to + 1) {
-      lines.push(ran.range(newDoc.lineAt(at).from));
+    for (const { from, to } of effect.value) {
+      for (let at = from; at <= to; at = newDoc.lineAt(at).to + 1) lines.push(ran.range(newDoc.lineAt(at).from));
     }
-    return Decoration.set(lines);
+    return Decoration.set(lines, true);
   },
   provide: (field) => EditorView.decorations.from(field),
 });

@@ -18,6 +18,7 @@ interface CodeMarks {
   shown: boolean;
   run: number;
   ran: string;
+  waiting: number[];
   faults: { why: string; event: number; at: string }[];
   warnings: string[];
   output: string;

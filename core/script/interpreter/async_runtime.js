@@ -15,7 +15,7 @@
   /** @type {Context} */ ctx) {
   "use strict";
 
-  const { Promise, say, is_record, payload, call_tables, checked_options } = prelude;
+  const { Promise, say, guard, is_record, payload, call_tables, checked_options } = prelude;
   const default_timeout = "3s";
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
@@ -39,6 +39,9 @@
     microseconds: { value: native.microseconds },
     checkedOptions: { value: checked_options },
   });
+
+  // A promise has no other members than its own, so reading one means that an await is missing.
+  Object.setPrototypeOf(Promise.prototype, guard("a call without await gives a promise, which"));
 
   // --- Waiting ----------------------------------------------------------------------------------
   /** @type {() => Wait[]} */
@@ -228,12 +231,15 @@
     }
   };
 
+  /** @type {Context["warn"]} */
+  const warn = (text) => native.warn(new Error().stack, "", String(text));
+
   const call_with_callbacks = ctx.call;
   /** @type {(to: any, message: string, fields: any, options?: any) => unknown} */
   const either_call = (to, message, fields, options) => is_record(options) && "onTimeout" in options
     ? call_with_callbacks(to, message, fields, /** @type {CallOptions} */ (options))
     : call(to, message, fields, options);
-  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum }))
+  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum, warn }))
     Object.defineProperty(ctx, name, { value });
 
   return { dispatch, wake, Failure };

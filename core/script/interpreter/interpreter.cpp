@@ -67,6 +67,24 @@ Answer answer_of(Machine& machine, JSValueConst value) {
   return answer;
 }
 
+// The witnesses of parts/properties.js carry their values, so that the window can translate them.
+std::optional<Phrase> translatable_witness(Machine& machine, JSValueConst witness,
+                                           const std::string& why) {
+  const Owned list = JS_IsObject(witness) ? machine.field(witness, "values") : Owned();
+  if (JS_IsArray(machine.context(), list.get()) != 1) return std::nullopt;
+  const auto value = [&](std::uint32_t index) {
+    return Phrase(machine.text(quickjs_element(list.get(), index)));
+  };
+  for (const Phrase& candidate :
+       {phrase("{} contains {} twice.", {value(0), value(1)}),
+        phrase("{} lacks {}, which {} requires.", {value(0), value(1), value(2)}),
+        phrase("{} is {}, but {} is {}.", {value(0), value(1), value(2), value(3)}),
+        phrase("{} is negative: {}.", {value(0), value(1)})}) {
+    if (candidate.english() == why) return candidate;
+  }
+  return std::nullopt;
+}
+
 // While it lives the script has these surroundings, and `use` is what may ask them.
 class Call {
  public:
@@ -149,7 +167,7 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     machine.mistakes.note_unhandled(role, happening);
     return std::nullopt;
   }
-  const JSValueConst function = handler != nullptr ? handler->get() : JS_UNDEFINED;
+  JSValueConst function = handler != nullptr ? handler->get() : JS_UNDEFINED;
   machine.names().tidy();
   machine.asked = 0;
   std::string state;
@@ -191,8 +209,11 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
                          : machine.call(function, self.get(), count, given).failed())
       return false;
     const Owned saved = calls.state();
-    if (saved.failed() || (async != nullptr && !async->suspend(self.get(), saved.get())))
+    if (saved.failed()) return false;
+    if (async != nullptr && !async->suspend(self.get(), saved.get())) {
+      function = JS_UNDEFINED;  // the await is to blame
       return false;
+    }
     std::vector<PackedValues::Alias> aliases;
     if (!machine.values().write_state(saved.get(), Place{nullptr, role.name, -1}, state, aliases))
       return false;
@@ -257,6 +278,10 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
     return faulty(
         "the property returns true: return a string that describes the violation, or nothing if it "
         "holds; write a predicate as { holds: (world) => … }");
+  if (machine.async_handlers) {
+    if (const std::optional<Phrase> why = translatable_witness(machine, value.get(), answer.why))
+      return violated(*why, std::move(answer.nodes), std::move(answer.events));
+  }
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }
 

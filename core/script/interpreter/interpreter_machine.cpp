@@ -266,6 +266,7 @@ bool Machine::is_own_function(JSValueConst function) const {
 Fault Machine::located(std::string_view stack, std::string_view word, std::string text) const {
   Fault place;
   find_place(stack, place);
+  if (place.line == 0) return {0, 0, one_line(std::move(text))};  // only a part's code is running
   const std::size_t offset = source_.offset_of(place.line, place.column);
   return source_.fault_at(source_.word_at(offset, word), one_line(std::move(text)));
 }

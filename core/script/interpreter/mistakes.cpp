@@ -76,6 +76,11 @@ void Mistakes::find_in_declaration() {
     warnings.push_back(at_function(
         property.get(), "this property is a generator, so its body never runs: remove the *"));
   }
+  for (const SourceToken* table : unwritten_tables(machine_.source())) {
+    warnings.push_back(machine_.source().fault_at(
+        table->begin, "nothing inserts into the table " + std::string(table->text) +
+                          ", and the option tables does not list it: is the name misspelt?"));
+  }
   for (const std::size_t offset : comparisons_with_seen_nodes(machine_.source())) {
     warnings.push_back(machine_.source().fault_at(
         offset,

@@ -275,4 +275,33 @@ std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
   return offsets;
 }
 
+std::vector<const SourceToken*> unwritten_tables(const SourceText& source) {
+  const std::vector<SourceToken>& tokens = source.tokens();
+  std::set<std::string_view> written;
+  std::vector<const SourceToken*> used;
+  bool has_database = false;
+  for (std::size_t i = 1; i + 4 < tokens.size(); ++i) {
+    const std::string_view word = tokens[i].text;
+    has_database = has_database || (word == "Database" && source.has_import());
+    const bool lists_rows = tokens[i + 1].text == ":" && tokens[i + 2].text == "[" &&
+                            (tokens[i + 3].text == "{" || tokens[i + 3].text == "]");
+    if (lists_rows) written.insert(word);
+    if (tokens[i - 1].text != "." || tokens[i + 1].text != "(") continue;
+    const SourceToken& name = tokens[i + 2];
+    const bool has_more = tokens[i + 3].text == ",";
+    const bool is_literal =
+        name.kind == SourceToken::Kind::text && (has_more || tokens[i + 3].text == ")");
+    // A cache has get() and delete() too, but with one argument beside its options.
+    const bool takes_table = word == "select" || word == "update" || word == "rows" ||
+                             word == "row" ||
+                             (word == "get" && has_more && tokens[i + 4].text != "{");
+    if (word == "insert" && !is_literal) return {};
+    if (word == "insert") written.insert(name.text);
+    if (takes_table && is_literal) used.push_back(&name);
+  }
+  std::erase_if(
+      used, [&](const SourceToken* one) { return !has_database || written.contains(one->text); });
+  return used;
+}
+
 }  // namespace netsplit::script

@@ -69,7 +69,7 @@ export const database_handle = (link, check) => {
     async transaction(body, options = {}) {
       if (typeof body !== "function")
         throw new TypeError(`${link.name}.transaction needs a function: async (tx) => { … }`);
-      check(options);
+      check(checkedOptions(`${link.name}.transaction`, options, ["isolation", "timeout"]));
       const tx = new Session(link, await session.request("Begin", {}, options, ["isolation"]));
       let result;
       try {

@@ -1,6 +1,10 @@
 // Common properties of a design. A selector picks a value from `world.parts`.
 import { shown } from "./part.js";
 
+// The window translates a witness by its values, if interpreter.cpp has the same sentence.
+/** @type {(texts: TemplateStringsArray, ...values: string[]) => { why: string, values: string[] }} */
+const witness = (texts, ...values) => ({ why: String.raw(texts, ...values), values });
+
 // A witness names what a selector picks by quoting its code, if that is short.
 /** @type {(select: Selector<unknown>, otherwise: string) => string} */
 const subject = (select, otherwise) => {
@@ -30,7 +34,7 @@ export const atMostOnce = (select) => {
     const seen = new Set();
     for (const value of list_of(select, world)) {
       if (seen.size === seen.add(hash(value)).size)
-        return `${name} contains ${shown(value)} twice.`;
+        return witness`${name} contains ${shown(value)} twice.`;
     }
   };
 };
@@ -47,8 +51,8 @@ export const exactlyOnce = (selectors) => {
     const list = list_of(actual, world);
     for (const value of list_of(required, world)) {
       const count = count_of(list, value);
-      if (count === 0) return `${name} lacks ${shown(value)}, which ${source} requires.`;
-      if (count > 1) return `${name} contains ${shown(value)} twice.`;
+      if (count === 0) return witness`${name} lacks ${shown(value)}, which ${source} requires.`;
+      if (count > 1) return witness`${name} contains ${shown(value)} twice.`;
     }
   };
 };
@@ -58,7 +62,7 @@ export const agree = (one, other) => {
   const names = [subject(one, "One value"), subject(other, "the other")];
   return (world) => {
     const [a, b] = [one(world.parts) ?? null, other(world.parts) ?? null];
-    if (!equal(a, b)) return `${names[0]} is ${shown(a)}, but ${names[1]} is ${shown(b)}.`;
+    if (!equal(a, b)) return witness`${names[0]} is ${shown(a)}, but ${names[1]} is ${shown(b)}.`;
   };
 };
 
@@ -70,6 +74,6 @@ export const neverNegative = (select) => {
     const numbers = [value].flat();
     if (numbers.some((number) => typeof number !== "number"))
       throw new TypeError(`${name} is ${shown(value)}: expected a number, or an array of numbers`);
-    if (numbers.some((number) => number < 0)) return `${name} is ${shown(value)}.`;
+    if (numbers.some((number) => number < 0)) return witness`${name} is negative: ${shown(value)}.`;
   };
 };

@@ -41,7 +41,7 @@ auto members(Value& v) {
   } else if constexpr (std::is_same_v<T, Parameters>) {
     return std::tie(v.values);
   } else if constexpr (std::is_same_v<T, Verdict>) {
-    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided);
+    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source);
   } else if constexpr (std::is_same_v<T, Fact>) {
     return std::tie(v.name, v.key, v.value, v.node);
   } else if constexpr (std::is_same_v<T, EstablishedFact>) {
@@ -63,6 +63,8 @@ void put(ByteWriter& out, const T& value) {
     out.integer(zigzag(static_cast<std::int64_t>(value)));
   } else if constexpr (std::is_convertible_v<T, std::string_view>) {
     out.text(value);
+  } else if constexpr (std::is_same_v<T, std::shared_ptr<const Phrase>>) {
+    out.text(value != nullptr ? encode_phrase(*value) : std::string());
   } else if constexpr (netsplit::detail::is_optional<T>::value) {
     out.integer(value ? 1 : 0);
     if (value) put(out, *value);
@@ -82,6 +84,11 @@ void get(ByteReader& in, T& value) {
     value = in.text();
   } else if constexpr (std::is_same_v<T, std::string_view>) {
     value = lasting_text(in.text());
+  } else if constexpr (std::is_same_v<T, std::shared_ptr<const Phrase>>) {
+    const std::string_view encoded = in.text();
+    if (encoded.empty()) return;
+    if (Result<Phrase> decoded = decode_phrase(encoded))
+      value = std::make_shared<const Phrase>(std::move(decoded).value());
   } else if constexpr (netsplit::detail::is_optional<T>::value) {
     if (in.integer() != 0) get(in, value.emplace());
   } else if constexpr (netsplit::detail::is_vector<T>::value) {
