@@ -142,8 +142,6 @@ interface Context {
   retry<Result>(attempt: () => Result | Promise<Result>, options?: RetryOptions): Promise<Result>;
   /** Returns the first `count` results of the calls. Throws a Failure when too many have failed. */
   quorum<Result>(count: number, calls: Promise<Result>[]): Promise<Result[]>;
-  /** Reports a likely mistake in the script, once, without changing the run. */
-  warn(text: string): void;
   /** A handle for each key of the scenario's nodes. */
   readonly parts: Handles;
   /** Returns the instances of each service that has a handler for the message. */

@@ -103,7 +103,8 @@ class Verifier {
       charge(untimed_, 0);
     };
     checks.run_timed([&](std::uint64_t work) {
-      is_first_proof_near_ = random_->activity().goes_idle && checks.timed_faults() <= 1;
+      is_first_proof_near_ =
+          random_->activity().goes_idle && checks.timed_faults() <= 1 && !has_violation();
       while (yield(timed_, std::exchange(work, 0))) {
         const std::uint64_t timed_share = is_first_proof_near_ ? 8 : 2;
         if (!checks.has_untimed_turn() || timed_share * spent(untimed_) >= spent(timed_))
@@ -239,6 +240,11 @@ class Verifier {
                          count(fuzz::Handler::Kind::timer) == std::ssize(protocol.timers);
     return is_idle || property.name == "linearizable" ||
            (scenario_.id.empty() && idle_messages > 0);
+  }
+
+  bool has_violation() const {
+    return std::any_of(report_.properties.begin(), report_.properties.end(),
+                       [](const VerifiedProperty& one) { return one.counterexample.has_value(); });
   }
 
   bool has_handler_error() const {

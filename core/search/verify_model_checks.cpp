@@ -234,9 +234,31 @@ bool VerifyModelChecks::run_timed_stage(const check::FaultRules& rules, std::uin
                         possible_kinds(rules) == 0);
   for (VerifiedProperty* property : attempt.properties) {
     if (has_held(checked_as(report, *property))) VerifyFindings::offer(*property, proof);
+  }
+  if ((faults == 1 || is_last) && activity_.goes_idle && !report.passes_end)
+    prove_liveness(setup, prepare(rules, faults, true), proof, yield);
+  for (const VerifiedProperty* property : attempt.properties) {
     if (is_last) beyond_timed_.insert(property->name);
   }
   return !is_last;
+}
+
+// The stages merge states that differ only in time, which hides a loop that never goes idle. This
+// search keeps them apart, so a liveness property holds if every run goes idle and satisfies it.
+void VerifyModelChecks::prove_liveness(const Setup& setup, Attempt attempt, const Proof& proof,
+                                       const Yield& yield) {
+  std::erase_if(attempt.properties, [&](const VerifiedProperty* property) {
+    if (property->kind != PropertyKind::finally) attempt.options.skipped.push_back(property->name);
+    return property->kind != PropertyKind::finally;
+  });
+  if (attempt.properties.empty()) return;
+  attempt.options.timed->proves_liveness = true;
+  const Result<check::CheckReport> made = explore(setup, attempt, yield);
+  if (!made || made.value().exploration.stop != check::Stop::complete || made.value().passes_end)
+    return;
+  for (VerifiedProperty* property : attempt.properties) {
+    if (has_held(checked_as(made.value(), *property))) VerifyFindings::offer(*property, proof);
+  }
 }
 
 void VerifyModelChecks::add_stage(Stage stage) {

@@ -51,6 +51,7 @@ class VerifyModelChecks {
   Attempt prepare(const check::FaultRules& rules, std::uint32_t faults, bool timed) const;
   Result<check::CheckReport> explore(const Setup& setup, Attempt& attempt, const Yield& yield);
   bool run_timed_stage(const check::FaultRules& rules, std::uint32_t faults, const Yield& yield);
+  void prove_liveness(const Setup& setup, Attempt attempt, const Proof& proof, const Yield& yield);
   void follow_untimed_path(VerifiedProperty& property, const Setup& path);
   void add_stage(Stage stage);
 

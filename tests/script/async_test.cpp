@@ -189,6 +189,9 @@ TEST_CASE("async: mistakes are reported with their line, even if the script catc
               "c, line 4: Client.data.next is a promise");
   check_error("await s.Echo({}, { timout: 1 });",
               "c, line 3, column 20: s.Echo has no option timout");
+  check_error("this.data.l = lock(); const m = this.data.l.extra = new Map([[1, 1]]);\n"
+              "for (const key of m.keys()) await pause();",
+              "c, line 4: a variable refers to an extra property");
   check_error("return s.Echo({ value: [] }).length;",
               "c, line 3, column 30: a call without await gives a promise, which has no length");
   CHECK(outcome_of("for (;;) { try { await (async () => { for (;;); })(); } catch {} }")
@@ -237,6 +240,19 @@ export const always = { none: ({ parts }) => parts.db.rows(")js" +
   REQUIRE(warnings("order").size() == 1);
   CHECK(
       warnings("order")[0].starts_with("line 4, column 61: nothing inserts into the table order,"));
+}
+
+TEST_CASE("designs: a queue whose messages nothing deletes gets a warning") {
+  const auto warnings = [](const std::string& body) {
+    const std::string source = R"js(import { Queue, design } from "netsplit/parts";
+export const scenario = design({ queue: Queue });
+export const handle = (queue, receipt) => )js";
+    return make_session(setup_of(source + body)).value()->warnings();
+  };
+  CHECK(warnings("queue.delete(receipt);").empty());
+  REQUIRE(warnings("null;").size() == 1);
+  CHECK(
+      warnings("null;")[0].starts_with("line 1, column 10: nothing deletes the queue's messages"));
 }
 
 TEST_CASE("imports: a bundle contains each file once, and errors name the file") {

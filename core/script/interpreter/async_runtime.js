@@ -231,15 +231,12 @@
     }
   };
 
-  /** @type {Context["warn"]} */
-  const warn = (text) => native.warn(new Error().stack, "", String(text));
-
   const call_with_callbacks = ctx.call;
   /** @type {(to: any, message: string, fields: any, options?: any) => unknown} */
   const either_call = (to, message, fields, options) => is_record(options) && "onTimeout" in options
     ? call_with_callbacks(to, message, fields, /** @type {CallOptions} */ (options))
     : call(to, message, fields, options);
-  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum, warn }))
+  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum }))
     Object.defineProperty(ctx, name, { value });
 
   return { dispatch, wake, Failure };

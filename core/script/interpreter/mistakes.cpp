@@ -76,6 +76,12 @@ void Mistakes::find_in_declaration() {
     warnings.push_back(at_function(
         property.get(), "this property is a generator, so its body never runs: remove the *"));
   }
+  if (const SourceToken* queue = queue_without_delete(machine_.source())) {
+    warnings.push_back(machine_.source().fault_at(
+        queue->begin,
+        "nothing deletes the queue's messages, so it delivers them again and again: end the "
+        "handler with await queue.delete(receipt)"));
+  }
   for (const SourceToken* table : unwritten_tables(machine_.source())) {
     warnings.push_back(machine_.source().fault_at(
         table->begin, "nothing inserts into the table " + std::string(table->text) +
@@ -128,6 +134,7 @@ void Mistakes::note_false_from(std::size_t property) {
   const std::string& name = machine_.declaration.properties[property].name;
   if (!is_new("false " + name)) return;
   const JSValueConst function = machine_.properties[property].get();
+  if (!machine_.is_own_function(function)) return;
   if (may_return_text(SourceText(machine_.text(function)), machine_.source())) return;
   warn_at(function,
           "the property " + name +

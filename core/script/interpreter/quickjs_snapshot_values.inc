@@ -145,7 +145,9 @@ static BOOL find_places_in(Snapshot* s, JSObject* parent);
 static BOOL find_place(Snapshot* s, JSValueConst value, Place place) {
   if (!JS_IsObject(value) || s->failed || s->depth >= SNAPSHOT_DEPTH_MAX) return FALSE;
   JSObject* p = JS_VALUE_GET_OBJ(value);
-  if (p->class_id >= JS_CLASS_INIT_COUNT) return FALSE;
+  if (p->class_id != JS_CLASS_OBJECT && p->class_id != JS_CLASS_ARRAY &&
+      p->class_id != JS_CLASS_MAP && p->class_id != JS_CLASS_SET)
+    return FALSE;
   const BOOL is_shared = p->header.ref_count > 1;
   if (is_shared ? find_address(s->ctx, s->place_numbers, p) >= 0 : !find_places_in(s, p))
     return FALSE;
@@ -199,14 +201,17 @@ static Item* transfer_place(Snapshot* s, Item* item, Place place) {
   } else {
     place.name = transfer_atom(s, place.name);
   }
+  const uint32_t class_id = transfer_number(s, s->restoring ? 0 : ((JSObject*)item)->class_id);
   if (!s->restoring) return item;
   const JSValue found = check(s, is_map ? js_map_get(s->ctx, parent, 1, &place.key, 0)
                                         : JS_GetProperty(s->ctx, parent, place.name));
   JS_FreeValue(s->ctx, place.key);
   JS_FreeAtom(s->ctx, place.name);
-  if (JS_IsObject(found)) return JS_VALUE_GET_PTR(found);
+  if (JS_IsObject(found) && JS_VALUE_GET_OBJ(found)->class_id == class_id)
+    return JS_VALUE_GET_PTR(found);
+  /* The path may now lead to an inherited member, which an iterator must not take for its Map. */
   JS_FreeValue(s->ctx, found);
-  fail_damaged(s);
+  fail(s, "a variable refers to an extra property of an array, lock or log, which is not saved");
   return NULL;
 }
 

@@ -275,6 +275,17 @@ std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
   return offsets;
 }
 
+const SourceToken* queue_without_delete(const SourceText& source) {
+  const SourceToken* queue = nullptr;
+  bool is_in_import = false;
+  for (const SourceToken& token : source.tokens()) {
+    if (token.text == "delete" || token.text == "maxReceives") return nullptr;
+    is_in_import = token.text == "import" || (is_in_import && token.text != "from");
+    if (is_in_import && token.text == "Queue") queue = &token;
+  }
+  return source.has_text("netsplit/parts") ? queue : nullptr;
+}
+
 std::vector<const SourceToken*> unwritten_tables(const SourceText& source) {
   const std::vector<SourceToken>& tokens = source.tokens();
   std::set<std::string_view> written;

@@ -24,6 +24,9 @@ bool may_return_text(const SourceText& function, const SourceText& source);
 // The offsets of the comparisons between a field and a node as `world` shows it. They never match.
 std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
 
+// The import of the part Queue, if the script never calls a method named delete; otherwise null.
+const SourceToken* queue_without_delete(const SourceText& source);
+
 // The strings that name a table of a Database which the script neither declares nor inserts into.
 std::vector<const SourceToken*> unwritten_tables(const SourceText& source);
 

@@ -13,7 +13,6 @@ import { Part, requester } from "netsplit/parts";
 
 const irregular = "10%";  // of the messages of a standard queue are held back, and as many repeated
 const irregular_delay = "1s";
-const suspicious_receives = 100;
 const deduplication_time = "5min";
 
 export class Queue extends Part {
@@ -139,10 +138,6 @@ export class Queue extends Part {
       if (waits) continue;
       this.push(ctx, item.message, item.body, `${item.id}.${++item.receives}`);
       this.hide(ctx, item, visibility);
-      if (item.receives === suspicious_receives) {
-        ctx.warn(`${ctx.self} has delivered one ${item.message} ${item.receives} times: does ` +
-          "its handler call queue.delete(receipt)?");
-      }
       if (!fifo && duplicates && item.receives === 1 && ctx.chance(irregular))
         ctx.after(irregular_delay, "duplicate",
           { id: item.id, name: item.message, body: item.body });
