@@ -53,7 +53,8 @@ export class Shop {
     else if (step === "get")
       ctx.call(ctx.first(Bank), "Charge", { key }, options({ order, step: "charge" }));
     else
-      ctx.call(ctx.first(Db), "Put", { key, paid: value }, options({ order, step: "put", paid: value }));
+      ctx.call(ctx.first(Db), "Put", { key, paid: value },
+        options({ order, step: "put", paid: value }));
   }
   giveUp(ctx, { context }) { ctx.reply("Failed", {}, context.order); }
 }
@@ -61,7 +62,8 @@ export class Client {
   static requests = { buy: { key: 1 } };
   buy(ctx, { key }, left = 2) {
     if (left > 0)
-      ctx.call(ctx.first(Shop), "Order", { key }, { timeout: "3s", onTimeout: "again", context: left });
+      ctx.call(ctx.first(Shop), "Order", { key },
+        { timeout: "3s", onTimeout: "again", context: left });
   }
   again(ctx, { request, context }) { this.buy(ctx, request, context - 1); }
   Failed(ctx, from, fields, call) { this.again(ctx, call); }

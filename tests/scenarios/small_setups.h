@@ -19,12 +19,19 @@ struct SmallSetupCase {
   CheckingSetup broken;
 };
 
+// A design is small already; tests/cli/designs_test.sh verifies it as it is.
+inline bool is_design(const Scenario& scenario) {
+  return scenario.setup.code.text != nullptr &&
+         scenario.setup.code.text->find("netsplit/parts") != std::string::npos;
+}
+
 // One case for each protocol of the library. Requires: script::run_scripts() has been called.
 inline std::vector<SmallSetupCase> small_setup_cases() {
   const Json declared = parse_json(checking_setups_text(), "checking_setups.json").value();
   std::vector<SmallSetupCase> cases;
   for (const Scenario& listed : catalogue()) {
     const Scenario& scenario = *find_scenario(listed.id);
+    if (is_design(scenario)) continue;
     const std::string name = scenario.setup.code.text != nullptr
                                  ? protocol_of(scenario.setup).value().info->title
                                  : scenario.setup.protocol;

@@ -36,7 +36,7 @@ std::string script_with(std::string_view body, std::string_view schedule = {}) {
   async start(ctx) { this.result = JSON.stringify(await this.main(ctx)); }
   restart() { this.result = "restarted"; }
   static requests = { edit: {} };
-  edit() { this.data.moved = this.data.rows.get(1); this.data.rows.delete(1); this.data.moved.n += 10; }
+  edit() { (this.data.moved = this.data.rows.get(1)).n += 10; this.data.rows.delete(1); }
   caption() { return this.result; }
 })js" + std::string(server) +
          "export const scenario = { nodes: { c: Client, s: Server }, until: '1min', script: [" +

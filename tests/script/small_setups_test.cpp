@@ -39,7 +39,7 @@ TEST_CASE("small setups: the correct variant passes exhaustively, and the broken
 
 TEST_CASE("small setups: the parameters of every experiment fit its protocol's setup") {
   for (const Scenario& scenario : all_experiments()) {
-    if (scenario.setup.protocol == "clocks") continue;
+    if (scenario.setup.protocol == "clocks" || is_design(scenario)) continue;
     const auto small = checking_setup_of(scenario);
     CHECK_MESSAGE(small.ok(), scenario.id, ": ", (small ? "" : small.error()));
   }

@@ -4,11 +4,12 @@
 // A node keeps a list of waits, each with the functions that settle its promise. Between two
 // handlers, this list and the suspended functions behind it are saved in the node's state. The
 // numbers of a call are in a ticket, which core/check/call_numbers.cpp recognizes by its fields.
+/** @typedef {Record<string, any>} Fields */
 /**
  * @typedef {object} Wait
  * @property {(value?: any) => void} resolve
  * @property {(failure: Failure) => void} [reject]  of a call
- * @property {Record<string, any>} [ticket]  of a call or a sleep
+ * @property {Fields} [ticket]  of a call or a sleep
  * @property {() => unknown} [condition]  of ctx.until()
  */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
@@ -49,7 +50,7 @@
   /** @param {Wait} wait */
   const rank = ({ ticket }) => ticket ? ticket.to?.id ?? -1 : Infinity;
 
-  // The list is ordered by receiver, so it does not record how calls to different nodes interleaved.
+  // The list is ordered by receiver, so the order of calls to different nodes leaves no trace.
   /** @type {(wait: Omit<Wait, "resolve">, can_fail?: boolean) => Promise<any>} */
   const wait_for = (wait, can_fail = false) => new Promise((resolve, reject) => {
     const added = can_fail ? { ...wait, resolve, reject } : { ...wait, resolve };
@@ -67,11 +68,11 @@
     return slot;
   };
 
-  /** @param {Record<string, any>} ticket */
+  /** @param {Fields} ticket */
   const timeout_fields = ({ request, to, "_#slot": slot }) =>
     ({ request, to, "_#slot": slot, "_#wait": ending.timer });
 
-  /** @param {Record<string, any>} record */
+  /** @param {Fields} record */
   const without_undefined = (record) =>
     Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined));
 
@@ -79,12 +80,13 @@
   const call = (to, message, fields, options) => {
     const { timeout = default_timeout } = checked_options("an awaited call", options, ["timeout"]);
     if (Array.isArray(to))
-      say("an awaited call has one receiver: use Promise.all(nodes.map((to) => ctx.call(to, …)))");
+      say("an awaited call has one receiver: use Promise.all(nodes.map(…)) to call several");
     const request = payload(message, is_record(fields) ? without_undefined(fields) : fields,
       'await ctx.call(to, "Get", { key })');
     const numbers = call_tables()["_#numbers"];
     const number = (numbers.get(to) ?? 0) + 1;
-    const ticket = { "_#call": number, "_#callee": to, "_#slot": free_slot(to), to, request: message };
+    const slot = free_slot(to);
+    const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
     ctx.send(to, message, { ...request, "_#call": number, "_#route": [ctx.self, to] });
     numbers.set(to, number);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
@@ -112,7 +114,7 @@
   };
 
   // A response after the timeout, or a second response, finds no wait.
-  /** @param {Record<string, any>} content */
+  /** @param {Fields} content */
   const end_wait = (content) => {
     const { "_#wait": kind, "_#call": number, "_#callee": callee, "_#slot": slot, ...fields } =
       { ...content };
@@ -172,28 +174,29 @@
   };
 
   // --- Running a handler ------------------------------------------------------------------------
-  /** @type {(ticket: Record<string, any>, message: string, fields: object, kind: number) => void} */
+  /** @type {(ticket: Fields, message: string, fields: object, kind: number) => void} */
   const respond = ({ "_#route": [caller, callee], "_#call": number, awaited }, message, fields,
     kind) => {
     const own = awaited ? { "_#call": number, "_#wait": kind } : { call: number };
     ctx.send(caller, message, { ...fields, ...own, "_#callee": callee });
   };
 
-  /** @type {(ticket: Record<string, any>, value: unknown) => void} */
+  /** @type {(ticket: Fields, value: unknown) => void} */
   const reply = (ticket, value) => {
     if (value === undefined) return respond(ticket, "Reply", {}, ending.nothing);
-    if (!is_record(value) || "call" in value) return respond(ticket, "Reply", { value }, ending.value);
+    if (!is_record(value) || "call" in value)
+      return respond(ticket, "Reply", { value }, ending.value);
     respond(ticket, "Reply", without_undefined(value), ending.record);
   };
 
-  /** @type {(ticket: Record<string, any> | undefined, error: unknown) => void} */
+  /** @type {(ticket: Fields | undefined, error: unknown) => void} */
   const fail = (ticket, error) => {
     if (!(error instanceof Failure)) throw error;
     const { code, unknown } = error;
     if (ticket) respond(ticket, "Failure", unknown ? { code, unknown } : { code }, ending.failure);
   };
 
-  /** @type {(ticket: Record<string, any>, result: Promise<unknown>) => Promise<void>} */
+  /** @type {(ticket: Fields, result: Promise<unknown>) => Promise<void>} */
   const reply_later = async (ticket, result) => {
     try {
       reply(ticket, await result);
@@ -203,7 +206,7 @@
   };
 
   // Takes the address of the reply out of a request, unless its handler answers with ctx.reply().
-  /** @type {(content: Record<string, any>, handler: Function) => Record<string, any> | undefined} */
+  /** @type {(content: Fields, handler: Function) => Fields | undefined} */
   const take_ticket = (content, handler) => {
     if (!Object.hasOwn(content, "_#route")) return undefined;
     const awaited = Object.hasOwn(content, "_#call");

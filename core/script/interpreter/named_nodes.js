@@ -50,7 +50,8 @@
     for (let at = role.prototype; at !== Object.prototype; at = Object.getPrototypeOf(at)) {
       for (const message of Object.getOwnPropertyNames(at).filter((name) => handles(role, name))) {
         handle[message] = (/** @type {object} */ fields, /** @type {object} */ options) =>
-          link.call(message, fields, checked_options(`${link.name}.${message}`, options, ["timeout"]));
+          link.call(message, fields,
+            checked_options(`${link.name}.${message}`, options, ["timeout"]));
       }
     }
     return handle;
@@ -102,10 +103,12 @@
     add_parts(groups);
     const exported = Object.entries(exports)
       .filter(([name, value]) => !name.startsWith("role$") && native.isClass(value));
-    const roles = [...new Set([...groups.map(({ role }) => role), ...exported.map(([, role]) => role)])];
+    const listed = groups.map(({ role }) => role);
+    const roles = [...new Set([...listed, ...exported.map(([, role]) => role)])];
     const viewed = roles.filter((role) => "connect" in role && "views" in role);
     /** @type {Views} */
-    const views = () => viewed.flatMap((role) => world.all(role).flatMap((node) => role.views(node)));
+    const views = () =>
+      viewed.flatMap((role) => world.all(role).flatMap((node) => role.views(node)));
     return { roles, views: viewed.length > 0 ? views : undefined };
   };
 })

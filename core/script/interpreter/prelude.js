@@ -23,7 +23,7 @@
  * @property {(text: string, word?: string) => never} say
  * @property {(what: string) => object} guard
  * @property {(value: unknown) => value is Record<string, any>} is_record
- * @property {(what: string, options: unknown, names: string[]) => Record<string, any>} checked_options
+ * @property {(what: string, options: unknown, names: string[]) => any} checked_options
  * @property {(message: unknown, fields: unknown, usage: string) => object} payload
  * @property {() => CallTables} call_tables
  * @property {(name: string, of: any) => {name: string, role: any, count: number}} node_entry
@@ -247,7 +247,7 @@
   /** @type {Prelude["checked_options"]} */
   const checked_options = (what, options = {}, names) => {
     if (!is_record(options))
-      say(`the options of ${what} are ${shown(options)}: expected an object with ${names.join(", ")}`);
+      say(`the options of ${what} are ${shown(options)}: expected { ${names.join(", ")} }`);
     for (const name of Object.keys(options).filter((one) => !names.includes(one))) {
       const meant = native.nearest(name, names);
       say(`${what} has no option ${name}: ` +

@@ -1,0 +1,44 @@
+# The designs that `netsplit new` offers, and a design in several files.   designs_test.sh PROGRAM
+netsplit=$1
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+cd "$work" || exit 1
+
+# incident NAME PROPERTY TEMPTING_FIX REAL_FIX VERDICT
+incident() {
+  expect 0 new "$1.js" --from "$1"
+  for fix in none "$3"; do
+    expect 1 verify "$1.js" --set "fix=$fix" --property "$2" --runs 1500
+    prints "✗ $2 ("
+  done
+  expect 0 verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict
+  prints "✓ $2: $5"
+}
+covered='holds in every run with up to'
+incident recharge charged_at_most_once flag key "$covered"
+incident stock never_oversold transaction condition "$covered"
+incident mailing mailed_at_most_once extend key "$covered"
+incident offsets every_image_is_resized retry batch "$covered"
+incident early_job every_collection_has_its_item after upsert "$covered"
+incident webhooks same_status check fetch 'no violation in' 300
+
+expect 0 new checkout.js --from checkout
+expect 1 verify checkout.js --runs 500
+prints 'payments.charged contains 1 twice.'
+sed 's/charge(order, 50);/charge(order, 50, { idempotencyKey: order });/' checkout.js >fixed.js
+expect 0 verify fixed.js --runs 1500
+prints "$covered"
+
+# A link contains the imported files, and a script that lacks one says where it is imported.
+mkdir split
+cp checkout.js split/shop.js
+echo 'export { Shop, always, scenario } from "./shop.js";' >split/main.js
+expect 0 link split/main.js
+link=$(grep -o '#v1\.[A-Za-z0-9_-]*' "$work/out")
+rm split/shop.js
+expect 1 verify "$link" --runs 500
+prints 'payments.charged contains 1 twice.'
+expect 2 run split/main.js
+says 'split/main.js: line 1: '
+
+exit "$((failures > 0))"
