@@ -337,8 +337,8 @@ interface Handles {
 interface CacheHandle {
   /** Returns the value, or null. */
   get(key: Key, options?: Timeout): Promise<any>;
-  /** Returns false if `ifAbsent` is set and the key exists. Without `ttl`, the key no longer expires. */
-  set(key: Key, value: unknown, options?: Timeout & { ttl?: Duration; ifAbsent?: boolean }): Promise<boolean>;
+  /** Returns false if `ifAbsent` is set and the key exists, or if the key does not hold `ifValue`. Without `ttl`, the key no longer expires. */
+  set(key: Key, value: unknown, options?: Timeout & { ttl?: Duration; ifAbsent?: boolean; ifValue?: unknown }): Promise<boolean>;
   /** Returns the new value. A missing key counts as 0. */
   increment(key: Key, by?: number, options?: Timeout): Promise<number>;
   /** Sets the key's expiry. With `ifValue`, only if the key has that value. */
@@ -422,7 +422,7 @@ interface SeenPart extends SeenNode {
   readonly confirmed: number[];
   readonly refused: number[];
   readonly unknown: number[];
-  readonly results: Map<number, any>;
+  readonly results: Record<number, any>;
   rows(table: string): TableRow[];
   row(table: string, id: Key): any;
   value(key: Key): any;

@@ -39,6 +39,6 @@ rm split/shop.js
 expect 1 verify "$link" --runs 500
 prints 'payments.charged contains 1 twice.'
 expect 2 run split/main.js
-says 'split/main.js: line 1: '
+notes 'split/main.js: line 1: '
 
 exit "$((failures > 0))"

@@ -120,3 +120,9 @@ test('webhooks are reordered and duplicated, unless the options forbid it', () =
       { count: 40, reorders: true, duplicates: true, ...options });
   }
 });
+
+test('some duplicate webhooks arrive together with the original, and some later', () => {
+  const { entries } = run({ reorders: false }, async ({ api }) => { for (let id = 0; id < 80; ++id) await api.perform('ship', id); }, with_webhook);
+  const first = (entry) => entries.find(({ value }) => value.event === entry.value.event);
+  assert.deepEqual(new Set(entries.filter((entry) => first(entry) !== entry).map((entry) => entry.ms === first(entry).ms)), new Set([true, false]));
+});

@@ -18,6 +18,12 @@ test('get, set and increment', () => {
   assert.deepEqual(result.state, [3, null]);
 });
 
+test('set compares the value', () => {
+  assert.deepEqual(run({ entries: { a: 1 } }, async ({ cache }) =>
+    log([await cache.set('a', 2, { ifValue: 0 }), await cache.set('b', 2, { ifValue: 1 }), await cache.set('a', 3, { ifValue: 1 }), await cache.get('a')])).log,
+  [[false, false, true, 3]]);
+});
+
 test('delete and expire compare the value', () => {
   const result = run({ entries: { a: 1, b: 1, c: 1, d: 1 } }, async ({ cache }) => {
     log([await cache.delete('a', { ifValue: 2 }), await cache.delete('b', { ifValue: 1 }), await cache.delete('b'), await cache.delete('c')]);

@@ -16,7 +16,7 @@ const run = (options, { count = 1, refuses = [], ignores = [], ...more } = {}) =
       }
     },
   }),
-  inspect: ({ client }) => [client].flat().map((one) => [one.confirmed, one.refused, one.unknown, [...one.results]]),
+  inspect: ({ client }) => [client].flat().map((one) => [one.confirmed, one.refused, one.unknown, Object.entries(one.results).map(([n, value]) => [Number(n), value])]),
   ...more,
 });
 const timeline = ({ entries }) => entries.map(({ ms, node, value }) => `${ms} ${node} ${value}`);

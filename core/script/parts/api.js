@@ -133,9 +133,12 @@ export class Api extends Part {
   async deliver(ctx, event) {
     const { reorders, duplicates } = this.options;
     if (reorders && ctx.chance(irregular)) await ctx.sleep(irregular_delay);
+    const is_duplicated = duplicates && ctx.chance(irregular);
+    const overlaps = is_duplicated && ctx.chance("50%");
+    if (overlaps) this.post(ctx, event);
     while (!await this.post(ctx, event)) await ctx.sleep(webhook_retry);
     this.disk._undelivered.splice(this.disk._undelivered.indexOf(event), 1);
-    if (!duplicates || !ctx.chance(irregular)) return;
+    if (!is_duplicated || overlaps) return;
     await ctx.sleep(irregular_delay);
     await this.post(ctx, event);
   }

@@ -15,7 +15,8 @@ export class Cache extends Part {
     const request = requester(link);
     return {
       get: (key, options) => request("Get", { key }, options),
-      set: (key, value, options) => request("Set", { key, value }, options, ["ttl", "ifAbsent"]),
+      set: (key, value, options) =>
+        request("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
       increment: (key, by = 1, options) => request("Increment", { key, by }, options),
       expire: (key, ttl, options) => request("Expire", { key, ttl }, options, ["ifValue"]),
       delete: (key, options) => request("Delete", { key }, options, ["ifValue"]),
@@ -37,7 +38,8 @@ export class Cache extends Part {
   Get(ctx, from, { key }) { return this.value(key); }
 
   /** @type {OnRequest} */
-  Set(ctx, from, { key, value, ttl, ifAbsent }) {
+  Set(ctx, from, { key, value, ttl, ifAbsent, ifValue }) {
+    if (ifValue !== undefined && !this.holds(String(key), ifValue)) return false;
     if (ifAbsent && this.entries.has(String(key))) return false;
     this.store(ctx, String(key), value);
     this.setExpiry(ctx, String(key), ttl);

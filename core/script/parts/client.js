@@ -18,7 +18,7 @@ export class Client extends Part {
   get confirmed() { return this.disk.confirmed; }
   get refused() { return this.disk.refused; }
   get unknown() { return this.disk.unknown; }
-  get results() { return this.disk._results; }
+  get results() { return Object.fromEntries(this.disk._results); }
 
   /** @type {OnAsync<{ value: number }>} */
   async submit(ctx, { value }) {
@@ -38,7 +38,7 @@ export class Client extends Part {
     const { call, attempts, backoff } = this.options;
     try {
       const result = await ctx.retry(() => call(ctx.parts, n, ctx), { attempts, backoff });
-      if (result !== undefined) this.results.set(n, result);
+      if (result !== undefined) this.disk._results.set(n, result);
       return "ok";
     } catch (failure) {
       if (!(failure instanceof Failure)) throw failure;

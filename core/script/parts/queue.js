@@ -139,7 +139,7 @@ export class Queue extends Part {
       this.push(ctx, item.message, item.body, `${item.id}.${++item.receives}`);
       this.hide(ctx, item, visibility);
       if (!fifo && duplicates && item.receives === 1 && ctx.chance(irregular))
-        ctx.after(irregular_delay, "duplicate",
+        ctx.after(ctx.chance("50%") ? 0 : irregular_delay, "duplicate",
           { id: item.id, name: item.message, body: item.body });
     }
   }
