@@ -4,7 +4,7 @@ netsplit=$1
 . "$(dirname "$0")/prelude.sh"
 cd "$work" || exit 1
 
-# incident NAME PROPERTY TEMPTING_FIX REAL_FIX VERDICT
+# incident NAME PROPERTY TEMPTING_FIX REAL_FIX VERDICT [RUNS]
 incident() {
   expect 0 new "$1.js" --from "$1"
   for fix in none "$3"; do
@@ -19,7 +19,7 @@ incident recharge charged_at_most_once flag key "$covered"
 incident stock never_oversold transaction condition "$covered"
 incident mailing mailed_at_most_once extend key "$covered"
 incident offsets every_image_is_resized retry batch "$covered"
-incident early_job every_collection_has_its_item after upsert "$covered"
+incident early_job every_collection_has_its_item after upsert "$covered" 4000
 incident webhooks same_status check fetch 'no violation in' 300
 
 expect 0 new checkout.js --from checkout

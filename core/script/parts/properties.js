@@ -2,7 +2,10 @@
 import { shown } from "./part.js";
 
 // The window translates a witness by its values, if interpreter.cpp has the same sentence.
-/** @type {(texts: TemplateStringsArray, ...values: string[]) => { why: string }} */
+/**
+ * @param {TemplateStringsArray} texts
+ * @param {string[]} values
+ */
 const witness = (texts, ...values) => ({ why: String.raw(texts, ...values), values });
 
 // A witness names what a selector picks by quoting its code, if that is short.
