@@ -53,7 +53,7 @@ bool has_records(const Row& list) {
   return list.hint == Hint::list && !list.children.empty() && list.children[0].hint == Hint::group;
 }
 
-// Of two long lists, or two lists of records, only the part that differs is printed.
+// For long lists and lists of records, this prints only the part that differs.
 Phrase printed_difference(const Row& list, const Row& other) {
   const std::size_t whole_elements_max = has_records(list) ? 0 : 6;
   const std::vector<Row>& own = list.children;
