@@ -236,8 +236,12 @@ class Verifier {
     };
     const ProtocolInfo& protocol = *protocol_of(scenario_.setup).value().info;
     const std::int64_t idle_messages = count(fuzz::Handler::Kind::message);
-    const bool is_idle = idle_messages == std::ssize(protocol.messages) &&
-                         count(fuzz::Handler::Kind::timer) == std::ssize(protocol.timers);
+    const auto count_own = [](const auto& infos) {
+      return std::count_if(infos.begin(), infos.end(),
+                           [](const auto& info) { return !info.is_built_in; });
+    };
+    const bool is_idle = idle_messages == count_own(protocol.messages) &&
+                         count(fuzz::Handler::Kind::timer) == count_own(protocol.timers);
     return is_idle || property.name == "linearizable" ||
            (scenario_.id.empty() && idle_messages > 0);
   }

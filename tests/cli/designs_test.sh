@@ -29,6 +29,14 @@ sed 's/charge(order, 50);/charge(order, 50, { idempotencyKey: order });/' checko
 expect 0 verify fixed.js --runs 1500
 prints "$covered"
 
+# The timers behind await must not hide that the script was never asked to do anything.
+cat >idle.js <<'END'
+export class A { static requests = { go: {} }; n = 0; async go(ctx) { await ctx.sleep("1s"); this.n = -1; } }
+export const always = { positive: { holds: (world) => world.first(A).n >= 0 } };
+END
+expect 3 verify idle.js --runs 100
+prints 'not tested: no request was made'
+
 # A link contains the imported files, and a script that lacks one says where it is imported.
 mkdir split
 cp checkout.js split/shop.js
