@@ -89,6 +89,12 @@ export class At {
     return this.page.evaluate(([name, argument]) => netsplit.command(name, argument), [name, String(argument)]);
   }
 
+  async replace_code(source) {
+    await this.page.locator('.cm-content').focus();
+    await this.page.keyboard.press('Control+a');
+    await this.page.keyboard.insertText(source);
+  }
+
   // Asks `question` again after every frame until the answer is yes; answers it.
   async until(question, sentence, limit_ms = patience_ms) {
     const deadline = Date.now() + limit_ms;

@@ -7,12 +7,6 @@ import { laboratory } from './browser.mjs';
 const lab = laboratory();
 const options = { permissions: ['clipboard-read', 'clipboard-write'], alone: true };
 
-async function write(at, source) {
-  await at.page.locator('.cm-content').focus();
-  await at.page.keyboard.press('Control+a');
-  await at.page.keyboard.insertText(source);
-}
-
 lab.test('a script is fixed in the editor, and its link verifies itself', async (at) => {
   await at.command('learn', 'fix-double-charge');
   await at.shows((state) => state.view === 'challenge', 'the challenge is open');
@@ -22,12 +16,12 @@ lab.test('a script is fixed in the editor, and its link verifies itself', async 
   await at.press('challenge.code');
   await at.page.locator('.cm-content').waitFor();
   const original = await at.page.evaluate(() => netsplit.editor.text());
-  await write(at, original.replace('export const always', 'export const ignored'));
+  await at.replace_code(original.replace('export const always', 'export const ignored'));
   await at.page.locator('#editor #status', { hasText: 'only the code between' }).waitFor();
 
   const file = new URL('../../scenarios/challenges/fix-double-charge.json', import.meta.url);
   const lines = JSON.parse(readFileSync(file, 'utf8')).challenge.solution.code[0];
-  await write(at, original.replace(/(BEGIN your code.*\n)[^]*\n(.*END your code)/, `$1${lines.join('\n')}\n$2`));
+  await at.replace_code(original.replace(/(BEGIN your code.*\n)[^]*\n(.*END your code)/, `$1${lines.join('\n')}\n$2`));
   await at.shows((state) => state.challenge.shown === 'attempt', 'the window has the new script');
   await at.press('challenge.test');
   await at.shows((state) => state.challenge.solved, 'the fix passes');
@@ -51,10 +45,10 @@ lab.test('a draft survives a visit to another challenge, even if its last edit h
   const text = () => at.page.evaluate(() => netsplit.editor.text());
   await edit('fix-lamport-clock');
   const valid = (await text()).replace('  // END your code', '// my idea\n$&');
-  await write(at, valid);
+  await at.replace_code(valid);
   await at.shows((state) => state.controls.some(({ name }) => name === 'challenge.reset'), 'the window has the edit');
   const unfinished = valid.replace('// my idea', '$&\nif (');
-  await write(at, unfinished);
+  await at.replace_code(unfinished);
   await at.page.locator('#editor #status p').first().waitFor();
   await edit('fix-double-charge');
   await at.until(async () => !(await text()).includes('my idea'), 'the editor shows the other challenge');

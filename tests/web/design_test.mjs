@@ -8,12 +8,6 @@ const options = { alone: true };
 const verify_ends_with = (at, headline) => at.shows(({ checker }) =>
   checker.tasks.some((task) => task.kind === 'verify' && headline.test(task.headline) && !task.running), `Verify reports ${headline}`);
 
-async function replace_code(at, code) {
-  await at.page.locator('.cm-content').focus();
-  await at.page.keyboard.press('Control+a');
-  await at.page.keyboard.insertText(code);
-}
-
 lab.test('the checkout design charges twice, and the step of a charge marks its await', async (at) => {
   await at.command('code', 'checkout');
   await at.page.locator('.cm-content', { hasText: 'await payments.charge' }).focus();
@@ -42,7 +36,7 @@ lab.test('a design links to its reference, and completes the methods of its part
 
 lab.test('the editor runs a script with its bundled files', async (at) => {
   await at.command('code', 'new');
-  await replace_code(at, `import { greeting } from "./words.js";
+  await at.replace_code(`import { greeting } from "./words.js";
 export class Node { async start(ctx) { await ctx.sleep("1ms"); throw new Error(greeting); } }
 //# file: words.js
 export const greeting = "from another file";`);

@@ -23,9 +23,7 @@ export const scenario = { nodes: { end: Client, loop: Bank }, script: [{ at: "1s
 
 async function open_counterexample(at) {
   await at.command('code', 'new');
-  await at.page.locator('.cm-content').focus();
-  await at.page.keyboard.press('Control+a');
-  await at.page.keyboard.insertText(code);
+  await at.replace_code(code);
   await at.page.keyboard.press('Control+i');
   await at.shows(({ checker }) => checker.tasks.some((task) => task.kind === 'verify' && task.headline === 'once is violated' && !task.running),
     'Verify finds the duplicate');
