@@ -8,6 +8,7 @@
 #include "core/run/faulty_property.h"
 #include "core/scenario/workload_json.h"
 #include "ui/analysis/handler_calls.h"
+#include "ui/lesson/lesson_mirror.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -157,65 +158,6 @@ void write_diagram(JsonBuilder& out, const Workspace& workspace) {
     for (const auto& verdicts : comparison.result().verdicts) out.text(verdicts.property);
     out.close(']').close('}');
   }
-}
-
-void write_step(JsonBuilder& out, const Workspace& workspace, const LessonStep& step) {
-  const auto told = [&](std::string_view text) { return translated(workspace.scenario, text); };
-  const LessonPlayer& state = workspace.lesson;
-  out.key("title").text(told(step.title)).key("text").text(told(step.text));
-  out.key("waits").flag(holds_up(workspace, state.place));
-  if (step.wait) {
-    out.key("task").text(task_words(workspace, step));
-    out.key("task_done").flag(state.task_done);
-  }
-  if (!step.question.empty()) {
-    out.key("question").text(told(step.question)).key("answers").open('[');
-    for (const std::string& answer : step.answers) out.text(told(answer));
-    out.close(']');
-    const auto picked = state.picked.find(state.place);
-    if (picked != state.picked.end()) out.key("picked").text(told(step.answers[picked->second]));
-    if (const LessonPlayer::Truth* truth = truth_of(workspace, state.place)) {
-      out.key("truth").text(truth->text);
-      out.key("right").flag(picked != state.picked.end() && truth->right == picked->second);
-    }
-  }
-}
-
-// The step told, what it asks, what was answered and what the run has said.
-void write_lesson(JsonBuilder& out, const Workspace& workspace) {
-  if (workspace.scenario.lesson.empty()) return;
-  const auto told = [&](std::string_view text) { return translated(workspace.scenario, text); };
-  const LessonPlayer& state = workspace.lesson;
-  out.key("lesson").open('{').key("step").number(static_cast<std::int64_t>(state.place));
-  out.key("steps").number(static_cast<std::int64_t>(workspace.scenario.lesson.size()));
-  const auto feedback = workspace.guide.open ? answer_feedback(workspace) : std::nullopt;
-  out.key("note").text(feedback     ? feedback->heading + ". " + feedback->explanation
-                       : state.left ? std::string(t().changed_run)
-                                    : std::string());
-  const Takeaway& end = workspace.scenario.takeaway;
-  if (const LessonStep* step = step_told(workspace))
-    write_step(out, workspace, *step);
-  else if (workspace.guide.open && workspace.guide.page > workspace.scenario.lesson.size())
-    out.key("title")
-        .text(t().guide.takeaway)
-        .key("text")
-        .text(std::string(told(end.text)) + " " + std::string(told(end.used_in)) + " " +
-              end.source);
-  else
-    out.key("title").text("").key("text").text("");
-  // What was guessed at and has come out, of every step.
-  out.key("answered").open('[');
-  for (const auto& [index, guess] : state.picked) {
-    const LessonPlayer::Truth* truth = truth_of(workspace, index);
-    if (truth == nullptr) continue;
-    const LessonStep& asked = workspace.scenario.lesson[index];
-    out.open('{').key("step").number(static_cast<std::int64_t>(index));
-    out.key("question").text(told(asked.question));
-    out.key("picked").text(told(asked.answers[guess]));
-    out.key("truth").text(truth->right ? told(asked.answers[*truth->right]) : truth->text);
-    out.key("right").flag(truth->right == guess).close('}');
-  }
-  out.close(']').close('}');
 }
 
 void write_views(JsonBuilder& out, const Scene& scene) {
@@ -530,9 +472,9 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
                                                   : "lab");
   if (workspace.challenge.open) write_challenge(out, workspace);
   if (workspace.guide.open) {
-    out.key("page").number(static_cast<std::int64_t>(workspace.guide.page));
+    out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
     out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
-    out.key("moving").flag(workspace.guide.moving());
+    out.key("moving").flag(is_guide_moving(workspace));
   }
   constexpr std::array<std::string_view, 3> tones{"plain", "good", "bad"};
   const bool toasting = workspace.toast.is_shown(workspace.now_s);

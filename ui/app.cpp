@@ -336,7 +336,8 @@ void App::frame(double dt_seconds) {
       !io.InputQueueCharacters.empty()) {
     workspace.touched_s = workspace.now_s;
   }
-  if (workspace.embeds_lesson && !workspace.guide.open && !workspace.scenario.lesson.empty())
+  if (workspace.embeds_lesson && !workspace.guide.open &&
+      (!workspace.scenario.lesson.empty() || workspace.has_exercise()))
     (void)workspace.return_to_lesson();
   // A host that slept hands over a long time; effects must not be over before they are seen.
   workspace.advance(std::clamp(dt_seconds, 0.0, 0.25));
@@ -385,7 +386,7 @@ void App::frame(double dt_seconds) {
 
 bool App::seeking() const {
   return workspace_->pending_seek.has_value() ||
-         (workspace_->guide.moving() && !workspace_->guide.animated) ||
+         (is_guide_moving(*workspace_) && !workspace_->guide.animated) ||
          (workspace_->sequence.is_open && !workspace_->sequence.explanation) ||
          workspace_->views.catching_up();
 }
@@ -393,7 +394,7 @@ bool App::seeking() const {
 bool App::animating() const {
   const Workspace& workspace = *workspace_;
   if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
-  if (workspace.guide.moving() || workspace.challenge.hop) return true;
+  if (is_guide_moving(workspace) || workspace.challenge.hop) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (workspace.what_if.to_verify() != nullptr && workspace.what_if.job == 0) return true;
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
@@ -442,9 +443,8 @@ Result<std::string> App::share_link() { return workspace_->share_link(); }
 
 void App::command(std::string_view name, std::string_view argument) {
   // Whoever tells the window what to do wants to see it done.
-  const bool of_look = name.starts_with("theme") || name == "system_theme" || name == "motion" ||
-                       name.starts_with("language") || name.starts_with("reading");
-  if (workspace_->overlay == Overlay::start && !of_look) workspace_->overlay = Overlay::none;
+  if (workspace_->overlay == Overlay::start && !works_in(in_first_screen, name))
+    workspace_->overlay = Overlay::none;
   workspace_->command(name, argument);
 }
 

@@ -66,10 +66,12 @@ const Scenario* find_among(std::span<const Scenario> scenarios, std::string_view
   return nullptr;
 }
 
-// The folder of the challenges or of the playgrounds; empty for an experiment.
+// The folder of the challenges, playgrounds or closing stages; empty for an experiment.
 std::string_view collection_of(const EmbeddedFile& file) {
   const std::string_view folder = file.name.substr(0, file.name.find('/'));
-  return folder == "challenges" || folder == "playgrounds" ? folder : std::string_view();
+  const bool is_collection =
+      folder == "challenges" || folder == "playgrounds" || folder == "closing";
+  return is_collection ? folder : std::string_view();
 }
 
 Library read_library(std::string_view collection) {
@@ -128,6 +130,11 @@ const Library& the_playgrounds() {
   return made;
 }
 
+const Library& the_closing_stages() {
+  static const Library made = read_library("closing");
+  return made;
+}
+
 // Null when the file is faulty, which library_errors() explains.
 const Scenario* read_once(const EmbeddedFile& file) {
   static Memo<const EmbeddedFile*, Result<Scenario>> parsed;
@@ -177,6 +184,10 @@ std::span<const std::string> challenge_errors() { return the_challenges().errors
 std::span<const Scenario> playgrounds() { return the_playgrounds().scenarios; }
 
 std::span<const std::string> playground_errors() { return the_playgrounds().errors; }
+
+std::span<const Scenario> closing_stages() { return the_closing_stages().scenarios; }
+
+std::span<const std::string> closing_stage_errors() { return the_closing_stages().errors; }
 
 const Scenario* find_listed(std::string_view id) {
   const Scenario* experiment = find_among(catalogue(), id);

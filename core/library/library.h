@@ -25,6 +25,10 @@ std::span<const std::string> challenge_errors();
 std::span<const Scenario> playgrounds();
 std::span<const std::string> playground_errors();
 
+// The playgrounds on which the course's lessons end. They are not among playgrounds().
+std::span<const Scenario> closing_stages();
+std::span<const std::string> closing_stage_errors();
+
 // The id of a built-in challenge begins with "break-" or "fix-", because a head has no kind.
 inline bool is_fix_it(std::string_view challenge_id) { return challenge_id.starts_with("fix-"); }
 

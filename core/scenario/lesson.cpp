@@ -211,15 +211,20 @@ Status check_lesson(const Scenario& scenario, const Session& session) {
     status = Error{path + ": there is no " + kind + " " + in_quotes(name) + "; " +
                    expected_names(name, known)};
   };
-  for (std::size_t i = 0; i < scenario.lesson.size(); ++i) {
-    const LessonStep& step = scenario.lesson[i];
-    const std::string path = "lesson[" + std::to_string(i) + "]";
-    if (step.when) check(path + ".when.property", "property", step.when->property, properties);
+  const auto check_highlights = [&](const std::string& path, const LessonStep& step) {
     for (std::size_t h = 0; h < step.highlight.size(); ++h) {
       if (step.highlight[h].kind == Highlight::Kind::property)
         check(path + ".highlight[" + std::to_string(h) + "].property", "property",
               step.highlight[h].name, properties);
     }
+  };
+  if (scenario.playground && scenario.playground->exercise)
+    check_highlights("playground.exercise.prompt", scenario.playground->exercise->prompt);
+  for (std::size_t i = 0; i < scenario.lesson.size(); ++i) {
+    const LessonStep& step = scenario.lesson[i];
+    const std::string path = "lesson[" + std::to_string(i) + "]";
+    if (step.when) check(path + ".when.property", "property", step.when->property, properties);
+    check_highlights(path, step);
     if (step.reveal.kind == Reveal::Kind::property)
       check(path + ".reveal.property", "property", step.reveal.name, properties);
     if (const Status spelt = check_flag(step, path, session); status && !spelt) status = spelt;

@@ -18,6 +18,9 @@ namespace netsplit {
 std::optional<std::uint64_t> step_of(const Occurrence& occurrence, Time from_us,
                                      const Session& session, const Trace& trace);
 
+// Whether a choice by sender, receiver and type includes such a message.
+bool selects(const MessageChoice& choice, NodeId from, NodeId to, std::string_view label);
+
 // Whether inputs made by hand, from `from_us` on, have brought about what the task asks for: the
 // same links cut in whatever way, the same nodes paused, a message of the same kind dropped.
 bool is_done(const Task& task, Time from_us, const Session& session, const Trace& trace);

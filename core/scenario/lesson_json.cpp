@@ -342,6 +342,15 @@ Json task_json(const Task& task, const SetupNames& names) {
   return json;
 }
 
+}  // namespace
+
+const std::vector<std::string>& panel_names() {
+  static const std::vector<std::string> names = {"network", "space_time", "properties", "inspector",
+                                                 "clients", "price",      "parameters", "compare",
+                                                 "library", "transport"};
+  return names;
+}
+
 LessonStep read_lesson_step(const JsonCursor& at, SetupNames& names) {
   static const std::vector<std::string> keys = {"at",        "when",         "title",   "text",
                                                 "highlight", "question",     "answers", "reveal",
@@ -396,15 +405,6 @@ Json lesson_step_json(const LessonStep& step, const SetupNames& names) {
   if (step.wait) json["wait"] = task_json(*step.wait, names);
   if (!step.button.empty()) json["button"] = step.button;
   return json;
-}
-
-}  // namespace
-
-const std::vector<std::string>& panel_names() {
-  static const std::vector<std::string> names = {"network", "space_time", "properties", "inspector",
-                                                 "clients", "price",      "parameters", "compare",
-                                                 "library", "transport"};
-  return names;
 }
 
 std::vector<LessonStep> read_lesson(const JsonCursor& at, SetupNames& names) {

@@ -277,12 +277,21 @@ Status carry_out(const Task& task, Timeline& timeline) {
   return begun_again;
 }
 
+RevealedAnswer reveal_answer(const Timeline& timeline, const LessonStep& step) {
+  const std::unique_ptr<Session> then = timeline.at(step.reveal.at_us);
+  // If nothing more happens, one more step decides the properties that are judged at the end.
+  if (then->next_due_us() == never_us && !then->setup().manual) then->step(nullptr);
+  RevealedAnswer answer;
+  answer.text = answer_of(step, *then, timeline.trace());
+  answer.right = right_answer(step, answer.text);
+  if (const PropertyState* property = property_asked(step, *then))
+    answer.why = property->witness.why_phrase();
+  return answer;
+}
+
 std::string answer_in(Timeline& timeline, const LessonStep& step) {
   timeline.run_ahead_to(step.reveal.at_us, UINT64_MAX);
-  const std::unique_ptr<Session> then = timeline.at(step.reveal.at_us);
-  // Where nothing more happens the last judgement is passed.
-  if (then->next_due_us() == never_us && !then->setup().manual) then->step(nullptr);
-  return answer_of(step, *then, timeline.trace());
+  return reveal_answer(timeline, step).text;
 }
 
 Result<std::vector<std::string>> lesson_flaws(const Scenario& scenario) {

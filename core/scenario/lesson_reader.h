@@ -2,9 +2,12 @@
 // run does not bear out is a flaw: whoever writes a lesson is told of it.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
@@ -17,6 +20,14 @@ bool seek_begin(Timeline& timeline, const LessonStep& step);
 
 // Does at the cursor what the step asks for. Errors: why it cannot be done.
 Status carry_out(const Task& task, Timeline& timeline);
+
+struct RevealedAnswer {
+  std::string text;
+  std::optional<std::size_t> right;  // among the step's answers
+  Phrase why;                        // the witness of the property that decided the question
+};
+// Requires: the run was simulated up to the time that the step's `reveal` names.
+RevealedAnswer reveal_answer(const Timeline& timeline, const LessonStep& step);
 
 // What the run answers at the moment that the step's question is about.
 std::string answer_in(Timeline& timeline, const LessonStep& step);

@@ -144,13 +144,34 @@ bool message_done(const Input& wanted, const Input& made, const Session& session
     choice.to = sending->peer;
     choice.label = event_label(session, *sending);
   }
-  const MessageChoice& asked = wanted.message;
-  return asked.id == 0 && (asked.from == nobody || asked.from == choice.from) &&
-         (asked.to == nobody || asked.to == choice.to) &&
-         (asked.label.empty() || asked.label == choice.label);
+  return selects(wanted.message, choice.from, choice.to, choice.label);
+}
+
+// A message is also lost when the reader cuts its link or crashes its receiver.
+bool is_lost_through(const MessageChoice& wanted, const Input& made, const Session& session,
+                     const Trace& trace) {
+  const EventIndex end = trace.first_after_step(session.steps());
+  for (EventIndex i = end - 1; i >= trace.first() && trace[i].at_us >= made.at_us; --i) {
+    const Event& event = trace[i];
+    if (event.kind != EventKind::lost) continue;
+    const bool is_caused = event.loss == LossReason::cut
+                               ? cuts(made, event.node, event.peer)
+                               : event.loss == LossReason::receiver_down &&
+                                     made.action == Action::crash &&
+                                     holds_node(made.groups[0], event.peer);
+    if (is_caused && selects(wanted, event.node, event.peer, event_label(session, event)))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
+
+bool selects(const MessageChoice& choice, NodeId from, NodeId to, std::string_view label) {
+  return choice.id == 0 && (choice.from == nobody || choice.from == from) &&
+         (choice.to == nobody || choice.to == to) &&
+         (choice.label.empty() || choice.label == label);
+}
 
 bool is_done(const Task& task, Time from_us, const Session& session, const Trace& trace) {
   if (!task.input) {
@@ -186,7 +207,9 @@ bool is_done(const Task& task, Time from_us, const Session& session, const Trace
     case Action::delay:
     case Action::alter:
       return std::any_of(made.begin(), made.end(), [&](const Input* input) {
-        return message_done(wanted, *input, session, trace);
+        return message_done(wanted, *input, session, trace) ||
+               (wanted.action == Action::drop &&
+                is_lost_through(wanted.message, *input, session, trace));
       });
     default:
       return nodes_done(wanted, made);

@@ -11,6 +11,7 @@
 #include "core/run/parameter.h"
 #include "core/run/protocol_info.h"
 #include "core/run/setup.h"
+#include "core/scenario/lesson_step.h"
 
 namespace netsplit {
 
@@ -32,10 +33,26 @@ struct Suggestion {
   friend bool operator==(const Suggestion&, const Suggestion&) = default;
 };
 
+// A question that playing answers. The lesson view shows a playground that has one.
+struct Exercise {
+  LessonStep prompt;  // the question as its title, with a text, highlights and terms
+  std::string answer;
+  std::vector<Action> tools;  // what a click does: at most one for a node, a link and a message
+  friend bool operator==(const Exercise&, const Exercise&) = default;
+};
+
+enum class ToolTarget : std::uint8_t { node, link, message };
+
+constexpr ToolTarget target_of_tool(Action tool) {
+  if (tool == Action::cut) return ToolTarget::link;
+  return tool >= Action::drop && tool <= Action::alter ? ToolTarget::message : ToolTarget::node;
+}
+
 struct Playground {
   Time start_us = 0;  // the window skips the system's start-up before this time
   std::vector<Knob> knobs;
   std::vector<Suggestion> suggestions;
+  std::optional<Exercise> exercise;
   friend bool operator==(const Playground&, const Playground&) = default;
 };
 

@@ -46,13 +46,16 @@ Json knob_json(const Knob& knob, const ParameterInfo& info) {
   return json;
 }
 
-Action read_strike(const JsonCursor& at) {
+Action read_action_name(const JsonCursor& at, const std::vector<Action>& allowed) {
   const std::string text = at.text(40);
-  for (const Action action : {Action::crash, Action::pause, Action::isolate}) {
+  std::string expected;
+  for (const Action action : allowed) {
     if (text == enumerator_name_of(action)) return action;
+    if (!expected.empty()) expected += action == allowed.back() ? " or " : ", ";
+    expected += in_quotes(enumerator_name_of(action));
   }
-  at.fail(R"(expected "crash", "pause" or "isolate", found )" + in_quotes(text));
-  return Action::crash;
+  at.fail("expected " + expected + ", found " + in_quotes(text));
+  return allowed.front();
 }
 
 Suggestion read_suggestion(const JsonCursor& at, SetupNames& names) {
@@ -61,7 +64,7 @@ Suggestion read_suggestion(const JsonCursor& at, SetupNames& names) {
   if (const auto title = at.require("title")) suggestion.title = title->text(title_bytes_max);
   if (const auto when = at.find("when")) suggestion.when = when->text(40);
   if (const auto strike = at.find("strike")) {
-    suggestion.strike = read_strike(*strike);
+    suggestion.strike = read_action_name(*strike, {Action::crash, Action::pause, Action::isolate});
     if (suggestion.when.empty()) strike->fail(R"("strike" needs "when", which selects the node)");
   }
   if (const auto actions = at.find("then")) {
@@ -83,10 +86,42 @@ Json suggestion_json(const Suggestion& suggestion, const SetupNames& names) {
   return json;
 }
 
+Exercise read_exercise(const JsonCursor& at, SetupNames& names) {
+  at.only_keys(std::vector<std::string>{"prompt", "answer", "tools"});
+  Exercise exercise;
+  if (const auto prompt = at.require("prompt")) {
+    prompt->only_keys(std::vector<std::string>{"title", "text", "highlight", "terms"});
+    exercise.prompt = read_lesson_step(*prompt, names);
+  }
+  if (const auto answer = at.require("answer")) exercise.answer = answer->text(text_bytes_max);
+  const auto tools = at.find("tools");
+  if (!tools) return exercise;
+  for (const JsonCursor& item : tools->items(list_max)) {
+    const Action tool =
+        read_action_name(item, {Action::crash, Action::pause, Action::isolate, Action::cut,
+                                Action::drop, Action::duplicate, Action::delay});
+    for (const Action earlier : exercise.tools) {
+      if (target_of_tool(earlier) == target_of_tool(tool))
+        item.fail("expected at most one tool each for nodes, links and messages");
+    }
+    exercise.tools.push_back(tool);
+  }
+  return exercise;
+}
+
+Json exercise_json(const Exercise& exercise, const SetupNames& names) {
+  Json json = Json::object();
+  json["prompt"] = lesson_step_json(exercise.prompt, names);
+  json["answer"] = exercise.answer;
+  for (const Action tool : exercise.tools)
+    json["tools"].push_back(std::string(enumerator_name_of(tool)));
+  return json;
+}
+
 }  // namespace
 
 Playground read_playground(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"start", "controls", "suggestions"});
+  at.only_keys(std::vector<std::string>{"start", "controls", "suggestions", "exercise"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
   if (const auto knobs = at.find("controls")) {
@@ -97,6 +132,8 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
     for (const JsonCursor& item : suggestions->items(suggestions_max))
       playground.suggestions.push_back(read_suggestion(item, names));
   }
+  if (const auto exercise = at.find("exercise"))
+    playground.exercise = read_exercise(*exercise, names);
   return playground;
 }
 
@@ -109,6 +146,7 @@ Json playground_json(const Playground& playground, const SetupNames& names) {
   }
   for (const Suggestion& suggestion : playground.suggestions)
     json["suggestions"].push_back(suggestion_json(suggestion, names));
+  if (playground.exercise) json["exercise"] = exercise_json(*playground.exercise, names);
   return json;
 }
 

@@ -13,7 +13,7 @@ namespace netsplit::test::library_test {
 
 TEST_CASE("library: every embedded file is a scenario") {
   for (const std::string& error : library_errors()) FAIL_CHECK(error);
-  CHECK(catalogue().size() + challenges().size() + playgrounds().size() ==
+  CHECK(catalogue().size() + challenges().size() + playgrounds().size() + closing_stages().size() ==
         embedded_scenarios().size());
 }
 

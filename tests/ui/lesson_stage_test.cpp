@@ -21,7 +21,7 @@ struct Lesson {
   Lesson(const Scenario& scenario, std::size_t page) {
     REQUIRE(workspace.start(scenario).ok());
     open_guide(workspace, page);
-    while (workspace.guide.moving()) advance_guide(workspace, 0.1);
+    while (is_guide_moving(workspace)) advance_guide(workspace, 0.1);
   }
 
   // The texts on the network, one on each line.
@@ -103,9 +103,9 @@ TEST_CASE("lesson stage: switching to the lab and back adds no branches") {
   for (int visit = 0; visit < 3; ++visit) {
     lesson.workspace.open_lab();
     REQUIRE(lesson.workspace.return_to_lesson().ok());
-    while (lesson.workspace.guide.moving()) advance_guide(lesson.workspace, 0.1);
+    while (is_guide_moving(lesson.workspace)) advance_guide(lesson.workspace, 0.1);
   }
-  CHECK(lesson.workspace.guide.page == 5);
+  CHECK(lesson.workspace.lesson.page == 5);
   CHECK(lesson.workspace.timeline->branches().size() == branches);
 }
 

@@ -54,7 +54,7 @@ TEST_CASE("lesson: playing stops at a question, goes on with the guess, and tell
   CHECK(seen["lesson"]["waits"] == true);
   CHECK(seen["lesson"]["truth"].is_null());
 
-  REQUIRE(window.press("answer.1.0"));
+  REQUIRE(window.press("guide.answer.0"));
   seen = window.seen();
   CHECK(seen["lesson"]["picked"] == "Bob's");
   CHECK_MESSAGE(seen["playing"] == true, "whoever has guessed wants to see");
@@ -93,7 +93,7 @@ TEST_CASE("lesson: a guess is judged by the run in which it was made, and the ve
     window.frames(3);
   };
   seek("2000000");
-  REQUIRE(window.press("answer.1.1"));
+  REQUIRE(window.press("guide.answer.1"));
   window.app->command("pause");
   seek("2100000");
   CHECK(told() == "nothing");
@@ -429,7 +429,7 @@ TEST_CASE("lesson: what is too long for one line is told in two, and nothing els
     return Harness::named(window.seen()["controls"], name);
   };
   for (const auto& [first, second] :
-       {std::pair("answer.0.0", "answer.0.1"), std::pair("staging.1", "staging.0")}) {
+       {std::pair("guide.answer.0", "guide.answer.1"), std::pair("staging.1", "staging.0")}) {
     REQUIRE_FALSE(control(first).is_null());
     REQUIRE_FALSE(control(second).is_null());
     CHECK(control(first)["h"] == 30);

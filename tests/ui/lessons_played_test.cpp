@@ -55,8 +55,7 @@ void do_as_told(Harness& window, const Guesses& guesses) {
   const nlohmann::json lesson = window.seen()["lesson"];
   if (lesson.contains("question") && !lesson.contains("picked")) {
     const auto step = lesson["step"].get<std::size_t>();
-    REQUIRE(
-        window.press("answer." + std::to_string(step) + "." + std::to_string(guesses.at(step))));
+    REQUIRE(window.press("guide.answer." + std::to_string(guesses.at(step))));
   } else if (lesson.value("task_done", true) == false) {
     REQUIRE(window.press("lesson.show"));
   }

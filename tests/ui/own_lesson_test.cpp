@@ -101,7 +101,7 @@ TEST_CASE("own lesson: a question takes its answers from the run, and others are
   nlohmann::json lesson = other.seen()["lesson"];
   CHECK(lesson["title"] == "The leader is gone.");
   CHECK(lesson["waits"] == true);
-  REQUIRE(other.press("answer.1.0"));
+  REQUIRE(other.press("guide.answer.0"));
   for (int i = 0; i < 900 && other.seen()["lesson"]["answered"].empty(); ++i) other.frames();
   lesson = other.seen()["lesson"];
   REQUIRE(lesson["answered"].size() == 1);

@@ -76,6 +76,11 @@ std::set<std::string> lesson_keys(const Scenario& scenario) {
   for (const Knob& knob : playground.knobs) add("control." + knob.name, knob.label);
   for (std::size_t i = 0; i < playground.suggestions.size(); ++i)
     add("suggestion." + std::to_string(i + 1), playground.suggestions[i].title);
+  if (playground.exercise) {
+    add("prompt.title", playground.exercise->prompt.title);
+    add("prompt.text", playground.exercise->prompt.text);
+    add("answer", playground.exercise->answer);
+  }
   return keys;
 }
 
@@ -102,9 +107,11 @@ void take_experiments(Told& told) {
     told["protocols"].insert(scenario.chapter);
     told[scenario.id] = lesson_keys(scenario);
   }
-  for (const Scenario& scenario : playgrounds()) {
-    told["protocols"].insert(scenario.chapter);
-    told[scenario.id] = lesson_keys(scenario);
+  for (const auto collection : {playgrounds(), closing_stages()}) {
+    for (const Scenario& scenario : collection) {
+      told["protocols"].insert(scenario.chapter);
+      told[scenario.id] = lesson_keys(scenario);
+    }
   }
   for (const GlossaryEntry& entry : glossary()) {
     const std::string term(entry.term);
@@ -156,6 +163,7 @@ TEST_CASE("translation: all that is told of an experiment has its German, and no
   for (const std::string_view action : enumerator_names<Action>()) of_protocols.emplace(action);
   for (const Topic& topic : topics()) of_protocols.emplace(topic.name);
   for (const CourseStep& step : course()) of_protocols.emplace(step.learned);
+  for (const CourseUnit& unit : course_units()) of_protocols.emplace(unit.title);
 
   for (const auto& each : told) {
     const std::string& name = each.first;

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "ui/toolkit/inputs.h"
+#include "ui/workspace/knobs.h"
 #include "ui/workspace/setup_edit.h"
 #include "ui/workspace/workspace.h"
 
@@ -72,11 +73,9 @@ bool link_rows(Editing& edit, const std::string& prefix, LinkSpec& link, bool ex
 // A button as wide as the column.
 bool wide_button(Editing& edit, const std::string& name, Icon icon, std::string_view label);
 
-// "5 %", "120ms", "3": as a field shows it, and back. Errors: one sentence that says what is
-// expected, in the language of the window.
-std::string field_text(const ParameterInfo& info, std::int64_t value);
-// The same within a sentence: large numbers are grouped, and no line breaks within.
+// field_text() within a sentence: large numbers are grouped, and no line breaks within.
 std::string told_text(const ParameterInfo& info, std::int64_t value);
+// The inverse of field_text(). An error says what is expected, in the language of the window.
 Result<std::int64_t> read_field(const ParameterInfo& info, std::string_view text);
 
 // An input of the script in words: "Cut · alice – lock".

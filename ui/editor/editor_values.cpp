@@ -9,18 +9,6 @@
 namespace netsplit::ui {
 namespace {
 
-constexpr std::int64_t ppm_per_percent = 10'000;
-
-std::string percent_text(std::int64_t ppm) {
-  std::string text = std::to_string(ppm / ppm_per_percent);
-  if (const std::int64_t rest = ppm % ppm_per_percent; rest != 0) {
-    std::string digits = std::to_string(ppm_per_percent + rest).substr(1);
-    while (digits.back() == '0') digits.pop_back();
-    text += "." + digits;
-  }
-  return with_decimal_sign(text) + " %";
-}
-
 std::string_view trimmed(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
   while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
@@ -44,12 +32,6 @@ std::optional<std::int64_t> read_percent(std::string_view text) {
 }
 
 }  // namespace
-
-std::string field_text(const ParameterInfo& info, std::int64_t value) {
-  if (info.unit == Unit::ppm) return percent_text(value);
-  if (info.unit == Unit::flag) return std::string(value != 0 ? t().on : t().off);
-  return with_decimal_sign(format_parameter(info, value));
-}
 
 std::string told_text(const ParameterInfo& info, std::int64_t value) {
   std::string text = with_grouped_numbers(field_text(info, value));

@@ -76,7 +76,7 @@ std::string figure_html(Scene& scene, FigureWriter& writer) {
   }
   out += evidence_html(scene) + "</div>\n<figcaption>The run at ";
   out += xml_escaped(clock_text(scene.timeline->cursor_us())) + ". ";
-  return out + html_link(live_address(scene.scenario, scene.guide.page), "Open this step") +
+  return out + html_link(live_address(scene.scenario, scene.lesson.page), "Open this step") +
          "</figcaption></figure>\n";
 }
 
@@ -100,19 +100,19 @@ std::string question_html(const LessonStep& step, std::size_t right) {
 
 std::string task_html(const Scene& scene, const Task& task) {
   return "<p class=\"task\">" +
-         html_link(live_address(scene.scenario, scene.guide.page),
+         html_link(live_address(scene.scenario, scene.lesson.page),
                    "Try it in the interactive lesson.") +
          (task.input ? " The following steps show the run after this action.</p>\n"
                      : " The following steps show the run repeated with this setting.</p>\n");
 }
 
 std::string step_html(Scene& scene, const LessonStep& step, FigureWriter& writer) {
-  const std::string number = std::to_string(scene.guide.page);
+  const std::string number = std::to_string(scene.lesson.page);
   std::string out = "<section id=\"step-" + number + "\">\n<h2><span>" + number + "</span> " +
                     xml_escaped(step.title) + "</h2>\n<p>" +
                     text_with_terms(step.text, step.terms) + "</p>\n";
   out += figure_html(scene, writer);
-  const LessonPlayer::Truth* truth = truth_of(scene, scene.guide.page - 1);
+  const RevealedAnswer* truth = truth_of(scene, scene.lesson.page - 1);
   if (truth != nullptr && truth->right) out += question_html(step, *truth->right);
   if (step.wait) out += task_html(scene, *step.wait);
   return out + "</section>\n";
@@ -130,7 +130,7 @@ Result<std::string> steps_html(const Scenario& scenario, FigureWriter& writer) {
   std::string out;
   for (const LessonStep& step : scenario.lesson) {
     guide_next(scene);
-    while (scene.guide.moving()) {
+    while (is_guide_moving(scene)) {
       scene.guide.animated = false;
       advance_guide(scene, 0);
     }

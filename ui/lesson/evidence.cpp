@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/scenario/meters.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
@@ -25,7 +26,8 @@ void add_verdict(const Session& session, const std::string& name, std::vector<Ev
   }
 }
 
-void add_operations(const Session& session, std::vector<Evidence>& lines) {
+void add_operations(const Scene& scene, std::vector<Evidence>& lines) {
+  const Session& session = scene.session();
   const std::vector<OperationRecord> history = session.history();
   for (std::size_t i = history.size() - std::min(history.size(), evidence_operations_max);
        i < history.size(); ++i) {
@@ -34,9 +36,14 @@ void add_operations(const Session& session, std::vector<Evidence>& lines) {
     if (record.outcome == Outcome::pending) outcome = t().pending;
     if (record.outcome == Outcome::failed) outcome = t().failed;
     if (record.outcome == Outcome::unknown) outcome = t().unknown;
+    if (outcome.empty()) outcome = t().ok;
+    if (scene.on_closing_stage() && record.outcome != Outcome::pending) {
+      const Time took_us = record.completed_us - record.invoked_us;
+      outcome = translated(phrase("{}, after {}", {outcome, format_time_for_people(took_us)}));
+    }
     lines.push_back({session.node_name(record.client) + ": " +
                          translated_operation(session.describe_operation(record)),
-                     outcome.empty() ? std::string(t().ok) : outcome});
+                     outcome});
   }
 }
 
@@ -101,7 +108,7 @@ std::vector<Evidence> evidence_of(const Scene& scene) {
         lines.push_back({highlight.node + ": " + field_name(name), field_value(*field)});
     }
     if (highlight.kind != Highlight::Kind::panel) continue;
-    if (highlight.name == "clients") add_operations(session, lines);
+    if (highlight.name == "clients") add_operations(scene, lines);
     if (highlight.name == "price") add_costs(*scene.timeline, lines);
   }
   return lines;

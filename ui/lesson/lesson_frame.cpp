@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/panels/lesson_prompts.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -110,14 +111,7 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
 void draw_lesson_card(Column& column, Icon icon, ImU32 ink, std::string_view title,
                       std::string_view text) {
   const Zoom zoom(large_type);
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  column.begin_card(ink);
-  const float indent = icon == Icon::none ? 0 : px(19);
-  draw_icon(list, icon, {column.x() + px(6), column.y() + px(9.5f)}, px(12), ink);
-  column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                 Type::strong, ink, title));
-  if (!text.empty()) column.paragraph(Type::body, palette().text, text);
-  column.end_card();
+  draw_titled_card(column, icon, ink, title, text);
 }
 
 }  // namespace netsplit::ui

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
+#include "ui/lesson/closing_controls.h"
 #include "ui/lesson/lesson_frame.h"
+#include "ui/lesson/stage_targets.h"
 #include "ui/text/strings.h"
-#include "ui/toolkit/symbols.h"
 
 namespace netsplit::ui {
 namespace {
@@ -28,10 +30,15 @@ bool has_evidence(const LessonStep& step) {
   });
 }
 
+std::span<const LessonStep> staged_steps(const Scene& scene) {
+  if (scene.on_closing_stage()) return {step_told(scene), 1};
+  return scene.scenario.lesson;
+}
+
 // Two nodes need width, not height, so a few short views stand below them.
 bool is_one_link(const Scene& scene) {
   const auto& views = scene.views.shown().all;
-  const std::vector<LessonStep>& steps = scene.scenario.lesson;
+  const std::span<const LessonStep> steps = staged_steps(scene);
   return scene.session().node_count() <= 2 && views.size() <= 2 &&
          std::none_of(steps.begin(), steps.end(), has_evidence) &&
          std::none_of(views.begin(), views.end(),
@@ -40,11 +47,11 @@ bool is_one_link(const Scene& scene) {
 
 // The network keeps its size throughout a lesson where there is room, so that nodes stay put.
 StagePlaces stage_places(const Scene& scene, Rect rest) {
-  const std::vector<LessonStep>& steps = scene.scenario.lesson;
+  const std::span<const LessonStep> steps = staged_steps(scene);
   const bool data = !scene.views.empty() || std::any_of(steps.begin(), steps.end(), has_evidence);
   const bool upright = rest.w < px(620);
   const bool roomy = !upright && rest.h >= px(560);
-  const LessonStep* step = guided_step(scene);
+  const LessonStep* step = step_told(scene);
   const bool diagram = roomy ? std::any_of(steps.begin(), steps.end(), shows_diagram)
                              : step != nullptr && shows_diagram(*step);
   StagePlaces at;
@@ -93,31 +100,6 @@ float scroll_to_finding(const Scene& scene, const std::vector<Rect>& cards, cons
   return 0;
 }
 
-// Where the thing that a task acts on is drawn: the message, or else the one node.
-std::optional<Rect> task_target(const Scene& scene, const Input& input) {
-  const auto around = [](ImVec2 center, float radius) {
-    radius = std::max(radius, px(22));
-    return Rect{center.x - radius, center.y - radius, 2 * radius, 2 * radius};
-  };
-  if (input.groups.size() == 1 && input.groups[0].size() == 1) {
-    const auto node = static_cast<std::size_t>(input.groups[0][0].value);
-    if (node < scene.network.nodes.size())
-      return around(scene.network.nodes[node], scene.network.node_radius);
-  }
-  if (input.action < Action::drop || input.action > Action::alter) return {};
-  const MessageChoice& wanted = input.message;
-  const std::vector<MessageView>& messages = scene.moment.messages;
-  for (std::size_t i = 0; i < std::min(messages.size(), scene.network.messages.size()); ++i) {
-    const MessageView& message = messages[i];
-    const std::string& label = scene.session().protocol().messages[message.kind].name;
-    if ((wanted.from == nobody || wanted.from == message.from) &&
-        (wanted.to == nobody || wanted.to == message.to) &&
-        (wanted.label.empty() || wanted.label == label))
-      return around(scene.network.messages[i].at, 0);
-  }
-  return {};
-}
-
 void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
   begin_region("lesson time line", rect, palette().ground);
   const bool can_replay = scene.guide.replay_from_us < scene.guide.shown.time_us;
@@ -130,22 +112,6 @@ void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
                                            lesson_length_us(scene)))
     guide_rewind(scene, *time_us);
   end_region();
-}
-
-// Returns true when the reader pressed what the step's task acts on.
-bool draw_task_target(const Scene& scene, Controls& controls) {
-  const LessonStep* step = step_told(scene);
-  const std::optional<Rect> target = step != nullptr && step->wait && step->wait->input
-                                         ? task_target(scene, *step->wait->input)
-                                         : std::nullopt;
-  const Touch touch = target ? touch_area(controls, "guide.target", *target) : Touch{};
-  if (target && !step->wait->input->groups.empty())
-    symbols::spoken_of(ImGui::GetWindowDrawList(), target->center(), target->w / 2 + px(15));
-  if (touch.hovered) {
-    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    tip(task_words(scene, *step));
-  }
-  return touch.pressed;
 }
 
 }  // namespace
@@ -202,10 +168,12 @@ Rect LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
 }
 
 std::string LessonStage::frame(Scene& scene, Controls& controls, const Rect& rect) {
-  bool acted = false;
-  draw_time_line(scene, controls,
-                 draw(scene, controls, rect, [&] { acted = draw_task_target(scene, controls); }));
-  return acted ? "lesson_show" : "";
+  std::string command;
+  const Rect time_line =
+      draw(scene, controls, rect, [&] { command = draw_stage_targets(scene, controls); });
+  if (!scene.on_closing_stage()) return draw_time_line(scene, controls, time_line), command;
+  const std::string pressed = draw_closing_transport(scene, controls, time_line);
+  return pressed.empty() ? command : pressed;
 }
 
 }  // namespace netsplit::ui

@@ -5,8 +5,10 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "ui/lesson/closing_controls.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/linked_text.h"
+#include "ui/panels/lesson_prompts.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -21,12 +23,13 @@ class PageText {
     const Scenario& scenario = scene_.scenario;
     const LessonPage kind = page_kind(scene_);
     if (kind == LessonPage::recap) return recap(), command_;
+    if (kind == LessonPage::closing_stage) return closing_stage(*step_told(scene_)), command_;
     progress();
     if (kind == LessonPage::introduction) {
       heading(said(scenario.title));
       body(said(scenario.summary), {});
     } else if (kind == LessonPage::step) {
-      step(*guided_step(scene_));
+      step(*step_told(scene_));
     } else {
       takeaway(scenario.takeaway);
     }
@@ -46,7 +49,7 @@ class PageText {
       draw::fill(
           ImGui::GetWindowDrawList(),
           {row.x + pitch * static_cast<float>(i), row.y, std::max(pitch - px(6), 1.f), row.h},
-          i < scene_.guide.page ? palette().sky : palette().line, px(2));
+          i < scene_.lesson.page ? palette().sky : palette().line, px(2));
     }
     column_.skip(compact_ ? 8 : 28);
   }
@@ -76,26 +79,21 @@ class PageText {
   }
 
   void feedback() {
-    const std::optional<AnswerFeedback> told = answer_feedback(scene_);
-    if (!told) return;
-    const Palette& p = palette();
-    if (told->kind == AnswerFeedback::Kind::right)
-      card(Icon::check, p.green, told->heading, told->explanation);
-    else if (told->kind == AnswerFeedback::Kind::wrong)
-      card(Icon::cross, p.orange, told->heading, told->explanation);
-    else
-      card(Icon::none, p.sky, told->heading, told->explanation);
+    const Zoom zoom(large_type);
+    if (scene_.lesson.page >= 2) draw_answer_feedback(scene_, column_, scene_.lesson.page - 2);
   }
+
+  float row_height() const { return px(compact_ ? 44 : 48); }
 
   // A button as wide as the column. `border` is 0 for the usual one.
   bool choice(std::string_view name, const ButtonLook& look, ImU32 border) {
-    const float least = px(compact_ ? 44 : 48);
+    const float least = row_height();
     const Zoom zoom(large_type);
     const Rect rect = column_.take(button_height(look, column_.width(), least));
     const bool pressed = button(controls_, name, rect, look);
     if (border != 0) draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.6f));
     column_.skip(compact_ ? 4 : 8);
-    return pressed && scene_.guide.wanted == scene_.guide.page;
+    return pressed;
   }
 
   void question(const LessonStep& step) {
@@ -104,16 +102,9 @@ class PageText {
       column_.paragraph(Type::strong, palette().text, said(step.question));
       column_.skip(compact_ ? 5 : 10);
     }
-    const auto picked = scene_.lesson.picked.find(scene_.guide.page - 1);
-    for (std::size_t i = 0; i < step.answers.size(); ++i) {
-      const bool mine = picked != scene_.lesson.picked.end() && picked->second == i;
-      const ButtonLook look{.icon = mine ? Icon::dot : Icon::none,
-                            .label = said(step.answers[i]),
-                            .on = true,
-                            .left = true};
-      if (choice("guide.answer." + std::to_string(i), look, mine ? palette().sky : 0))
-        command_ = "answer:" + std::to_string(i);
-    }
+    const float least = row_height();
+    const Zoom zoom(large_type);
+    command_ = draw_answers(scene_, controls_, column_, least);
   }
 
   void step(const LessonStep& step) {
@@ -123,8 +114,30 @@ class PageText {
     if (!step.answers.empty()) question(step);
     if (!step.wait) return;
     const std::string label = task_words(scene_, step);
-    if (choice("guide.task", {.icon = Icon::hand, .label = label, .loud = true, .left = true}, 0))
-      command_ = "lesson_show";
+    const bool is_ready = !is_arriving(scene_);
+    const ButtonLook look{
+        .icon = Icon::hand, .label = label, .loud = is_ready, .enabled = is_ready, .left = true};
+    if (choice("guide.task", look, 0)) command_ = "lesson_show";
+  }
+
+  // The answer takes the place of the instructions, so that the controls stay in sight.
+  void closing_stage(const LessonStep& prompt) {
+    const ClosingStagePage page = closing_stage_page(scene_);
+    {
+      const Zoom zoom(compact_ ? 1.1f : 1.4f);
+      column_.paragraph(Type::title, palette().text, said(prompt.title));
+      column_.skip(compact_ ? 3 : 8);
+    }
+    if (scene_.guide.shows_answer) {
+      card(Icon::none, palette().sky, translated(phrase("Answer")),
+           said(scene_.scenario.playground->exercise->answer));
+    } else {
+      const Zoom zoom(large_type / body_type());
+      const std::string hint = page.tools_hint.empty() ? "" : " " + page.tools_hint;
+      body(std::string(said(prompt.text)) + hint, prompt.terms);
+    }
+    command_ = draw_closing_controls(controls_, page, column_);
+    challenge_button();
   }
 
   void aside(std::string_view title, std::string_view text, ImU32 ink) {
@@ -151,7 +164,6 @@ class PageText {
       const Zoom zoom(compact_ ? 1 : 1.25f);
       body(said(end.text), {});
     }
-    challenge_button();
     aside(t().guide.used_in, said(end.used_in), palette().text);
     gap();
     // Only the library's addresses are links: a shared lesson could label any address as a paper.

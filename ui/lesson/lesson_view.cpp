@@ -5,45 +5,25 @@
 #include <utility>
 
 #include "core/library/course.h"
-#include "core/library/library.h"
+#include "ui/lesson/closing_controls.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/lesson_text.h"
+#include "ui/lesson/next_action.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
 
 std::string course_position(const Scene& scene, bool compact) {
-  const std::span<const CourseStep> steps = course();
-  for (std::size_t i = 0; i < steps.size() && !scene.embedded; ++i) {
-    if (steps[i].scenario != scene.scenario.id) continue;
-    return say(compact ? "{}/{}" : t().guide.position,
-               {std::to_string(i + 1), std::to_string(steps.size())});
-  }
-  return {};
+  const CourseStep* step = find_in_course(scene.scenario.id);
+  if (step == nullptr || scene.embedded) return {};
+  return say(compact ? "{}/{}" : t().guide.position,
+             {std::to_string(step - course().data() + 1), std::to_string(course().size())});
 }
 
-// What Next does on this page, and its label.
-struct NextAction {
-  std::string_view label;
-  std::string command;  // empty: the lesson is over and leads nowhere
-  bool loud = true;
-};
-
-NextAction next_action(const Scene& scene) {
-  const GuideStrings& s = t().guide;
-  const LessonStep* step = guided_step(scene);
-  if (scene.guide.wanted != scene.guide.page) return {s.next, "lesson_next", false};
-  if (scene.guide.page == 0) return {s.begin, "lesson_next"};
-  if (step != nullptr && !step->answers.empty()) return {s.skip, "lesson_next", false};
-  if (step != nullptr) return {s.next, "lesson_next", !step->wait};
-  if (scene.guide.page < last_page(scene)) return {s.show_recap, "lesson_next"};
-  if (scene.embedded) return {s.next, {}, false};
-  const CourseStep* in_course = next_in_course(scene.scenario.id);
-  const std::string id(in_course != nullptr ? in_course->scenario : scene.scenario.next);
-  if (page_kind(scene) == LessonPage::recap || find_listed(id) == nullptr)
-    return {s.all_lessons, "start:course"};
-  return {s.next_lesson, "learn:" + id};
+bool can_go_back(const Scene& scene) {
+  return scene.on_closing_stage() ? !address_before_closing_stage(scene).empty()
+                                  : scene.lesson.page > 0;
 }
 
 std::string draw_lesson_buttons(const Scene& scene, Controls& controls, const LessonPlaces& at) {
@@ -54,10 +34,12 @@ std::string draw_lesson_buttons(const Scene& scene, Controls& controls, const Le
   const NextAction next = next_action(scene);
   std::string command;
   if (button(controls, "guide.back", {row.x, row.y, back, row.h},
-             {.label = t().back, .enabled = scene.guide.wanted > 0}))
+             {.label = t().back, .enabled = can_go_back(scene)}))
     command = "lesson_previous";
   if (button(controls, "guide.next", {row.x + back + px(10), row.y, row.w - back - px(10), row.h},
-             {.label = next.label, .loud = next.loud, .enabled = !next.command.empty()}))
+             {.label = next.label,
+              .loud = next.loud,
+              .enabled = !next.command.empty() && !next.awaits_task}))
     command = next.command;
   end_region();
   return command;
@@ -69,6 +51,8 @@ std::string lesson_keys(Scene& scene, const Controls& controls) {
   if (scene.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper) return {};
   const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
   const bool unfocused = controls.focus.empty();
+  if (is_slider_focused(controls)) return {};
+  if (scene.on_closing_stage() && unfocused && pressed(ImGuiKey_Space)) return "toggle_play";
   if (pressed(ImGuiKey_RightArrow) || pressed(ImGuiKey_PageDown) ||
       (unfocused && (pressed(ImGuiKey_Space) || pressed(ImGuiKey_Enter))))
     return next_action(scene).command;
@@ -86,7 +70,7 @@ std::string lesson_keys(Scene& scene, const Controls& controls) {
 std::string LessonView::draw_text(Scene& scene, Controls& controls, const Rect& rect,
                                   bool compact) {
   begin_region("lesson text", rect, palette().panel, Region::scrolls);
-  const std::pair page{scene.opened, scene.guide.page};
+  const std::pair page{scene.opened, scene.lesson.page};
   if (std::exchange(scrolled_for_, page) != page) ImGui::SetScrollY(0);
   const float margin = px(compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();
@@ -99,16 +83,16 @@ std::string LessonView::draw_text(Scene& scene, Controls& controls, const Rect& 
   text_height_ = column.y() + px(4) - top;
   ImGui::SetCursorScreenPos({rect.x, column.y()});
   ImGui::Dummy({1, 1});
-  // The page is being left: the reader's eyes belong on the stage.
-  if (scene.guide.wanted != scene.guide.page)
-    draw::fill(ImGui::GetWindowDrawList(), rect, with_alpha(palette().panel, 0.55f));
   end_region();
   return command;
 }
 
 std::string LessonView::frame(Scene& scene, Controls& controls, const Rect& window) {
+  const LessonPage kind = page_kind(scene);
+  // The buttons of a closing stage come and go, and the stage must not move under the pointer.
+  const float text_height = kind == LessonPage::closing_stage ? window.h * 0.40f : text_height_;
   const LessonPlaces at =
-      lesson_places(window, text_height_, page_kind(scene) >= LessonPage::takeaway);
+      lesson_places(window, text_height, kind == LessonPage::takeaway || kind == LessonPage::recap);
   const bool staged = at.stage.w > 0 && at.stage.h > 0;
   scene.places = {};
   scene.places.form = at.compact ? Form::narrow : Form::wide;

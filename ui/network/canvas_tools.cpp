@@ -281,7 +281,7 @@ void Canvas::draw_narration(const Scene& scene, const Rect& rect) const {
   draw::fill(surface_, line.grown(px(3)), with_alpha(p.ground, 0.85f), px(5));
   surface_.disc(c, px(10), p.fill);
   draw::text_in(surface_, {c.x - px(10), c.y - px(10), px(20), px(20)}, Type::caption_strong,
-                p.on_fill, std::to_string(scene.lesson.place + 1), draw::Align::center);
+                p.on_fill, std::to_string(step_index(scene) + 1), draw::Align::center);
   draw::text_in(surface_, {line.x + sign, line.y, w, line.h}, type, p.text, title);
 }
 

@@ -182,7 +182,7 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
       const bool chosen = message.id == scene.selected_message ||
                           gesture_.over.message == static_cast<std::int64_t>(i);
       const std::size_t copies = chosen ? 1 : labelled_copies(moment, i);
-      if (copies == 0 || (dimmed && scene.guide.open && !scene.guide.moving())) continue;
+      if (copies == 0 || (dimmed && scene.guide.open && !scene.playing)) continue;
       if (chosen || labels++ < labels_max) draw_message_label(scene, i, chosen, copies);
     }
   }

@@ -33,6 +33,7 @@ void draw_lesson_marks(const Scene& scene, Surface surface, const std::vector<fl
                                            scene.session().find_node(highlight.other));
       surface.path(Route(*at, *other, 0, bend, 0).points(), with_alpha(color, 0.3f), px(9));
     } else if (highlight.kind == Highlight::Kind::message) {
+      if (scene.guide.open && step->wait) continue;  // a ring would invite a click
       const auto& messages = scene.moment.messages;
       const std::size_t count = std::min(messages.size(), scene.network.messages.size());
       const auto is_meant = [&](const MessageView& message) {

@@ -125,10 +125,16 @@ void playground_summary(const Scene& scene, Column& column) {
 
 void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (std::exchange(panels.opened, workspace.opened) != workspace.opened &&
-      workspace.lesson.place == 0)
+      step_index(workspace) == 0)
     ImGui::SetScrollY(0);
   const bool lesson_is_here = !has_left_column(workspace) || workspace.library_open;
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
+    if (workspace.has_exercise()) {
+      if (text_link(workspace.controls, "learn", column.x(), column.y() + px(14),
+                    Type::caption_strong, t().guide.lesson_view))
+        workspace.command("learn", {});
+      column.skip(24);
+    }
     playground_summary(workspace, column);
     suggestions_panel(workspace, column);
     linked_feed(workspace, column);

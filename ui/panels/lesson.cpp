@@ -4,6 +4,7 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "ui/panels/lesson_prompts.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -35,76 +36,25 @@ std::string key_of_number(std::size_t index) {
   return index < keys_max ? std::to_string(index + 1) : std::string();
 }
 
-// What came of the reader's guess.
-void verdict(const Scene& scene, Column& column, std::size_t index, bool now) {
-  const Palette& p = palette();
-  const LessonStep& step = scene.scenario.lesson[index];
-  const std::size_t guess = scene.lesson.picked.at(index);
-  const LessonPlayer::Truth* truth = truth_of(scene, index);
-  std::string line = say(t().answer_later, {clock_text(step.reveal.at_us)});
-  ImU32 ink = p.muted;
-  if (truth != nullptr) {
-    const bool right = truth->right == guess;
-    const std::string said(truth->right ? translated(scene.scenario, step.answers[*truth->right])
-                                        : truth->text);
-    line = say(right ? t().answer_right : t().answer_wrong, {said});
-    ink = right ? p.green : p.orange;
-  }
-  // A right guess is what the run says: it is not told twice.
-  if (!now && !(truth != nullptr && truth->right == guess))
-    line = say(t().answer_said, {translated(scene.scenario, step.answers[guess])}) + " " + line;
-  line_of(column, Type::caption, ink, line);
-  if (truth != nullptr && guess < step.explanations.size()) {
-    column.skip(2);
-    line_of(column, Type::caption, p.muted, translated(scene.scenario, step.explanations[guess]));
-  } else if (truth != nullptr && !truth->why.empty()) {
-    column.skip(2);
-    line_of(column, Type::caption, p.muted, translated(truth->why));
-  }
-  column.skip(8);
-}
-
-// While its step is told, the question with its answers; later what was guessed and what came out.
+// The answers are offered only while the question's step is shown. The feedback stays.
 void question(Workspace& workspace, Column& column, std::size_t index, bool now) {
   const Palette& p = palette();
   const LessonStep& step = workspace.scenario.lesson[index];
-  const auto picked = workspace.lesson.picked.find(index);
-  const bool guessed = picked != workspace.lesson.picked.end();
   column.skip(2);
   line_of(column, now ? Type::strong : Type::caption, now ? p.text : p.muted,
           translated(workspace.scenario, step.question));
-  column.skip(now ? 6 : 2);
-  const LessonPlayer::Truth* truth = truth_of(workspace, index);
-  // On a phone short answers share a row, so that all are in sight.
-  const float pitch =
-      (column.width() - px(indent_css - 6)) / static_cast<float>(step.answers.size());
-  bool in_row = workspace.places.form == Form::narrow;
-  for (const std::string& answer : step.answers)
-    in_row &= draw::text_width(Type::body, translated(workspace.scenario, answer)) + px(58) < pitch;
-  Rect row;
-  for (std::size_t i = 0; now && i < step.answers.size(); ++i) {
-    const bool mine = guessed && picked->second == i;
-    const bool right = truth != nullptr && truth->right == i;
-    const std::string key = guessed || workspace.touch ? std::string() : key_of_number(i);
-    ButtonLook look{
-        .label = translated(workspace.scenario, step.answers[i]), .key = key, .left = true};
-    if (right) look.icon = Icon::check;
-    if (truth != nullptr && mine && !right) look.icon = Icon::cross;
-    const float height =
-        button_height(look, column.width() - px(indent_css), row_height(workspace));
-    if (!in_row || i == 0) row = indented(column, height + px(6));
-    const Rect r = in_row
-                       ? Rect{row.x + pitch * static_cast<float>(i), row.y, pitch - px(6), height}
-                       : Rect{row.x, row.y, row.w, height};
-    const std::string name = "answer." + std::to_string(index) + "." + std::to_string(i);
-    if (button(workspace.controls, name, r, look) && !guessed) return pick_answer(workspace, i);
-    if (mine || right) {
-      const ImU32 ink = truth == nullptr ? p.sky : right ? p.green : p.vermilion;
-      draw::frame(ImGui::GetWindowDrawList(), r, ink, px(7), px(1.5f));
-    }
+  column.skip(6);
+  Column inner(column.x() + px(indent_css), column.y(), column.width() - px(indent_css));
+  const std::string command =
+      now ? draw_answers(workspace, workspace.controls, inner, row_height(workspace)) : "";
+  if (truth_of(workspace, index) != nullptr) {
+    draw_answer_feedback(workspace, inner, index);
+  } else if (workspace.lesson.picked.contains(index)) {
+    inner.paragraph(Type::caption, p.muted, say(t().answer_later, {clock_text(step.reveal.at_us)}));
+    inner.skip(6);
   }
-  if (guessed) return verdict(workspace, column, index, now);
-  if (now) column.skip(2);
+  column.advance(inner.y() - column.y() + px(2));
+  if (!command.empty()) workspace.command(command, {});
 }
 
 // What the reader is to do, and that it is done.
@@ -185,7 +135,7 @@ float paging(Workspace& workspace, const Column& column) {
   const float side = px(workspace.touch ? 44 : 24);
   const float y = column.y() + px(10) - side / 2;
   const float x = column.x() + column.width() - 2 * side;
-  const std::size_t place = workspace.lesson.place;
+  const std::size_t place = step_index(workspace);
   if (button(workspace.controls, "lesson.previous", {x, y, side, side},
              {.icon = Icon::step_back,
               .tip = t().tip_step_before,
@@ -214,9 +164,9 @@ void skipped_task_note(const Scene& scene, Column& column) {
 void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
-  LessonPlayer& state = workspace.lesson;
+  LessonState& state = workspace.lesson;
   const LessonStep* told_now = step_told(workspace);
-  const bool now = index == state.place && told_now != nullptr;
+  const bool now = index == step_index(workspace) && told_now != nullptr;
   LessonStep step = now ? *told_now : workspace.scenario.lesson[index];
   if (follows_open_question(workspace, index)) {
     step.title = say(t().guide.step_number, {std::to_string(index + 1)});
@@ -225,7 +175,7 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   if (step.title.empty()) step.title = t().own_lesson.title_hint;  // it is being written
   const std::string_view title = translated(workspace.scenario, step.title);
   const std::string_view text = translated(workspace.scenario, step.text);
-  const bool done = index < state.place;
+  const bool done = index < step_index(workspace);
   const float indent = px(indent_css);
   const float width = column.width() - indent;
   float height = draw::paragraph(nullptr, 0, 0, width, Type::strong, 0, title);
@@ -294,7 +244,7 @@ void stagings_panel(Workspace& workspace, Column& column) {
   if (workspace.scenario.stagings.empty()) return;
   column.skip(6);
   column.heading(t().moments);
-  const bool keys_free = !holds_up(workspace, workspace.lesson.place);
+  const bool keys_free = !holds_up(workspace, step_index(workspace));
   for (std::size_t i = 0; i < workspace.scenario.stagings.size(); ++i) {
     const Staging& staging = workspace.scenario.stagings[i];
     const std::string key = keys_free && !workspace.touch ? key_of_number(i) : std::string();
@@ -362,8 +312,8 @@ void lesson_panel(Workspace& workspace, Column& column) {
   if (!scenario.summary.empty() || !scenario.lesson.empty()) {
     const float baseline = column.y() + px(14);
     const float w = draw::text_width(Type::caption, t().start_again);
-    const bool begun = !scenario.lesson.empty() &&
-                       (workspace.lesson.place > 0 || !workspace.lesson.picked.empty());
+    const bool begun =
+        !scenario.lesson.empty() && (step_index(workspace) > 0 || !workspace.lesson.picked.empty());
     const float pages = paging(workspace, column);
     if (begun &&
         text_link(workspace.controls, "lesson.restart", column.x() + column.width() - w - pages,
@@ -386,8 +336,8 @@ void lesson_panel(Workspace& workspace, Column& column) {
   for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i)
     step_panel(workspace, column, i);
   // After the last step the way on comes first.
-  const bool at_end = workspace.lesson.place + 1 >= workspace.scenario.lesson.size();
-  if (at_end && !holds_up(workspace, workspace.lesson.place) && !scenario.takeaway.text.empty()) {
+  const bool at_end = step_index(workspace) + 1 >= workspace.scenario.lesson.size();
+  if (at_end && !holds_up(workspace, step_index(workspace)) && !scenario.takeaway.text.empty()) {
     column.heading(t().guide.takeaway);
     column.paragraph(Type::body, p.text, translated(scenario, scenario.takeaway.text));
     column.skip(6);

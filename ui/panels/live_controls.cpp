@@ -72,10 +72,7 @@ bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index
   const ImU32 fill = is_first ? mix(p.orange, p.text, touch.hovered ? 0.2f : 0)
                               : mix(p.panel, p.orange, touch.hovered ? 0.16f : 0.05f);
   draw::card(surface, rect, with_alpha(p.orange, is_first ? 1 : 0.6f), fill, px(8));
-  const std::string label =
-      waits ? translated(phrase("Waiting for the right moment"))
-            : std::string(
-                  translated(run.scenario, run.scenario.playground->suggestions[index].title));
+  const std::string label = suggestion_label(run, index);
   const float room = rect.w - px(16);
   const Type type = draw::text_width(Type::strong, label) <= room ? Type::strong : Type::small;
   draw::text_in(surface, {rect.x + px(8), rect.y, room, rect.h}, type,

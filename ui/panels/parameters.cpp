@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/names.h"
 #include "ui/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
@@ -18,12 +17,6 @@ namespace {
 
 constexpr float knob_label_share = 0.42f;
 
-std::string knob_value_text(const ParameterInfo& info, std::int64_t value) {
-  if (info.unit == Unit::choice) return translated_name(format_parameter(info, value));
-  return info.unit == Unit::time && value != 0 ? with_decimal_sign(format_time_for_people(value))
-                                               : field_text(info, value);
-}
-
 bool is_on_off(const ParameterInfo& info, const std::vector<std::int64_t>& values) {
   if (info.unit != Unit::choice || values.size() != 2) return info.unit == Unit::flag;
   const std::string first = format_parameter(info, values.front());
@@ -31,8 +24,7 @@ bool is_on_off(const ParameterInfo& info, const std::vector<std::int64_t>& value
 }
 
 void knob_label(Lab& lab, const Knob& knob, const ParameterInfo& info, const Rect& rect) {
-  const std::string label = knob.label.empty() ? capitalized(translated_name(info.name))
-                                               : std::string(translated(lab.scenario, knob.label));
+  const std::string label = knob_title(lab.scenario, knob);
   const Touch touch = touch_area(lab.controls, "parameter." + knob.name, rect);
   const Surface surface = ImGui::GetWindowDrawList();
   if (draw::text_width(Type::body, label) <= rect.w) {

@@ -332,7 +332,7 @@ void note_withheld(Lab& lab) {
   for (const auto& [step, answer] : lab.lesson.picked) answered.insert(step);
   // Before the lesson has looked at this run its place is that of another.
   const bool looked = lab.lesson.generation == lab.generation;
-  const std::size_t told = lab.over() ? lab.scenario.lesson.size() : looked ? lab.lesson.place : 0;
+  const std::size_t told = lab.over() ? lab.scenario.lesson.size() : looked ? step_index(lab) : 0;
   // A changed run is not the one that is asked about.
   static const std::vector<LessonStep> nothing;
   const std::vector<LessonStep>& lesson =

@@ -182,14 +182,18 @@ void SpaceTimeDrawing::draw(const Scene& scene, Surface surface) {
 void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& rect) {
   constexpr EventIndex events_searched = 256;
   const Trace& trace = scene.timeline->trace();
-  const auto now_us = static_cast<double>(
-      std::max({scene.timeline->cursor_us(), scene.scenario.lesson.front().at_us, Time{100}}));
+  constexpr double live_window_s = 10;  // of playback
+  const Time first_step_us = scene.on_closing_stage() ? 0 : scene.scenario.lesson.front().at_us;
+  const auto now_us =
+      static_cast<double>(std::max({scene.timeline->cursor_us(), first_step_us, Time{100}}));
   double first_us = 0;
   for (EventIndex i = trace.first(); i < std::min(trace.size(), events_searched); ++i) {
     if (trace[i].kind != EventKind::send) continue;
     first_us = std::min(static_cast<double>(trace[i].at_us), now_us * 0.8);
     break;
   }
+  if (scene.on_closing_stage())
+    first_us = std::max(0.0, now_us - live_window_s * 1e6 * scene.speed);
   const double margin_us = (now_us - first_us) * 0.08;
   held_ = true;
   scene.time_view.switch_axis(Axis::real);

@@ -77,8 +77,7 @@ struct Strings {
   // empty states and the rest
   std::string_view recording_label, recording_is_fixed, no_scenario, no_scenario_help, message_line,
       sent_arrives, sent_held, sent_waiting, close, network_tab, time_tab, run_tab, tip_step_before,
-      tip_step_after, answer_later, answer_said, answer_right, answer_wrong, next_experiment,
-      moments, event_line;
+      tip_step_after, answer_later, next_experiment, moments, event_line;
   // the network's tools, menus and marks
   std::string_view by_hand, partition_tool, clock_tool, tip_partition, tip_clock, tip_by_hand,
       tip_closer, tip_further, tip_fit, apart_both, apart_not_heard, apart_deaf, apart_each,

@@ -94,7 +94,8 @@ TimeRange time_range(const Scene& scene) {
 double rate_window_us(const Scene& scene) {
   const TimeRange range = time_range(scene);
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
-  return (scene.guide.open ? until_us : range.to_us - range.from_us) / rate_windows;
+  return (scene.guide.open && !scene.is_live() ? until_us : range.to_us - range.from_us) /
+         rate_windows;
 }
 
 bool shows_rates(const viz::DataView& view) {

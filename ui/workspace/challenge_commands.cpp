@@ -11,6 +11,7 @@
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_drafts.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -333,21 +334,13 @@ Status act_in_challenge(Workspace& workspace, std::string_view action) {
 }
 
 bool intercept_command(Workspace& workspace, std::string_view name, std::string_view argument) {
-  constexpr std::pair<std::string_view, std::string_view> equivalents[] = {
-      {"play", "play"}, {"pause", "pause"},    {"toggle_play", "toggle_play"},
-      {"step", "step"}, {"step_back", "back"}, {"home", "seek=0"},
-      {"undo", "undo"}, {"share", "share"}};
-  constexpr std::string_view shared[] = {
-      "challenge", "code",    "embed", "event", "handler",      "language",  "learn", "motion",
-      "open_file", "reading", "save",  "start", "system_theme", "text_size", "theme"};
   const bool sets_parameter = name == "parameter" && !workspace.challenge.breaks();
   std::string action = sets_parameter ? "set=" + std::string(argument) : "";
   if (name == "seek") action = "seek=" + std::string(argument) + "us";
-  for (const auto& [command, equivalent] : equivalents) {
-    if (command == name) action = equivalent;
-  }
+  const Command* command = find_command(name, argument);
+  if (action.empty() && command != nullptr) action = command->challenge_action;
   if (!action.empty()) return workspace.command("challenge", action), true;
-  if (std::find(std::begin(shared), std::end(shared), name) != std::end(shared)) return false;
+  if (works_in(in_challenge, name)) return false;
   leave_challenge(workspace);
   workspace.refresh();
   workspace.changed();

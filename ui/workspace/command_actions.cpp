@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ui/text/strings.h"
+#include "ui/workspace/closing_stage.h"
 #include "ui/workspace/free_play.h"
 #include "ui/workspace/live.h"
 
@@ -59,27 +60,10 @@ Status set_parameter(Workspace& w, std::string_view argument) {
   if (info == nullptr) return no_such("parameter", name);
   const auto value = parse_parameter(*info, text);
   if (!value) return Error{value.error()};
-  return w.set_parameter(*info, value.value()), Done{};
-}
-
-// --- The lesson ----------------------------------------------------------------------------------
-
-// A digit answers an open question, and otherwise takes a staging.
-void press_number(Workspace& w, std::size_t number) {
-  const LessonStep* step = step_told(w);
-  const bool asking =
-      step != nullptr && !step->question.empty() && !w.lesson.picked.contains(w.lesson.place);
-  if (number == 0) return;
-  if (asking && number <= step->answers.size()) return pick_answer(w, number - 1);
-  stage(w, number - 1);
-}
-
-Status next_step(Workspace& w, std::string_view) {
-  return go_to_step(w, w.lesson.place + 1), Done{};
-}
-Status previous_step(Workspace& w, std::string_view) {
-  if (w.lesson.place > 0) go_to_step(w, w.lesson.place - 1);
-  return Done{};
+  if (!w.on_closing_stage()) return w.set_parameter(*info, value.value()), Done{};
+  Setup setup = w.timeline->setup();
+  set_setting(setup, *info, value.value());
+  return restart_closing_stage(w, std::move(setup));
 }
 
 // --- The space-time diagram, branches, properties ------------------------------------------------

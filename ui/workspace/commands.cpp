@@ -81,6 +81,14 @@ const Command* find_command(std::string_view name, std::string_view argument) {
   return named == all.end() ? nullptr : &*named;
 }
 
+bool works_in(CommandViews view, std::string_view name) {
+  name = name.substr(0, name.find(':'));
+  for (const Command& command : commands()) {
+    if (command.name == name) return (command.views & view) != 0;
+  }
+  return false;
+}
+
 bool is_available(const OpenRun& run, const Command& command) {
   if (!run.open()) return command.without_run;
   return !command.needs_simulation || !run.is_recording();
@@ -134,7 +142,10 @@ void press_keys(Workspace& workspace, bool control) {
 void Workspace::command(std::string_view name, std::string_view argument) {
   split_call(name, argument);
   touched_s = now_s;
-  if (guide.open && guide_command(name, argument)) return;
+  if (guide.open && !works_in(on_closing_stage() ? in_closing_stage : in_lesson_steps, name)) {
+    if (embeds_lesson) return;  // it has no lab
+    open_lab();
+  }
   if (challenge.open && intercept_command(*this, name, argument)) return;
   const Command* found = find_command(name, argument);
   if (found == nullptr) return say_toast(say(t().unknown_command, {name.substr(0, 60)}), Tone::bad);

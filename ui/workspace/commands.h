@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -31,6 +32,17 @@ struct Key {
   explicit operator bool() const { return key != ImGuiKey_None || sign != 0; }
 };
 
+// The views besides the lab in which a command works. Any other view gives way to the lab first.
+enum CommandViews : std::uint8_t {
+  in_lesson_steps = 1,
+  in_closing_stage = 2,
+  in_challenge = 4,
+  in_first_screen = 8,
+  in_lesson = in_lesson_steps | in_closing_stage,
+  in_staged_views = in_lesson | in_challenge,
+  in_all_views = in_staged_views | in_first_screen,
+};
+
 struct Command {
   std::string_view name = {};
   std::string_view argument = {};  // by key, from a menu or the palette
@@ -47,12 +59,17 @@ struct Command {
   Text tip = nullptr;       // what a tool or a button says of it
   Text key_does = nullptr;  // in the list of keys; commands that share it are one line
   bool in_palette = true;   // if it has a title
+  std::uint8_t views = 0;   // CommandViews; the first row of a name decides for all its rows
+  std::string_view challenge_action = {};  // what the challenge view does instead
 };
 
 std::span<const Command> commands();
 
 // The first of that name, or the one with that argument. Null: there is none.
 const Command* find_command(std::string_view name, std::string_view argument = {});
+
+// Takes a name, or "name:argument". False for an unknown command.
+bool works_in(CommandViews view, std::string_view name);
 
 // Whether the command applies to the open run. Buttons, menus, the palette and the keys offer only
 // the commands that do.

@@ -110,7 +110,7 @@ Status Lab::restart_with(const Setup& setup) {
 // A run that differs in one thing, looked at where one looked before; the lesson goes on with it.
 Status Lab::vary(const Setup& setup) {
   const Time looking_us = timeline->cursor_us();
-  LessonPlayer told = lesson;
+  LessonState told = lesson;
   const BranchInfo before = *timeline->find_branch(timeline->branch());
   const bool resumes = is_paused_at_violation(*this) && !reduced_motion;
   const Status done = restart_with(setup);

@@ -4,7 +4,10 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/names.h"
 #include "core/library/library.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
@@ -32,6 +35,22 @@ std::vector<std::int64_t> round_values_near(const ParameterInfo& info, std::int6
 }
 
 }  // namespace
+
+std::string percent_text(std::int64_t ppm) {
+  std::string text = std::to_string(ppm / ppm_per_percent);
+  if (const std::int64_t rest = ppm % ppm_per_percent; rest != 0) {
+    std::string digits = std::to_string(ppm_per_percent + rest).substr(1);
+    while (digits.back() == '0') digits.pop_back();
+    text += "." + digits;
+  }
+  return with_decimal_sign(text) + " %";
+}
+
+std::string field_text(const ParameterInfo& info, std::int64_t value) {
+  if (info.unit == Unit::ppm) return percent_text(value);
+  if (info.unit == Unit::flag) return std::string(value != 0 ? t().on : t().off);
+  return with_decimal_sign(format_parameter(info, value));
+}
 
 std::vector<Knob> key_knobs(const Scenario& scenario, const ProtocolInfo& protocol) {
   std::vector<Knob> knobs;
@@ -67,6 +86,17 @@ std::vector<Knob> key_knobs(const Scenario& scenario, const ProtocolInfo& protoc
   add_where([&](const ParameterInfo& info) { return setting_value(setup, info) != info.usual; });
   if (knobs.size() < 2) add_where([](const ParameterInfo&) { return true; });
   return knobs;
+}
+
+std::string knob_title(const Scenario& scenario, const Knob& knob) {
+  return knob.label.empty() ? capitalized(translated_name(knob.name))
+                            : std::string(translated(scenario, knob.label));
+}
+
+std::string knob_value_text(const ParameterInfo& info, std::int64_t value) {
+  if (info.unit == Unit::choice) return translated_name(format_parameter(info, value));
+  return info.unit == Unit::time && value != 0 ? with_decimal_sign(format_time_for_people(value))
+                                               : field_text(info, value);
 }
 
 std::vector<std::int64_t> knob_values(const Knob& knob, const ParameterInfo& info,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/scenario/scenario.h"
@@ -11,6 +12,15 @@ namespace netsplit::ui {
 // A playground lists its knobs. For any other scenario they are the parameters that its lesson asks
 // the reader to change, then those in which its remedy differs, then those that it sets.
 std::vector<Knob> key_knobs(const Scenario& scenario, const ProtocolInfo& protocol);
+
+std::string knob_title(const Scenario& scenario, const Knob& knob);
+inline constexpr std::int64_t ppm_per_percent = 10'000;
+
+std::string percent_text(std::int64_t ppm);
+// A value as a text field shows it: "5 %", "120ms", "3".
+std::string field_text(const ParameterInfo& info, std::int64_t value);
+// A value as a slider shows it.
+std::string knob_value_text(const ParameterInfo& info, std::int64_t value);
 
 // The knob's own values, or round values near `original`. The result includes `current`.
 std::vector<std::int64_t> knob_values(const Knob& knob, const ParameterInfo& info,

@@ -51,6 +51,8 @@ struct Lab : Playback {
   // Where a node stands, in thousandths of the network's width and height; kept in the scenario.
   void move_node(NodeId id, ImVec2 place);
 
+  // Replaces the run by a run of this setup, and shows the same time in it.
+  Status vary(const Setup& setup);
   void set_seed(std::uint64_t seed);
   // Requires: `info` is one of the open protocol's parameters, or comes from find_setting().
   void set_parameter(const ParameterInfo& info, std::int64_t value);
@@ -70,9 +72,6 @@ struct Lab : Playback {
   void take_scenario();
   UndoState work() const;
   void own_scenario(Scenario own);
-
- private:
-  Status vary(const Setup& setup);
 };
 
 }  // namespace netsplit::ui

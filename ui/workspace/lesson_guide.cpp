@@ -5,7 +5,6 @@
 #include <cmath>
 #include <utility>
 
-#include "core/library/course.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "ui/text/strings.h"
@@ -35,24 +34,6 @@ void seek_to(Timeline& timeline, const GuideMoment& moment) {
     timeline.seek_time(moment.time_us);
 }
 
-// Tells the rest of the window which step is shown.
-void publish_page(Scene& scene) {
-  const LessonGuide& guide = scene.guide;
-  LessonPlayer& player = scene.lesson;
-  const std::size_t steps = scene.scenario.lesson.size();
-  player.opened = scene.opened;
-  player.generation = scene.generation;
-  player.place = std::clamp<std::size_t>(guide.page, 1, steps) - 1;
-  player.passed = guide.page > steps ? steps : player.place;
-  player.between_steps = guide.page == 0 || guide.page > steps || guide.moving();
-  player.left = player.task_done = false;
-  player.varied.reset();
-  scene.playing = guide.goal.has_value();
-  scene.withheld.clear();
-  scene.withheld.hide_after(scene.timeline->cursor_us());
-  scene.read_run();
-}
-
 // Carries out the task of the page that is being left.
 void finish_page(Scene& scene) {
   LessonGuide& guide = scene.guide;
@@ -60,12 +41,14 @@ void finish_page(Scene& scene) {
   seek_to(timeline, guide.shown);
   guide.replay_from_us = guide.shown.time_us;
   guide.first_step = timeline.cursor_step() + 1;
-  const LessonStep* step = guided_step(scene);
-  if (step == nullptr || !step->wait) return;
-  if (const Status done = carry_out(*step->wait, timeline); !done)
+  const std::vector<LessonStep>& steps = scene.scenario.lesson;
+  if (guide.reached == 0 || guide.reached > steps.size() || !steps[guide.reached - 1].wait) return;
+  Task task = *steps[guide.reached - 1].wait;
+  if (guide.moves.contains(guide.reached)) task.input = guide.moves.at(guide.reached);
+  if (const Status done = carry_out(task, timeline); !done)
     scene.say_toast(done.error(), Tone::bad);
   guide.shown = moment_at_cursor(timeline);
-  if (step->wait->input) return;
+  if (task.input) return;
   ++scene.generation;  // a changed parameter makes another run, which is played from its start
   guide.replay_from_us = 0;
   guide.first_step = 0;
@@ -84,14 +67,6 @@ GuideMoment moment_of(Scene& scene, const LessonStep& step) {
   if (seek_begin(*scene.timeline, step)) return moment_at_cursor(*scene.timeline);
   scene.say_toast(std::string(t().not_in_this_run), Tone::bad);
   return scene.guide.shown;
-}
-
-void note_right_answer(Scene& scene, std::size_t index) {
-  const LessonStep& step = scene.scenario.lesson[index];
-  if (step.answers.empty()) return;
-  LessonPlayer::Truth& truth = scene.lesson.truths[index];
-  truth.text = answer_in(*scene.timeline, step);
-  truth.right = right_answer(step, truth.text);
 }
 
 // Moves the cursor towards the goal. Returns true when it has arrived.
@@ -123,8 +98,8 @@ void arrive_at_goal(Scene& scene) {
   guide.shown = *guide.goal;
   guide.goal.reset();
   seek_to(*scene.timeline, guide.shown);
-  if (guide.page == guide.wanted) return;  // a replay
-  if (++guide.page != guide.wanted) finish_page(scene);
+  if (guide.reached == scene.lesson.page) return;  // a replay
+  if (++guide.reached != scene.lesson.page) finish_page(scene);
 }
 
 // Replaces the guide's run by the scenario's own, in which no task has been done.
@@ -152,15 +127,25 @@ LessonGuide::Branches named_setups(const Timeline& timeline) {
 
 void head_for(Scene& scene, std::size_t page, bool animated) {
   LessonGuide& guide = scene.guide;
-  guide.wanted = page;
+  scene.lesson.page = page;
   guide.animated = animated && !scene.reduced_motion;
   guide.goal.reset();
   guide.term.clear();
-  if (page != guide.page) finish_page(scene);
+  scene.selected_node = nobody;
+  scene.selected_message = 0;
+  if (page != guide.reached) finish_page(scene);
   advance_guide(scene, 0);
 }
 
 }  // namespace
+
+bool is_arriving(const Scene& scene) {
+  return scene.guide.open && scene.guide.reached != scene.lesson.page;
+}
+
+bool is_guide_moving(const Scene& scene) {
+  return is_arriving(scene) || (scene.guide.open && scene.guide.goal.has_value());
+}
 
 Time lesson_length_us(const Scene& scene) {
   Time length_us = std::max<Time>(scene.timeline->cursor_us(), scene.guide.shown.time_us);
@@ -169,74 +154,33 @@ Time lesson_length_us(const Scene& scene) {
   return std::max<Time>({length_us, last.at_us, 1});
 }
 
-LessonPage page_kind(const Scene& scene) {
-  const std::size_t page = scene.guide.page;
-  const std::size_t steps = scene.scenario.lesson.size();
-  if (page == 0) return LessonPage::introduction;
-  if (page <= steps) return LessonPage::step;
-  return page == steps + 1 ? LessonPage::takeaway : LessonPage::recap;
-}
-
-std::size_t last_page(const Scene& scene) {
-  const bool ends_course = scene.scenario.id == course().back().scenario && !scene.embedded;
-  return scene.scenario.lesson.size() + (ends_course ? 2 : 1);
-}
-
-const LessonStep* guided_step(const Scene& scene) {
-  if (page_kind(scene) != LessonPage::step) return nullptr;
-  return &scene.scenario.lesson[scene.guide.page - 1];
-}
-
-std::optional<AnswerFeedback> answer_feedback(const Scene& scene) {
-  if (scene.guide.page < 2) return {};
-  const std::size_t index = scene.guide.page - 2;
-  const LessonPlayer::Truth* truth = truth_of(scene, index);
-  if (truth == nullptr || !truth->right) return {};
-  const LessonStep& step = scene.scenario.lesson[index];
-  const auto picked = scene.lesson.picked.find(index);
-  const bool skipped = picked == scene.lesson.picked.end();
-  const std::size_t explained = skipped ? *truth->right : picked->second;
-  const std::string_view right = translated(scene.scenario, step.answers[*truth->right]);
-  AnswerFeedback feedback;
-  if (explained < step.explanations.size())
-    feedback.explanation = translated(scene.scenario, step.explanations[explained]);
-  if (!skipped && explained == *truth->right) {
-    feedback.heading = t().guide.right;
-  } else if (skipped) {
-    feedback.kind = AnswerFeedback::Kind::skipped;
-    feedback.heading = say(t().guide.skipped, {right});
-  } else {  // the explanation is about the reader's own answer, so the right one comes after it
-    feedback.kind = AnswerFeedback::Kind::wrong;
-    feedback.heading = t().guide.wrong;
-    if (!feedback.explanation.empty()) feedback.explanation += "\n";
-    feedback.explanation += say(t().guide.skipped, {right});
-  }
-  return feedback;
-}
-
 void open_guide(Scene& scene, std::size_t page) {
   const LessonGuide before = std::exchange(scene.guide, {});
   scene.guide.open = true;
   const Timeline& timeline = *scene.timeline;
+  if (before.closed_in == scene.opened) scene.guide.moves = before.moves;
   if (before.closed_in == scene.opened && before.branches_at_close == named_setups(timeline))
     scene.guide.first_own_branch = before.first_own_branch;  // the lab has added nothing
   else if (timeline.branches().size() > 1 || !(timeline.setup() == scene.scenario.setup))
     scene.guide.first_own_branch = timeline.branches().back().id + 1;
+  reset_for_new_run(scene);
   scene.lesson.truths.clear();
   scene.lesson.asked.clear();
   std::erase_if(scene.lesson.picked, [&](const auto& pick) {  // the lesson may have been edited
     const std::vector<LessonStep>& steps = scene.scenario.lesson;
     return pick.first >= steps.size() || pick.second >= steps[pick.first].answers.size();
   });
-  scene.selected_node = nobody;
   scene.selected_event = no_event;
   scene.pending_seek.reset();
   guide_jump(scene, page);
 }
 
 void close_guide(Scene& scene) {
-  scene.guide.open = scene.playing = scene.lesson.between_steps = false;
-  scene.lesson.cursor_us = -1;
+  const std::size_t page = scene.guide.reached;
+  reset_for_new_run(scene);
+  scene.lesson.page = page;
+  scene.lesson.passed = page > scene.scenario.lesson.size() ? page - 1 : step_index(scene);
+  scene.guide.open = scene.playing = false;
   scene.guide.closed_in = scene.opened;
   scene.guide.branches_at_close = named_setups(*scene.timeline);
   std::erase_if(scene.lesson.truths,  // the lab would show them as soon as it asks
@@ -247,15 +191,10 @@ void close_guide(Scene& scene) {
 
 void guide_next(Scene& scene) {
   LessonGuide& guide = scene.guide;
-  if (guide.wanted != guide.page)
+  if (is_arriving(scene))
     guide.animated = false;
-  else if (guide.page < last_page(scene))
-    head_for(scene, guide.page + 1, true);
-}
-
-void guide_back(Scene& scene) {
-  const LessonGuide& guide = scene.guide;
-  guide_jump(scene, guide.wanted - std::min<std::size_t>(guide.wanted, 1));
+  else if (guide.reached < last_page(scene))
+    head_for(scene, guide.reached + 1, true);
 }
 
 void guide_jump(Scene& scene, std::size_t page) {
@@ -269,7 +208,7 @@ void guide_jump(Scene& scene, std::size_t page) {
       simulated < guide_preview)
     scene.timeline->run_ahead(guide_preview - simulated);
   scene.timeline->seek_time(0);
-  scene.guide.page = 0;
+  scene.guide.reached = 0;
   scene.guide.replay_from_us = 0;
   scene.guide.first_step = 0;
   scene.guide.shown = moment_at_cursor(*scene.timeline);
@@ -278,7 +217,7 @@ void guide_jump(Scene& scene, std::size_t page) {
 
 void guide_replay(Scene& scene) {
   LessonGuide& guide = scene.guide;
-  if (guide.wanted != guide.page) return;
+  if (is_arriving(scene)) return;
   guide.goal = guide.shown;
   guide.animated = true;
   guide.traffic_s = 0;
@@ -287,7 +226,7 @@ void guide_replay(Scene& scene) {
 
 void guide_rewind(Scene& scene, Time time_us) {
   LessonGuide& guide = scene.guide;
-  if (guide.wanted != guide.page) return;
+  if (is_arriving(scene)) return;
   guide.goal.reset();
   seek_to(*scene.timeline, time_us < guide.shown.time_us
                                ? GuideMoment{std::max<Time>(time_us, 0), {}}
@@ -295,10 +234,9 @@ void guide_rewind(Scene& scene, Time time_us) {
 }
 
 void guide_answer(Scene& scene, std::size_t answer) {
-  const LessonStep* step = guided_step(scene);
-  if (step == nullptr || answer >= step->answers.size() || scene.guide.wanted != scene.guide.page)
-    return;
-  scene.lesson.picked[scene.guide.page - 1] = answer;
+  const LessonStep* step = step_told(scene);
+  if (step == nullptr || answer >= step->answers.size() || is_arriving(scene)) return;
+  scene.lesson.picked[step_index(scene)] = answer;
   guide_next(scene);
 }
 
@@ -306,25 +244,28 @@ void advance_guide(Scene& scene, double dt_s) {
   LessonGuide& guide = scene.guide;
   const std::vector<LessonStep>& steps = scene.scenario.lesson;
   const auto begun = std::chrono::steady_clock::now();
-  while (guide.moving() && std::chrono::steady_clock::now() - begun < guide_budget) {
+  while (is_guide_moving(scene) && std::chrono::steady_clock::now() - begun < guide_budget) {
     Timeline& timeline = *scene.timeline;
     if (guide.goal) {
       if (guide.animated && !play_towards_goal(scene, std::min(dt_s, 0.1))) break;
       arrive_at_goal(scene);
-    } else if (guide.page >= steps.size()) {  // the run stays at the last step
+    } else if (guide.reached >= steps.size()) {  // the run stays at the last step
       guide.goal = guide.shown;
       guide.animated = false;
-    } else if (simulate_for(timeline, steps[guide.page])) {
-      guide.goal = moment_of(scene, steps[guide.page]);
+    } else if (const LessonStep& step = steps[guide.reached]; simulate_for(timeline, step)) {
+      guide.goal = moment_of(scene, step);
       guide.traffic_s = 0;
-      note_right_answer(scene, guide.page);
+      if (!step.answers.empty()) scene.lesson.truths[guide.reached] = reveal_answer(timeline, step);
       if (guide.animated && guide.replay_from_us == guide.shown.time_us)
         seek_to(timeline, guide.shown);
       else if (guide.animated)
         timeline.seek_time(guide.replay_from_us);
     }
   }
-  publish_page(scene);
+  scene.playing = guide.goal.has_value();
+  scene.withheld.clear();
+  scene.withheld.hide_after(scene.timeline->cursor_us());
+  scene.read_run();
 }
 
 }  // namespace netsplit::ui

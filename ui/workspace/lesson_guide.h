@@ -1,17 +1,17 @@
-// The state of the lesson view: which page is shown, and the transition from one step's moment
-// to the next. It needs only a Scene. The lab follows a lesson differently (lesson_player.h): there
-// the reader moves the run and the lesson follows, here the lesson moves the run.
+// How the lesson view moves the run to the moment of the lesson's page (lesson_state.h). The page
+// turns first, so its text is shown while the run plays there. This needs only a Scene.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/run/setup.h"
-#include "core/scenario/lesson_step.h"
 
 namespace netsplit::ui {
 
@@ -26,14 +26,15 @@ struct LessonGuide {
   using Branches = std::vector<std::pair<std::string, Setup>>;  // name and setup of each
 
   bool open = false;
-  std::size_t page = 0;    // 0 is the introduction; the steps, the takeaway and the recap follow
-  std::size_t wanted = 0;  // the page that the run is heading for, never before `page`
-  bool animated = false;   // it plays there, and does not jump
-  Moment shown;            // where the run freezes on this page
+  std::size_t reached = 0;     // the last page whose moment the run has reached
+  bool animated = false;       // the run plays to the lesson's page, and does not jump
+  Moment shown;                // where the run freezes on the page `reached`
   std::optional<Moment> goal;  // where it freezes next, once that is known
   Time replay_from_us = 0;     // where the transition to this page began
   std::uint64_t first_step = 0;  // of the run, in that transition
   double traffic_s = 0;          // how long messages have been played in this transition
+  // The move that the reader chose for a page's task, if several moves achieve that task.
+  std::map<std::size_t, Input> moves;
   // The lab's branches have numbers below this one. The guide leaves them alone and works on
   // branches of its own. 0: there is no work of the lab to keep.
   std::int32_t first_own_branch = 0;
@@ -42,34 +43,25 @@ struct LessonGuide {
   std::uint64_t closed_in = 0;
   std::string term;            // the glossary entry that is open
 
-  bool moving() const { return open && (goal.has_value() || wanted != page); }
+  // On a closing stage (closing_stage.h).
+  bool shows_answer = false;
+  std::set<std::int64_t> violated_with;  // values of the parameter
 };
 
-enum class LessonPage : std::uint8_t { introduction, step, takeaway, recap };
-
-LessonPage page_kind(const Scene& scene);
-std::size_t last_page(const Scene& scene);
-// Null on a page that is not a step.
-const LessonStep* guided_step(const Scene& scene);
+// Whether the run is on its way to the page's moment for the first time.
+bool is_arriving(const Scene& scene);
+// The same, or the transition is being replayed.
+bool is_guide_moving(const Scene& scene);
 // The end of the lesson's time line: the last moment that it names, or the cursor if that is later.
 Time lesson_length_us(const Scene& scene);
 
-// What the page says about the question of the step before it.
-struct AnswerFeedback {
-  enum class Kind : std::uint8_t { right, wrong, skipped } kind{};
-  std::string heading;
-  std::string explanation;
-};
-std::optional<AnswerFeedback> answer_feedback(const Scene& scene);
-
 // Requires: the scenario has a lesson.
 void open_guide(Scene& scene, std::size_t page);
-// Leaves the run where it is, with the lab's lesson at the same step.
+// Leaves the run where it is, for the lab.
 void close_guide(Scene& scene);
 
 // Plays to the next page, or skips the rest of the transition. An open task is carried out first.
 void guide_next(Scene& scene);
-void guide_back(Scene& scene);
 // Goes to the page at once, with the tasks of all earlier steps carried out.
 void guide_jump(Scene& scene, std::size_t page);
 // Plays the transition to this page again.

@@ -46,57 +46,35 @@ void be_read(Scene& scene, std::string_view text) {
 }
 
 void take_truths(Scene& scene) {
-  LessonPlayer& state = scene.lesson;
+  LessonState& state = scene.lesson;
   for (const auto& [index, asked] : state.asked) {
     if (index >= scene.scenario.lesson.size() || state.truths.count(index) != 0) continue;
     const LessonStep& step = scene.scenario.lesson[index];
     if (!is_due(scene, step)) continue;
     const Timeline* run = run_asked(scene, *asked, step.reveal.at_us);
     if (run == nullptr) return;
-    const Timeline& timeline = *run;
-    // The moment that the step names, not the one at which the reader happens to look.
-    const std::unique_ptr<Session> then = timeline.at(step.reveal.at_us);
-    if (then->next_due_us() == never_us && !then->setup().manual)
-      then->step(nullptr);  // the last judgement is passed
-    LessonPlayer::Truth truth;
-    truth.text = answer_of(step, *then, timeline.trace());
-    truth.right = right_answer(step, truth.text);
-    if (const PropertyState* property = property_asked(step, *then))
-      truth.why = property->witness.why_phrase();
+    RevealedAnswer truth = reveal_answer(*run, step);
     be_read(scene, truth.text + " " + truth.why.english());
     state.truths[index] = std::move(truth);
   }
   state.again.reset();
 }
 
-// Another run of what is open: what was guessed and told stays.
-void begin_again(Scene& scene) {
-  LessonPlayer fresh;
-  fresh.generation = scene.generation;
-  fresh.opened = scene.opened;
-  if (scene.lesson.opened == scene.opened) {
-    fresh.picked = std::move(scene.lesson.picked);
-    fresh.asked = std::move(scene.lesson.asked);
-    fresh.truths = std::move(scene.lesson.truths);
-  }
-  scene.lesson = std::move(fresh);
-}
-
 // When the step told came about, if it had to wait for something.
 void note_begin(Scene& scene, const LessonStep& step) {
-  LessonPlayer& state = scene.lesson;
-  if (!step.when || state.begun_us.count(state.place) != 0) return;
+  LessonState& state = scene.lesson;
+  if (!step.when || state.begun_us.count(step_index(scene)) != 0) return;
   const Trace& trace = scene.timeline->trace();
   const auto begun = step_of(*step.when, step.at_us, scene.session(), trace);
   if (!begun) return;
   const EventIndex event = trace.first_after_step(std::max<std::uint64_t>(*begun, 1) - 1);
   if (event >= trace.first() && event < trace.size())
-    state.begun_us[state.place] = trace[event].at_us;
+    state.begun_us[step_index(scene)] = trace[event].at_us;
 }
 
 // In a run that has what a step asked for, that step says so, and no longer what it said before.
 void tell_variation(Scene& scene) {
-  LessonPlayer& state = scene.lesson;
+  LessonState& state = scene.lesson;
   state.varied = step_that_varied(scene.scenario, scene.timeline->head().setup());
   if (!state.varied) return;
   state.varied_step = {};
@@ -131,16 +109,8 @@ bool seek_moment(Workspace& workspace, Time at_us, const std::optional<Occurrenc
 
 }  // namespace
 
-const LessonStep* step_told(const Scene& scene) {
-  const auto& lesson = scene.scenario.lesson;
-  if (!scene.open() || lesson.empty() || scene.lesson.left || scene.lesson.between_steps)
-    return nullptr;
-  if (scene.lesson.varied == scene.lesson.place) return &scene.lesson.varied_step;
-  return &lesson[std::min(scene.lesson.place, lesson.size() - 1)];
-}
-
 bool holds_up(const Scene& scene, std::size_t index) {
-  const LessonPlayer& state = scene.lesson;
+  const LessonState& state = scene.lesson;
   // Nor does a lesson whose place the code has taken.
   if (state.left || shows_code(scene) || index >= scene.scenario.lesson.size() ||
       index < state.passed)
@@ -148,27 +118,22 @@ bool holds_up(const Scene& scene, std::size_t index) {
   const LessonStep& step = scene.scenario.lesson[index];
   if (asks(step) && state.picked.count(index) == 0) return true;
   if (!step.wait) return false;
-  return !(index == state.place && state.task_done);
+  return !(index == step_index(scene) && state.task_done);
 }
 
 bool follows_open_question(const Scene& scene, std::size_t index) {
   if (scene.writes_lesson()) return false;
-  for (std::size_t earlier = scene.lesson.place; earlier < index; ++earlier) {
+  for (std::size_t earlier = step_index(scene); earlier < index; ++earlier) {
     if (asks(scene.scenario.lesson[earlier]) && holds_up(scene, earlier)) return true;
   }
   return false;
 }
 
-const LessonPlayer::Truth* truth_of(const Scene& scene, std::size_t index) {
-  const auto at = scene.lesson.truths.find(index);
-  return at == scene.lesson.truths.end() || at->second.text.empty() ? nullptr : &at->second;
-}
-
 void follow_lesson(Playback& playback) {
   if (!playback.open()) return;
-  LessonPlayer& state = playback.lesson;
+  LessonState& state = playback.lesson;
   const Timeline& timeline = *playback.timeline;
-  if (state.generation != playback.generation) begin_again(playback);
+  if (state.generation != playback.generation) reset_for_new_run(playback);
   if (playback.scenario.lesson.empty()) return;
   if (state.branch != timeline.branch()) state.begun_us.clear();
   if (state.branch == timeline.branch() && state.step == timeline.cursor_step() &&
@@ -189,19 +154,21 @@ void follow_lesson(Playback& playback) {
     state.left = false;
   }
   const std::vector<LessonStep>& lesson = playback.scenario.lesson;
-  const std::size_t before = state.place;
+  const std::size_t before = step_index(playback);
   const std::optional<std::size_t> was_varied = state.varied;
   tell_variation(playback);
   // What comes before the step that asked for the change is about the run without it.
   const std::size_t from = state.varied.value_or(0);
   const std::vector<LessonStep> rest(lesson.begin() + static_cast<std::ptrdiff_t>(from),
                                      lesson.end());
-  state.place = from + lesson_place(rest, playback.session(), timeline.trace(), state.cursor_us,
-                                    std::max(state.passed, from) - from);
-  state.arrived = state.arrived || state.place != before || state.varied != was_varied;
-  state.panel_due = state.panel_due || state.place != before;
-  const LessonStep& step = state.varied == state.place ? state.varied_step : lesson[state.place];
-  if (state.place != before || state.read_s == 0) {
+  const std::size_t place =
+      from + lesson_place(rest, playback.session(), timeline.trace(), state.cursor_us,
+                          std::max(state.passed, from) - from);
+  state.page = place + 1;
+  state.arrived = state.arrived || place != before || state.varied != was_varied;
+  state.panel_due = state.panel_due || place != before;
+  const LessonStep& step = state.varied == place ? state.varied_step : lesson[place];
+  if (place != before || state.read_s == 0) {
     state.read_s = 0;
     state.waits_for_reader = false;
     be_read(playback, std::string(translated(playback.scenario, step.title)) + " " +
@@ -213,18 +180,18 @@ void follow_lesson(Playback& playback) {
   };
   state.task_done = has_task_done(step);
   state.skipped_task.reset();
-  for (std::size_t i = 0; i < state.place; ++i) {
+  for (std::size_t i = 0; i < place; ++i) {
     if (lesson[i].wait && !has_task_done(lesson[i])) state.skipped_task = i;
   }
   take_truths(playback);
   // A step that speaks of a field opens its node, unless the reader looks at another.
   if (state.left) return;
-  if (state.place != before) {
+  if (place != before) {
     if (state.opened_node != nobody && playback.selected_node == state.opened_node)
       playback.selected_node = nobody;
     state.opened_node = nobody;
   }
-  if (state.place != before && playback.selected_node == nobody) {
+  if (place != before && playback.selected_node == nobody) {
     for (const Highlight& highlight : step.highlight) {
       if (highlight.kind != Highlight::Kind::field) continue;
       playback.selected_node = playback.session().find_node(highlight.node);
@@ -232,7 +199,7 @@ void follow_lesson(Playback& playback) {
       break;
     }
   }
-  if (!playback.playing || !holds_up(playback, state.place)) return;
+  if (!playback.playing || !holds_up(playback, place)) return;
   playback.play(false);
   playback.sheet = Sheet::lesson;  // a phone shows why it stopped
   if (!step.when) return;
@@ -243,7 +210,7 @@ void follow_lesson(Playback& playback) {
 Time lesson_stop_us(const Scene& scene, Time target_us) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
   Time stop_us = target_us;
-  for (std::size_t i = scene.lesson.place; i < lesson.size(); ++i) {
+  for (std::size_t i = step_index(scene); i < lesson.size(); ++i) {
     const bool ahead = !lesson[i].when && lesson[i].at_us > scene.timeline->cursor_us();
     if (ahead && holds_up(scene, i)) stop_us = std::min(stop_us, lesson[i].at_us);
   }
@@ -253,7 +220,7 @@ Time lesson_stop_us(const Scene& scene, Time target_us) {
 bool lesson_stops_here(const Scene& scene) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
   const Session& session = scene.session();
-  for (std::size_t i = scene.lesson.place + 1; i < lesson.size(); ++i) {
+  for (std::size_t i = step_index(scene) + 1; i < lesson.size(); ++i) {
     if (!holds_up(scene, i)) continue;
     const LessonStep& step = lesson[i];
     // What has just happened, not all that ever has.
@@ -270,7 +237,7 @@ bool is_being_read(const Scene& scene) {
 
 bool begins_next_step(const Scene& scene) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
-  const std::size_t next = scene.lesson.place + 1;
+  const std::size_t next = step_index(scene) + 1;
   if (next >= lesson.size() || !lesson[next].when) return false;
   const Session& session = scene.session();
   return session.now_us() >= lesson[next].at_us &&
@@ -279,15 +246,15 @@ bool begins_next_step(const Scene& scene) {
 
 Time next_step_us(const Scene& scene) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
-  const std::size_t next = scene.lesson.place + 1;
+  const std::size_t next = step_index(scene) + 1;
   return next < lesson.size() && !lesson[next].when ? lesson[next].at_us : never_us;
 }
 
 void pass_step(Scene& scene) {
-  if (!holds_up(scene, scene.lesson.place)) return;
+  if (!holds_up(scene, step_index(scene))) return;
   // The first step is told before its moment, and asks only then.
-  if (scene.timeline->cursor_us() < scene.scenario.lesson[scene.lesson.place].at_us) return;
-  scene.lesson.passed = scene.lesson.place + 1;
+  if (scene.timeline->cursor_us() < scene.scenario.lesson[step_index(scene)].at_us) return;
+  scene.lesson.passed = step_index(scene) + 1;
   scene.lesson.cursor_us = -1;  // look again: the next step may have begun long since
 }
 
@@ -301,16 +268,18 @@ void go_to_step(Workspace& workspace, std::size_t index) {
 
 void pick_answer(Workspace& workspace, std::size_t answer) {
   const LessonStep* step = step_told(workspace);
-  LessonPlayer& state = workspace.lesson;
-  if (step == nullptr || answer >= step->answers.size() || state.picked.count(state.place) != 0)
+  LessonState& state = workspace.lesson;
+  if (step == nullptr || answer >= step->answers.size() ||
+      state.picked.count(step_index(workspace)) != 0)
     return;
-  state.picked[state.place] = answer;
+  state.picked[step_index(workspace)] = answer;
   state.read_s = 0.001;  // and has read
-  state.asked[state.place] = std::make_shared<const Setup>(workspace.timeline->setup());
+  state.asked[step_index(workspace)] = std::make_shared<const Setup>(workspace.timeline->setup());
   state.cursor_us = -1;
   follow_lesson(workspace);
   // Whoever has guessed wants to see.
-  if (truth_of(workspace, state.place) == nullptr && !workspace.playing) workspace.play(true);
+  if (truth_of(workspace, step_index(workspace)) == nullptr && !workspace.playing)
+    workspace.play(true);
 }
 
 void show_task(Workspace& workspace) {
@@ -345,8 +314,8 @@ void restart_lesson(Workspace& workspace) {
     workspace.effects.clear();
     workspace.changed();
   }
-  workspace.lesson = LessonPlayer{};
-  begin_again(workspace);
+  workspace.lesson = LessonState{};
+  reset_for_new_run(workspace);
   workspace.withheld.clear();
   workspace.seek_time(0);
 }
@@ -363,19 +332,6 @@ void stage(Workspace& workspace, std::size_t index) {
   for (const Input& input : staging.then) {
     if (!workspace.push(input)) return;
   }
-}
-
-bool points_at(const Scene& scene, Highlight::Kind kind, std::string_view name,
-               std::string_view node, std::string_view other) {
-  const LessonStep* step = step_told(scene);
-  if (step == nullptr) return false;
-  return std::any_of(step->highlight.begin(), step->highlight.end(), [&](const Highlight& one) {
-    if (one.kind != kind) return false;
-    if (kind == Highlight::Kind::link) {
-      return (one.node == node && one.other == other) || (one.node == other && one.other == node);
-    }
-    return one.name == name && one.node == node;
-  });
 }
 
 }  // namespace netsplit::ui

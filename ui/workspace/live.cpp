@@ -8,6 +8,7 @@
 
 #include "core/scenario/registry.h"
 #include "ui/analysis/shown_violation.h"
+#include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
@@ -161,6 +162,11 @@ void set_rate(Lab& lab, Action generator, Rate rate) {
       is_first && generator == Action::chaos ? chaos_spec_of(lab.scenario) : SharedGeneratorSpec{};
   if (lab.push(switch_input(generator, rate, spec)) && !before.is_on() && !lab.reduced_motion)
     lab.play(true);
+}
+
+std::string suggestion_label(const OpenRun& run, std::size_t index) {
+  if (run.live.waiting == index) return translated(phrase("Waiting for the right moment"));
+  return std::string(translated(run.scenario, run.scenario.playground->suggestions[index].title));
 }
 
 void take_suggestion(Lab& lab, std::size_t index) {

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/run/generator_switch.h"
@@ -25,6 +26,8 @@ Rate default_rate(const OpenRun& run, Action generator);
 std::vector<Rate> offered_rates(const OpenRun& run, Action generator);
 void set_rate(Lab& lab, Action generator, Rate rate);
 
+// The suggestion's title, or a notice that it is waiting.
+std::string suggestion_label(const OpenRun& run, std::size_t index);
 // Injects the suggestion's faults now, or as soon as a node has the state that it waits for. A
 // second call while it waits cancels it. Requires: the playground has this suggestion.
 void take_suggestion(Lab& lab, std::size_t index);

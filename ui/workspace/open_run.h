@@ -69,7 +69,7 @@ struct OpenRun {
   RunViews views;        // what the protocol shows of it
   Feed feed;
   LiveState live;
-  LessonPlayer lesson;
+  LessonState lesson;
   LessonGuide guide;
   ChallengePlay challenge;
   Withheld withheld;
@@ -79,6 +79,9 @@ struct OpenRun {
   bool open() const { return timeline.has_value(); }
   // The run is drawn on the stage of the lesson view or the challenge view, with less detail.
   bool staged() const { return guide.open || challenge.open; }
+  // The scenario is a playground with an exercise, which the lesson view can show.
+  bool has_exercise() const { return scenario.playground && scenario.playground->exercise; }
+  bool on_closing_stage() const { return guide.open && scenario.lesson.empty(); }
   const Session& session() const { return timeline->session(); }
   // The run is a recording of real programs, which can be replayed but not simulated again.
   bool is_recording() const;

@@ -131,6 +131,7 @@ Status set_nodes(Scenario& scenario, std::vector<NodeGroup> groups,
     std::erase_if(staging.then, [&](Input& input) { return !follow(input, moves); });
   }
   if (scenario.playground) {
+    if (scenario.playground->exercise) follow(scenario.playground->exercise->prompt, names);
     std::vector<Suggestion>& suggestions = scenario.playground->suggestions;
     for (Suggestion& suggestion : suggestions)
       std::erase_if(suggestion.then, [&](Input& input) { return !follow(input, moves); });

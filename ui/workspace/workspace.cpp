@@ -208,13 +208,8 @@ void Workspace::advance(double dt_s) {
     continue_seek();
   } else if (challenge.open) {
     play_challenge(dt_s);
-  } else if (open() && playing) {
-    const std::uint64_t from_step = timeline->cursor_step();
-    play_on(dt_s);
-    follow_live(*this, from_step);
-    refresh();
   } else {
-    refresh();
+    play_or_refresh(dt_s);
   }
   follow_sequence(*this);
   hand_out_link();
@@ -226,6 +221,15 @@ void Workspace::advance(double dt_s) {
     say_toast(std::string(t().recorded), Tone::good);
   }
   if (now_s >= link_due_s && !pending_seek) tell_link();
+}
+
+void Workspace::play_or_refresh(double dt_s) {
+  if (open() && playing) {
+    const std::uint64_t from_step = timeline->cursor_step();
+    play_on(dt_s);
+    follow_live(*this, from_step);
+  }
+  refresh();
 }
 
 void Workspace::play_challenge(double dt_s) {

@@ -89,8 +89,8 @@ struct Workspace : Lab {
   Status start(const Scenario& what, Result<Timeline> started);
   void forget_run();
   void close_unavailable();
-  bool guide_command(std::string_view name, std::string_view argument);
   void follow_guide(double dt_s);
+  void play_or_refresh(double dt_s);
   void play_challenge(double dt_s);
   std::string lesson_address() const;
   // What a link or a file holds: the open scenario, or the attempt at the open challenge.

@@ -1,0 +1,144 @@
+#include "ui/lesson/closing_controls.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+#include "ui/lesson/lesson_frame.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/sliders.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::string_view slider_name = "guide.slider";
+
+class ClosingControls {
+ public:
+  ClosingControls(Controls& controls, Column& column)
+      : controls_(controls), column_(column), row_height_(px(44)), gap_(px(6)) {}
+
+  std::string draw(const ClosingStagePage& page) {
+    const Zoom zoom(large_type);
+    if (page.has_slider) {
+      slider(page);
+    } else if (!page.values.empty()) {
+      column_.paragraph(Type::strong, palette().text, page.setting);
+      column_.advance(gap_ / 2);
+      wrapped_buttons(page.values, palette().line);
+    }
+    if (!page.violations.empty()) {
+      column_.paragraph(Type::caption, palette().vermilion, page.violations);
+      column_.advance(gap_);
+    }
+    wrapped_buttons(page.suggestions, palette().orange);
+    wrapped_buttons(page.repairs, palette().green);
+    const ButtonLook look{
+        .icon = Icon::question, .label = page.reveal.label, .plain = true, .left = true};
+    if (button(controls_, page.reveal.name, column_.take(row_height_), look))
+      command_ = page.reveal.command;
+    column_.advance(gap_);
+    return command_;
+  }
+
+ private:
+  void slider(const ClosingStagePage& page) {
+    const std::vector<StageAction>& values = page.values;
+    const auto chosen =
+        std::find_if(values.begin(), values.end(), [](const StageAction& one) { return one.on; });
+    const auto position = static_cast<std::size_t>(chosen - values.begin());
+    const Rect head = column_.take(face(Type::strong).line);
+    const SliderResult result =
+        notched_slider(controls_, slider_name, column_.take(row_height_), values.size(), position);
+    const Surface surface = ImGui::GetWindowDrawList();
+    draw::text_in(surface, head, Type::strong, palette().text, page.setting);
+    draw::text_in(surface, head, Type::strong, palette().sky, values[result.shown].label,
+                  draw::Align::right);
+    if (result.chosen) command_ = values[result.shown].command;
+    if (!is_slider_focused(controls_)) return;
+    if (ImGui::IsKeyPressed(ImGuiKey_LeftArrow) && position > 0)
+      command_ = values[position - 1].command;
+    if (ImGui::IsKeyPressed(ImGuiKey_RightArrow) && position + 1 < values.size())
+      command_ = values[position + 1].command;
+  }
+
+  static ButtonLook look_of(const StageAction& action) {
+    return {.label = action.label, .loud = action.on, .on = true};
+  }
+
+  // Each row holds as many buttons as fit, and they share its spare width.
+  void wrapped_buttons(const std::vector<StageAction>& actions, ImU32 border) {
+    const auto width_of = [](const StageAction& action) {
+      return draw::text_width(Type::strong, action.label) + px(14);
+    };
+    for (std::size_t first = 0, end = 0; first < actions.size(); first = end) {
+      float used = width_of(actions[first]);
+      for (end = first + 1; end < actions.size(); ++end) {
+        if (used + gap_ + width_of(actions[end]) > column_.width()) break;
+        used += gap_ + width_of(actions[end]);
+      }
+      const float spare = (column_.width() - used) / static_cast<float>(end - first);
+      ButtonLook wide = look_of(actions[first]);
+      wide.left = spare < 0;  // only such a label can wrap
+      const Rect row =
+          column_.take(wide.left ? button_height(wide, column_.width(), row_height_) : row_height_);
+      float x = row.x;
+      for (std::size_t i = first; i < end; ++i) {
+        const Rect rect{std::round(x), row.y, std::round(width_of(actions[i]) + spare), row.h};
+        if (button(controls_, actions[i].name, rect, i == first ? wide : look_of(actions[i])))
+          command_ = actions[i].command;
+        if (!actions[i].on) draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.2f));
+        x += rect.w + gap_;
+      }
+      column_.advance(gap_);
+    }
+  }
+
+  Controls& controls_;
+  Column& column_;
+  float row_height_, gap_;
+  std::string command_;
+};
+
+}  // namespace
+
+bool is_slider_focused(const Controls& controls) { return controls.focus == slider_name; }
+
+std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page,
+                                  Column& column) {
+  return ClosingControls(controls, column).draw(page);
+}
+
+std::string draw_closing_transport(const Scene& scene, Controls& controls, const Rect& rect) {
+  begin_region("closing transport", rect, palette().ground);
+  Rect place{rect.x + px(8), rect.y, 0, rect.h};
+  const Zoom zoom(large_type);
+  const bool is_stopped = is_paused_at_violation(scene);
+  const std::string resume = translated(phrase("Continue"));
+  std::string command;
+  const auto add = [&](std::string_view name, const ButtonLook& look, const char* pressed) {
+    place.w = button_width(look);
+    if (button(controls, name, place, look)) command = pressed;
+    place.x += place.w + px(6);
+  };
+  add("guide.play",
+      {.icon = scene.playing ? Icon::pause : Icon::play,
+       .label = scene.playing ? t().pause
+                : is_stopped  ? std::string_view(resume)
+                              : t().play,
+       .loud = !scene.playing,
+       .plain = scene.playing},
+      "toggle_play");
+  add("guide.restart", {.icon = Icon::restart, .label = t().start_again, .plain = true},
+      "lesson_restart");
+  draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), rect.h}, Type::mono,
+                palette().muted, clock_text(scene.timeline->cursor_us(), scene.speed < 0.2 ? 2 : 1),
+                draw::Align::right);
+  end_region();
+  return command;
+}
+
+}  // namespace netsplit::ui

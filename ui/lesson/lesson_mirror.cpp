@@ -1,0 +1,107 @@
+#include "ui/lesson/lesson_mirror.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "ui/lesson/evidence.h"
+#include "ui/lesson/next_action.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/closing_stage.h"
+
+namespace netsplit::ui {
+namespace {
+
+void write_step(JsonBuilder& out, const Scene& scene, const LessonStep& step) {
+  const auto told = [&](std::string_view text) { return translated(scene.scenario, text); };
+  const LessonState& state = scene.lesson;
+  out.key("title").text(told(step.title)).key("text").text(told(step.text));
+  out.key("waits").flag(holds_up(scene, step_index(scene)));
+  if (step.wait) {
+    out.key("task").text(task_words(scene, step));
+    out.key("task_done").flag(state.task_done);
+  }
+  if (!step.question.empty()) {
+    out.key("question").text(told(step.question)).key("answers").open('[');
+    for (const std::string& answer : step.answers) out.text(told(answer));
+    out.close(']');
+    const auto picked = state.picked.find(step_index(scene));
+    if (picked != state.picked.end()) out.key("picked").text(told(step.answers[picked->second]));
+    if (const RevealedAnswer* truth = truth_of(scene, step_index(scene))) {
+      out.key("truth").text(truth->text);
+      out.key("right").flag(picked != state.picked.end() && truth->right == picked->second);
+    }
+  }
+}
+
+void write_closing_stage(JsonBuilder& out, const Scene& scene) {
+  const ClosingStagePage page = closing_stage_page(scene);
+  const std::string& answer = scene.scenario.playground->exercise->answer;
+  out.key("closing_stage").open('{').key("violations").text(page.violations);
+  out.key("answer").text(scene.guide.shows_answer ? translated(scene.scenario, answer) : "");
+  out.key("buttons").open('[');
+  const auto add = [&](const StageAction& action, const std::string& prefix) {
+    out.open('{').key("name").text(action.name).key("label").text(prefix + action.label);
+    out.key("command").text(action.command).key("on").flag(action.on).close('}');
+  };
+  for (const StageAction& value : page.values) add(value, page.setting + ": ");
+  for (const StageAction& suggestion : page.suggestions) add(suggestion, "");
+  for (const StageAction& repair : page.repairs) add(repair, "");
+  add(page.reveal, "");
+  for (const StageTarget& target : page.targets) add(target.action, "");
+  out.close(']').close('}');
+}
+
+// What only the lesson view shows.
+void write_lesson_page(JsonBuilder& out, const Scene& scene) {
+  const NextAction next = next_action(scene);
+  out.key("page_kind").text(enumerator_name_of(page_kind(scene)));
+  out.key("next").open('{').key("label").text(next.label);
+  out.key("command").text(next.awaits_task ? "" : next.command).close('}');
+  out.key("evidence").open('[');
+  for (const Evidence& line : evidence_of(scene)) out.text(line.label + ": " + line.value);
+  out.close(']');
+  if (scene.on_closing_stage()) write_closing_stage(out, scene);
+}
+
+}  // namespace
+
+void write_lesson(JsonBuilder& out, const Scene& scene) {
+  if (scene.scenario.lesson.empty() && !scene.on_closing_stage()) return;
+  const auto told = [&](std::string_view text) { return translated(scene.scenario, text); };
+  const LessonState& state = scene.lesson;
+  out.key("lesson").open('{').key("step").number(static_cast<std::int64_t>(step_index(scene)));
+  out.key("steps").number(static_cast<std::int64_t>(scene.scenario.lesson.size()));
+  const auto feedback =
+      scene.guide.open && state.page >= 2 ? answer_feedback(scene, state.page - 2) : std::nullopt;
+  out.key("note").text(feedback     ? feedback->heading + ". " + feedback->explanation
+                       : state.left ? std::string(t().changed_run)
+                                    : std::string());
+  const Takeaway& end = scene.scenario.takeaway;
+  if (const LessonStep* step = step_told(scene))
+    write_step(out, scene, *step);
+  else if (scene.guide.open && scene.lesson.page > scene.scenario.lesson.size())
+    out.key("title")
+        .text(t().guide.takeaway)
+        .key("text")
+        .text(std::string(told(end.text)) + " " + std::string(told(end.used_in)) + " " +
+              end.source);
+  else
+    out.key("title").text("").key("text").text("");
+  if (scene.guide.open) write_lesson_page(out, scene);
+  out.key("answered").open('[');
+  for (const auto& [index, guess] : state.picked) {
+    const RevealedAnswer* truth = truth_of(scene, index);
+    if (truth == nullptr) continue;
+    const LessonStep& asked = scene.scenario.lesson[index];
+    out.open('{').key("step").number(static_cast<std::int64_t>(index));
+    out.key("question").text(told(asked.question));
+    out.key("picked").text(told(asked.answers[guess]));
+    out.key("truth").text(truth->right ? told(asked.answers[*truth->right]) : truth->text);
+    out.key("right").flag(truth->right == guess).close('}');
+  }
+  out.close(']').close('}');
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,16 @@
+// What a click on the lesson's network does.
+#pragma once
+
+#include <string>
+
+#include "ui/toolkit/widgets.h"
+#include "ui/workspace/scene.h"
+
+namespace netsplit::ui {
+
+// Offers the targets of the step's task, or the fault tools of a closing stage. A click on another
+// node or message selects it, which shows its whole label. Returns the command that the reader
+// gave, or nothing. Requires: the network was drawn into the current region.
+std::string draw_stage_targets(Scene& scene, Controls& controls);
+
+}  // namespace netsplit::ui

@@ -1,0 +1,98 @@
+#include "ui/workspace/lesson_state.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/library/course.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/scene.h"
+
+namespace netsplit::ui {
+
+LessonPage page_kind(const Scene& scene) {
+  const std::size_t page = scene.lesson.page;
+  const std::size_t steps = scene.scenario.lesson.size();
+  if (scene.on_closing_stage()) return LessonPage::closing_stage;
+  if (page == 0) return LessonPage::introduction;
+  if (page <= steps) return LessonPage::step;
+  return page == steps + 1 ? LessonPage::takeaway : LessonPage::recap;
+}
+
+std::size_t last_page(const Scene& scene) {
+  if (scene.on_closing_stage()) return 0;
+  const bool ends_course = scene.scenario.id == course().back().scenario && !scene.embedded;
+  return scene.scenario.lesson.size() + (ends_course ? 2 : 1);
+}
+
+std::size_t step_index(const Scene& scene) {
+  return std::max<std::size_t>(std::min(scene.lesson.page, scene.scenario.lesson.size()), 1) - 1;
+}
+
+const LessonStep* step_told(const Scene& scene) {
+  if (scene.on_closing_stage()) return &scene.scenario.playground->exercise->prompt;
+  if (!scene.open() || scene.scenario.lesson.empty() || scene.lesson.left) return nullptr;
+  // The lab has no other pages than the steps.
+  if (scene.guide.open && page_kind(scene) != LessonPage::step) return nullptr;
+  if (scene.lesson.varied == step_index(scene)) return &scene.lesson.varied_step;
+  return &scene.scenario.lesson[step_index(scene)];
+}
+
+bool points_at(const Scene& scene, Highlight::Kind kind, std::string_view name,
+               std::string_view node, std::string_view other) {
+  const LessonStep* step = step_told(scene);
+  if (step == nullptr) return false;
+  return std::any_of(step->highlight.begin(), step->highlight.end(), [&](const Highlight& one) {
+    if (one.kind != kind) return false;
+    if (kind == Highlight::Kind::link) {
+      return (one.node == node && one.other == other) || (one.node == other && one.other == node);
+    }
+    return one.name == name && one.node == node;
+  });
+}
+
+const RevealedAnswer* truth_of(const Scene& scene, std::size_t index) {
+  const auto at = scene.lesson.truths.find(index);
+  return at == scene.lesson.truths.end() || at->second.text.empty() ? nullptr : &at->second;
+}
+
+std::optional<AnswerFeedback> answer_feedback(const Scene& scene, std::size_t index) {
+  const RevealedAnswer* truth = truth_of(scene, index);
+  if (truth == nullptr) return {};
+  const LessonStep& step = scene.scenario.lesson[index];
+  const auto picked = scene.lesson.picked.find(index);
+  const bool skipped = picked == scene.lesson.picked.end();
+  const std::size_t explained = skipped ? truth->right.value_or(SIZE_MAX) : picked->second;
+  const std::string solution =
+      say(t().guide.skipped, {truth->right ? translated(scene.scenario, step.answers[*truth->right])
+                                           : std::string_view(truth->text)});
+  AnswerFeedback feedback;
+  feedback.explanation = explained < step.explanations.size()
+                             ? std::string(translated(scene.scenario, step.explanations[explained]))
+                             : translated(truth->why);
+  if (skipped) {
+    feedback.kind = AnswerFeedback::Kind::skipped;
+    feedback.heading = solution;
+  } else if (explained == truth->right) {
+    feedback.heading = t().guide.right;
+  } else {  // the explanation is about the reader's own answer, so the right one comes after it
+    feedback.kind = AnswerFeedback::Kind::wrong;
+    feedback.heading = t().guide.wrong;
+    feedback.explanation += (feedback.explanation.empty() ? "" : "\n") + solution;
+  }
+  return feedback;
+}
+
+void reset_for_new_run(Scene& scene) {
+  LessonState fresh;
+  fresh.generation = scene.generation;
+  fresh.opened = scene.opened;
+  if (scene.lesson.opened == scene.opened) {
+    fresh.picked = std::move(scene.lesson.picked);
+    fresh.asked = std::move(scene.lesson.asked);
+    fresh.truths = std::move(scene.lesson.truths);
+  }
+  scene.lesson = std::move(fresh);
+}
+
+}  // namespace netsplit::ui
