@@ -381,7 +381,7 @@ void App::frame(double dt_seconds) {
   Rect toast_place = workspace.places.canvas;
   if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
   if (toast_bubble(workspace, workspace.controls, toast_place)) workspace.toast = {};
-  workspace.controls.draw_focus();
+  workspace.controls.end_frame();
 }
 
 bool App::seeking() const {
@@ -449,6 +449,11 @@ void App::command(std::string_view name, std::string_view argument) {
 }
 
 bool App::tab(bool back) { return ui::tab(*workspace_, back); }
+
+void App::press(std::string_view control) {
+  workspace_->controls.press(control);
+  workspace_->touched_s = workspace_->now_s;
+}
 
 float App::zoom(float width_css, float height_css) const {
   return zoom_for(workspace_->text_size, width_css, height_css);

@@ -84,6 +84,9 @@ class App {
   // Tab, from a page whose own controls go on where the window's end: false there.
   bool tab(bool back);
 
+  // Presses a control in the next frame, for a screen reader.
+  void press(std::string_view control);
+
   // One of ui/workspace/commands.h, also as "name:argument" in one text. What is not known or does
   // not fit is answered by a toast.
   void command(std::string_view name, std::string_view argument = {});

@@ -5,6 +5,7 @@
 
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
@@ -58,6 +59,17 @@ bool enters_network(Workspace& workspace) {
   return true;
 }
 
+void describe_message(Workspace& workspace, const std::string& name, MessageId id) {
+  const Session& session = workspace.session();
+  for (const MessageView& message : workspace.moment.messages) {
+    if (message.id != id) continue;
+    workspace.controls.describe(
+        name, message_name(session.protocol().messages[message.kind].name),
+        translated(phrase("Message from {} to {}",
+                          {session.node_name(message.from), session.node_name(message.to)})));
+  }
+}
+
 void step_focus(Workspace& workspace, bool back) {
   Controls& controls = workspace.controls;
   if (!controls.move_focus(back)) controls.move_focus(back);
@@ -107,7 +119,7 @@ void keyboard(Workspace& workspace) {
     if (!controls.focus.empty() &&
         (hit(workspace, ImGuiKey_Enter) || hit(workspace, ImGuiKey_KeypadEnter) ||
          hit(workspace, ImGuiKey_Space)))
-      return controls.press_focus();
+      return controls.press(controls.focus);
     if (ours) return;
   }
   if (!menu_open() && !workspace.staged()) press_keys(workspace, false);  // it has its own
@@ -120,13 +132,16 @@ void network_stops(Workspace& workspace) {
   for (std::size_t i = 0;
        i < std::min(workspace.network.nodes.size(), workspace.moment.nodes.size()); ++i) {
     const ImVec2 at = workspace.network.nodes[i];
-    workspace.controls.stop("node." + workspace.moment.nodes[i].name,
-                            {at.x - r, at.y - r, 2 * r, 2 * r});
+    const NodeShown& node = workspace.moment.nodes[i];
+    workspace.controls.stop("node." + node.name, {at.x - r, at.y - r, 2 * r, 2 * r});
+    workspace.controls.describe("node." + node.name, node.name, node.caption);
   }
   if (workspace.network.messages.size() <= labelled_messages_max) {
     for (const NetworkPlaces::Message& placed : workspace.network.messages) {
       const Rect rect{placed.at.x - px(9), placed.at.y - px(9), px(18), px(18)};
-      workspace.controls.stop("message." + std::to_string(placed.id), rect);
+      const std::string name = "message." + std::to_string(placed.id);
+      workspace.controls.stop(name, rect);
+      if (name == workspace.controls.focus) describe_message(workspace, name, placed.id);
     }
   }
   end_region();

@@ -53,6 +53,7 @@ class ClosingControls {
     const Rect head = column_.take(face(Type::strong).line);
     const SliderResult result =
         notched_slider(controls_, slider_name, column_.take(row_height_), values.size(), position);
+    controls_.describe(slider_name, page.setting, values[result.shown].label);
     const Surface surface = ImGui::GetWindowDrawList();
     draw::text_in(surface, head, Type::strong, palette().text, page.setting);
     draw::text_in(surface, head, Type::strong, palette().sky, values[result.shown].label,
@@ -114,7 +115,7 @@ std::string draw_closing_controls(Controls& controls, const ClosingStagePage& pa
 
 std::string draw_closing_transport(const Scene& scene, Controls& controls, const Rect& rect) {
   begin_region("closing transport", rect, palette().ground);
-  Rect place{rect.x + px(8), rect.y, 0, rect.h};
+  Rect place{rect.x + px(8), rect.y, 0, rect.h - px(scene.touch ? 0 : 8)};
   const Zoom zoom(large_type);
   const bool is_stopped = is_paused_at_violation(scene);
   const std::string resume = translated(phrase("Continue"));
@@ -134,7 +135,7 @@ std::string draw_closing_transport(const Scene& scene, Controls& controls, const
       "toggle_play");
   add("guide.restart", {.icon = Icon::restart, .label = t().start_again, .plain = true},
       "lesson_restart");
-  draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), rect.h}, Type::mono,
+  draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), place.h}, Type::mono,
                 palette().muted, clock_text(scene.timeline->cursor_us(), scene.speed < 0.2 ? 2 : 1),
                 draw::Align::right);
   end_region();

@@ -94,6 +94,7 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
     const double part = (ImGui::GetIO().MousePos.x - track.x) / track.w;
     pointed_us = static_cast<Time>(part * static_cast<double>(length_us));
   }
+  controls.describe("guide.time", t().time_tab);
   const auto width_until = [&](Time time_us) {
     return track.w *
            static_cast<float>(static_cast<double>(time_us) / static_cast<double>(length_us));

@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/library/course.h"
+#include "core/library/glossary.h"
 #include "ui/lesson/evidence.h"
 #include "ui/lesson/next_action.h"
 #include "ui/text/strings.h"
@@ -61,6 +63,18 @@ void write_lesson_page(JsonBuilder& out, const Scene& scene) {
   out.key("command").text(next.awaits_task ? "" : next.command).close('}');
   out.key("evidence").open('[');
   for (const Evidence& line : evidence_of(scene)) out.text(line.label + ": " + line.value);
+  if (page_kind(scene) == LessonPage::recap) {
+    for (const CourseStep& step : course()) out.text(translated(step.learned));
+  }
+  out.close(']').key("terms").open('[');
+  if (const LessonStep* step = step_told(scene)) {
+    for (const std::string& term : step->terms) {
+      const GlossaryEntry* english = find_term(term);
+      if (english == nullptr) continue;
+      const GlossaryEntry entry = translated(*english);
+      out.text(std::string(entry.term) + ": " + std::string(entry.definition));
+    }
+  }
   out.close(']');
   if (scene.on_closing_stage()) write_closing_stage(out, scene);
 }
@@ -81,6 +95,8 @@ void write_lesson(JsonBuilder& out, const Scene& scene) {
   const Takeaway& end = scene.scenario.takeaway;
   if (const LessonStep* step = step_told(scene))
     write_step(out, scene, *step);
+  else if (scene.guide.open && page_kind(scene) == LessonPage::recap)
+    out.key("title").text(t().guide.recap).key("text").text("");
   else if (scene.guide.open && scene.lesson.page > scene.scenario.lesson.size())
     out.key("title")
         .text(t().guide.takeaway)

@@ -174,6 +174,7 @@ class PageText {
     if (!linked) return;
     const Touch touch = touch_area(controls_, "guide.source",
                                    {column_.x(), top, column_.width(), column_.y() - top});
+    controls_.describe("guide.source", t().guide.source, end.source);
     if (touch.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (touch.pressed) command_ = "lesson_source";
   }

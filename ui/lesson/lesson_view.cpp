@@ -32,6 +32,7 @@ std::string draw_lesson_buttons(const Scene& scene, Controls& controls, const Le
   const Zoom zoom(large_type);
   const float back = std::round(row.w * 0.3f);
   const NextAction next = next_action(scene);
+  controls.default_focus = next.awaits_task ? "guide.task" : "guide.next";
   std::string command;
   if (button(controls, "guide.back", {row.x, row.y, back, row.h},
              {.label = t().back, .enabled = can_go_back(scene)}))

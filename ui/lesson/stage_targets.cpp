@@ -30,6 +30,7 @@ std::optional<Rect> target_rect(const Scene& scene, ToolTarget kind, std::size_t
 bool is_target_hit(Controls& controls, const std::string& name, const Rect& rect,
                    std::string_view label) {
   const Touch touch = touch_area(controls, name, rect);
+  controls.describe(name, label);
   const bool is_hit = ImGui::IsItemActivated() || (touch.pressed && !ImGui::IsItemDeactivated());
   if (touch.hovered) {
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/library/library.h"
 #include "ui/panels/panels.h"
 #include "ui/panels/playground_cards.h"
 #include "ui/text/strings.h"
@@ -17,19 +18,21 @@ namespace {
 constexpr float home_bar_css = 52;
 constexpr float home_width_max_css = 1500;
 
-void home_headline(const Workspace& workspace, Column& column, float zoom) {
+void home_headline(Workspace& workspace, Column& column, float zoom) {
+  const std::string headline = translated(phrase("Break a distributed system. See why."));
+  const std::string invitation =
+      translated(workspace.touch ? phrase("These five servers run Raft. Tap one to crash it.")
+                                 : phrase("These five servers run Raft. Click one to crash it, or "
+                                          "drag across a link to cut it."));
+  workspace.controls.add_text(OutlineRole::title, headline);
+  workspace.controls.add_text(OutlineRole::text, invitation);
   {
     const Zoom large(zoom);
-    column.paragraph(Type::title, palette().text,
-                     translated(phrase("Break a distributed system. See why.")));
+    column.paragraph(Type::title, palette().text, headline);
   }
   column.skip(zoom > 2 ? 12 : 4);
   const Zoom medium(zoom > 2 ? 1.3f : 1.12f);
-  column.paragraph(
-      Type::body, mix(palette().muted, palette().text, 0.5f),
-      translated(workspace.touch ? phrase("These five servers run Raft. Tap one to crash it.")
-                                 : phrase("These five servers run Raft. Click one to crash it, or "
-                                          "drag across a link to cut it.")));
+  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.5f), invitation);
 }
 
 void home_main_buttons(Workspace& workspace, Column& column) {
@@ -90,7 +93,11 @@ void Home::navigation(Workspace& workspace, Column& column, bool stacked) {
     }
     if (!button(workspace.controls, one.control, rect, look)) continue;
     if (!one.page.empty()) workspace.command("start", one.page);
-    if (one.control == "start.playgrounds") scrolls_to_cards_ = true;
+    if (one.control == "start.playgrounds") {
+      scrolls_to_cards_ = true;
+      if (!workspace.controls.focus.empty())
+        workspace.controls.focus = "start." + playgrounds().front().id;
+    }
     if (one.control == "start.lab") workspace.overlay = Overlay::none;
   }
 }

@@ -91,6 +91,11 @@ void HomeDemo::press_nodes(Workspace& window) {
     const ImVec2 at = run_.network.nodes[i];
     const Touch touch = touch_area(window.controls, "home.node." + run_.moment.nodes[i].name,
                                    Rect{at.x, at.y, 0, 0}.grown(reach));
+    const NodeShown& shown = run_.moment.nodes[i];
+    const bool is_down = shown.condition == Condition::down;
+    window.controls.describe(
+        "home.node." + shown.name,
+        say(is_down ? t().guide.task_restart : t().guide.task_crash, {shown.name}));
     if (touch.hovered) {
       gesture_.over.node = node;
       ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);

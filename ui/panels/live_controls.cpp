@@ -73,6 +73,7 @@ bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index
                               : mix(p.panel, p.orange, touch.hovered ? 0.16f : 0.05f);
   draw::card(surface, rect, with_alpha(p.orange, is_first ? 1 : 0.6f), fill, px(8));
   const std::string label = suggestion_label(run, index);
+  controls.describe("suggestion." + std::to_string(index), label, {}, waits);
   const float room = rect.w - px(16);
   const Type type = draw::text_width(Type::strong, label) <= room ? Type::strong : Type::small;
   draw::text_in(surface, {rect.x + px(8), rect.y, room, rect.h}, type,

@@ -82,6 +82,9 @@ bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) 
   const Palette& p = palette();
   const Scenario& scenario = playgrounds()[index];
   const Touch touch = touch_area(workspace.controls, "start." + scenario.id, card);
+  const std::string_view summary = translated(scenario, scenario.summary);
+  workspace.controls.describe("start." + scenario.id, translated(scenario, scenario.title),
+                              summary);
   if (!ImGui::IsRectVisible(card.min(), card.max())) return touch.pressed;
   const Surface surface = ImGui::GetWindowDrawList();
   draw::card(surface, card, touch.hovered ? p.sky : p.line, touch.hovered ? p.raised : p.panel,
@@ -90,7 +93,6 @@ bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) 
   Column text(card.x + px(14), card.y + px(110), card.w - px(24));
   text.paragraph(card.w < px(200) ? Type::strong : Type::title, p.text,
                  translated(scenario, scenario.title));
-  const std::string_view summary = translated(scenario, scenario.summary);
   text.paragraph(card.w < px(200) ? Type::caption : Type::body, p.muted,
                  summary.substr(0, summary.find(". ")));
   if (touch.hovered) tip(summary);
@@ -100,8 +102,10 @@ bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) 
 }  // namespace
 
 void playground_cards(Workspace& workspace, Column& column) {
+  const std::string heading = translated(phrase("Playgrounds"));
   draw::text_in(ImGui::GetWindowDrawList(), column.take(px(36)), Type::title, palette().text,
-                translated(phrase("Playgrounds")));
+                heading);
+  workspace.controls.add_text(OutlineRole::heading, heading);
   const float gap = px(12);
   const float across = std::max(2.f, std::floor((column.width() + gap) / px(236)));
   const float width = std::floor((column.width() + gap) / across - gap);

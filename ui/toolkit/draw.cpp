@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ui/toolkit/host_letters.h"
+#include "ui/toolkit/text_capture.h"
 
 namespace netsplit::ui {
 
@@ -77,6 +78,7 @@ float text_width(Type type, std::string_view text) {
 
 void text(Surface surface, float x, float baseline, Type type, ImU32 color, std::string_view text,
           Align align) {
+  capture_text({x, baseline}, text);
   surface.text(x, baseline, type, color, text, align);
 }
 
@@ -143,7 +145,7 @@ float paragraph(Surface surface, float x, float y, float width, Type type, ImU32
   float top = y;
   for_each_line(f, text, width, [&](std::string_view line) {
     if (surface && !line.empty())
-      surface.text(x, std::round(top + lead) + f.ascent, type, color, line);
+      draw::text(surface, x, std::round(top + lead) + f.ascent, type, color, line);
     top += f.line;
   });
   return top - y;

@@ -26,7 +26,7 @@ bool text_field(Controls& controls, Inputs& fields, const std::string& name, con
   const bool active = fields.active == name;
   const ImU32 border = bad ? p.vermilion : active ? p.sky : hovered ? p.strong_line : p.line;
   draw::card(list, rect, border, p.ground, px(7));
-  if (controls.stop(name, rect) || fields.asked == name) {
+  if (controls.field(name, rect, hint, shown) || fields.asked == name) {
     ImGui::SetKeyboardFocusHere();
     fields.asked.clear();
   }
@@ -50,6 +50,7 @@ bool text_field(Controls& controls, Inputs& fields, const std::string& name, con
   ImGui::PopStyleVar();
   ImGui::PopFont();
   if (now) {
+    controls.note_typing(name);
     fields.active = name;
     fields.typed = text.data();
   } else if (active) {
@@ -85,7 +86,7 @@ bool search_field(Controls& controls, std::string_view name, const Rect& rect,
   draw::card(list, rect, palette().strong_line, palette().ground, px(8));
   draw_icon(list, Icon::search, {rect.x + px(17), rect.y + rect.h / 2}, px(13), palette().muted);
   const Face f = face(Type::body);
-  if (controls.stop(name, rect)) ImGui::SetKeyboardFocusHere();
+  if (controls.field(name, rect, hint, text.data())) ImGui::SetKeyboardFocusHere();
   ImGui::SetCursorScreenPos({rect.x + px(34), rect.y + px(2)});
   ImGui::SetNextItemWidth(rect.w - px(44));
   ImGui::PushFont(f.font, f.size);

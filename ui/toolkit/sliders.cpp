@@ -36,6 +36,7 @@ float switch_width() { return px(36); }
 bool switch_control(Controls& controls, std::string_view name, const Rect& rect, bool on,
                     std::string_view label, bool enabled) {
   const Touch touch = touch_area(controls, name, rect, enabled);
+  controls.describe(name, label, {}, on);
   const Palette& p = palette();
   const Surface surface = ImGui::GetWindowDrawList();
   const Rect track{rect.x, std::round(rect.center().y - px(10)), switch_width(), px(20)};

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
+
+#include "ui/toolkit/text_capture.h"
 
 namespace netsplit::ui {
 
@@ -13,56 +16,122 @@ bool Controls::stop(std::string_view name, const Rect& rect, bool enabled) {
   if (window->Hidden) return false;
   const int own = (window->Flags & ImGuiWindowFlags_Popup) != 0 ? 2 : layer;
   list.push_back({std::string(name), rect, enabled, enabled && rect.w > 0 && rect.h > 0, own});
-  if (focus.empty() || name != focus) return false;
-  if (!revealed_) {
-    revealed_ = true;
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && GImGui->HoveredWindow == window &&
+      rect.contains(ImGui::GetIO().MousePos))
+    clicked_ = name;
+  if (!focus.empty() && name == focus) {
+    focus_index_ = list.size() - 1;
+    begin_text_capture(rect, focus_text_);
     const ImRect inside = window->InnerRect;
-    if (rect.y < inside.Min.y || rect.bottom() > inside.Max.y)
+    if (!std::exchange(revealed_, true) && (rect.y < inside.Min.y || rect.bottom() > inside.Max.y))
       ImGui::SetScrollFromPosY(rect.center().y - window->Pos.y, 0.5f);
   }
-  if (!enabled || pressed_ != name) return false;
+  if (!enabled || pressed_.empty() || pressed_ != name) return false;
   pressed_.clear();
   return true;
 }
 
+bool Controls::field(std::string_view name, const Rect& rect, std::string_view label,
+                     std::string_view value) {
+  const bool pressed = stop(name, rect);
+  describe(name, label, value);
+  if (!outline.empty() && outline.back().name == name) outline.back().role = OutlineRole::field;
+  return pressed || (keeps_typing_ && name == focus);
+}
+
+void Controls::note_typing(std::string_view name) { (focus.empty() ? clicked_ : focus) = name; }
+
+void Controls::describe(std::string_view name, std::string_view label, std::string_view detail,
+                        bool on) {
+  if (list.empty() || list.back().name != name) return;  // its window is still hidden
+  if (!outline.empty() && outline.back().name == name) outline.pop_back();
+  outline.push_back({OutlineRole::button, std::string(name), std::string(label),
+                     std::string(detail), on, list.back().enabled, list.back().layer});
+}
+
+void Controls::add_text(OutlineRole role, std::string_view text) {
+  outline.push_back({role, {}, std::string(text), {}, false, true, layer});
+}
+
+const Control* Controls::find_stop(std::string_view name) const {
+  const auto found = std::find_if(list.begin(), list.end(), [&](const Control& each) {
+    return each.stops && each.name == name;
+  });
+  return found == list.end() ? nullptr : &*found;
+}
+
+std::optional<OutlineItem> Controls::focused_item() const {
+  if (find_stop(focus) == nullptr) return std::nullopt;
+  for (const OutlineItem& item : outline) {
+    if (item.name == focus && !item.label.empty()) return item;
+  }
+  OutlineItem item;
+  item.name = focus;
+  item.label = focus_text_;
+  return item;
+}
+
+int Controls::top_layer() const {
+  int top = 0;
+  for (const Control& each : list) top = std::max(top, each.layer);
+  return top;
+}
+
 void Controls::begin_frame() {
   list.clear();
+  outline.clear();
+  default_focus.clear();
+  focus_text_.clear();
   layer = 0;
 }
 
+void Controls::end_frame() {
+  end_text_capture();
+  pressed_.clear();
+  if (focus.empty() || find_stop(focus) != nullptr) keeps_typing_ = false;
+  if (focus.empty()) return;
+  if (focus_pressed_ && find_stop(focus) == nullptr && find_stop(default_focus) != nullptr)
+    focus = default_focus;
+  if (const Control* focused = find_stop(focus)) {
+    ImDrawList* over = ImGui::GetForegroundDrawList();
+    draw::frame(over, focused->rect.grown(px(3)), palette().ground, px(10), px(2));
+    draw::frame(over, focused->rect.grown(px(2)), palette().sky, px(9), px(2));
+  }
+}
+
 bool Controls::move_focus(bool back) {
-  int top = 0;
-  for (const Control& each : list) top = std::max(top, each.layer);
-  std::vector<const Control*> stops;
-  for (const Control& each : list) {
-    if (each.stops && each.layer == top) stops.push_back(&each);
+  const int top = top_layer();
+  const auto count = std::ssize(list);
+  const std::ptrdiff_t step = back ? -1 : 1;
+  std::ptrdiff_t next = back ? count - 1 : 0;
+  const Control* from = find_stop(focus.empty() ? clicked_ : focus);
+  if (from != nullptr && from->layer == top) {
+    next = from - list.data() + step;
+  } else if (from == nullptr && !focus.empty() && !focus_pressed_ && top == 0) {
+    // The focused control has gone by itself, as a message does when it arrives.
+    next = std::min(static_cast<std::ptrdiff_t>(focus_index_), count - 1) - (back ? 1 : 0);
   }
-  const auto here = std::find_if(stops.begin(), stops.end(),
-                                 [&](const Control* each) { return each->name == focus; });
-  const bool outside = here == stops.end();
-  if (stops.empty() || (!outside && here == (back ? stops.begin() : stops.end() - 1))) {
-    focus.clear();
-    return false;
+  clicked_.clear();
+  keeps_typing_ = ImGui::GetIO().WantTextInput;
+  for (; next >= 0 && next < count; next += step) {
+    const Control& each = list[static_cast<std::size_t>(next)];
+    if (!each.stops || each.layer != top) continue;
+    focus_on(each.name);
+    return true;
   }
-  focus_on(outside ? (back ? stops.back() : stops.front())->name
-                   : (*(back ? here - 1 : here + 1))->name);
-  return true;
+  focus.clear();
+  return false;
 }
 
 void Controls::focus_on(std::string_view name) {
   focus = name;
+  focus_pressed_ = false;
   revealed_ = false;
 }
 
-void Controls::draw_focus() const {
-  if (focus.empty()) return;
-  for (const Control& each : list) {
-    if (each.name != focus || !each.stops) continue;
-    ImDrawList* over = ImGui::GetForegroundDrawList();
-    draw::frame(over, each.rect.grown(px(3)), palette().ground, px(10), px(2));
-    draw::frame(over, each.rect.grown(px(2)), palette().sky, px(9), px(2));
-    return;
-  }
+void Controls::press(std::string_view name) {
+  pressed_ = name;
+  focus_pressed_ = name == focus;
 }
 
 Touch touch_area(Controls& controls, std::string_view name, const Rect& rect, bool enabled) {
@@ -106,6 +175,8 @@ float button_width(const ButtonLook& look) {
 
 bool button(Controls& controls, std::string_view name, const Rect& rect, const ButtonLook& look) {
   const Touch touch = touch_area(controls, name, rect, look.enabled);
+  // A raised button may be `on` only for emphasis.
+  controls.describe(name, look.label.empty() ? look.tip : look.label, {}, look.on && look.plain);
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const float radius = px(7);
@@ -171,6 +242,7 @@ bool text_link(Controls& controls, std::string_view name, float x, float baselin
     area = {area.x, area.center().y - px(22), std::max(area.w, px(44)), px(44)};
   }
   const Touch touch = touch_area(controls, name, area);
+  controls.describe(name, label);
   const ImU32 color = touch.hovered ? palette().text : palette().sky;
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::text(list, x, baseline, type, color, label);
@@ -235,7 +307,10 @@ void begin_region(const char* name, const Rect& rect, ImU32 background, Region k
   ImGui::PopStyleColor();
 }
 
-void end_region() { ImGui::End(); }
+void end_region() {
+  end_text_capture();
+  ImGui::End();
+}
 
 void Column::heading(std::string_view text, std::string_view aside) {
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -291,6 +366,7 @@ Rect Column::row(std::string_view name, std::string_view value, ImU32 ink, Type 
 bool stacked_button(Controls& controls, std::string_view name, const Rect& rect,
                     const ButtonLook& look) {
   const Touch touch = touch_area(controls, name, rect);
+  controls.describe(name, look.label, {}, look.on);
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   if (look.on) draw::fill(list, rect, p.raised, px(7));

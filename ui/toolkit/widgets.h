@@ -21,13 +21,30 @@ struct Control {
   int layer = 0;       // 0 the window, 1 what floats over it, 2 a menu
 };
 
+enum class OutlineRole : std::uint8_t { button, field, title, heading, text };
+
+// A control or a piece of text, as a screen reader presents it.
+struct OutlineItem {
+  OutlineRole role = OutlineRole::button;
+  std::string name;  // of the control; empty for text
+  std::string label;
+  std::string detail;
+  bool on = false;  // selected, or switched on
+  bool enabled = true;
+  int layer = 0;
+};
+
 // What can be pressed, filled anew every frame; and which of them has the keyboard. Tab goes on in
 // the order of drawing, within the topmost layer; Enter presses.
 struct Controls {
   std::vector<Control> list;
-  int layer = 0;       // of what is drawn now
-  bool touch = false;  // fingers need larger targets
-  std::string focus;   // the control that has the keyboard; "" when none has
+  std::vector<OutlineItem> outline;  // the described controls and texts, in the order of drawing
+  int layer = 0;                     // of what is drawn now
+  bool touch = false;                // fingers need larger targets
+  std::string focus;                 // the control that has the keyboard; "" when none has
+  // Gets the focus when a key press has removed or disabled the focused control. A view sets it
+  // in each frame.
+  std::string default_focus;
 
   void add(std::string_view name, const Rect& rect, bool enabled = true) {
     list.push_back({std::string(name), rect, enabled, false, layer});
@@ -35,18 +52,40 @@ struct Controls {
   // A control that the keyboard can reach; true when it was pressed by it in this frame.
   // Requires: inside an ImGui window.
   bool stop(std::string_view name, const Rect& rect, bool enabled = true);
+  // The same for a text field. Returns true when the field should start to take text.
+  bool field(std::string_view name, const Rect& rect, std::string_view label,
+             std::string_view value);
+  // Reports that this field has the text cursor, so that Tab continues from it.
+  void note_typing(std::string_view name);
+
+  // Puts the control that was added last into the outline, or replaces its description there.
+  void describe(std::string_view name, std::string_view label, std::string_view detail = {},
+                bool on = false);
+  void add_text(OutlineRole role, std::string_view text);
+  // The focused control. If it was not described, its label is the text that was drawn on it.
+  std::optional<OutlineItem> focused_item() const;
+  int top_layer() const;
 
   void begin_frame();
-  // False when there is none further; nothing has the keyboard then.
+  // Replaces a lost focus, and draws the ring around the focused control.
+  void end_frame();
+  // False when there is none further; nothing has the keyboard then. Without a focused control,
+  // it continues from the control that was last clicked or focused.
   bool move_focus(bool back);
   void focus_on(std::string_view name);
-  void press_focus() { pressed_ = focus; }
-  // The ring round the control that has the keyboard.
-  void draw_focus() const;
+  // The control reacts in the next frame, whether or not it has the focus.
+  void press(std::string_view name);
 
  private:
-  std::string pressed_;   // by key, in this frame
-  bool revealed_ = true;  // the ring has been scrolled into view
+  const Control* find_stop(std::string_view name) const;
+
+  std::string pressed_;          // by key or by a screen reader, in this frame
+  std::string clicked_;          // or typed into, since the focus last moved
+  std::string focus_text_;       // drawn on the focused control
+  std::size_t focus_index_ = 0;  // in `list`, when the focused control was last drawn
+  bool focus_pressed_ = false;   // the focused control was pressed since it got the focus
+  bool keeps_typing_ = false;    // Tab has just left a text field
+  bool revealed_ = true;         // the ring has been scrolled into view
 };
 
 struct ButtonLook {
