@@ -147,19 +147,15 @@ bool message_done(const Input& wanted, const Input& made, const Session& session
   return selects(wanted.message, choice.from, choice.to, choice.label);
 }
 
-// A message is also lost when the reader cuts its link or crashes its receiver.
+// A message is also lost when the reader cuts its link.
 bool is_lost_through(const MessageChoice& wanted, const Input& made, const Session& session,
                      const Trace& trace) {
   const EventIndex end = trace.first_after_step(session.steps());
   for (EventIndex i = end - 1; i >= trace.first() && trace[i].at_us >= made.at_us; --i) {
     const Event& event = trace[i];
-    if (event.kind != EventKind::lost) continue;
-    const bool is_caused = event.loss == LossReason::cut
-                               ? cuts(made, event.node, event.peer)
-                               : event.loss == LossReason::receiver_down &&
-                                     made.action == Action::crash &&
-                                     holds_node(made.groups[0], event.peer);
-    if (is_caused && selects(wanted, event.node, event.peer, event_label(session, event)))
+    if (event.kind != EventKind::lost || event.loss != LossReason::cut) continue;
+    if (cuts(made, event.node, event.peer) &&
+        selects(wanted, event.node, event.peer, event_label(session, event)))
       return true;
   }
   return false;

@@ -32,18 +32,21 @@ nlohmann::json press_and_wait(Harness& window, const std::string& control) {
 void complete_course(Harness& window) {
   window.app->start();
   window.frames(3);
-  std::set<std::string> visited, acted_in;
+  std::set<std::string> visited, acted_in, played;
   nlohmann::json seen = press_and_wait(window, "start.course");
   while (seen["overlay"] != "start") {
     const std::string id = seen["scenario"]["id"];
     const int page = seen["page"];
     const std::string control = control_to_press(seen);
     INFO(id << "/" << page << ": " << control);
-    visited.insert(id);
+    if (seen["lesson"]["page_kind"] == "closing_stage")
+      played.insert(std::string(find_in_course(id)->scenario));
+    else
+      visited.insert(id);
     if (control == "guide.target" || control == "guide.task") acted_in.insert(id);
     seen = press_and_wait(window, control);
     REQUIRE((seen["overlay"] == "start" || seen["page"] > page ||
-             !visited.contains(seen["scenario"]["id"])));
+             seen["scenario"]["id"] != id));
     CHECK(seen["toast"] == "");
     if (control != "guide.answer.0") continue;
     const std::string note = seen["lesson"]["note"];
@@ -52,6 +55,7 @@ void complete_course(Harness& window) {
   CHECK(offers(seen, "start.search"));  // offered when every lesson is done
   CHECK(visited.size() == course().size());
   CHECK(acted_in == visited);
+  CHECK(played == visited);
 }
 
 }  // namespace

@@ -68,7 +68,8 @@ TEST_CASE("lesson view: Start here opens it, and Next plays to the step's moment
   CHECK(window.seen()["time_us"] == 0);
   REQUIRE(window.press("guide.next"));
   CHECK(window.seen()["moving"] == true);
-  CHECK(window.seen()["page"] == 0);
+  CHECK_MESSAGE(window.seen()["lesson"]["title"] == first.lesson[0].title,
+                "the text appears as the motion begins");
   settle(window);
   REQUIRE(!first.lesson[0].when);
   window.frames(20, 0.1);
@@ -151,11 +152,16 @@ TEST_CASE("lesson view: a presenter's keys lead through the course's last lesson
   window.app->command("motion:reduced");
   open_page(window, id, 0);
   const std::size_t recap = find_scenario(id)->lesson.size() + 2;
-  for (std::size_t page = 1; page <= recap; ++page) {
+  for (std::size_t page = 1; page < recap; ++page) {
     window.key(page % 2 == 0 ? ImGuiKey_PageDown : ImGuiKey_RightArrow);
     settle(window);
     REQUIRE(window.seen()["page"] == page);
   }
+  window.key(ImGuiKey_PageDown);
+  REQUIRE(window.seen()["lesson"]["page_kind"] == "closing_stage");
+  window.key(ImGuiKey_PageDown);
+  settle(window);
+  REQUIRE(window.seen()["page"] == recap);
   window.key(ImGuiKey_LeftArrow);
   settle(window);
   CHECK(window.seen()["lesson"]["title"] == "Takeaway");

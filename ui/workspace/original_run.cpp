@@ -40,6 +40,10 @@ bool is_asked_for(const Input& input, const Scenario& original) {
          std::any_of(original.lesson.begin(), original.lesson.end(), [&](const LessonStep& step) {
            if (!step.wait || !step.wait->input) return false;
            const Action wanted = family_of(step.wait->input->action);
+           // A cut while the step is shown is another way to drop the message.
+           if (wanted == Action::drop && family_of(input.action) == Action::cut)
+             return input.at_us >= step.at_us &&
+                    (&step == &original.lesson.back() || input.at_us < (&step + 1)->at_us);
            return input.at_us >= step.at_us &&
                   (input.action == Action::request || family_of(input.action) == wanted);
          });
