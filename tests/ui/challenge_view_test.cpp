@@ -1,13 +1,21 @@
 // The challenge view, played through its controls.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <map>
+#include <set>
+
 #include "core/challenge/rules.h"
+#include "core/library/challenge_map.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/jobs_at_once.h"
+#include "ui/workspace/challenge_protocol_rules.h"
+#include "ui/workspace/challenge_reasons.h"
 #include "ui/workspace/saved_session.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::challenge_view_test {
 namespace {
@@ -18,6 +26,7 @@ class Player : public Harness {
       : Harness(width, height, false, true, {}, width < 500, [](Host& host) {
           host.jobs = std::make_shared<JobsAtOnce>();
           host.keep = [](const std::string& text) { kept() = text; };
+          host.edit_code = [](const std::string&) {};
           host.kept_now = [] { return kept(); };
           kept().clear();
         }) {}
@@ -53,6 +62,23 @@ class Player : public Harness {
   std::size_t solved_count() {
     app->keep();
     return read_saved_session(kept()).value().solved.size();
+  }
+
+  SavedSession saved() {
+    app->keep();
+    return read_saved_session(kept()).value();
+  }
+  bool has_note(std::string_view part) const {
+    const nlohmann::json notes = state()["notes"];
+    return std::any_of(notes.begin(), notes.end(), [&](const nlohmann::json& note) {
+      return note.get<std::string>().find(part) != std::string::npos;
+    });
+  }
+  // The top and the bottom of a control.
+  std::pair<double, double> extent(std::string_view control) const {
+    const nlohmann::json rect = named(seen()["controls"], control);
+    REQUIRE_MESSAGE(!rect.is_null(), control);
+    return {rect["y"], rect["y"].get<double>() + rect["h"].get<double>()};
   }
 
   void break_the_lock() {
@@ -257,17 +283,203 @@ TEST_CASE("challenge view: tabs keep the newer draft, and drafts never make a se
   CHECK(read_saved_session(write_saved_session(saved)).ok());
 }
 
-TEST_CASE("challenge view: only an impossible challenge accepts that answer") {
+TEST_CASE("challenge view: a wrong \"impossible\" costs moves, even in a later visit") {
+  std::string storage;
+  {
+    Player player;
+    player.open("break-lock");
+    CHECK(player.has_note("permanently adds 2 moves"));
+    player.choose("It's impossible");
+    player.frames(2);
+    CHECK(player.result() == "There is a solution.");
+    CHECK(player.offered("It's impossible").empty());
+    CHECK(player.saved().done.empty());
+    storage = Player::kept();
+  }
   Player player;
-  player.open("break-lock");
-  player.choose("It's impossible");
+  Player::kept() = storage;
+  player.break_the_lock();
+  CHECK(player.result() == "Broken in 3 moves, including 2 penalty moves. Par is 1 move.");
+  CHECK(player.saved().solution_of("break-lock")->score == 3);
+  player.act("share");
+  REQUIRE(player.app->open_link(player.copied));
   player.frames(2);
+  CHECK(player.result() == "Broken in 1 move. Par is 1 move.");
+}
+
+TEST_CASE("challenge view: a link to somebody's wrong \"impossible\" costs nothing") {
+  const Scenario& reference = netsplit::test::experiment("break-lock");
+  ShareLink link;
+  link.scenario = challenge::attempt_at(reference, reference.setup, true);
+  Player player;
+  REQUIRE(player.app->open_link(encode_share_link(link).value()));
+  player.frames(3);
   CHECK(player.result() == "There is a solution.");
+  CHECK(player.saved().penalized.empty());
+}
+
+TEST_CASE("challenge view: a right \"impossible\" counts once the reason is right") {
+  Player player;
   player.open("break-fenced-lock");
+  player.act("reason=1");  // too early
   player.choose("It's impossible");
   player.frames(2);
   CHECK(player.result() == "Correct: it is impossible.");
+  CHECK(!player.has_note("highest token survives"));
+  player.choose("Storage asks the lock service whether the writer's lease is still valid.");
+  CHECK(player.result() == "That is not the reason.");
+  CHECK(player.state()["why"].get<std::string>().starts_with("Storage never talks"));
+  CHECK(player.solved_count() == 0);
+  REQUIRE(player.press("challenge.reason=1"));
+  player.frames(2);
+  CHECK(player.has_note("highest token survives"));
   CHECK(player.solved_count() == 1);
+  CHECK(player.saved().penalized.empty());
+}
+
+TEST_CASE("challenge view: an earlier link with the answer \"impossible\" asks no question") {
+  Player player;
+  REQUIRE(
+      player.app->open_link("#v1.-ixVKIOalwRsOmTrFgOLyBTdsvwSNCOBzJycVCAPxIEUSqCmADCogGVxEjAtg-"
+                            "owqLmWiYZJFqnGRuYphhbJFsYW4HYR2CpDc2CpWAYpH4wsQS3JIlDqVgoLSA21zNQ1KXCP"
+                            "NC5MLXWKyiqLD3HOSAzKN_Nw9CzQNTAIM_YPSVeqBQA"));
+  player.frames(3);
+  CHECK(player.result() == "Correct: it is impossible.");
+  CHECK(!player.offered("Copy solution link").empty());
+}
+
+TEST_CASE("challenge view: every break-it has rules, and every impossible one has a question") {
+  std::map<std::string, std::set<std::string>> rules_by_protocol;
+  for (const Scenario& listed : challenges()) {
+    if (is_fix_it(listed.id)) continue;
+    CAPTURE(listed.id);
+    const Scenario& scenario = netsplit::test::experiment(listed.id);
+    const ProtocolInfo& protocol = *protocol_of(scenario.setup).value().info;
+    const std::vector<Phrase> rules = protocol_rules(scenario, protocol);
+    CHECK(rules.size() >= 3);
+    // Variants of a protocol differ in a rule, so a condition that never matches shows here.
+    if (listed.id != "break-2pc-blocking")  // the same variant as break-2pc-atomicity
+      CHECK(rules_by_protocol[protocol.name].insert(joined(rules, " ").english()).second);
+    const auto reasons = impossibility_reasons(listed.id);
+    const auto right = std::count_if(reasons.begin(), reasons.end(),
+                                     [](const auto& one) { return one.rebuttal.empty(); });
+    CHECK(right == (scenario.challenge->solution ? 0 : 1));
+  }
+}
+
+TEST_CASE("challenge view: the rules and the messages so far are one press away") {
+  Player player(390, 844);
+  player.open("break-lock");
+  player.step_until(milliseconds(700));
+  player.choose("Rules");
+  CHECK(player.has_note("Storage accepts every Write."));
+  player.choose("Messages");
+  CHECK(player.has_note("lock receives Acquire"));
+  CHECK(player.has_note("Granted(token=1) from lock to alice: still in flight"));
+  CHECK(!player.has_note("alice receives Granted"));
+  player.choose("Step");
+  CHECK(player.has_note("alice receives Granted"));
+  CHECK(!player.has_note("still in flight"));
+  player.choose("Back");
+  CHECK(!player.has_note("alice receives Granted"));
+}
+
+TEST_CASE("challenge view: a teacher's challenge shows its script as the rules") {
+  ShareLink link;
+  link.scenario = netsplit::test::experiment("break-two-admins");
+  link.scenario.id = "homework";
+  Player player;
+  REQUIRE(player.app->open_link(encode_share_link(link).value()));
+  player.frames(2);
+  player.choose("Rules");
+  CHECK(player.has_note("export class Team {"));
+}
+
+TEST_CASE("challenge view: the counterexample stays beside the code while the player edits") {
+  Player player;
+  player.open("fix-double-charge");
+  player.choose("Test my fix");
+  player.frames(3);
+  CHECK(player.seen()["code"]["shown"] == true);
+  CHECK(player.has_note("bank receives Charge"));
+  const auto violation_us = player.seen()["time_us"];
+  CHECK(violation_us > 0);
+  REQUIRE(player.press("transport.back"));
+  CHECK(player.seen()["time_us"] < violation_us);
+  std::string code = *player.app->code();
+  code.insert(code.find("  // END your code"), "Order() { throw new Error('my mistake'); }\n");
+  REQUIRE(player.app->change_code(code, CodeChange::typed));
+  player.frames(2);
+  CHECK(player.state()["shown"] == "attempt");
+  CHECK(player.has_note("bank receives Charge"));
+  CHECK(player.extent("challenge.diagram").second > 600);
+  player.choose("Test my fix");
+  player.frames(3);
+  CHECK(player.has_note("my mistake"));
+  CHECK(player.seen()["code"]["shown"] == true);
+}
+
+TEST_CASE("challenge view: the parameters and the solution link stay in view after a test") {
+  for (const auto& [width, height] : {std::pair(1366.f, 768.f), std::pair(390.f, 844.f)}) {
+    Player player(width, height);
+    player.open("fix-quorum-sizes");
+    const auto place = player.extent("challenge.set=write_quorum=3");
+    CHECK(place.second <= player.extent("challenge.test").first);
+    player.choose("Test my fix");
+    player.frames(3);
+    CHECK(player.extent("challenge.set=write_quorum=3") == place);
+    player.choose("read quorum: 2");
+    player.choose("write quorum: 3");
+    player.choose("Test my fix");
+    player.frames(3);
+    CHECK(player.extent("challenge.set=write_quorum=3") == place);
+    player.choose("Copy solution link");
+    CHECK(!player.copied.empty());
+  }
+}
+
+TEST_CASE("challenge view: the stage knows the links that only the solution uses") {
+  Workspace workspace;
+  REQUIRE(workspace.start(netsplit::test::experiment("break-deposed-leader")));
+  const auto is_drawn = [&](std::string_view a, std::string_view b) {
+    return workspace.challenge.is_solution_link(workspace.session().find_node(a),
+                                                workspace.session().find_node(b));
+  };
+  CHECK(is_drawn("s3", "s2"));
+  CHECK(!is_drawn("ada", "s3"));
+}
+
+TEST_CASE("challenge map: every challenge is listed once, and a lesson's is in the lesson's unit") {
+  std::multiset<std::string> listed;
+  for (const ChallengeGroup& group : challenge_groups()) {
+    for (const Scenario* challenge : group.challenges) listed.insert(challenge->id);
+    for (const CourseStep& step : group.unit->lessons) {
+      CAPTURE(step.scenario);
+      CHECK(unit_of_challenge(step.challenge) == group.unit);
+      // The course does not teach JavaScript.
+      const Scenario& challenge = netsplit::test::experiment(step.challenge);
+      const std::optional<ChallengeSolution>& solution = challenge.challenge->solution;
+      CHECK((!solution || solution->code.empty()));
+    }
+  }
+  CHECK(listed.size() == challenges().size());
+  for (const Scenario& challenge : challenges()) CHECK(listed.count(challenge.id) == 1);
+  Scenario added;
+  added.id = "fix-added-later";
+  added.chapter = "5 Fencing";
+  CHECK(nearest_unit(added).title == "Locks and fencing");
+  added.chapter = "99 Unknown";
+  CHECK(&nearest_unit(added) == &course_units().back());
+}
+
+TEST_CASE("challenge map: it opens at the unit of the current challenge") {
+  Player player;
+  player.open("break-two-leaders");
+  REQUIRE(player.press("guide.home"));
+  player.frames(3);
+  REQUIRE(player.press("start.challenge.break-deposed-leader"));
+  player.frames(2);
+  CHECK(player.seen()["scenario"]["id"] == "break-deposed-leader");
 }
 
 TEST_CASE("challenge view: the share dialog makes a challenge from the open run") {

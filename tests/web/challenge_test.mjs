@@ -13,8 +13,10 @@ lab.test('a script is fixed in the editor, and its link verifies itself', async 
   await at.press('challenge.test');
   await at.shows((state) => state.challenge.shown === 'counterexample', 'the unchanged script fails');
 
-  await at.press('challenge.code');
   await at.page.locator('.cm-content').waitFor();
+  const editor = await at.page.locator('#editor').boundingBox();
+  const diagram = (await at.page.evaluate(() => netsplit.mirror())).controls.find(({ name }) => name === 'challenge.diagram');
+  assert.ok(editor.width > 400 && diagram.w > 400 && editor.x + editor.width <= diagram.x, 'the code stands beside the counterexample');
   const original = await at.page.evaluate(() => netsplit.editor.text());
   await at.replace_code(original.replace('export const always', 'export const ignored'));
   await at.page.locator('#editor #status', { hasText: 'only the code between' }).waitFor();
@@ -61,4 +63,6 @@ lab.test('a challenge has an address, and a screen reader can answer it', async 
   await next.open('#break-fenced-lock');
   await next.page.locator('#mirror-challenge button', { hasText: 'impossible' }).dispatchEvent('click');
   await next.page.locator('#mirror-challenge-result', { hasText: 'Correct' }).waitFor({ state: 'attached' });
+  await next.page.locator('#mirror-challenge button', { hasText: 'Storage compares tokens' }).dispatchEvent('click');
+  await next.page.locator('#mirror-challenge button', { hasText: 'Copy solution link' }).waitFor({ state: 'attached' });
 }, options);

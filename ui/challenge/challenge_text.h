@@ -8,8 +8,14 @@
 
 namespace netsplit::ui {
 
-// Returns the command that the player gave, or nothing. `compact` is for phones and small frames.
+// Both functions return the command that the player gave, or nothing. `compact` is for phones and
+// small frames. With `lists_steps`, the text includes the steps of a diagram that has no room.
 std::string draw_challenge_text(Controls& controls, const ChallengePage& page, Column& column,
-                                bool compact);
+                                bool compact, bool lists_steps);
+std::string draw_challenge_parameters(Controls& controls, const ChallengePage& page, Column& column,
+                                      bool compact);
+
+void draw_challenge_rules(Controls& controls, const ChallengePage& page, Column& column,
+                          bool compact);
 
 }  // namespace netsplit::ui

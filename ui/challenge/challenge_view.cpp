@@ -3,15 +3,57 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
+#include <vector>
 
 #include "ui/challenge/challenge_text.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/symbols.h"
+#include "ui/workspace/challenge_messages.h"
+#include "ui/workspace/challenge_reasons.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
+
+// The editor and the pane share the stage. The pane has no room beside a phone's editor.
+struct ChallengePlaces : LessonPlaces {
+  Rect code, pane;
+  Rect parameters;  // below the text, so that they stay in view while it scrolls
+};
+
 namespace {
+
+ChallengePlaces challenge_places(const Rect& window, const ChallengePage& page, bool has_editor,
+                                 float parameters_height) {
+  const bool has_little_text = has_editor && !page.result && !page.diagram;
+  float text_height = (has_little_text ? 0 : window.h * 0.37f) + parameters_height;
+  // Besides the header and the buttons, a phone needs a stage of 392 px to stack the network and
+  // the data views.
+  const float beside_full_stage = window.h - px(48 + 392 + 60);
+  if (beside_full_stage > window.h * 0.33f) text_height = std::min(text_height, beside_full_stage);
+  ChallengePlaces at{lesson_places(window, text_height, false), {}, {}, {}};
+  if (has_editor && at.text.x > 0) {
+    const float side = std::min(at.text.w, std::round(std::max(px(368), window.w * 0.22f)));
+    at.stage.w = at.text.x = at.buttons.x = window.w - side;
+    at.text.w = at.buttons.w = side;
+  }
+  parameters_height = std::round(std::min(parameters_height, at.text.h * 0.55f));
+  at.text.h -= parameters_height;
+  at.parameters = {at.text.x, at.text.bottom(), at.text.w, parameters_height};
+  if (!has_editor) {
+    at.pane = at.stage;
+    return at;
+  }
+  at.code = at.stage;
+  if (at.stage.w >= px(860)) {
+    at.code.w = std::round(at.stage.w * 0.52f);
+    at.pane = Rect::between({at.code.right(), at.stage.y}, at.stage.max());
+  } else if (at.stage.h >= px(640)) {
+    at.code.h = std::round(at.stage.h * 0.48f);
+    at.pane = Rect::between({at.stage.x, at.code.bottom()}, at.stage.max());
+  }
+  return at;
+}
 
 std::string challenge_keys(const Workspace& workspace, const ChallengePage& page) {
   const ImGuiIO& io = ImGui::GetIO();
@@ -30,7 +72,9 @@ std::string challenge_keys(const Workspace& workspace, const ChallengePage& page
 }
 
 // Where the move's message, node or link is drawn.
-std::optional<ImVec2> place_of_move(const Scene& scene, const Input& move) {
+std::optional<ImVec2> place_of_move(const Scene& scene, const ChallengeTarget& target) {
+  if (!target.move) return std::nullopt;
+  const Input& move = *target.move;
   const NetworkPlaces& places = scene.network;
   if (move.groups.empty()) {
     for (const NetworkPlaces::Message& message : places.messages) {
@@ -54,13 +98,13 @@ std::optional<ImVec2> place_of_move(const Scene& scene, const Input& move) {
 std::string draw_targets(const Scene& scene, Controls& controls, const ChallengePage& page) {
   std::string command;
   for (const ChallengeTarget& target : page.targets) {
-    const std::optional<ImVec2> place = place_of_move(scene, target.move);
+    const std::optional<ImVec2> place = place_of_move(scene, target);
     const auto is_rival = [&](const ChallengeTarget& other) {
-      const std::optional<ImVec2> other_place = place_of_move(scene, other.move);
+      const std::optional<ImVec2> other_place = place_of_move(scene, other);
       return &other != &target && other_place && length(*other_place - *place) < px(8);
     };
     if (!place || std::any_of(page.targets.begin(), page.targets.end(), is_rival)) continue;
-    const bool is_node = target.move.groups.size() == 1;
+    const bool is_node = target.move && target.move->groups.size() == 1;
     const float radius = std::max(px(22), is_node ? scene.network.node_radius : 0);
     const Touch touch = touch_area(controls, "stage." + target.button.name,
                                    Rect{place->x, place->y, 0, 0}.grown(radius));
@@ -122,47 +166,132 @@ std::string draw_main_buttons(Controls& controls, const ChallengePage& page,
   return command;
 }
 
-}  // namespace
-
-std::string ChallengeView::draw_stage(Workspace& workspace, const ChallengePage& page,
-                                      const LessonPlaces& at) {
-  if (shows_code(workspace) && workspace.overlay == Overlay::none) {
-    workspace.places.code = at.stage;
-    return {};
+// The pane's title, or the last event, and the tabs that choose the pane.
+std::string draw_pane_bar(const Scene& scene, Controls& controls, const ChallengePage& page,
+                          const Rect& rect) {
+  begin_region("challenge caption", rect, palette().ground);
+  const bool is_narrow = rect.w < px(700);
+  const float height = px(44);
+  std::string command;
+  const auto look_of = [&](const ChallengeButton& tab) {
+    return ButtonLook{.icon = tab.icon,
+                      .label = tab.label,
+                      .tip = is_narrow ? std::string_view(tab.label) : "",
+                      .plain = true,
+                      .on = tab.on};
+  };
+  const auto width_of = [&](const ChallengeButton& tab) {
+    if (!tab.is_tab) return 0.f;
+    if (!is_narrow) return button_width(look_of(tab));
+    return std::round(std::max(height, draw::text_width(Type::small, tab.label) + px(12)));
+  };
+  float x = rect.right() - px(6);
+  for (const ChallengeButton& tab : page.options) x -= width_of(tab);
+  const float caption_width = x - rect.x - px(18);
+  for (const ChallengeButton& tab : page.options) {
+    if (!tab.is_tab) continue;
+    const Rect place{x, rect.bottom() - height, width_of(tab), height};
+    if ((is_narrow ? stacked_button : button)(controls, tab.name, place, look_of(tab)))
+      command = tab.command;
+    x += place.w;
   }
-  const float caption_height = px(at.compact ? 24 : 40);
-  const Rect caption{at.stage.x, at.stage.y, at.stage.w, caption_height};
-  begin_region("challenge caption", caption, palette().ground);
-  {
-    const bool is_found = workspace.challenge.shown == ChallengePlay::Shown::counterexample;
-    const std::string text =
-        is_found ? say(t().challenge.counterexample, {page.last_event}) : page.last_event;
-    const Zoom zoom(at.compact ? 1 : large_type);
-    draw::text_in(ImGui::GetWindowDrawList(),
-                  {caption.x + px(12), caption.y + px(4), caption.w - px(24), caption.h - px(4)},
-                  Type::body, mix(palette().muted, palette().text, 0.6f), text);
+  const bool is_title = scene.challenge.pane != ChallengePlay::Pane::network;
+  std::string text = is_title ? page.pane_title : page.last_event;
+  if (!is_title && scene.challenge.shown == ChallengePlay::Shown::counterexample)
+    text = say(t().challenge.counterexample, {text});
+  const Zoom zoom(is_narrow ? 1 : large_type);
+  const Type type = is_title ? Type::strong : Type::body;
+  // The second line takes the rest of the text, and is shortened if necessary.
+  const std::vector<std::string_view> lines = draw::lines(type, text, caption_width);
+  const std::size_t count = std::min<std::size_t>(lines.size(), 2);
+  const float line_height = std::min(face(type).line, height / 2);
+  float y = rect.bottom() - (height + line_height * static_cast<float>(count)) / 2;
+  for (std::size_t i = 0; i < count; ++i, y += line_height) {
+    const std::string_view rest =
+        std::string_view(text).substr(static_cast<std::size_t>(lines[i].data() - text.data()));
+    draw::text_in(ImGui::GetWindowDrawList(), {rect.x + px(12), y, caption_width + 1, line_height},
+                  type, mix(palette().muted, palette().text, is_title ? 1 : 0.6f),
+                  i == 0 ? lines[i] : rest);
   }
   end_region();
+  return command;
+}
+
+void draw_rules_pane(Controls& controls, const ChallengePage& page, const Rect& rect) {
+  begin_region("challenge rules", rect, palette().ground, Region::scrolls);
+  const bool compact = rect.w < px(700);
+  const float margin = px(compact ? 12 : 32);
+  Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + px(compact ? 6 : 24),
+                std::min(rect.w - 2 * margin, px(page.lines_are_code ? 1000 : 720)));
+  draw_challenge_rules(controls, page, column, compact);
+  ImGui::SetCursorScreenPos({rect.x, column.y()});
+  ImGui::Dummy({1, 1});
+  end_region();
+}
+
+}  // namespace
+
+std::string ChallengeView::draw_pane(Workspace& workspace, const ChallengePage& page,
+                                     const Rect& rect) {
+  const Rect bar{rect.x, rect.y, rect.w, px(rect.w < px(700) ? 46 : 50)};
+  const std::string chosen = draw_pane_bar(workspace, workspace.controls, page, bar);
+  Rect body = Rect::between({rect.x, bar.bottom()}, rect.max());
+  const ChallengePlay& play = workspace.challenge;
   std::string command;
-  const Rect time_line = stage_.draw(
-      workspace, workspace.controls, Rect::between({at.stage.x, caption.bottom()}, at.stage.max()),
-      [&] { command = draw_targets(workspace, workspace.controls, page); });
-  const std::string moved = draw_transport(workspace, workspace.controls, time_line);
-  return moved.empty() ? command : moved;
+  Rect time_line;
+  if (play.pane == ChallengePlay::Pane::rules) {
+    draw_rules_pane(workspace.controls, page, body);
+  } else if (play.pane == ChallengePlay::Pane::messages && page.diagram) {
+    // After a change to the fix, the open run is no longer the counterexample.
+    const std::optional<std::size_t> position = counterexample_position(workspace);
+    if (position || !play.counterexample) {
+      body.h -= px(44);
+      time_line = {body.x, body.bottom(), body.w, px(44)};
+    }
+    command = diagram_.frame(workspace.controls, page.diagram, position, body);
+  } else {
+    time_line = stage_.draw(workspace, workspace.controls, body,
+                            [&] { command = draw_targets(workspace, workspace.controls, page); });
+  }
+  const std::string moved =
+      time_line.h > 0 ? draw_transport(workspace, workspace.controls, time_line) : "";
+  if (!moved.empty()) return moved;
+  return chosen.empty() ? command : chosen;
+}
+
+std::string ChallengeView::draw_parameters(Workspace& workspace, const ChallengePage& page,
+                                           const ChallengePlaces& at) {
+  if (page.parameters.empty()) return {};
+  const Rect& rect = at.parameters;
+  begin_region("challenge parameters", rect, palette().panel, Region::scrolls);
+  draw::line(ImGui::GetWindowDrawList(), {rect.x, rect.y + 1}, {rect.right(), rect.y + 1},
+             palette().line, px(1));
+  const float margin = px(at.compact ? 16 : 32);
+  const float top = rect.y - ImGui::GetScrollY();
+  Column column(rect.x + margin, top + px(at.compact ? 8 : 14), rect.w - 2 * margin);
+  std::string command = draw_challenge_parameters(workspace.controls, page, column, at.compact);
+  parameters_height_ = std::ceil(column.y() - top);
+  ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return command;
 }
 
 std::string ChallengeView::draw_text(Workspace& workspace, const ChallengePage& page,
-                                     const LessonPlaces& at) {
+                                     const ChallengePlaces& at) {
   const Rect& rect = at.text;
   begin_region("challenge text", rect, palette().panel, Region::scrolls);
   const float margin = px(at.compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();
   Column column(rect.x + margin, top + px(at.compact ? 10 : 24), rect.w - 2 * margin);
-  std::string command = draw_challenge_text(workspace.controls, page, column, at.compact);
+  const bool lists_steps = at.pane.h == 0 && workspace.challenge.counterexample;
+  std::string command =
+      draw_challenge_text(workspace.controls, page, column, at.compact, lists_steps);
   ImGui::SetCursorScreenPos({rect.x, column.y()});
   ImGui::Dummy({1, 1});
   // A new result is at the top, and a new hint is at the bottom.
-  const std::string subject = page.goal + (page.result ? page.result->heading : "");
+  const std::string subject =
+      page.goal + (page.result ? page.result->heading + page.result->text : "");
   if (std::exchange(scrolled_for_, subject) != subject) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, page.hints.size()) < page.hints.size())
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
@@ -171,17 +300,22 @@ std::string ChallengeView::draw_text(Workspace& workspace, const ChallengePage& 
 }
 
 std::string ChallengeView::frame(Workspace& workspace, const Rect& window) {
-  const LessonPlaces at =
-      lesson_places(window, shows_code(workspace) ? 0 : window.h * 0.37f, false);
+  const ChallengePage page = challenge_page(workspace);
+  const ChallengePlaces at =
+      challenge_places(window, page, shows_code(workspace) && workspace.overlay == Overlay::none,
+                       page.parameters.empty() ? 0 : std::max(parameters_height_, px(58)));
   workspace.places = {};
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
-  workspace.places.canvas = at.stage;
-  const ChallengePage page = challenge_page(workspace);
+  workspace.places.canvas = at.pane.h > 0 ? at.pane : at.stage;
+  workspace.places.code = at.code;
+  workspace.controls.default_focus =
+      asks_for_reason(workspace) ? page.targets.front().button.name : page.main_buttons.back().name;
   std::string command = challenge_keys(workspace, page);
   const auto take = [&](std::string wanted) {
     if (!wanted.empty()) command = std::move(wanted);
   };
   take(draw_text(workspace, page, at));
+  take(draw_parameters(workspace, page, at));
   // A player who presses Step repeatedly must not hit the button that replaces it.
   if (!is_solved(workspace)) unsolved_s_ = workspace.now_s;
   std::string pressed = draw_main_buttons(workspace.controls, page, at);
@@ -189,7 +323,7 @@ std::string ChallengeView::frame(Workspace& workspace, const Rect& window) {
     workspace.touched_s = workspace.now_s;  // keeps the window's clock running
   else
     take(std::move(pressed));
-  take(draw_stage(workspace, page, at));
+  if (at.pane.h > 0) take(draw_pane(workspace, page, at.pane));
   take(
       draw_lesson_header(workspace, workspace.controls, at,
                          {t().challenge.all, "start:challenges", at.compact ? "" : page.position}));

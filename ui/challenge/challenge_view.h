@@ -4,11 +4,14 @@
 #include <cstddef>
 #include <string>
 
+#include "ui/challenge/challenge_diagram.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/lesson_stage.h"
 #include "ui/workspace/challenge_page.h"
 
 namespace netsplit::ui {
+
+struct ChallengePlaces;
 
 class ChallengeView {
  public:
@@ -17,10 +20,14 @@ class ChallengeView {
   std::string frame(Workspace& workspace, const Rect& window);
 
  private:
-  std::string draw_stage(Workspace& workspace, const ChallengePage& page, const LessonPlaces& at);
-  std::string draw_text(Workspace& workspace, const ChallengePage& page, const LessonPlaces& at);
+  std::string draw_pane(Workspace& workspace, const ChallengePage& page, const Rect& rect);
+  std::string draw_text(Workspace& workspace, const ChallengePage& page, const ChallengePlaces& at);
+  std::string draw_parameters(Workspace& workspace, const ChallengePage& page,
+                              const ChallengePlaces& at);
 
   LessonStage stage_;
+  ChallengeDiagram diagram_;
+  float parameters_height_ = 0;  // in the previous frame
   // What the text showed at its last automatic scroll.
   std::string scrolled_for_;
   std::size_t hints_shown_ = 0;

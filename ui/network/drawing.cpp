@@ -150,7 +150,8 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
     const Surface surface = surface_.dimmed(!hot && focus_.dims(link.a, link.b));
     const bool walled = crosses_wall(scene, link);
     const bool intact = !link.cut_ab && !link.cut_ba;
-    const bool is_target = scene.challenge.tool == Action::cut && intact;
+    const bool is_target = intact && (scene.challenge.tool == Action::cut ||
+                                      scene.challenge.is_solution_link(link.a, link.b));
     if (scene.staged() && !is_target && (walled || intact) && !spoken_.is_used(link.a, link.b))
       continue;
     if (walled && !hot) {

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "core/challenge/from_run.h"
+#include "core/library/challenge_map.h"
 #include "core/library/library.h"
 #include "ui/text/strings.h"
 
@@ -21,12 +23,12 @@ std::string solved_text(const Scenario& listed, const SolvedChallenge& solved) {
                : say(t().challenge.map_moves, {score(solved.score), std::to_string(solved.par)});
 }
 
-bool challenge_tile(Workspace& workspace, const Scenario& listed, std::size_t number,
-                    const Rect& rect) {
+bool challenge_tile(Workspace& workspace, const Scenario& listed, const Rect& rect) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const SolvedChallenge* solved = workspace.saved.solution_of(listed.id);
-  const Touch touch = touch_area(workspace.controls, "start.challenge." + listed.id, rect);
+  const std::string name = "start.challenge." + listed.id;
+  const Touch touch = touch_area(workspace.controls, name, rect);
   draw::card(list, rect,
              solved != nullptr ? p.green
              : touch.hovered   ? p.strong_line
@@ -37,33 +39,38 @@ bool challenge_tile(Workspace& workspace, const Scenario& listed, std::size_t nu
   if (solved != nullptr) {
     draw_icon(list, Icon::check, badge, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
   } else {
-    draw::text_in(list, Rect{badge.x, badge.y, 0, 0}.grown(px(12)), Type::caption_strong, p.text,
-                  std::to_string(number), draw::Align::center);
+    draw_icon(list, is_fix_it(listed.id) ? Icon::pencil : Icon::scissors, badge, px(14),
+              is_fix_it(listed.id) ? p.sky : p.orange);
   }
   const Rect line{rect.x + px(44), rect.y + px(7), rect.w - px(50), px(20)};
   draw::text_in(list, line, Type::strong, p.text, translated(listed, listed.title));
-  const std::string_view chapter = translated(listed, listed.chapter);
+  std::string about(is_fix_it(listed.id) ? t().challenge.fix_it : t().challenge.break_it);
+  if (solved != nullptr) about += " · " + solved_text(listed, *solved);
+  workspace.controls.describe(name, translated(listed, listed.title), about);
   draw::text_in(list, {line.x, line.bottom(), line.w, px(18)}, Type::body,
-                solved != nullptr ? p.green : mix(p.muted, p.text, 0.3f),
-                solved != nullptr ? solved_text(listed, *solved)
-                                  : std::string(chapter.substr(chapter.find(' ') + 1)));
+                solved != nullptr ? p.green : mix(p.muted, p.text, 0.3f), about);
   return touch.pressed;
 }
 
 // Returns the challenge that was pressed, or null.
-const Scenario* challenge_tiles(Workspace& workspace, Column& column, bool fix_it) {
-  const ChallengeStrings& s = t().challenge;
-  std::vector<const Scenario*> all;
-  std::size_t solved = 0;
-  for (const Scenario& one : challenges()) {
-    if (is_fix_it(one.id) != fix_it) continue;
-    all.push_back(&one);
-    solved += workspace.saved.solution_of(one.id) != nullptr ? 1 : 0;
+const Scenario* challenge_tiles(Workspace& workspace, Column& column, const ChallengeGroup& group) {
+  const std::vector<const Scenario*>& all = group.challenges;
+  const auto solved = std::count_if(all.begin(), all.end(), [&](const Scenario* one) {
+    return workspace.saved.solution_of(one->id) != nullptr;
+  });
+  const std::string count =
+      say(t().challenge.solved_count, {std::to_string(solved), std::to_string(all.size())});
+  workspace.controls.add_text(OutlineRole::heading, translated(group.unit->title));
+  workspace.controls.add_text(OutlineRole::text, count);
+  const Rect head = column.take(px(32));
+  const float count_width = draw::text_width(Type::body, count) + px(8);
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  {
+    const Zoom zoom(1.12f);
+    draw::text_in(list, {head.x, head.y, head.w - count_width, head.h}, Type::strong,
+                  palette().text, translated(group.unit->title));
   }
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.5f),
-                   std::string(fix_it ? s.fix_it_about : s.break_it_about) + " " +
-                       say(s.solved_count, {std::to_string(solved), std::to_string(all.size())}));
-  column.skip(8);
+  draw::text_in(list, head, Type::body, palette().muted, count, draw::Align::right);
   const std::size_t across = column.width() > px(520) ? 2 : 1;
   const float pitch = (column.width() + px(8)) / static_cast<float>(across);
   const Scenario* pressed = nullptr;
@@ -71,9 +78,9 @@ const Scenario* challenge_tiles(Workspace& workspace, Column& column, bool fix_i
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (i % across == 0) line = column.take(px(58));
     const Rect tile{line.x + pitch * static_cast<float>(i % across), line.y, pitch - px(8), px(52)};
-    if (challenge_tile(workspace, *all[i], i + 1, tile)) pressed = all[i];
+    if (challenge_tile(workspace, *all[i], tile)) pressed = all[i];
   }
-  column.skip(14);
+  column.skip(12);
   return pressed;
 }
 
@@ -128,13 +135,24 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
 }  // namespace
 
 void challenge_map(Workspace& workspace, Column& column) {
-  workspace.map_kind =
-      choose_kind(workspace, "start.kind", column.take(px(44)), workspace.map_kind);
-  column.skip(8);
-  if (const Scenario* pressed =
-          challenge_tiles(workspace, column, workspace.map_kind == ChallengeKind::fix_it)) {
-    workspace.overlay = Overlay::none;
-    return workspace.command("learn", pressed->id);
+  const ChallengeStrings& s = t().challenge;
+  const float top = column.y();
+  for (const auto& [kind, about] :
+       {std::pair(s.break_it, s.break_it_about), std::pair(s.fix_it, s.fix_it_about)}) {
+    const std::string text = say("{}: {}", {kind, about});
+    workspace.controls.add_text(OutlineRole::text, text);
+    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.5f), text);
+    column.skip(4);
+  }
+  column.skip(6);
+  const CourseUnit* current = unit_of_challenge(workspace.challenge.reference.id);
+  for (const ChallengeGroup& group : challenge_groups()) {
+    if (group.unit == current && current != course_units().data() && ImGui::IsWindowAppearing())
+      ImGui::SetScrollY(column.y() - top);
+    if (const Scenario* pressed = challenge_tiles(workspace, column, group)) {
+      workspace.overlay = Overlay::none;
+      return workspace.command("learn", pressed->id);
+    }
   }
   const ButtonLook look{.icon = Icon::save,
                         .label = t().challenge.export_progress,

@@ -7,14 +7,14 @@ namespace netsplit::ui {
 
 struct ChallengeStrings {
   std::string_view title, about, all, from_lesson, break_it, fix_it, break_it_about, fix_it_about,
-      solved_count, map_moves, map_cost, shown_impossible, export_progress, position, drop,
+      solved_count, map_moves, map_cost, shown_impossible, export_progress, drop,
       duplicate, delay, alter, pause, crash, cut, isolate, clock_step, clock_drift, moves_left,
       moves_made, how_to_play, choose_target, no_message, no_target, free_repair, no_such_move,
       none_open, code_is_fixed, solution_is_fixed, lost, faults, code_error, cost_measure,
       maker_property, step, undo, reset, hint, next_hint, hint_number, impossible, show_solution,
       solution, watching_moves, watching_fix, to_attempt, not_reached, try_again, rejected,
       searching, checking_impossible, checking_fix, cancel, par, copy_link, to_course, next,
-      now_fix_it, must_hold, messages, per_request, cost, test, test_this, edit_code, show_run,
+      now_fix_it, must_hold, messages, per_request, cost, test, test_this, edit_code, hide_code,
       save_script, open_script, counterexample, in_the_lab, back_from_lab, maker, maker_break_it,
       maker_fix_it, maker_goal, maker_play, maker_copy, maker_save, maker_copied, maker_saved;
 };
@@ -32,12 +32,11 @@ inline constexpr ChallengeStrings challenge_in_english{
     .fix_it_about =
         "Change parameters or code. A fuzzer, which injects random faults, and a model checker "
         "test your fix.",
-    .solved_count = "{} of {} solved.",
+    .solved_count = "{} of {} solved",
     .map_moves = "{} · par {}",
     .map_cost = "Cost {} · par {}",
     .shown_impossible = "Shown to be impossible",
     .export_progress = "Export progress",
-    .position = "{} {} of {}",
     .drop = "Drop",
     .duplicate = "Duplicate",
     .delay = "Delay",
@@ -95,7 +94,7 @@ inline constexpr ChallengeStrings challenge_in_english{
     .test = "Test my fix",
     .test_this = "Test it",
     .edit_code = "Edit the code",
-    .show_run = "Show the run",
+    .hide_code = "Hide the code",
     .save_script = "Save the script",
     .open_script = "Open my edited script",
     .counterexample = "Counterexample: {}",
@@ -129,12 +128,11 @@ inline constexpr ChallengeStrings challenge_in_german{
     .fix_it_about =
         "Ändern Sie Parameter oder Code. Ein Fuzzer, der zufällige Störungen einstreut, und ein "
         "Model Checker testen Ihre Reparatur.",
-    .solved_count = "{} von {} gelöst.",
+    .solved_count = "{} von {} gelöst",
     .map_moves = "{} · Par {}",
     .map_cost = "Kosten {} · Par {}",
     .shown_impossible = "Als unmöglich erkannt",
     .export_progress = "Fortschritt exportieren",
-    .position = "{} {} von {}",
     .drop = "Verwerfen",
     .duplicate = "Duplizieren",
     .delay = "Verzögern",
@@ -194,7 +192,7 @@ inline constexpr ChallengeStrings challenge_in_german{
     .test = "Testen",
     .test_this = "Testen",
     .edit_code = "Code ändern",
-    .show_run = "Lauf zeigen",
+    .hide_code = "Code schließen",
     .save_script = "Skript speichern",
     .open_script = "Geändertes Skript öffnen",
     .counterexample = "Gegenbeispiel: {}",

@@ -1,15 +1,19 @@
 #include "ui/workspace/challenge_commands.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "core/challenge/editable_code.h"
 #include "core/challenge/moves.h"
+#include "core/library/challenge_map.h"
 #include "core/library/library.h"
 #include "core/scenario/meters.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_drafts.h"
+#include "ui/workspace/challenge_messages.h"
+#include "ui/workspace/challenge_reasons.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/commands.h"
 #include "ui/workspace/workspace.h"
@@ -18,6 +22,7 @@ namespace netsplit::ui {
 namespace {
 
 using ShownRun = ChallengePlay::Shown;
+using ShownPane = ChallengePlay::Pane;
 
 // The stage draws only the links that carry messages, and should know them from the start.
 constexpr std::uint64_t previewed_steps = 400;
@@ -61,8 +66,14 @@ void load_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
   ChallengePlay& play = workspace.challenge;
   play.attempt = std::move(attempt);
   play.answers_impossible = false;
+  play.reason.reset();
   play.earns_credit = true;
   examine(workspace, ShownRun::attempt, play.attempt, cursor_us);
+}
+
+void restore_penalty(Workspace& workspace) {
+  ChallengePlay& play = workspace.challenge;
+  if (workspace.saved.penalized.contains(play.reference.id)) play.has_penalty = true;
 }
 
 // Only the player's own changes replace the draft; opening somebody's link does not.
@@ -70,6 +81,7 @@ void change_attempt(Workspace& workspace, Setup attempt, Time cursor_us) {
   load_attempt(workspace, std::move(attempt), cursor_us);
   workspace.toast.stays = false;  // the warning about the draft no longer applies
   save_draft(workspace);
+  restore_penalty(workspace);
 }
 
 // The attempt, or the solution while that is shown.
@@ -92,16 +104,72 @@ Status start_searches(Workspace& workspace) {
   return Done{};
 }
 
-// Plays the counterexample of a fix, or else the fixed run.
+// Rows count from 1, and 0 is the start of the run. Requires: the counterexample is shown.
+void go_to_row(Workspace& workspace, std::size_t row) {
+  const std::vector<ExplainedStep>& steps = workspace.challenge.counterexample->steps;
+  row = std::min(row, steps.size());
+  stop_at(workspace, workspace.timeline->cursor_us());
+  workspace.selected_event = no_event;
+  if (row == 0) return workspace.seek_step(0);
+  workspace.selected_event = steps[row - 1].event;
+  workspace.seek_step(steps[row - 1].run_step);
+}
+
+// Shows the counterexample of a fix, or else plays the fixed run.
 void show_tested_run(Workspace& workspace) {
-  const ChallengePlay& play = workspace.challenge;
+  ChallengePlay& play = workspace.challenge;
   if (play.breaks() || !play.searched || play.searched->findings.empty()) return;
-  const Result<Scenario> found = parse_scenario(play.searched->findings.front().scenario, "");
+  play.counterexample.reset();
+  const JobFinding& finding = play.searched->findings.front();
+  const Result<Scenario> found = parse_scenario(finding.scenario, "");
   if (!found && !is_solved(workspace)) return;
-  workspace.coding = false;
-  if (found) put_on_stage(workspace, ShownRun::counterexample, found.value().setup, 0);
+  play.pane = ShownPane::network;
+  if (found) {
+    const Setup& setup = found.value().setup;
+    put_on_stage(workspace, ShownRun::counterexample, setup, 0);
+    play.counterexample = std::make_shared<const Explanation>(
+        explain_counterexample(play.rules(), setup, finding.why.english()));
+    const bool has_code = has_editable_code(workspace);
+    if (has_code && workspace.host.edit_code && !workspace.coding &&
+        workspace.places.form == Form::wide)
+      (void)write_code(workspace, "");
+    // The stage's plots and tables show an exceeded budget better than a list of messages does.
+    if (has_code || play.counterexample->decided_us) {
+      play.pane = ShownPane::messages;
+      return go_to_row(workspace, play.counterexample->steps.size());
+    }
+  }
   stop_at(workspace, 0);
   hop_forward(workspace, true);
+}
+
+Status choose_row(Workspace& workspace, std::string_view number) {
+  if (!counterexample_position(workspace)) return Error{std::string(t().challenge.no_such_move)};
+  const Result<std::int64_t> row =
+      parse_integer(number, 0, std::ssize(workspace.challenge.counterexample->steps));
+  if (!row) return row.failure();
+  go_to_row(workspace, static_cast<std::size_t>(row.value()));
+  return Done{};
+}
+
+Status choose_pane(Workspace& workspace, std::string_view name) {
+  for (const ShownPane pane : {ShownPane::network, ShownPane::messages, ShownPane::rules}) {
+    if (enumerator_name_of(pane) != name) continue;
+    if (pane == ShownPane::rules && !workspace.challenge.breaks()) break;
+    workspace.challenge.pane = pane;
+    follow_messages(workspace);
+    return Done{};
+  }
+  return Error{std::string(t().challenge.no_such_move)};
+}
+
+Status choose_reason(Workspace& workspace, std::string_view number) {
+  ChallengePlay& play = workspace.challenge;
+  const Result<std::int64_t> reason =
+      parse_integer(number, 1, std::ssize(impossibility_reasons(play.reference.id)));
+  if (!asks_for_reason(workspace) || !reason) return Error{std::string(t().challenge.no_such_move)};
+  play.reason = static_cast<std::size_t>(reason.value() - 1);
+  return Done{};
 }
 
 Status make_move(Workspace& workspace, std::string_view number) {
@@ -128,6 +196,7 @@ void undo_move(Workspace& workspace) {
 void reset_attempt(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
   play.code_error.clear();
+  play.counterexample.reset();
   ++play.resets;
   change_attempt(workspace, play.reference.setup, 0);
 }
@@ -171,6 +240,8 @@ Status show_solution(Workspace& workspace) {
     play.is_of_solution = play.shown == ShownRun::solution;
     return Error{translated(why)};
   }
+  play.counterexample.reset();
+  play.pane = ShownPane::network;
   examine(workspace, ShownRun::solution, solution, 0);
   if (!play.rules().solution) return start_searches(workspace);
   if (play.breaks()) hop_forward(workspace, true);
@@ -211,12 +282,19 @@ Status return_to_challenge(Workspace& workspace) {
   Status started = start_challenge(workspace, shared_attempt(workspace), 0);
   workspace.challenge.hints_shown = before.hints_shown;
   workspace.challenge.earns_credit = before.earns_credit;
+  workspace.challenge.has_penalty = before.has_penalty;
   return started;
 }
 
 // Returns false if the action is not one of those that move the cursor.
 bool move_cursor(Workspace& workspace, std::string_view verb, std::string_view value) {
   const Time cursor_us = workspace.timeline->cursor_us();
+  const std::optional<std::size_t> row = counterexample_position(workspace);
+  if (row && workspace.challenge.pane == ShownPane::messages &&
+      (verb == "step" || verb == "back")) {
+    go_to_row(workspace, verb == "step" ? *row + 1 : std::max<std::size_t>(*row, 1) - 1);
+    return true;
+  }
   if (verb == "step") {
     hop_forward(workspace, false);
   } else if (verb == "back") {
@@ -232,17 +310,30 @@ bool move_cursor(Workspace& workspace, std::string_view verb, std::string_view v
   } else {
     return false;
   }
+  workspace.selected_event = no_event;
   return true;
+}
+
+// An answer that the searches can neither confirm nor refute costs nothing.
+void penalize_wrong_answer(Workspace& workspace) {
+  ChallengePlay& play = workspace.challenge;
+  if (!play.answers_impossible || !play.earns_credit || !play.searched ||
+      play.searched->headline.english() != phrase("There is a solution.").english())
+    return;
+  play.has_penalty = true;
+  if (unit_of_challenge(play.reference.id) != nullptr)
+    workspace.saved.penalized.insert(play.reference.id);
 }
 
 void record_success(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
   if (!play.earns_credit || play.is_of_solution || !is_solved(workspace)) return;
+  if (asks_for_reason(workspace)) return;
   play.earns_credit = false;
   const Scenario* built_in = find_scenario(play.reference.id);
   const Result<std::string> link = attempt_link(workspace);
   if (built_in == nullptr || !built_in->challenge || !link) return;
-  workspace.saved.record({play.reference.id, play.answers_impossible ? 0 : play.replay.score,
+  workspace.saved.record({play.reference.id, play.answers_impossible ? 0 : play.score(),
                           play.par.value_or(-1), play.replay.unit, link.value()});
   // A finished attack cannot be continued, but the player may want to improve a fix.
   if (play.breaks() && !has_different_draft(workspace)) discard_draft(workspace);
@@ -264,11 +355,14 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
   staged.original.clear();
   if (Status started = workspace.start(staged); !started) return started;
   workspace.editing = false;
-  workspace.map_kind = reference.challenge->kind;
   ChallengePlay& play = workspace.challenge;
   play.open = true;
   play.reference = reference;
   play.par = challenge::par_of(reference);
+  if (play.breaks() && play.par) {
+    play.solution_links = links_used_by(
+        challenge::with_solution(reference, play.rules().solution.value_or(ChallengeSolution{})));
+  }
   const Phrase rejection = challenge::replay(reference, setup).rejection;
   load_attempt(workspace, rejection.empty() ? setup : reference.setup, cursor_us.value_or(0));
   play.rejection = rejection;
@@ -277,6 +371,7 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
     stop_at(workspace, play.replay.finding_us);
   // A finished solution may be somebody else's, but the player can finish an attempt.
   play.earns_credit = play.breaks() && !play.answers_impossible && !is_solved(workspace);
+  if (play.earns_credit) restore_penalty(workspace);
   if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
     (void)start_searches(workspace);
   if (has_different_draft(workspace)) {
@@ -303,6 +398,9 @@ Status act_in_challenge(Workspace& workspace, std::string_view action) {
   if (verb.empty() || move_cursor(workspace, verb, value)) return Done{};
   if (verb == "tool") return choose_tool(workspace, value);
   if (verb == "move") return make_move(workspace, value);
+  if (verb == "show") return choose_pane(workspace, value);
+  if (verb == "row") return choose_row(workspace, value);
+  if (verb == "reason") return choose_reason(workspace, value);
   if (verb == "set") return choose_parameter(workspace, value);
   if (verb == "solution" && (play.rules().solution || play.breaks()))
     return show_solution(workspace);
@@ -365,6 +463,12 @@ Status change_attempt_code(Workspace& workspace, const std::string& source) {
   return Done{};
 }
 
+bool has_editable_code(const Workspace& workspace) {
+  const std::string* code = code_of(workspace);
+  return !workspace.challenge.breaks() && code != nullptr &&
+         challenge::count_editable_regions(*code) > 0;
+}
+
 Scenario shared_attempt(const Workspace& workspace) {
   const ChallengePlay& play = workspace.challenge;
   return challenge::attempt_at(play.reference, play.attempt, play.answers_impossible);
@@ -378,11 +482,13 @@ void follow_challenge(Workspace& workspace) {
     play.job = 0;
     if (news) play.searched = std::move(news.value().result);
     if (!play.searched) workspace.say_toast(news ? news.value().error : news.error(), Tone::bad);
+    penalize_wrong_answer(workspace);
     if (!is_solved(workspace)) play.answers_impossible = false;
     workspace.changed();
     show_tested_run(workspace);
   }
   record_success(workspace);
+  follow_messages(workspace);
 }
 
 }  // namespace netsplit::ui

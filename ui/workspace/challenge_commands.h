@@ -25,6 +25,7 @@ Status act_in_challenge(Workspace& workspace, std::string_view action);
 // lab opens the lab.
 bool intercept_command(Workspace& workspace, std::string_view name, std::string_view argument);
 
+bool has_editable_code(const Workspace& workspace);
 // Replaces the script of a fix-it attempt. Errors: the script is invalid or not allowed.
 Status change_attempt_code(Workspace& workspace, const std::string& source);
 

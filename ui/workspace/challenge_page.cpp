@@ -1,14 +1,18 @@
 #include "ui/workspace/challenge_page.h"
 
 #include <algorithm>
+#include <sstream>
 
-#include "core/challenge/editable_code.h"
 #include "core/challenge/moves.h"
+#include "core/library/challenge_map.h"
 #include "core/library/library.h"
 #include "core/run/event_text.h"
 #include "core/scenario/meters.h"
-#include "ui/analysis/lesson_detail.h"
 #include "ui/text/strings.h"
+#include "ui/workspace/challenge_commands.h"
+#include "ui/workspace/challenge_messages.h"
+#include "ui/workspace/challenge_protocol_rules.h"
+#include "ui/workspace/challenge_reasons.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/workspace.h"
 
@@ -41,7 +45,11 @@ class ChallengeText {
     page_.is_at_start = workspace_.timeline->cursor_us() == 0;
     add_position();
     add_last_event();
-    add_result();
+    page_.is_solved = is_own_success();
+    if (asks_for_reason(workspace_))
+      add_reasons();
+    else
+      add_result();
     if (play_.breaks())
       add_moves();
     else
@@ -49,6 +57,9 @@ class ChallengeText {
     for (std::size_t i = 0; i < play_.hints_shown && !is_solved(workspace_); ++i)
       page_.hints.push_back(said(rules_.hints[i]));
     add_options();
+    add_pane();
+    page_.move_count = page_.moves.size();
+    page_.moves.insert(page_.moves.end(), page_.pane_lines.begin(), page_.pane_lines.end());
     add_main_buttons();
     return std::move(page_);
   }
@@ -60,17 +71,13 @@ class ChallengeText {
   std::string score(std::int64_t value) const {
     return translated(challenge::score_text(rules_.kind, play_.replay.unit, value));
   }
-  std::string stage_label(std::size_t kind, Row content) const {
-    const std::string& type = workspace_.session().protocol().messages[kind].name;
-    return drawn_label(play_.reference.lesson_view, type, std::move(content)).text();
-  }
   // A message is named as on the stage, without the fields that the challenge hides.
   std::string sentence(const Event& event) const {
     const Session& session = workspace_.session();
     const bool is_lost = event.kind == EventKind::lost;
     if (!is_lost && event.kind != EventKind::deliver)
       return translated(event_phrase(session, event));
-    const std::string label = stage_label(event.label, session.describe_payload(event));
+    const std::string label = stage_label(workspace_, event.label, session.describe_payload(event));
     const std::string node = session.node_name(event.node);
     const std::string peer = session.node_name(event.peer);
     return is_lost ? say(s_.lost, {label, node, peer})
@@ -82,7 +89,15 @@ class ChallengeText {
         cost.measure == "sent" ? std::string(s_.messages) : meter_name(cost.measure);
     return cost.per_request ? say(s_.per_request, {measure}) : measure;
   }
-  bool is_own_success() const { return is_solved(workspace_) && !play_.is_of_solution; }
+  bool is_own_success() const {
+    return is_solved(workspace_) && !play_.is_of_solution && !asks_for_reason(workspace_);
+  }
+
+  static std::string value_label(const ParameterInfo& info, std::int64_t value) {
+    const std::string text = format_parameter(info, value);
+    const bool is_word = info.unit == Unit::flag || info.unit == Unit::choice;
+    return is_word ? translated_name(text) : with_decimal_sign(text);
+  }
 
   static ChallengeButton action(const std::string& verb, std::string_view label,
                                 Icon icon = Icon::none, bool enabled = true) {
@@ -90,17 +105,9 @@ class ChallengeText {
   }
 
   void add_position() {
-    std::size_t count = 0;
-    std::size_t number = 0;
-    for (const Scenario& one : challenges()) {
-      if (is_fix_it(one.id) == play_.breaks()) continue;
-      ++count;
-      if (one.id == play_.reference.id) number = count;
-    }
-    const std::string_view kind = play_.breaks() ? s_.break_it : s_.fix_it;
-    page_.position = number == 0
-                         ? std::string(kind)
-                         : say(s_.position, {kind, std::to_string(number), std::to_string(count)});
+    page_.position = play_.breaks() ? s_.break_it : s_.fix_it;
+    if (const CourseUnit* unit = unit_of_challenge(play_.reference.id))
+      page_.position += " · " + std::string(translated(unit->title));
   }
 
   void add_last_event() {
@@ -127,9 +134,13 @@ class ChallengeText {
         result.text = translated(finding.why);
         result.details = translated(finding.remark);
       }
+      if (play_.has_penalty && result.text.empty()) result.text = penalty_note();
     } else if (is_solved(workspace_)) {
-      result.heading = translated(
-          phrase("Broken in {}.", {challenge::score_text(rules_.kind, {}, play_.replay.score)}));
+      const Phrase moves = challenge::score_text(rules_.kind, {}, play_.score());
+      result.heading =
+          translated(play_.has_penalty ? phrase("Broken in {}, including {} penalty moves.",
+                                                {moves, penalty_moves})
+                                       : phrase("Broken in {}.", {moves}));
       result.text = translated(play_.replay.finding->witness.why_phrase());
     } else if (play_.is_of_solution) {
       result.heading = s_.solution;
@@ -153,6 +164,37 @@ class ChallengeText {
     page_.result = std::move(result);
   }
 
+  void add_reasons() {
+    const std::span<const ImpossibilityReason> reasons = impossibility_reasons(play_.reference.id);
+    if (play_.reason) {
+      page_.result = {Tone::bad,
+                      translated(phrase("That is not the reason.")),
+                      translated(reasons[*play_.reason].rebuttal),
+                      {}};
+    } else if (play_.searched) {
+      page_.result = {Tone::good,
+                      translated(play_.searched->headline),
+                      translated(phrase("Choose the reason to complete the challenge.")),
+                      {}};
+    }
+    page_.prompt = translated(phrase("Why is it impossible?"));
+    for (std::size_t i = 0; i < reasons.size(); ++i) {
+      if (play_.reason != i)
+        page_.targets.push_back(
+            {action("reason=" + std::to_string(i + 1), translated(reasons[i].text)), {}});
+    }
+  }
+
+  std::string penalty_note() const {
+    return translated(
+        play_.has_penalty
+            ? phrase("Your wrong “It's impossible” adds {} penalty moves to your score.",
+                     {penalty_moves})
+            : phrase("A wrong “It's impossible” permanently adds {} moves to your score for this "
+                     "challenge.",
+                     {penalty_moves}));
+  }
+
   void add_moves() {
     for (const challenge::PlayedMove& move : play_.replay.moves)
       page_.moves.push_back(clock_text(move.input.at_us, 2) + "  " + translated(move.text));
@@ -170,7 +212,7 @@ class ChallengeText {
     }
     const std::vector<Input> moves = possible_moves(workspace_);
     const auto name_message = [&](const Session& session, const MessageView& message) {
-      return stage_label(message.kind, session.message_content(message.id));
+      return stage_label(workspace_, message.kind, session.message_content(message.id));
     };
     for (std::size_t i = 0; i < moves.size(); ++i) {
       const Input& move = moves[i];
@@ -197,10 +239,8 @@ class ChallengeText {
     const std::int64_t current =
         challenge::parameter_value(workspace_.session().setup(), allowed.name);
     for (const std::int64_t value : allowed.values) {
-      const std::string text = format_parameter(info, value);
-      const bool is_word = info.unit == Unit::flag || info.unit == Unit::choice;
-      row.values.push_back(action("set=" + allowed.name + "=" + text,
-                                  is_word ? translated_name(text) : with_decimal_sign(text)));
+      row.values.push_back(action("set=" + allowed.name + "=" + format_parameter(info, value),
+                                  value_label(info, value)));
       row.values.back().on = value == current;
     }
   }
@@ -217,10 +257,13 @@ class ChallengeText {
         if (state.name == name) page_.requirements.emplace_back(translated(state.sentence));
       }
     }
+    page_.requirements_heading = s_.must_hold;
     page_.requirements.insert(
         page_.requirements.begin(),
         say(s_.cost, {cost_name(), score(rules_.cost->max), score(play_.replay.score)}));
-    if (play_.shown == ChallengePlay::Shown::counterexample) add_faults();
+    if (play_.shown == ChallengePlay::Shown::counterexample &&
+        play_.pane == ChallengePlay::Pane::network)
+      add_faults();
   }
 
   void add_faults() {
@@ -240,6 +283,8 @@ class ChallengeText {
       options.push_back(action("share", s_.copy_link, Icon::link));
       if (play_.par && *play_.par < play_.replay.score)
         options.push_back(action("solution", s_.show_solution));
+      if (has_editable_code(workspace_) && workspace_.host.edit_code)
+        options.push_back(code_button());
       if (!workspace_.saved.done.empty() && !workspace_.embedded)
         options.push_back({"challenge.course", std::string(s_.to_course), "start:course"});
     }
@@ -249,29 +294,107 @@ class ChallengeText {
           action("hint", play_.hints_shown == 0 ? s_.hint : s_.next_hint, Icon::question));
     else if (rules_.solution || find_listed(play_.reference.id) != nullptr)
       options.push_back(action("solution", s_.show_solution));
-    if (play_.breaks()) options.push_back(action("impossible", s_.impossible));
+    if (play_.breaks() && !play_.has_penalty)
+      options.push_back(action("impossible", s_.impossible));
+    if (play_.breaks() && (!page_.result || page_.result->text != penalty_note()))
+      page_.requirements.push_back(penalty_note());
     if (play_.attempt != play_.reference.setup || !play_.code_error.empty())
       options.push_back(action("reset", s_.reset, Icon::restart));
-    if (has_editable_code() && !workspace_.host.edit_code)
+    if (has_editable_code(workspace_) && !workspace_.host.edit_code)
       options.push_back({"challenge.open", std::string(s_.open_script), "open_file", Icon::folder});
   }
 
-  bool has_editable_code() const {
-    const std::string* code = code_of(workspace_);
-    return !play_.breaks() && code != nullptr && challenge::count_editable_regions(*code) > 0;
+  // The challenge's `next`, or else the first unsolved challenge of this unit or a later one.
+  std::string next_id() const {
+    const auto is_open = [&](const std::string& id) {
+      return id != play_.reference.id && workspace_.saved.solution_of(id) == nullptr;
+    };
+    const CourseUnit* unit = unit_of_challenge(play_.reference.id);
+    const std::string& next = play_.reference.next;
+    if (unit == nullptr || (!next.empty() && is_open(next))) return next;
+    for (const ChallengeGroup& group : challenge_groups()) {
+      for (const Scenario* one : group.challenges) {
+        if (group.unit >= unit && is_open(one->id)) return one->id;
+      }
+    }
+    return {};
   }
 
   ChallengeButton next_challenge() const {
-    const std::span<const Scenario> all = challenges();
-    std::string id = play_.reference.next;
-    for (std::size_t i = 0; id.empty() && i + 1 < all.size(); ++i) {
-      if (all[i].id == play_.reference.id) id = all[i + 1].id;
-    }
+    const std::string id = next_id();
     if (find_listed(id) == nullptr)
       return {"challenge.next", std::string(s_.all), "start:challenges"};
-    const std::string_view label =
-        play_.breaks() && !play_.answers_impossible && is_fix_it(id) ? s_.now_fix_it : s_.next;
-    return {"challenge.next", std::string(label), "learn:" + id};
+    const bool is_its_fix =
+        play_.breaks() && !play_.answers_impossible && is_fix_it(id) && id == play_.reference.next;
+    return {"challenge.next", std::string(is_its_fix ? s_.now_fix_it : s_.next), "learn:" + id};
+  }
+
+  void add_tab(ChallengePlay::Pane pane, const Phrase& label, Icon icon) {
+    ChallengeButton tab =
+        action("show=" + std::string(enumerator_name_of(pane)), translated(label), icon);
+    tab.on = play_.pane == pane;
+    tab.is_tab = true;
+    page_.options.push_back(std::move(tab));
+  }
+
+  void add_pane() {
+    using enum ChallengePlay::Pane;
+    add_tab(network, phrase("Network"), Icon::branch);
+    add_tab(messages, phrase("Messages"), Icon::deliver);
+    if (play_.breaks()) add_tab(rules, phrase("Rules"), Icon::list);
+    if (play_.counterexample) {
+      const bool is_current = play_.shown == ChallengePlay::Shown::counterexample;
+      page_.result_has_diagram = is_current && play_.searched && !play_.shows_code_error &&
+                                 !play_.counterexample->property.empty();
+      add_diagram(
+          is_current ? phrase("Counterexample") : phrase("Counterexample, before your change"),
+          play_.counterexample);
+    } else if (play_.pane == messages && play_.messages) {
+      add_diagram(phrase("The messages so far"), play_.messages);
+    } else if (play_.pane == rules) {
+      add_rules();
+    }
+  }
+
+  void add_diagram(const Phrase& title, std::shared_ptr<const Explanation> diagram) {
+    page_.pane_title = translated(title);
+    std::vector<std::string>& lines = page_.pane_lines;
+    for (const ExplainedStep& step : diagram->steps) {
+      std::string line = std::to_string(lines.size() + 1) + ". " + translated(step.sentence);
+      if (!step.changes.empty()) line += " · " + translated(joined(step.changes, "; "));
+      lines.push_back(std::move(line));
+    }
+    if (!diagram->property.empty()) lines.push_back(translated(diagram->why));
+    page_.diagram = std::move(diagram);
+  }
+
+  // A challenge that is not built in shows its script, or describes its protocol and parameters.
+  void add_rules() {
+    page_.pane_title = translated(phrase("The rules of the protocol"));
+    std::vector<std::string>& lines = page_.pane_lines;
+    const ProtocolInfo& protocol = workspace_.session().protocol();
+    for (const Phrase& rule : protocol_rules(play_.reference, protocol))
+      lines.push_back(translated(rule));
+    if (!lines.empty()) return;
+    if (const std::string* code = code_of(workspace_)) {
+      page_.lines_are_code = true;
+      std::istringstream source(*code);
+      for (std::string line; std::getline(source, line);) lines.push_back(line);
+      return;
+    }
+    lines.emplace_back(translated(protocol.sentence));
+    for (const ParameterInfo& info : protocol.parameters) {
+      const std::int64_t value =
+          challenge::parameter_value(play_.reference.setup, std::string(info.name));
+      lines.push_back(translated_name(info.name) + " = " + value_label(info, value) + ": " +
+                      std::string(translated(info.sentence)));
+    }
+  }
+
+  ChallengeButton code_button() const {
+    if (workspace_.coding) return {"challenge.code", std::string(s_.hide_code), "code:close"};
+    return {"challenge.code",
+            std::string(workspace_.host.edit_code ? s_.edit_code : s_.save_script), "code"};
   }
 
   void add_main_buttons() {
@@ -280,8 +403,9 @@ class ChallengeText {
         action("back", t().back, Icon::none, workspace_.timeline->cursor_us() > 0);
     if (play_.job != 0) {
       buttons = {action("cancel", s_.cancel)};
-    } else if (is_own_success()) {
+    } else if (is_solved(workspace_) && !play_.is_of_solution) {
       buttons = {action("reset", s_.reset), next_challenge()};
+      buttons.back().enabled = is_own_success();
     } else if (play_.is_of_solution) {
       if (!play_.breaks()) buttons.push_back(action("test", s_.test_this));
       buttons.push_back(action("attempt", s_.to_attempt));
@@ -289,13 +413,7 @@ class ChallengeText {
       buttons = {action("undo", s_.undo, Icon::none, !play_.replay.moves.empty()), back,
                  action("step", s_.step, Icon::none, !is_at_end(workspace_))};
     } else {
-      if (has_editable_code()) {
-        const std::string_view label = workspace_.coding           ? s_.show_run
-                                       : workspace_.host.edit_code ? s_.edit_code
-                                                                   : s_.save_script;
-        buttons.push_back(
-            {"challenge.code", std::string(label), workspace_.coding ? "code:close" : "code"});
-      }
+      if (has_editable_code(workspace_)) buttons.push_back(code_button());
       buttons.push_back(action("test", s_.test));
     }
   }

@@ -2,6 +2,8 @@
 // screen readers.
 #pragma once
 
+#include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,11 +21,12 @@ struct ChallengeButton {
   Icon icon = Icon::none;
   bool enabled = true;
   bool on = false;
+  bool is_tab = false;  // an option that chooses the pane, and is drawn above it
 };
 
 struct ChallengeTarget {
   ChallengeButton button;
-  Input move;
+  std::optional<Input> move;  // a reason has none
 };
 
 struct ChallengeParameter {
@@ -40,22 +43,33 @@ struct ChallengeResult {
 };
 
 struct ChallengePage {
-  std::string position;  // "Break it 3 of 24"
+  std::string position;  // "Break it · Consensus"
   std::string goal;
   std::string summary;
   std::string last_event;
   bool is_at_start = false;
+  bool is_solved = false;
   std::optional<ChallengeResult> result;
   std::vector<ChallengeButton> tools;
   std::string prompt;
-  std::vector<ChallengeTarget> targets;  // of the chosen tool, or else the free repairs
+  std::vector<ChallengeTarget> targets;  // of the chosen tool, the free repairs, or the reasons
   std::string moves_heading;
-  std::vector<std::string> moves;  // or the faults of a counterexample
+  // The moves or the faults of a counterexample, followed by a copy of `pane_lines` for screen
+  // readers.
+  std::vector<std::string> moves;
+  std::size_t move_count = 0;
   std::vector<ChallengeParameter> parameters;
-  std::vector<std::string> requirements;
+  std::string requirements_heading;       // empty if they are a remark on the options
+  std::vector<std::string> requirements;  // of a fix, or the penalty of a break-it challenge
   std::vector<std::string> hints;
   std::vector<ChallengeButton> options;
   std::vector<ChallengeButton> main_buttons;  // the last one is the main action
+
+  std::string pane_title;
+  std::shared_ptr<const Explanation> diagram;  // the counterexample, or the messages so far
+  std::vector<std::string> pane_lines;         // the diagram's steps, or the protocol's rules
+  bool result_has_diagram = false;  // the diagram ends with the violation that the result reports
+  bool lines_are_code = false;
 };
 
 // Requires: the challenge view is open.

@@ -2,20 +2,28 @@
 // events to the next, so that the player can act in each. challenge_commands.h changes the state.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/challenge/rules.h"
+#include "core/explain/explanation.h"
 #include "core/jobs/job.h"
 
 namespace netsplit::ui {
 
 struct Scene;
 
+// What a wrong answer "impossible" adds to the score.
+inline constexpr std::int64_t penalty_moves = 2;
+
 struct ChallengePlay {
   enum class Shown : std::uint8_t { attempt, solution, counterexample };
+  enum class Pane : std::uint8_t { network, messages, rules };
 
   // An animated step. It reaches the next event halfway through.
   struct Hop {
@@ -29,10 +37,14 @@ struct ChallengePlay {
   // The challenge as it was set. It stays while the lab is open, so that the player can return.
   Scenario reference;
   std::optional<std::int64_t> par;
+  // The stage draws these links even if the run that is shown sends nothing on them.
+  std::vector<std::pair<NodeId, NodeId>> solution_links;
   Setup attempt;
   bool answers_impossible = false;
-  bool earns_credit = false;  // the attempt is the player's own work
-  Phrase rejection;           // of the link or file that was opened
+  bool has_penalty = false;           // for a wrong answer "impossible"
+  std::optional<std::size_t> reason;  // the player's latest answer to "Why is it impossible?"
+  bool earns_credit = false;          // the attempt is the player's own work
+  Phrase rejection;                   // of the link or file that was opened
   std::size_t hints_shown = 0;
   std::string code_error;  // why the editor's text is not the attempt's script
   bool shows_code_error = false;
@@ -43,6 +55,13 @@ struct ChallengePlay {
   challenge::Replay replay;
   std::optional<Action> tool;
 
+  Pane pane = Pane::network;
+  // The steps of the last test's counterexample. They stay while the player edits the fix.
+  std::shared_ptr<const Explanation> counterexample;
+  // The messages so far, and the generation and the step of the run that they were taken from.
+  std::shared_ptr<const Explanation> messages;
+  std::pair<std::uint64_t, std::uint64_t> messages_at;
+
   std::int64_t job = 0;  // the host's number of the running searches
   std::optional<JobResult> searched;
 
@@ -51,6 +70,12 @@ struct ChallengePlay {
 
   const Challenge& rules() const { return *reference.challenge; }
   bool breaks() const { return rules().kind == ChallengeKind::break_it; }
+  std::int64_t score() const { return replay.score + (has_penalty ? penalty_moves : 0); }
+  bool is_solution_link(NodeId a, NodeId b) const {
+    return std::any_of(solution_links.begin(), solution_links.end(), [&](const auto& link) {
+      return link == std::pair(a, b) || link == std::pair(b, a);
+    });
+  }
 };
 
 // The player's moves up to the cursor.

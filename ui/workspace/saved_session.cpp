@@ -1,8 +1,8 @@
 // The text is a head, "netsplit 2 0123456789abcdef", with version and checksum of what follows; a
 // line each for theme, language, reading pace and the lessons that were read; and the work up to
 // the end. Version 1 had neither pace nor lessons. The line of lessons also lists the solved
-// challenges, as "id:score:par:unit:link", and the drafts, as "id:draft:revision:link". Earlier
-// releases keep both as unknown lessons.
+// challenges, as "id:score:par:unit:link", the drafts, as "id:draft:revision:link", and the
+// penalties, as "id:penalty". Earlier releases keep these words as unknown lessons.
 #include "ui/workspace/saved_session.h"
 
 #include <algorithm>
@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::string_view name = "netsplit ";
 constexpr std::string_view version = "2";
+constexpr std::string_view penalty_suffix = ":penalty";
 constexpr std::size_t bytes_max = 512 * 1024;
 constexpr std::size_t settings_bytes_max = 256;  // the head, theme, language and reading pace
 
@@ -50,11 +51,15 @@ bool read_draft(std::string_view word, SavedSession& saved) {
   return revision.ok();
 }
 
-// A word that is not a well-formed draft or solution is a lesson's id.
+// A word that is not a well-formed draft, penalty or solution is a lesson's id.
 void read_progress(std::string_view word, SavedSession& saved) {
   if (read_draft(word, saved)) return;
   std::string_view rest = word;
   const std::string id(take_until(rest, ':'));
+  if (word.substr(id.size()) == penalty_suffix) {
+    saved.penalized.insert(id);
+    return;
+  }
   const Result<std::int64_t> score = parse_integer(take_until(rest, ':'), INT64_MIN, INT64_MAX);
   const Result<std::int64_t> par = parse_integer(take_until(rest, ':'), INT64_MIN, INT64_MAX);
   const Result<std::int64_t> unit =
@@ -85,6 +90,7 @@ void SavedSession::merge_progress(const SavedSession& other) {
   }
   for (const SolvedChallenge& solution : other.solved) record(solution);
   for (const auto& [id, draft] : other.drafts) merge_draft(*this, id, draft);
+  penalized.insert(other.penalized.begin(), other.penalized.end());
 }
 
 std::string write_saved_session(const SavedSession& saved) {
@@ -95,6 +101,8 @@ std::string write_saved_session(const SavedSession& saved) {
             std::to_string(one.par) + ":" + std::to_string(static_cast<int>(one.unit)) + ":" +
             one.link;
   }
+  for (const std::string& id : saved.penalized)
+    done += (done.empty() ? "" : " ") + id + std::string(penalty_suffix);
   for (const auto& [id, draft] : saved.drafts) {
     const std::string word = id + ":draft:" + std::to_string(draft.revision) + ":" + draft.link;
     // A text that is too long would be rejected as a whole at the next visit.

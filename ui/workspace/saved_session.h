@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,7 +44,9 @@ struct SavedSession {
   const SolvedChallenge* solution_of(std::string_view id) const;
   void record(const SolvedChallenge& solution);       // unless a better one is known
   std::map<std::string, ChallengeDraft> drafts = {};  // by the challenge's id
-  // Adds the finished lessons, the better solutions and the newer drafts of another tab.
+  std::set<std::string> penalized = {};  // the challenges that were wrongly called impossible
+  // Adds the finished lessons, the better solutions, the newer drafts and the penalties of another
+  // tab.
   void merge_progress(const SavedSession& other);
 };
 

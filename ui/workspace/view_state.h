@@ -168,7 +168,6 @@ struct ViewState {
   Overlay overlay = Overlay::none;
   StartPage start_page = StartPage::ways;
   bool home_behind = false;    // the page was opened from the first screen, and closes to it
-  ChallengeKind map_kind{};    // of the challenges that the first screen lists
   bool editing = false;        // the editor is open
   bool coding = false;         // the host's editor of code stands in place of library and lesson
   std::string listed_handler;  // whose calls it lists

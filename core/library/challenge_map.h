@@ -1,0 +1,29 @@
+// The built-in challenges, grouped by the units of the course.
+#pragma once
+
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "core/library/course.h"
+#include "core/scenario/scenario.h"
+
+namespace netsplit {
+
+struct ChallengeGroup {
+  const CourseUnit* unit = nullptr;
+  // First those that the unit's lessons lead to, and then the others in the order of challenges().
+  std::vector<const Scenario*> challenges;
+};
+
+// One group for each unit. Every built-in challenge is in exactly one group.
+std::span<const ChallengeGroup> challenge_groups();
+
+// Null unless the id is that of a built-in challenge.
+const CourseUnit* unit_of_challenge(std::string_view id);
+
+// The unit for a challenge that no lesson leads to: the one that it is assigned to, or else the
+// last unit with a lesson of its chapter, or else the last unit of the course.
+const CourseUnit& nearest_unit(const Scenario& challenge);
+
+}  // namespace netsplit
