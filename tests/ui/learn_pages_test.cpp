@@ -68,6 +68,25 @@ TEST_CASE("learn: each step has a figure, and the course decides the order of it
   CHECK(index.find("\"lost-response/\"") < index.find("\"lock-fenced/\""));
 }
 
+TEST_CASE("learn: the index has a picture for each unit, and articles lead to practice") {
+  const auto pages = pages_by_path({find_scenario("lock-gc-pause"), find_scenario("lock-fenced"),
+                                    find_scenario("raft-add-server")});
+  const auto units = pieces_between(pages.at("learn/index.html"), "class=\"unit\"", "</section>");
+  REQUIRE(units.size() == 1);
+  CHECK(page_has(units[0], "<svg"));
+  CHECK(pieces_between(units[0], "<li value=\"", "\"") == std::vector<std::string>{"1", "2"});
+  const auto practice_of = [&](const std::string& id) {
+    const std::string& page = pages.at("learn/" + id + "/index.html");
+    return pieces_between(pieces_between(page, "id=\"practice\"", "</section>").at(0), "/#", "\"");
+  };
+  CHECK(practice_of("lock-gc-pause") ==
+        std::vector<std::string>{"try-lock-gc-pause", "break-lock"});
+  const std::vector<std::string> outside_course = practice_of("raft-add-server");
+  REQUIRE(outside_course.size() == 2);
+  CHECK(outside_course[0] == "play-raft");
+  CHECK(find_scenario(outside_course[1])->challenge != nullptr);
+}
+
 TEST_CASE("learn: text is escaped, and terms link to the glossary") {
   Scenario scenario = two_step_lesson();
   const std::string markup = "<x> & \"y\"";

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { axe_findings } from './axe.mjs';
 import { laboratory, site } from './browser.mjs';
 
 const lab = laboratory();
@@ -27,7 +28,7 @@ test('every link between the pages has a target, and ids are unique', () => {
   }
 });
 
-lab.test('a reader finds the first lesson, and sees an outcome only after answering', async ({ page, url }) => {
+lab.test('a reader finds the first lesson, and sees an outcome only after answering or scrolling on', async ({ page, url }) => {
   await page.goto(url);
   await page.locator('noscript a').click();
   await page.locator('.course a').first().click();
@@ -36,11 +37,39 @@ lab.test('a reader finds the first lesson, and sees an outcome only after answer
   const explanation = page.locator('.right p').first();
   const outcome = page.locator('section:has(.question) + section').first();
   assert.equal(await explanation.isVisible(), false);
-  assert.match(await style_of(outcome, 'filter'), /blur/);
+  // Scrolls until the top of the outcome is at this fraction of the screen's height, and returns the outcome's filter.
+  const filter_at = async (fraction) => {
+    await outcome.evaluate((section, fraction) => scrollBy(0, section.getBoundingClientRect().top - fraction * innerHeight), fraction);
+    await page.screenshot();  // draws a frame; without scripts, requestAnimationFrame never calls back
+    return style_of(outcome, 'filter');
+  };
+  assert.equal(await filter_at(0.4), 'none');
+  assert.equal(await filter_at(0.8), 'blur(10px)');
   await page.locator('.right summary').first().click();
   assert.equal(await explanation.isVisible(), true);
-  assert.equal(await style_of(outcome, 'filter'), 'none');
+  assert.equal(await filter_at(0.8), 'none');
 }, without_scripts);
+
+lab.test('the index is short, and a link to a chapter unfolds it', async ({ page, url }) => {
+  await page.goto(`${url}learn/`);
+  assert.equal(await page.locator('.unit svg').count(), await page.locator('.unit').count());
+  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight) < 5000);
+  const link = page.locator('.chapter a[href="raft-add-server/"]');
+  assert.equal(await link.isVisible(), false);
+  await page.goto(`${url}learn/raft-add-server/`);
+  await page.locator('.place a').click();
+  await link.waitFor();
+}, without_scripts);
+
+for (const colorScheme of ['light', 'dark']) {
+  lab.test(`axe finds nothing in the index, the glossary and the articles, in the ${colorScheme} theme`, async ({ page, url }) => {
+    for (const path of ['', 'glossary/', 'lock-fenced/', 'fallacy-bandwidth/', 'raft-add-server/']) {
+      await page.goto(`${url}learn/${path}`);
+      await page.evaluate(() => { for (const details of document.querySelectorAll('details')) details.open = true; });
+      assert.deepEqual(await axe_findings(page), [], `learn/${path}`);
+    }
+  }, { closed: true, colorScheme });
+}
 
 lab.test('on a phone the pictures keep their size and follow the theme', async ({ page, url }) => {
   await page.goto(`${url}learn/lock-fenced`);

@@ -8,6 +8,7 @@
 #include "core/library/glossary.h"
 #include "core/scenario/registry.h"
 #include "ui/learn/html.h"
+#include "ui/learn/practice_links.h"
 #include "ui/learn/step_pictures.h"
 #include "ui/lesson/evidence.h"
 
@@ -81,7 +82,7 @@ std::string figure_html(Scene& scene, FigureWriter& writer) {
 }
 
 // Each answer is a disclosure that says whether it is right. Until one is open, learn.css blurs
-// the next step, which shows the outcome.
+// the next step, which shows the outcome, while that step is at the bottom of the screen.
 std::string question_html(const LessonStep& step, std::size_t right) {
   const auto explanation = [&](std::size_t i) {
     return i < step.explanations.size() ? xml_escaped(step.explanations[i]) : std::string();
@@ -118,16 +119,17 @@ std::string step_html(Scene& scene, const LessonStep& step, FigureWriter& writer
   return out + "</section>\n";
 }
 
-Result<std::string> steps_html(const Scenario& scenario, FigureWriter& writer) {
+// Calls visit(scene, step) wherever the lesson view pauses.
+template <class Visit>
+Status visit_steps(const Scenario& scenario, Visit visit) {
   Result<Timeline> opened = Timeline::open(scenario.setup, make_session);
-  if (!opened) return Error{opened.error()};
-  if (scenario.lesson.empty()) return std::string();
+  if (!opened) return Error{scenario.id + ": " + opened.error()};
+  if (scenario.lesson.empty()) return Done{};
   Scene scene;
   scene.scenario = scenario;
   scene.generation = 1;
   scene.timeline.emplace(std::move(opened).value());
   open_guide(scene, 0);
-  std::string out;
   for (const LessonStep& step : scenario.lesson) {
     guide_next(scene);
     while (is_guide_moving(scene)) {
@@ -135,10 +137,10 @@ Result<std::string> steps_html(const Scenario& scenario, FigureWriter& writer) {
       advance_guide(scene, 0);
     }
     scene.now_s += 1;  // lets the flash of a changed node fade
-    if (scene.toast.tone == Tone::bad) return Error{scene.toast.text};
-    out += step_html(scene, step, writer);
+    if (scene.toast.tone == Tone::bad) return Error{scenario.id + ": " + scene.toast.text};
+    visit(scene, step);
   }
-  return out;
+  return Done{};
 }
 
 std::string takeaway_html(const Takeaway& takeaway) {
@@ -167,18 +169,33 @@ std::string neighbour_link(const Scenario* neighbour, const std::string& relatio
 
 Result<std::string> lesson_article(const Scenario& scenario, const ArticlePlace& place) {
   FigureWriter writer;
-  const Result<std::string> steps = steps_html(scenario, writer);
-  if (!steps) return Error{scenario.id + ": " + steps.error()};
+  std::string steps;
+  const Status visited = visit_steps(scenario, [&](Scene& scene, const LessonStep& step) {
+    steps += step_html(scene, step, writer);
+  });
+  if (!visited) return Error{visited.error()};
   const std::string live =
       "<p>" + html_link(live_address(scenario, 0), "Run the interactive lesson", "live") + "</p>\n";
   std::string content =
       "<article>\n<p class=\"place\">" + html_link("../#" + place.index_anchor, place.label) +
       "</p>\n" + html_element("h1", scenario.title) + html_element("p", scenario.summary, "lead");
-  content += live + steps.value() + takeaway_html(scenario.takeaway) + live + "</article>\n";
+  content += live + steps + takeaway_html(scenario.takeaway);
+  content += practice_html(scenario) + live + "</article>\n";
   content += "<nav class=\"neighbours\" aria-label=\"Other lessons\">\n" +
              neighbour_link(place.previous, "prev", "Previous") +
              neighbour_link(place.next, "next", "Next") + "</nav>\n";
   return html_document({scenario.title, scenario.summary, "../", writer.style_sheet(), content});
+}
+
+Result<std::string> lesson_cover(const Scenario& scenario, FigureWriter& writer) {
+  std::string svg;
+  const Status visited = visit_steps(scenario, [&](Scene& scene, const LessonStep& step) {
+    if (&step != &scenario.lesson.back()) return;
+    const StepPictures pictures = step_pictures(scene);
+    svg = writer.svg(pictures.space_time ? pictures.space_time->narrow : pictures.network);
+  });
+  if (!visited) return Error{visited.error()};
+  return svg;
 }
 
 }  // namespace netsplit::ui

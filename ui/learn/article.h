@@ -6,6 +6,7 @@
 
 #include "core/base/result.h"
 #include "core/scenario/scenario.h"
+#include "ui/learn/figure_writer.h"
 
 namespace netsplit::ui {
 
@@ -20,5 +21,8 @@ struct ArticlePlace {
 // The whole document for learn/ID/index.html.
 // Requires: a PictureContext exists. Errors: the run cannot start, or a task cannot be carried out.
 Result<std::string> lesson_article(const Scenario& scenario, const ArticlePlace& place);
+
+// A picture of the lesson's last step, for the index. It has the same requirement and errors.
+Result<std::string> lesson_cover(const Scenario& scenario, FigureWriter& writer);
 
 }  // namespace netsplit::ui

@@ -45,6 +45,8 @@ std::string chapter_name(const Scenario& scenario) {
   return chapter.substr(std::min(chapter.find_first_not_of("0123456789 "), chapter.size()));
 }
 
+std::string unit_anchor(const CourseUnit& unit) { return "unit-" + html_anchor(unit.title); }
+
 // A lesson of the course leads on through the course, and any other through its chapter.
 ArticlePlace article_place(const Scenario& scenario, const Lessons& chapter,
                            const Lessons& course) {
@@ -52,40 +54,67 @@ ArticlePlace article_place(const Scenario& scenario, const Lessons& chapter,
   const Lessons& list = in_course ? course : chapter;
   const auto at = std::find(list.begin(), list.end(), &scenario);
   ArticlePlace place{chapter_name(scenario), html_anchor(chapter_name(scenario))};
-  if (in_course) {
+  for (const CourseUnit& unit : course_units()) {
+    const auto is_this = [&](const CourseStep& step) { return step.scenario == scenario.id; };
+    if (std::none_of(unit.lessons.begin(), unit.lessons.end(), is_this)) continue;
     place.label = "Lesson " + std::to_string(at - list.begin() + 1) + " of " +
-                  std::to_string(list.size()) + " \u00B7 " + place.label;
-    place.index_anchor = "course";
+                  std::to_string(list.size()) + " \u00B7 " + std::string(unit.title);
+    place.index_anchor = unit_anchor(unit);
   }
   if (at != list.begin()) place.previous = *(at - 1);
   if (at + 1 != list.end()) place.next = *(at + 1);
   return place;
 }
 
-std::string index_document(const LearnContents& contents) {
+// Returns an empty string if none of the unit's lessons has an article.
+Result<std::string> unit_html(const CourseUnit& unit, const Lessons& course, FigureWriter& writer) {
+  const Scenario* first = nullptr;
+  std::string items;
+  for (const CourseStep& step : unit.lessons) {
+    const auto at = std::find_if(course.begin(), course.end(),
+                                 [&](const Scenario* one) { return one->id == step.scenario; });
+    if (at == course.end()) continue;
+    if (first == nullptr) first = *at;
+    items += "<li value=\"" + std::to_string(at - course.begin() + 1) + "\">" +
+             html_link((*at)->id + "/", (*at)->title) + html_element("p", step.learned) + "</li>\n";
+  }
+  if (first == nullptr) return std::string();
+  const Result<std::string> cover = lesson_cover(*first, writer);
+  if (!cover) return Error{cover.error()};
+  return R"(<section class="unit" id=")" + unit_anchor(unit) + "\">\n" +
+         html_element("h3", unit.title) + "<div class=\"stage\">" + cover.value() +
+         "</div>\n<ol class=\"course\">\n" + items + "</ol>\n</section>\n";
+}
+
+// The list has the chapter's anchor, so that a link to the chapter unfolds it.
+std::string folded_chapter_html(const Lessons& chapter) {
+  const std::string name = chapter_name(*chapter.front());
+  std::string out = "<details><summary>" + xml_escaped(name) + " <small>" +
+                    std::to_string(chapter.size()) + (chapter.size() == 1 ? " lesson" : " lessons");
+  out += R"(</small></summary><ul class="chapter" id=")" + html_anchor(name) + "\">\n";
+  for (const Scenario* lesson : chapter)
+    out += "<li>" + html_link(lesson->id + "/", lesson->title) + "</li>\n";
+  return out + "</ul></details>\n";
+}
+
+Result<std::string> index_document(const LearnContents& contents) {
   const std::string title = "Distributed systems, one failure at a time";
   const std::string description =
       "Short illustrated lessons on network faults, partitions, idempotency, atomic commit, "
       "fencing, clocks and consensus. Each follows a simulated run that you can replay and change.";
   std::string out = html_element("h1", title) + html_element("p", description, "lead");
-  out += "<p>New to the subject? Begin with " + html_link("#course", "the course") +
-         ". To look something up, see " + html_link("#chapters", "all lessons by chapter") +
+  out += "<p>To look something up, see " + html_link("#chapters", "all lessons by chapter") +
          " or " + html_link("glossary/", "the glossary") + ".</p>\n";
-  out += "<h2 id=\"course\">The course</h2>\n<ol class=\"course\">\n";
-  for (const Scenario* lesson : contents.course) {
-    out += "<li>" + html_link(lesson->id + "/", lesson->title) +
-           html_element("p", lesson->summary) + "</li>\n";
+  out += "<h2 id=\"course\">The course</h2>\n";
+  FigureWriter writer;
+  for (const CourseUnit& unit : course_units()) {
+    const Result<std::string> section = unit_html(unit, contents.course, writer);
+    if (!section) return Error{section.error()};
+    out += section.value();
   }
-  out += "</ol>\n<h2 id=\"chapters\">All lessons by chapter</h2>\n";
-  for (const Lessons& chapter : contents.chapters) {
-    const std::string name = chapter_name(*chapter.front());
-    out += "<h3 id=\"" + html_anchor(name) + "\">" + xml_escaped(name) + "</h3>\n";
-    out += "<ul class=\"chapter\">\n";
-    for (const Scenario* lesson : chapter)
-      out += "<li>" + html_link(lesson->id + "/", lesson->title) + "</li>\n";
-    out += "</ul>\n";
-  }
-  return html_document({title, description, "./", "", out});
+  out += "<h2 id=\"chapters\">All lessons by chapter</h2>\n";
+  for (const Lessons& chapter : contents.chapters) out += folded_chapter_html(chapter);
+  return html_document({title, description, "./", writer.style_sheet(), out});
 }
 
 bool explains_term(const Scenario& scenario, std::string_view term) {
@@ -148,7 +177,9 @@ Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> exper
     }
   }
   files.push_back({"learn/glossary/index.html", glossary_document(contents)});
-  files.push_back({"learn/index.html", index_document(contents)});
+  Result<std::string> index = index_document(contents);
+  if (!index) return Error{index.error()};
+  files.push_back({"learn/index.html", std::move(index).value()});
   return files;
 }
 
