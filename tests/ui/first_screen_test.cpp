@@ -3,6 +3,9 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
 
 #include "core/library/course.h"
 #include "core/scenario/registry.h"
@@ -43,6 +46,27 @@ TEST_CASE("first screen: one press begins the course, and what is read stays rea
   REQUIRE(window.press("start.lesson.1"));
   window.frames(2);
   CHECK(window.seen()["scenario"]["id"] == std::string(course()[1].scenario));
+}
+
+TEST_CASE("first screen: the course is listed by unit, and saved progress follows a lesson's id") {
+  SavedSession saved;
+  saved.done = {"idem-key"};
+  Harness window(1280, 800, [&](Host& host) { host.kept = write_saved_session(saved); });
+  window.app->command("start:course");
+  window.frames(3);
+  std::map<std::string, std::vector<std::string>> labels;  // by heading
+  std::string heading;
+  const nlohmann::json seen = window.seen();
+  for (const nlohmann::json& item : seen["outline"]) {
+    if (item["role"] == "heading") heading = item["label"].get<std::string>();
+    if (item["role"] == "button") labels[heading].push_back(item["label"].get<std::string>());
+  }
+  for (const CourseUnit& unit : course_units()) {
+    const std::vector<std::string>& listed = labels[std::string(unit.title)];
+    REQUIRE(listed.size() == unit.lessons.size());
+    for (std::size_t i = 0; i < listed.size(); ++i)
+      CHECK(listed[i].ends_with("(done)") == (unit.lessons[i].scenario == "idem-key"));
+  }
 }
 
 TEST_CASE("first screen: a topic is found by what one types, and a protocol can be played freely") {

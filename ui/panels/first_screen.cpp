@@ -60,6 +60,7 @@ bool entry(Workspace& workspace, Column& column, const Entry& what) {
   const float least = px(workspace.touch ? 44 : 32);
   const Rect r = column.take(std::max(least, title_h + about_h + 2 * pad));
   const Touch touch = touch_area(workspace.controls, what.name, r);
+  workspace.controls.describe(what.name, what.title, what.about);
   const ImU32 border = touch.hovered ? p.strong_line : p.line;
   if (what.icon != Icon::none || touch.hovered)
     draw::card(list, r, what.loud ? p.sky : border, touch.hovered ? p.hover : p.raised, px(9));
@@ -74,12 +75,53 @@ bool entry(Workspace& workspace, Column& column, const Entry& what) {
   return touch.pressed;
 }
 
-void course_page(Workspace& workspace, Column& column) {
+void listed_paragraph(Workspace& workspace, Column& column, ImU32 ink, std::string_view text) {
+  column.paragraph(Type::body, ink, text);
+  workspace.controls.add_text(OutlineRole::text, text);
+}
+
+void unit_heading(Workspace& workspace, Column& column, std::string_view title) {
+  const Rect row = column.take(px(34));
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  draw::text_in(list, {row.x, row.y, row.w, px(28)}, Type::title, palette().text, title);
+  draw::line(list, {row.x, row.y + px(30)}, {row.right(), row.y + px(30)}, palette().line, px(1));
+  workspace.controls.add_text(OutlineRole::heading, title);
+}
+
+// Returns true if the lesson was pressed.
+bool course_lesson(Workspace& workspace, Column& column, const CourseStep& step, bool is_next) {
+  const Scenario* scenario = find_scenario(step.scenario);
+  if (scenario == nullptr) return false;
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
+  const auto index = static_cast<std::size_t>(&step - course().data());
+  const std::string name = "start.lesson." + std::to_string(index);
+  const std::string number = std::to_string(index + 1);
+  const std::string_view title = translated(*scenario, scenario->title);
+  const std::string_view learned = translated(step.learned);
+  const float top = column.y();
+  Column inner(column.x() + px(30), top, column.width() - px(30));
+  const bool pressed = entry(workspace, inner, {name, Icon::none, title, learned});
+  const bool done = workspace.saved.has_read(step.scenario);
+  const std::string label = number + ". " + std::string(title);
+  workspace.controls.describe(name, done ? translated(phrase("{} (done)", {label})) : label,
+                              learned);
+  const ImVec2 at{column.x() + px(13), top + (inner.y() - top) / 2};
+  list->AddCircleFilled(at, px(11), done ? p.green : is_next ? p.fill : p.raised);
+  if (done) {
+    draw_icon(list, Icon::check, at, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
+  } else {
+    draw::text_in(list, {at.x - px(11), at.y - px(11), px(22), px(22)}, Type::caption_strong,
+                  is_next ? p.on_fill : p.muted, number, draw::Align::center);
+  }
+  column.advance(inner.y() - top);
+  return pressed;
+}
+
+void course_page(Workspace& workspace, Column& column) {
   const CourseStep* next = next_lesson(workspace);
   if (next == nullptr) {
-    column.paragraph(Type::body, p.text, t().course_over);
+    listed_paragraph(workspace, column, palette().text, t().course_over);
     column.skip(8);
     if (entry(workspace, column,
               {"start.search", Icon::branch, t().course_end, t().course_end_about, true})) {
@@ -89,31 +131,15 @@ void course_page(Workspace& workspace, Column& column) {
     }
     column.skip(12);
   }
-  for (std::size_t i = 0; i < course().size(); ++i) {
-    const CourseStep& step = course()[i];
-    const Scenario* scenario = find_scenario(step.scenario);
-    if (scenario == nullptr) continue;
-    const float top = column.y();
-    Column inner(column.x() + px(30), top, column.width() - px(30));
-    const std::string name = "start.lesson." + std::to_string(i);
-    const bool pressed =
-        entry(workspace, inner,
-              {name, Icon::none, translated(*scenario, scenario->title), translated(step.learned)});
-    const ImVec2 at{column.x() + px(13), top + (inner.y() - top) / 2};
-    const bool done = workspace.saved.has_read(step.scenario);
-    list->AddCircleFilled(at, px(11), done ? p.green : &step == next ? p.fill : p.raised);
-    if (done) {
-      draw_icon(list, Icon::check, at, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
-    } else {
-      draw::text_in(list, {at.x - px(11), at.y - px(11), px(22), px(22)}, Type::caption_strong,
-                    &step == next ? p.on_fill : p.muted, std::to_string(i + 1),
-                    draw::Align::center);
+  for (const CourseUnit& unit : course_units()) {
+    unit_heading(workspace, column, translated(unit.title));
+    for (const CourseStep& step : unit.lessons) {
+      if (course_lesson(workspace, column, step, &step == next))
+        return open(workspace, step.scenario);
     }
-    column.advance(inner.y() - top);
-    if (pressed) return open(workspace, step.scenario);
+    column.skip(14);
   }
-  column.skip(16);
-  column.heading(translated(after_course().name));
+  unit_heading(workspace, column, translated(after_course().name));
   for (const Scenario* further : scenarios_of(after_course())) {
     const Icon icon = workspace.saved.has_read(further->id) ? Icon::check : Icon::none;
     if (entry(workspace, column,
@@ -152,7 +178,7 @@ void topics_page(Workspace& workspace, StartState& state, Column& column) {
   }
   const std::vector<SearchHit>& hits = state.search.find(query);
   if (entered && !hits.empty()) return open(workspace, hits.front().scenario->id);
-  if (hits.empty()) column.paragraph(Type::body, palette().muted, t().nothing_found);
+  if (hits.empty()) listed_paragraph(workspace, column, palette().muted, t().nothing_found);
   constexpr std::size_t shown_max = 30;
   for (std::size_t i = 0; i < std::min(hits.size(), shown_max); ++i) {
     const Scenario& scenario = *hits[i].scenario;
@@ -173,7 +199,8 @@ void empty_network_page(Workspace& workspace, const ProtocolInfo& protocol, Colu
     workspace.overlay = Overlay::none;
     workspace.command("free_play", what);
   };
-  column.paragraph(Type::body, palette().text, say(t().free_empty, {translated(protocol.title)}));
+  listed_paragraph(workspace, column, palette().text,
+                   say(t().free_empty, {translated(protocol.title)}));
   for (const RoleInfo& role : protocol.roles) {
     column.skip(8);
     if (entry(workspace, column,
@@ -190,7 +217,7 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
       return workspace.command("code", "lesson");
     column.skip(14);
   }
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), t().free_choose);
+  listed_paragraph(workspace, column, mix(palette().muted, palette().text, 0.6f), t().free_choose);
   column.skip(8);
   for (const ProtocolEntry& protocol : protocols()) {
     const ProtocolInfo& info = *protocol.info;
@@ -205,10 +232,12 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
       return workspace.command("free_play", info.name);
     }
     const std::string about = translated(phrase("Build a network node by node"));
-    if (!button(workspace.controls, "start.build." + info.name,
-                {row.right() - side, row.center().y - side / 2, side, side},
-                {.icon = Icon::plus, .tip = about, .plain = true}))
-      continue;
+    const std::string name = "start.build." + info.name;
+    const bool builds = button(workspace.controls, name,
+                               {row.right() - side, row.center().y - side / 2, side, side},
+                               {.icon = Icon::plus, .tip = about, .plain = true});
+    workspace.controls.describe(name, std::string(translated(info.title)) + ": " + about);
+    if (!builds) continue;
     state.protocol = &info;
     ImGui::SetScrollY(0);
   }
@@ -258,6 +287,7 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
                                 std::string(t().challenge.title)};
   draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
                 titles[static_cast<std::size_t>(page)], draw::Align::center);
+  workspace.controls.add_text(OutlineRole::title, titles[static_cast<std::size_t>(page)]);
   if (button(workspace.controls, "start.close", {card.right() - side - px(14), head, side, side},
              {.icon = Icon::close, .tip = t().close, .plain = true}))
     workspace.close_overlay();
