@@ -71,6 +71,7 @@ NodeId awaited_node(const OpenRun& run, const Suggestion& suggestion) {
   const Session& session = run.session();
   const std::vector<StateChange>& changes = run.timeline->journal().state_changes();
   const auto has_entered = [&](NodeId node) {
+    if (run.timeline->cursor_us() > session.now_us()) return false;  // the moment has passed
     auto change = std::partition_point(changes.begin(), changes.end(), [&](const StateChange& one) {
       return one.step < session.steps();
     });
@@ -172,8 +173,10 @@ std::string suggestion_label(const OpenRun& run, std::size_t index) {
 void take_suggestion(Lab& lab, std::size_t index) {
   if (lab.live.waiting == index) return lab.live.waiting.reset();
   lab.live.waiting = index;
+  const std::uint64_t from_step = lab.timeline->cursor_step();
   inject_suggestion_if_due(lab);
   lab.play(true);
+  follow_live(lab, from_step);  // the suggestion's own steps can violate a property
 }
 
 bool stops_live_run(const OpenRun& run) {
