@@ -19,6 +19,16 @@ const ParameterInfo* stage_parameter(const Scene& scene) {
   return knobs.empty() ? nullptr : find_setting(scene.session().protocol(), knobs.front().name);
 }
 
+// Prints seconds as the stage's own text does: "4 s" and "1.5 s", not "4.000 s" and "1.500 s".
+std::string stage_value_text(const ParameterInfo& info, std::int64_t value) {
+  std::string text = knob_value_text(info, value);
+  if (info.unit != Unit::time || value < seconds(1) || value >= minutes(1)) return text;
+  const std::size_t unit = text.rfind(' ');
+  std::size_t end = text.find_last_not_of('0', unit - 1);
+  if (text[end] != '.' && text[end] != ',') ++end;
+  return text.erase(end, unit - end);
+}
+
 Phrase hint_of_tool(Action tool) {
   switch (tool) {
     case Action::pause:
@@ -122,7 +132,7 @@ void add_stage_setting(const Scene& scene, ClosingStagePage& page) {
   for (const std::int64_t value :
        knob_values(knob, *info, setting_value(scene.scenario.setup, *info), current)) {
     const std::string text = format_parameter(*info, value);
-    page.values.push_back({"value." + text, knob_value_text(*info, value),
+    page.values.push_back({"value." + text, stage_value_text(*info, value),
                            "parameter:" + knob.name + "=" + text, value == current});
   }
 }
@@ -132,7 +142,7 @@ std::string violations_text(const Scene& scene) {
   if (info == nullptr || scene.guide.violated_with.empty()) return {};
   std::string values;
   for (const std::int64_t value : scene.guide.violated_with)
-    values += (values.empty() ? "" : ", ") + knob_value_text(*info, value);
+    values += (values.empty() ? "" : ", ") + stage_value_text(*info, value);
   return translated(phrase("You have seen a violation with: {}", {values}));
 }
 
@@ -157,6 +167,7 @@ Status restart_closing_stage(Lab& lab, Setup setup) {
   setup.script = lab.scenario.setup.script;
   std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
   setup.until_us = lab.scenario.setup.until_us;
+  lab.seek_time(0);  // or the new run is simulated up to the old cursor, and a fault forks it
   if (Status varied = lab.vary(setup); !varied) return varied;
   lab.live = {};
   begin_playground(lab);
