@@ -266,10 +266,12 @@ inline void add_page_table(const View<Protocol>& world, NodeId id, const Client&
       return viz::bar(part_us, std::max(took_us, page_limit_us), format_time_for_people(part_us));
     };
     table.row(p.window > 1 ? "pipelined calls" : "calls", {viz::number(calls)});
-    table.row("round trips", {viz::number((calls + p.window - 1) / p.window)});
+    const std::int64_t answered = (std::ssize(client.have) + p.batch - 1) / p.batch;
+    table.row("round trips", {viz::number((answered + p.window - 1) / p.window)});
     table.row("network", {share(took_us - work_us)});
     table.row("server work", {share(work_us)});
-    viz::Row& total = table.row("total", {format_time_for_people(took_us)});
+    viz::Row& total = table.row(page.outcome == Outcome::pending ? "time so far" : "total",
+                                {format_time_for_people(took_us)});
     total.total = true;
     if (page.outcome == Outcome::ok) total.status = viz::Status::good;
     if (took_us > page_limit_us) total.status = viz::Status::bad;

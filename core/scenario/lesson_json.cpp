@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/scenario/highlights.h"
+
 namespace netsplit {
 namespace {
 
@@ -114,11 +116,37 @@ Json occurrence_json(const Occurrence& occurrence) {
   return json;
 }
 
+// Highlight::node and Highlight::other hold the sender and the receiver.
+Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
+                                 const SetupNames& names) {
+  static const std::vector<std::string> keys = {"message", "from", "to"};
+  at.only_keys(keys);
+  Highlight highlight{Highlight::Kind::message, {}, {}, {}};
+  highlight.name = read_known(type, "message", names_of(names.protocol.messages));
+  if (const auto from = at.find("from")) highlight.node = read_node_name(*from, names);
+  if (const auto to = at.find("to")) highlight.other = read_node_name(*to, names);
+  return highlight;
+}
+
+// Highlight::other holds the time at which the diagram begins, as a duration.
+Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
+  static const std::vector<std::string> keys = {"panel", "since"};
+  at.only_keys(keys);
+  Highlight highlight{Highlight::Kind::panel, {}, {}, read_known(panel, "panel", panel_names())};
+  if (const auto since = at.find("since")) {
+    if (highlight.name != "space_time") since->fail("applies only to the panel \"space_time\"");
+    highlight.other = format_duration(since->duration(0, until_max_us));
+  }
+  return highlight;
+}
+
 Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
-  static const std::vector<std::string> keys = {"node",     "field",   "link",
-                                                "property", "message", "panel"};
+  static const std::vector<std::string> keys = {"node",    "field", "link", "property",
+                                                "message", "panel", "view"};
   using Kind = Highlight::Kind;
   if (!at.json().is_object()) return {Kind::node, read_node_name(at, names), {}, {}};
+  if (const auto message = at.find("message")) return read_message_highlight(at, *message, names);
+  if (const auto panel = at.find("panel")) return read_panel_highlight(at, *panel);
   at.only_keys(keys);
   Highlight highlight;
   const std::size_t parts = at.json().size();
@@ -130,8 +158,8 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
   }
   if (parts != 1) {
     at.fail(
-        "expected one of \"link\", \"property\", \"message\", \"panel\", or \"node\" with "
-        "\"field\"");
+        "expected one of \"link\", \"property\", \"message\", \"panel\", \"view\", or \"node\" "
+        "with \"field\"");
     return highlight;
   }
   if (const auto link = at.find("link")) {
@@ -141,11 +169,8 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
     highlight = {Kind::link, read_node_name(ends[0], names), read_node_name(ends[1], names), {}};
   } else if (const auto property = at.find("property")) {
     highlight = {Kind::property, {}, {}, property->text(name_bytes_max)};
-  } else if (const auto message = at.find("message")) {
-    highlight = {
-        Kind::message, {}, {}, read_known(*message, "message", names_of(names.protocol.messages))};
-  } else if (const auto panel = at.find("panel")) {
-    highlight = {Kind::panel, {}, {}, read_known(*panel, "panel", panel_names())};
+  } else if (const auto view = at.find("view")) {
+    highlight = {Kind::panel, {}, view->text(title_bytes_max), std::string(view_panel)};
   } else if (const auto node = at.find("node")) {
     highlight = {Kind::node, read_node_name(*node, names), {}, {}};
   }
@@ -153,6 +178,7 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
 }
 
 Json highlight_json(const Highlight& highlight) {
+  Json json = Json::object();
   switch (highlight.kind) {
     case Highlight::Kind::node:
       return highlight.node;
@@ -163,11 +189,17 @@ Json highlight_json(const Highlight& highlight) {
     case Highlight::Kind::property:
       return {{"property", highlight.name}};
     case Highlight::Kind::message:
-      return {{"message", highlight.name}};
+      json["message"] = highlight.name;
+      if (!highlight.node.empty()) json["from"] = highlight.node;
+      if (!highlight.other.empty()) json["to"] = highlight.other;
+      break;
     case Highlight::Kind::panel:
-      return {{"panel", highlight.name}};
+      if (is_view(highlight)) return {{"view", highlight.other}};
+      json["panel"] = highlight.name;
+      if (!highlight.other.empty()) json["since"] = highlight.other;
+      break;
   }
-  return nullptr;
+  return json;
 }
 
 struct RevealForm {
@@ -347,7 +379,7 @@ Json task_json(const Task& task, const SetupNames& names) {
 const std::vector<std::string>& panel_names() {
   static const std::vector<std::string> names = {"network", "space_time", "properties", "inspector",
                                                  "clients", "price",      "parameters", "compare",
-                                                 "library", "transport"};
+                                                 "library", "transport",  "before"};
   return names;
 }
 

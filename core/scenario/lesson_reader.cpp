@@ -7,6 +7,7 @@
 #include "core/base/names.h"
 #include "core/base/time.h"
 #include "core/run/data_view.h"
+#include "core/scenario/highlights.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/registry.h"
@@ -56,7 +57,7 @@ class LessonReader {
         add("", "this step is never shown, because the next step begins at the same time");
       begin_us_ = timeline_.cursor_us();
       for (std::size_t h = 0; h < step.highlight.size(); ++h)
-        look_for(step.highlight[h], ".highlight[" + std::to_string(h) + "]");
+        look_for(step, step.highlight[h], ".highlight[" + std::to_string(h) + "]");
       ask(step);
       if (step.wait) do_task(step);
     }
@@ -118,7 +119,7 @@ class LessonReader {
 
   struct Awaited {
     std::string path;
-    std::string label;
+    Highlight message;
   };
 
   void add(const std::string& where, const std::string& sentence) {
@@ -164,7 +165,7 @@ class LessonReader {
     return false;
   }
 
-  void look_for(const Highlight& highlight, const std::string& where) {
+  void look_for(const LessonStep& step, const Highlight& highlight, const std::string& where) {
     const Session& session = timeline_.session();
     if (highlight.kind == Highlight::Kind::link) {
       if (!session.linked(session.find_node(highlight.node), session.find_node(highlight.other)))
@@ -172,13 +173,32 @@ class LessonReader {
     } else if (highlight.kind == Highlight::Kind::field) {
       if (!find_field(session, highlight.node, highlight.name))
         add(where + ".field", no_field(session, highlight.node, highlight.name));
+    } else if (is_view(highlight)) {
+      const std::vector<std::string>& own = scenario_.lesson_view.views;
+      const viz::Views views =
+          session.views(&timeline_.trace(), own.empty() ? scenario_.views : own);
+      std::vector<std::string> titles;
+      for (const viz::DataView& view : views.all) titles.push_back(view.title);
+      if (std::find(titles.begin(), titles.end(), highlight.other) == titles.end())
+        add(where + ".view", "there is no view " + in_quotes(highlight.other) + "; " +
+                                 expected_names(highlight.other, titles));
+    } else if (is_directed(highlight) && find_panel(step, "space_time") != nullptr) {
+      // The diagram also shows the messages that have arrived.
+      const Trace& trace = timeline_.trace();
+      for (EventIndex i = trace.first(); i < session.events(); ++i) {
+        const Event& event = trace[i];
+        if (event.kind == EventKind::send &&
+            highlights_message(highlight, session, event.label, event.node, event.peer))
+          return;
+      }
+      add(where + ".message", "no such " + in_quotes(highlight.name) + " has been sent");
     } else if (highlight.kind == Highlight::Kind::message) {
       const std::vector<MessageView> flying = session.messages();
       const auto found =
           std::find_if(flying.begin(), flying.end(), [&](const MessageView& message) {
-            return session.protocol().messages[message.kind].name == highlight.name;
+            return highlights_message(highlight, session, message.kind, message.from, message.to);
           });
-      if (found == flying.end()) awaited_.push_back({path_ + where + ".message", highlight.name});
+      if (found == flying.end()) awaited_.push_back({path_ + where + ".message", highlight});
     }
   }
 
@@ -189,10 +209,13 @@ class LessonReader {
     const Trace& trace = timeline_.trace();
     for (const Awaited& one : awaited_) {
       bool sent = false;
-      for (EventIndex i = trace.first_after(begin_us_ - 1); !sent && i < session.events(); ++i)
-        sent = trace[i].kind == EventKind::send && event_label(session, trace[i]) == one.label;
+      for (EventIndex i = trace.first_after(begin_us_ - 1); !sent && i < session.events(); ++i) {
+        const Event& event = trace[i];
+        sent = event.kind == EventKind::send &&
+               highlights_message(one.message, session, event.label, event.node, event.peer);
+      }
       if (!sent)
-        flaws_.push_back(one.path + ": no " + in_quotes(one.label) +
+        flaws_.push_back(one.path + ": no " + in_quotes(one.message.name) +
                          " is in flight while this step is shown");
     }
     awaited_.clear();

@@ -81,14 +81,19 @@ void draw_verdict_card(const Evidence& line, Column& column) {
   column.end_card();
 }
 
+bool fits_one_line(const Evidence& line, float width) {
+  return draw::text_width(Type::body, line.label) + px(12) +
+             draw::text_width(Type::strong, line.value) <=
+         width;
+}
+
 // The value stands at the right, or below its label when both do not fit on one line.
 void draw_value_line(const Evidence& line, Column& column) {
   const Palette& p = palette();
   const float top = column.y();
   column.paragraph(Type::body, p.muted, line.label);
-  const float width = draw::text_width(Type::body, line.label) + px(12) +
-                      draw::text_width(Type::strong, line.value);
-  if (width > column.width()) return column.paragraph(Type::strong, p.text, line.value);
+  if (!fits_one_line(line, column.width()))
+    return column.paragraph(Type::strong, p.text, line.value);
   draw::text_in(ImGui::GetWindowDrawList(), {column.x(), top, column.width(), column.y() - top},
                 Type::strong, p.text, line.value, draw::Align::right);
 }
@@ -112,6 +117,25 @@ std::vector<Evidence> evidence_of(const Scene& scene) {
     if (highlight.name == "price") add_costs(*scene.timeline, lines);
   }
   return lines;
+}
+
+float evidence_height(const std::vector<Evidence>& lines, float width) {
+  const float card = px(30);  // a Column's padding above and below, and its gap
+  const float inner = width - px(24);
+  const auto height_of = [&](Type type, const std::string& text) {
+    return draw::paragraph(nullptr, 0, 0, inner, type, 0, text);
+  };
+  float verdicts = 0;
+  float values = 0;
+  for (const Evidence& line : lines) {
+    if (line.verdict) {
+      verdicts += card + face(Type::strong).line + height_of(Type::body, line.value);
+    } else {
+      values += height_of(Type::body, line.label);
+      if (!fits_one_line(line, inner)) values += height_of(Type::strong, line.value);
+    }
+  }
+  return verdicts + (values > 0 ? values + card : 0);
 }
 
 void draw_evidence(const std::vector<Evidence>& lines, Column& column) {

@@ -21,5 +21,7 @@ struct Evidence {
 std::vector<Evidence> evidence_of(const Scene& scene);
 
 void draw_evidence(const std::vector<Evidence>& lines, Column& column);
+// How far draw_evidence() advances a column of this width.
+float evidence_height(const std::vector<Evidence>& lines, float width);
 
 }  // namespace netsplit::ui

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <span>
-#include <utility>
 
+#include "core/scenario/highlights.h"
 #include "ui/lesson/closing_controls.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/stage_targets.h"
@@ -17,10 +17,11 @@ struct StagePlaces {
   Rect network, data, diagram, time_line;
 };
 
-bool shows_diagram(const LessonStep& step) {
-  return std::any_of(step.highlight.begin(), step.highlight.end(), [](const Highlight& one) {
-    return one.kind == Highlight::Kind::panel && one.name == "space_time";
-  });
+bool shows_diagram(const LessonStep& step) { return find_panel(step, "space_time") != nullptr; }
+
+// A diagram with a time range of its own belongs to its step alone.
+bool keeps_diagram(const LessonStep& step) {
+  return shows_diagram(step) && !diagram_start_us(step);
 }
 
 bool has_evidence(const LessonStep& step) {
@@ -46,19 +47,24 @@ bool is_one_link(const Scene& scene) {
 }
 
 // The network keeps its size throughout a lesson where there is room, so that nodes stay put.
-StagePlaces stage_places(const Scene& scene, Rect rest) {
+StagePlaces stage_places(const Scene& scene, Rect rest, float time_line_height) {
   const std::span<const LessonStep> steps = staged_steps(scene);
   const bool data = !scene.views.empty() || std::any_of(steps.begin(), steps.end(), has_evidence);
   const bool upright = rest.w < px(620);
   const bool roomy = !upright && rest.h >= px(560);
   const LessonStep* step = step_told(scene);
-  const bool diagram = roomy ? std::any_of(steps.begin(), steps.end(), shows_diagram)
-                             : step != nullptr && shows_diagram(*step);
+  const bool diagram = (step != nullptr && shows_diagram(*step)) ||
+                       (roomy && std::any_of(steps.begin(), steps.end(), keeps_diagram));
   StagePlaces at;
-  rest.h -= px(44);
-  at.time_line = {rest.x, rest.bottom(), rest.w, px(44)};
+  rest.h -= time_line_height;
+  at.time_line = {rest.x, rest.bottom(), rest.w, time_line_height};
   if (diagram && !roomy) {
     at.diagram = rest;
+    const bool names_card = has_evidence(*step) || find_panel(*step, view_panel) != nullptr;
+    if (names_card && upright && rest.h >= px(400)) {
+      at.diagram.h = std::round(rest.h * 0.6f);
+      at.data = {rest.x, at.diagram.bottom(), rest.w, rest.h - at.diagram.h};
+    }
     return at;
   }
   if (diagram) {
@@ -70,7 +76,7 @@ StagePlaces stage_places(const Scene& scene, Rect rest) {
   if (!data) return at;
   if (upright && rest.h > px(300)) {
     at.network.h = std::min(std::round(rest.w * (scene.session().node_count() <= 2 ? 0.5f : 0.62f)),
-                            rest.h - px(90));
+                            std::max(rest.h - px(160), px(200)));
     at.data = {rest.x, at.network.bottom(), rest.w, rest.h - at.network.h};
   } else if (roomy && !diagram && is_one_link(scene)) {
     at.network.h = std::round(rest.h * 0.54f);
@@ -85,19 +91,12 @@ StagePlaces stage_places(const Scene& scene, Rect rest) {
   return at;
 }
 
-// How far to scroll so that the last view with a right or wrong row is in sight.
-float scroll_to_finding(const Scene& scene, const std::vector<Rect>& cards, const Rect& rect) {
-  const auto is_finding = [](viz::Status status) {
-    return status == viz::Status::good || status == viz::Status::bad;
-  };
-  const auto& views = scene.views.shown().all;
-  for (std::size_t i = cards.size(); i-- > 0;) {
-    const bool marked = std::any_of(views[i].rows.begin(), views[i].rows.end(),
-                                    [&](const viz::Row& row) { return is_finding(row.status); });
-    if (marked || is_finding(views[i].note_status))
-      return std::max(0.f, cards[i].bottom() + ImGui::GetScrollY() + px(4) - rect.bottom());
-  }
-  return 0;
+// The stage's type already grows with its room. With the large text size, the stage therefore gives
+// back as much of the enlargement as it needs to keep the layout of a laptop.
+float stage_zoom(const Scene& scene, const Rect& rect) {
+  constexpr float enlargement_min = 1.4f;  // see window_layout.cpp
+  if (scene.text_size != TextSize::large || rect.w < rect.h) return 1;
+  return std::clamp(std::min(rect.w / px(800), rect.h / px(570)), 1 / enlargement_min, 1.f);
 }
 
 void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
@@ -116,33 +115,6 @@ void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
 
 }  // namespace
 
-void LessonStage::draw_data(const Scene& scene, Controls& controls, const Rect& rect) {
-  begin_region("lesson data", rect, palette().ground, Region::scrolls);
-  const std::tuple now{scene.generation, scene.timeline->cursor_step(), step_told(scene)};
-  if (std::exchange(evidence_for_, now) != now) evidence_ = evidence_of(scene);
-  const bool wide = rect.x > 0;  // false only on an upright phone
-  const float top = rect.y + px(wide ? 16 : 2);
-  Column column(rect.x + px(wide ? 2 : 10), top - ImGui::GetScrollY(), rect.w - px(20));
-  if (wide) {
-    const Zoom zoom(rect.w < px(300) ? 1 : 1.24f);
-    draw_evidence(evidence_, column);
-  }
-  if (!scene.views.empty()) {
-    const float room = rect.bottom() - px(6) - (column.y() + ImGui::GetScrollY());
-    const float used = views_.draw(scene, ImGui::GetWindowDrawList(),
-                                   {column.x(), column.y(), column.width(), std::round(room)});
-    controls.add("views", column.take(used));
-    column.skip(4);
-    const std::tuple layout{step_told(scene), rect.h, used};
-    if (std::exchange(scrolled_for_, layout) != layout && !wide)
-      ImGui::SetScrollY(scroll_to_finding(scene, views_.cards(), rect));
-  }
-  if (!wide) draw_evidence(evidence_, column);  // a phone has room for little but the views
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(2)});
-  ImGui::Dummy({1, 1});
-  end_region();
-}
-
 void LessonStage::draw_diagram(Scene& scene, const Rect& rect) {
   begin_region("lesson diagram", rect, palette().ground);
   const Zoom zoom(rect.w < px(620) ? 1 : 1.2f);
@@ -152,7 +124,9 @@ void LessonStage::draw_diagram(Scene& scene, const Rect& rect) {
 
 Rect LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
                        const std::function<void()>& draw_targets) {
-  const StagePlaces at = stage_places(scene, rect);
+  const float time_line_height = px(44);
+  const Zoom zoom(stage_zoom(scene, rect));
+  const StagePlaces at = stage_places(scene, rect, time_line_height);
   scene.places.views = at.data;
   if (at.network.h > 0) {
     begin_region("lesson network", at.network, palette().ground);
@@ -162,7 +136,7 @@ Rect LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
     draw_targets();
     end_region();
   }
-  if (at.data.h > 0) draw_data(scene, controls, at.data);
+  if (at.data.h > 0) cards_.draw(scene, controls, at.data);
   if (at.diagram.h > 0) draw_diagram(scene, at.diagram);
   return at.time_line;
 }

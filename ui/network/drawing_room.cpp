@@ -339,7 +339,8 @@ float NetworkDrawing::message_part(const Scene& scene, const MessageView& messag
   const auto span = static_cast<double>(std::max<Time>(1, message.due_us - message.sent_us));
   const auto gone = static_cast<double>(scene.timeline->cursor_us() - message.sent_us);
   auto part = static_cast<float>(std::clamp(gone / span, 0.0, 1.0));
-  if (scene.reduced_motion || message.due_us == never_us) part = 0.5f;
+  const bool rests_on_step = scene.guide.open && !scene.is_live() && !scene.playing;
+  if ((scene.reduced_motion && !rests_on_step) || message.due_us == never_us) part = 0.5f;
   // What the network will lose is lost half-way, or at the scissors.
   if (message.doomed) part *= scissors_part(scene, message.from, message.to);
   // Nodes are drawn over messages, so a marker keeps clear of both ends.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/scenario/highlights.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
@@ -28,7 +29,7 @@ LessonFocus::LessonFocus(const Scene& scene) {
       const auto& types = session.protocol().messages;
       for (std::size_t kind = 0; kind < types.size(); ++kind) {
         if (types[kind].name == highlight.name)
-          add_messages(scene, static_cast<std::uint16_t>(kind));
+          add_messages(scene, highlight, static_cast<std::uint16_t>(kind));
       }
     }
   }
@@ -39,11 +40,15 @@ void LessonFocus::add_link(NodeId a, NodeId b) {
 }
 
 // The step that last sent this type counts too, so the picture holds still after a delivery.
-void LessonFocus::add_messages(const Scene& scene, std::uint16_t kind) {
+void LessonFocus::add_messages(const Scene& scene, const Highlight& highlight, std::uint16_t kind) {
   constexpr EventIndex events_searched = 256;
+  const Session& session = scene.session();
   kinds_.push_back(kind);
+  if (is_directed(highlight))
+    directions_.emplace_back(session.find_node(highlight.node), session.find_node(highlight.other));
   for (const MessageView& message : scene.moment.messages) {
-    if (message.kind == kind) add_link(message.from, message.to);
+    if (highlights_message(highlight, session, message.kind, message.from, message.to))
+      add_link(message.from, message.to);
   }
   const Trace& trace = scene.timeline->trace();
   const EventIndex end = trace.first_after_step(scene.timeline->cursor_step());
@@ -51,7 +56,9 @@ void LessonFocus::add_messages(const Scene& scene, std::uint16_t kind) {
   for (EventIndex i = end - 1; i >= std::max(trace.first(), end - events_searched); --i) {
     const Event& event = trace[i];
     if (latest != nullptr && event.step != latest->step) break;
-    if (event.kind != EventKind::send || event.label != kind) continue;
+    if (event.kind != EventKind::send ||
+        !highlights_message(highlight, session, event.label, event.node, event.peer))
+      continue;
     latest = &event;
     add_link(event.node, event.peer);
   }
@@ -70,6 +77,11 @@ bool LessonFocus::dims(NodeId a, NodeId b) const {
 }
 
 bool LessonFocus::dims(NodeId from, NodeId to, std::uint16_t kind) const {
+  if (!directions_.empty()) {
+    return !is_listed(kinds_, kind) ||
+           !(is_listed(directions_, {from, to}) || is_listed(directions_, {from, nobody}) ||
+             is_listed(directions_, {nobody, to}));
+  }
   return !is_listed(kinds_, kind) && !is_listed(nodes_, from) && dims(from, to);
 }
 

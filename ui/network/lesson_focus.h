@@ -7,6 +7,10 @@
 
 #include "core/base/ids.h"
 
+namespace netsplit {
+struct Highlight;
+}
+
 namespace netsplit::ui {
 
 struct Scene;
@@ -23,15 +27,17 @@ class LessonFocus {
   // highlighted nodes.
   bool dims(NodeId a, NodeId b) const;
   // A message stays bright if its type or its sender is highlighted, or its link is bright.
+  // If the step names senders or receivers, all other messages are dimmed.
   bool dims(NodeId from, NodeId to, std::uint16_t kind) const;
 
  private:
   void add_link(NodeId a, NodeId b);
-  void add_messages(const Scene& scene, std::uint16_t kind);
+  void add_messages(const Scene& scene, const Highlight& highlight, std::uint16_t kind);
 
   std::vector<NodeId> nodes_;
   std::vector<std::pair<NodeId, NodeId>> links_;
   std::vector<std::uint16_t> kinds_;
+  std::vector<std::pair<NodeId, NodeId>> directions_;  // sender and receiver; `nobody` is any
 };
 
 }  // namespace netsplit::ui

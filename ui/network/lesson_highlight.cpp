@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/scenario/highlights.h"
 #include "ui/network/link_routes.h"
 #include "ui/toolkit/symbols.h"
 #include "ui/workspace/playback.h"
@@ -37,7 +38,8 @@ void draw_lesson_marks(const Scene& scene, Surface surface, const std::vector<fl
       const auto& messages = scene.moment.messages;
       const std::size_t count = std::min(messages.size(), scene.network.messages.size());
       const auto is_meant = [&](const MessageView& message) {
-        return scene.session().protocol().messages[message.kind].name == highlight.name;
+        return highlights_message(highlight, scene.session(), message.kind, message.from,
+                                  message.to);
       };
       constexpr std::ptrdiff_t rings_max = 4;  // more would hide the messages
       if (std::count_if(messages.begin(), messages.end(), is_meant) > rings_max) continue;

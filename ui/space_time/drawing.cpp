@@ -6,6 +6,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/scenario/highlights.h"
 #include "ui/analysis/lesson_detail.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
@@ -178,13 +179,31 @@ void SpaceTimeDrawing::draw(const Scene& scene, Surface surface) {
   draw_scrubber(scene);
 }
 
-// The axis begins shortly before the first message, so that the events are spread out.
+// The latest message for each highlight that names a sender or a receiver.
+void SpaceTimeDrawing::find_emphasised(const Scene& scene) {
+  emphasised_.clear();
+  const LessonStep* step = step_told(scene);
+  if (step == nullptr) return;
+  for (const Highlight& highlight : step->highlight) {
+    if (!is_directed(highlight)) continue;
+    const auto latest =
+        std::find_if(index_.flights.rbegin(), index_.flights.rend(), [&](const Flight& flight) {
+          return flight.send <= now_event_ &&
+                 highlights_message(highlight, scene.session(), flight.kind, flight.from,
+                                    flight.to);
+        });
+    if (latest != index_.flights.rend()) emphasised_.push_back(latest->send);
+  }
+}
+
+// Unless the step says where, the axis begins shortly before the first message, so that the events
+// are spread out.
 void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& rect) {
   constexpr EventIndex events_searched = 256;
   const Trace& trace = scene.timeline->trace();
   constexpr double live_window_s = 10;  // of playback
   const Time first_step_us = scene.on_closing_stage() ? 0 : scene.scenario.lesson.front().at_us;
-  const auto now_us =
+  auto now_us =
       static_cast<double>(std::max({scene.timeline->cursor_us(), first_step_us, Time{100}}));
   double first_us = 0;
   for (EventIndex i = trace.first(); i < std::min(trace.size(), events_searched); ++i) {
@@ -194,14 +213,24 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
   }
   if (scene.on_closing_stage())
     first_us = std::max(0.0, now_us - live_window_s * 1e6 * scene.speed);
+  const LessonStep* step = step_told(scene);
+  if (const auto start_us = step != nullptr ? diagram_start_us(*step) : std::nullopt;
+      start_us && !scene.on_closing_stage()) {
+    first_us = static_cast<double>(*start_us);
+    now_us = std::max({now_us, static_cast<double>(step->at_us), first_us + 100});
+  }
   const double margin_us = (now_us - first_us) * 0.08;
-  held_ = true;
+  held_ = in_lesson_ = true;
   scene.time_view.switch_axis(Axis::real);
   arrange(scene, rect);  // the first call for a run resets the range
   scene.time_view.show_range(std::max(0.0, first_us - margin_us), now_us + margin_us);
   hidden_x_ =
       x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
   surface_ = surface;
+  constexpr double lesson_lock_budget_ms = 20;
+  if (!scene.on_closing_stage())
+    locks_.follow(*scene.timeline, index_, scene.generation, lesson_lock_budget_ms);
+  find_emphasised(scene);
   draw_run(scene);
 }
 
@@ -235,7 +264,7 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   surface_.unclip();
   words_end_x_ = all.right();
   surface_.clip(all);
-  draw_planned(scene);
+  if (!in_lesson_) draw_planned(scene);
   draw_empty(scene);
   surface_.unclip();
 }
@@ -264,8 +293,9 @@ void SpaceTimeDrawing::draw_axis(const Scene& scene) const {
                std::string(t().views.causal_order) + " →", Align::center);
     return;
   }
-  const double step =
-      tick_step(view_->axis, view_->width() / std::max(2.0, static_cast<double>(plot_.w / px(96))));
+  const double step = tick_step(
+      view_->axis,
+      view_->width() / std::max(in_lesson_ ? 4.0 : 2.0, static_cast<double>(plot_.w / px(96))));
   float last_right = -1e9f;
   for (double k = std::ceil(view_->from / step - 1e-9); k * step <= view_->to + step * 0.001; ++k) {
     const double at = k * step + 0.0;  // never "-0"
@@ -386,6 +416,7 @@ void SpaceTimeDrawing::draw_line_of_dots(NodeId id, float y) {
 
 void SpaceTimeDrawing::draw_dot(const Mark& mark, ImVec2 at) {
   if (mark.kind == EventKind::deliver && is_hidden_kind(mark.label)) return;
+  if (is_untold(mark.event)) return;
   const Palette& p = palette();
   if (dots_.size() < fine_most * 4) dots_.push_back(at);
   const bool message = is_message(mark.kind);
@@ -437,9 +468,9 @@ void SpaceTimeDrawing::draw_flights(const Scene& scene) {
 }
 
 void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
-  if (is_hidden_kind(flight.kind)) return;
+  if (is_hidden_kind(flight.kind) || is_untold(flight.send)) return;
   const Palette& p = palette();
-  const bool ended = flight.end != no_event;
+  const bool ended = flight.end != no_event && !is_untold(flight.end);
   const float width = px(pitch_ > px(16) ? 1.5f : 0.8f);
   ImU32 base = flight.lost ? p.vermilion : p.kinds[flight.kind % 8];
   // Very many lines are a cloud, whose density should still be seen.
@@ -447,10 +478,13 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
     base = with_alpha(base, 0.3f);
   else if (!fine_)
     base = with_alpha(base, stride_ > 1 ? 0.35f : 0.6f);
+  const bool emphasised = is_emphasised(flight.send);
+  if (!emphasised && !emphasised_.empty()) base = mix(p.ground, base, 0.45f);
   const ImVec2 a{x_of(flight.sent.on(view_->axis)), y_of(flight.from)};
   if (!ended) return draw_unfinished(scene, flight, base);
   ImVec2 b{x_of(flight.ended.on(view_->axis)), y_of(flight.to)};
   if (flight.lost && !flight.at_receiver) b.y = (a.y + b.y) / 2;
+  if (emphasised) draw::line(surface_, a, b, with_alpha(p.orange, 0.3f), px(7));
 
   Tense tense = Tense::plain;
   if (cone_->chosen() != no_event) {
@@ -485,7 +519,7 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
   if (fine_ && !flight.lost && tense != Tense::concurrent)
     draw_arrowhead(a, b, between ? with_alpha(color, 0.5f) : color);
   if (flight.lost && pitch_ > px(10) && (fine_ || stride_ == 1))
-    draw_icon(surface_, Icon::cross, b, px(10),
+    draw_icon(surface_, Icon::cross, b, px(in_lesson_ ? 15 : 10),
               tint(p.vermilion, tense, flight.ended.us > now_us_));
 }
 
@@ -494,8 +528,10 @@ void SpaceTimeDrawing::draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const
   if (length(to - from) < px(14)) return;
   const ImVec2 along = unit(to - from);
   const ImVec2 tip = to - along * px(4);
-  const ImVec2 side{-along.y * px(3), along.x * px(3)};
-  draw::triangle(surface_, tip, tip - along * px(7) + side, tip - along * px(7) - side, color);
+  const float half_width = px(in_lesson_ ? 4.2f : 3);
+  const ImVec2 side{-along.y * half_width, along.x * half_width};
+  const ImVec2 base = tip - along * (half_width * 7 / 3);
+  draw::triangle(surface_, tip, base + side, base - side, color);
 }
 
 // On its way: as far as it has come, were it to arrive when it is due. On the logical axis it has
@@ -526,6 +562,8 @@ void SpaceTimeDrawing::draw_unfinished(const Scene& scene, const Flight& flight,
     due = std::max(due, sent);
   }
   const ImVec2 goal{x_of(due), y_of(flight.to)};
+  if (is_emphasised(flight.send))
+    draw::line(surface_, a, goal, with_alpha(palette().orange, 0.3f), px(7));
   if (fine_ && a.y != goal.y) spans_.push_back({a, goal, flight.kind, true, flight.send});
   if (fine_) {
     draw::dashed(surface_, a, goal, with_alpha(color, 0.6f), px(1.5f), px(3), px(4));

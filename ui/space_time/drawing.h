@@ -77,6 +77,12 @@ class SpaceTimeDrawing {
   void draw_dots(const Scene& scene);
   void draw_line_of_dots(NodeId id, float y);
   void draw_dot(const Mark& mark, ImVec2 at);
+  void find_emphasised(const Scene& scene);
+  bool is_emphasised(EventIndex send) const {
+    return std::find(emphasised_.begin(), emphasised_.end(), send) != emphasised_.end();
+  }
+  // A lesson shows nothing after the cursor, since that could answer its question.
+  bool is_untold(EventIndex event) const { return in_lesson_ && event > now_event_; }
   void draw_flights(const Scene& scene);
   void draw_flight(const Scene& scene, const Flight& flight);
   void draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const;
@@ -90,6 +96,7 @@ class SpaceTimeDrawing {
   std::string lease_name(const Scene& scene, const Stretch& stretch) const;
   void draw_stretch_names();
   void draw_message_names(const Scene& scene);
+  bool place_message_name(const Span& span, const std::string& name, ImU32 ink);
   bool is_hidden_kind(std::uint16_t kind) const {
     return std::find(hidden_kinds_.begin(), hidden_kinds_.end(), kind) != hidden_kinds_.end();
   }
@@ -152,6 +159,8 @@ class SpaceTimeDrawing {
   std::vector<Rect> taken_;      // by words and signs
   std::vector<std::pair<Rect, EventIndex>> stamp_areas_;  // where timestamps were drawn
   std::vector<Flag> flags_;
+  std::vector<EventIndex> emphasised_;       // the sends that a lesson's step is about
+  bool in_lesson_ = false;                   // set by draw_lesson()
   std::vector<std::uint16_t> hidden_kinds_;  // of messages that the lesson view leaves out
   std::vector<LessonMoment> moments_;        // of the lesson and its stagings
   std::uint64_t moments_generation_ = 0;

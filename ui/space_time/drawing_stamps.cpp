@@ -46,8 +46,8 @@ void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
   if (claim(area)) draw::text_in(surface_, area, Type::caption_strong, ink, label, Align::center);
 }
 
-// A stamp stands above its line, or else below. Where stamps would still overlap, the selected
-// event's is drawn, then the later one.
+// A stamp stands on the side of its line where it does not cover its message's arrow, or else on
+// the other side. Where stamps would still overlap, the selected event's is drawn, then the later.
 void SpaceTimeDrawing::draw_stamps(const Scene& scene) {
   const auto& stamps = scene.views.shown().stamps;
   stamp_areas_.clear();
@@ -70,10 +70,17 @@ void SpaceTimeDrawing::draw_stamps(const Scene& scene) {
         std::clamp(x - width / 2, plot_.x - px(5), std::max(plot_.x, words_end_x_ - width - px(2))),
         y_of(node) - px(24), width, px(17)};
     if (is_placed(index)) return;
-    const auto claimed = [&] { return claim({rect.x - px(1), rect.y, rect.w + px(2), rect.h}); };
-    const bool below = !claimed();
-    if (below) rect.y = y_of(node) + px(7);
-    if (below && (pitch_ < px(48) || !claimed())) return;
+    const NodeId peer = trace[index].peer;
+    const bool has_two_sides = pitch_ >= px(48);
+    bool below = has_two_sides && peer != nobody && shown(peer) && y_of(peer) < y_of(node);
+    const auto claim_side = [&] {
+      rect.y = y_of(node) + px(below ? 7 : -24);
+      return claim({rect.x - px(1), rect.y, rect.w + px(2), rect.h});
+    };
+    if (!claim_side()) {
+      below = !below;
+      if (!has_two_sides || !claim_side()) return;
+    }
     stamp_areas_.emplace_back(rect, index);
     const ImU32 color = cells::node_color(static_cast<std::size_t>(node.value));
     draw::line(surface_, {x, below ? rect.y : rect.bottom()}, {x, y_of(node) + px(below ? 3 : -3)},

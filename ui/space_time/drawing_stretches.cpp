@@ -129,6 +129,7 @@ void SpaceTimeDrawing::draw_locks(const Scene& scene) {
         thin_bars_.push_back({x0, y - px(2), x1 - x0, px(4)});
         for (const float x : {x0, x1})
           draw::line(surface_, {x, y - px(3)}, {x, y + px(3)}, ink, px(1.6f));
+        if (y + px(16) > plot_.bottom() + px(4)) return;  // the name would lie on the axis
         if (pitch_ < px(36) || x1 - x0 < px(24) || names_.size() >= names_most) return;
         names_.push_back({{x0, y - px(2), x1 - x0, px(4)},
                           y + px(9),
@@ -205,38 +206,47 @@ void SpaceTimeDrawing::draw_message_names(const Scene& scene) {
   for (const ImVec2 dot : dots_) taken_.push_back({dot.x - px(4), dot.y - px(4), px(8), px(8)});
   taken_.insert(taken_.end(), thin_bars_.begin(), thin_bars_.end());
   const auto& infos = scene.session().protocol().messages;
+  std::stable_partition(spans_.begin(), spans_.end(),
+                        [&](const Span& span) { return is_emphasised(span.send); });
   for (const Span& span : spans_) {
     if (!span.labelled || span.kind >= infos.size()) continue;
     // A lesson that picks out fields also needs them here, to tell messages of one type apart.
     const LessonDetail& detail = scene.moment.detail();
     const Trace& trace = scene.timeline->trace();
     const bool with_field = detail.fields && span.send >= trace.first() && span.send < trace.size();
-    const std::string word =
+    const MessageLabel label =
         drawn_label(detail, infos[span.kind].name,
-                    with_field ? scene.session().describe_payload(trace[span.send]) : Row())
-            .text(1);
-    const float w = draw::text_width(Type::small, word) + px(4);
-    const float h = px(13);
-    for (const float part : {0.5f, 0.3f, 0.7f}) {
-      const ImVec2 on = lerp(span.a, span.b, part);
-      const float slope = std::abs((span.b.x - span.a.x) / (span.b.y - span.a.y));
-      const float beside = slope * h / 2 + px(4);
-      bool placed = false;
-      for (const float x : {on.x + beside, on.x - beside - w}) {
-        const Rect area{x, on.y - h / 2, w, h};
-        if (area.x < plot_.x || area.right() > plot_.right() || crosses_a_line(area)) continue;
-        const bool on_a_line =
-            std::any_of(view_->order.begin(), view_->order.end(),
-                        [&](NodeId id) { return area.y < y_of(id) && area.bottom() > y_of(id); });
-        if (on_a_line || !claim(area)) continue;
-        draw::text_in(surface_, area, Type::small, mix(p.muted, p.kinds[span.kind % 8], 0.55f),
-                      word);
-        placed = true;
-        break;
-      }
-      if (placed) break;
+                    with_field ? scene.session().describe_payload(trace[span.send]) : Row());
+    const bool bright = in_lesson_ && (emphasised_.empty() || is_emphasised(span.send));
+    const ImU32 ink = mix(bright ? p.text : p.muted, p.kinds[span.kind % 8], 0.55f);
+    // A lesson leaves out fields where there is no room for them.
+    std::size_t fields = is_emphasised(span.send) ? 2 : 1;
+    while (!place_message_name(span, label.text(fields), ink) && in_lesson_ && fields > 0) --fields;
+  }
+}
+
+// Returns false if there is no room beside the message's line.
+bool SpaceTimeDrawing::place_message_name(const Span& span, const std::string& name, ImU32 ink) {
+  const float w = draw::text_width(Type::small, name) + px(4);
+  const float h = px(13);
+  const float slope = std::abs((span.b.x - span.a.x) / (span.b.y - span.a.y));
+  const float beside = slope * h / 2 + px(4);
+  // The last two places lie in the gaps next to the receiver and the sender.
+  const float half_gap = std::min(0.5f, pitch_ / 2 / std::abs(span.b.y - span.a.y));
+  for (const float part : {0.5f, 0.3f, 0.7f, 1 - half_gap, half_gap}) {
+    const ImVec2 on = lerp(span.a, span.b, part);
+    for (const float x : {on.x + beside, on.x - beside - w}) {
+      const Rect area{x, on.y - h / 2, w, h};
+      if (area.x < plot_.x || area.right() > plot_.right() || crosses_a_line(area)) continue;
+      const bool on_a_line = std::any_of(view_->order.begin(), view_->order.end(), [&](NodeId id) {
+        return area.y < y_of(id) && area.bottom() > y_of(id);
+      });
+      if (on_a_line || !claim(area)) continue;
+      draw::text_in(surface_, area, Type::small, ink, name);
+      return true;
     }
   }
+  return false;
 }
 
 // What the script will do and has not done yet stands on the lines of the nodes that it is about.

@@ -27,6 +27,7 @@ struct Line {
   ImU32 color;
   bool dashed;
   std::vector<Point> points;
+  bool hidden = false;  // it only widens the axis
 };
 
 using Samples = std::span<const PlotHistory::Sample>;
@@ -106,11 +107,17 @@ bool shows_rates(const viz::DataView& view) {
 std::vector<Line> lines_of(const Subject& subject) {
   const viz::DataView& view = subject.view();
   const TimeRange range = time_range(subject.scene);
-  const auto points_of = [&](const RunViews& run, std::size_t plot, std::size_t series, bool own) {
+  const auto& shown = subject.scene.views.shown().all;
+  const auto is_subject = [&](const viz::DataView& one) { return &one == &view; };
+  const auto index = static_cast<std::size_t>(std::find_if(shown.begin(), shown.end(), is_subject) -
+                                              shown.begin());
+  const Time cursor_us = subject.scene.timeline->cursor_us();
+  const auto points_of = [&](const RunViews& run, std::size_t plot, std::size_t series,
+                             Time until_us) {
+    const bool own = &run == &subject.scene.views;
     const viz::Row& row = run.shown().all[plot].rows[series];
     const Samples samples = run.samples(plot, series);
-    const auto now_us =
-        static_cast<double>(std::min(subject.scene.timeline->cursor_us(), run.plotted_us()));
+    const auto now_us = static_cast<double>(std::min(until_us, run.plotted_us()));
     const bool exact = own && (row.limit || !run.catching_up());
     if (row.per_second) return rate_points(samples, now_us, rate_window_us(subject.scene));
     const double now = exact ? static_cast<double>(row.cells[0].value_after(subject.elapsed_us()))
@@ -125,7 +132,7 @@ std::vector<Line> lines_of(const Subject& subject) {
     const std::size_t hue = row.node != nobody ? static_cast<std::size_t>(row.node.value) : i;
     const ImU32 color =
         cells::ink(row.status, row.limit ? palette().muted : cells::node_color(hue));
-    Line line{{}, color, row.limit, points_of(subject.scene.views, subject.index, i, true)};
+    Line line{{}, color, row.limit, points_of(subject.scene.views, index, i, cursor_us)};
     line.label = (row.label.empty() ? "" : row.label + ": ") +
                  plot_value_text(view.unit, line.points.back().value, shows_rates(view));
     lines.push_back(std::move(line));
@@ -137,7 +144,9 @@ std::vector<Line> lines_of(const Subject& subject) {
       if (row.limit || same == all.end() || i >= same->rows.size()) continue;
       if (same->rows[i].label != row.label || same->rows[i].cells.empty()) continue;
       const auto plot = static_cast<std::size_t>(same - all.begin());
-      lines.push_back({{}, color, true, points_of(*other.views, plot, i, false)});
+      const bool hidden = other.scales_until_us > 0;
+      const Time until_us = hidden ? other.scales_until_us : cursor_us;
+      lines.push_back({{}, color, true, points_of(*other.views, plot, i, until_us), hidden});
     }
   }
   return lines;
@@ -236,7 +245,9 @@ float line_label_width(const Subject& subject) {
 
 Size measure_plot(const Subject& subject, float) {
   const auto series = static_cast<float>(std::min(subject.view().rows.size(), plot_series_max));
-  const auto legend = static_cast<float>(subject.overlaid.size()) * px(legend_line_css);
+  float legend = 0;
+  for (const Overlaid& other : subject.overlaid)
+    legend += other.scales_until_us > 0 ? 0 : px(legend_line_css);
   return {line_label_width(subject) + px(150),
           std::max(px(plot_height_css), series * px(legend_line_css - 2)) + legend};
 }
@@ -246,6 +257,7 @@ void draw_plot(const Subject& subject, Surface surface, const Rect& whole) {
   const viz::DataView& view = subject.view();
   Rect rect = whole;
   for (const Overlaid& other : subject.overlaid) {
+    if (other.scales_until_us > 0) continue;
     rect.h -= px(legend_line_css);
     const float y = rect.bottom() + px(legend_line_css / 2);
     draw::dashed(surface, {rect.x, y}, {rect.x + px(20), y}, p.muted, px(1.4f), px(4), px(4));
@@ -290,7 +302,9 @@ void draw_plot(const Subject& subject, Surface surface, const Rect& whole) {
   draw::text(surface, chart.rect.right(), baseline, Type::small, p.muted,
              time_text(chart.range.to_us), Align::right);
   surface.clip(chart.rect.grown(px(4)));
-  for (const Line& line : lines) draw_line(line, chart, surface);
+  for (const Line& line : lines) {
+    if (!line.hidden) draw_line(line, chart, surface);
+  }
   surface.unclip();
   draw_line_labels(labelled, chart, {rect.right() - labels, rect.y, labels + px(6), rect.h},
                    surface);

@@ -26,6 +26,7 @@ struct StackLayout {
 };
 constexpr std::array<StackLayout, 8> stack_layouts{
     {{1.4f, 12}, {1.25f, 12}, {1.12f, 12}, {1, 12}, {1, 8}, {0.92f, 7}, {0.92f, 5}, {0.92f, 4}}};
+constexpr StackLayout compact_layout = stack_layouts[5];
 
 const views::Painter& painter_of(const viz::DataView& view) {
   static const std::array painters{
@@ -93,18 +94,27 @@ struct MeasuredStack {
 
 float ViewStack::draw(const Scene& scene, Surface surface, const Rect& room,
                       std::span<const views::Overlaid> overlaid) {
-  const auto& all = scene.views.shown().all;
-  const std::tuple size{scene.generation, scene.views.reader_plot_count(), room.w, room.h};
+  std::vector<const viz::DataView*> all;
+  for (const viz::DataView& view : scene.views.shown().all) all.push_back(&view);
+  return draw(scene, all, surface, room, overlaid);
+}
+
+float ViewStack::draw(const Scene& scene, std::span<const viz::DataView* const> chosen,
+                      Surface surface, const Rect& room,
+                      std::span<const views::Overlaid> overlaid) {
+  const std::size_t offered = scene.views.shown().all.size();
+  const std::tuple size{scene.generation, scene.views.reader_plot_count(),
+                        offered - std::min(offered, chosen.size()), room.w, room.h};
   if (std::exchange(fitted_for_, size) != size) fit_ = 0;
   const auto subject = [&](std::size_t i) {
-    return Subject{scene, i, stack_layouts[fit_].rows_max, overlaid};
+    return Subject{scene, *chosen[i], stack_layouts[fit_].rows_max, overlaid};
   };
   const auto measure = [&] {
     const Zoom zoom(stack_layouts[fit_].zoom);
     const float inner = room.w - 2 * px(card_padding_css);
     MeasuredStack stack{{}, -px(card_gap_css), inner < px(250)};
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      const views::Size body = painter_of(all[i]).measure(subject(i), inner);
+    for (std::size_t i = 0; i < chosen.size(); ++i) {
+      const views::Size body = painter_of(*chosen[i]).measure(subject(i), inner);
       stack.heights.push_back(body.height + card_margins(subject(i), inner));
       stack.height += stack.heights.back() + px(card_gap_css);
       stack.too_wide = stack.too_wide || body.width > inner;
@@ -121,21 +131,30 @@ float ViewStack::draw(const Scene& scene, Surface surface, const Rect& room,
   }
 
   const Zoom zoom(stack_layouts[fit_].zoom);
-  const auto plots = std::count_if(all.begin(), all.end(), [](const viz::DataView& view) {
-    return view.kind == viz::Kind::plot;
+  const auto plots = std::count_if(chosen.begin(), chosen.end(), [](const viz::DataView* view) {
+    return view->kind == viz::Kind::plot;
   });
   const float growth =
       std::clamp((room.h - stack.height) / std::max(1.f, static_cast<float>(plots)), 0.f,
                  px(plot_growth_max_css));
   float y = room.y;
   cards_.clear();
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const float height = stack.heights[i] + (all[i].kind == viz::Kind::plot ? growth : 0);
+  for (std::size_t i = 0; i < chosen.size(); ++i) {
+    const float height = stack.heights[i] + (chosen[i]->kind == viz::Kind::plot ? growth : 0);
     cards_.push_back({room.x, std::round(y), room.w, height});
     draw_card(subject(i), surface, cards_.back());
     y += height + px(card_gap_css);
   }
   return y - px(card_gap_css) - room.y;
+}
+
+float compact_card_height(const Scene& scene, const viz::DataView& view, float width,
+                          std::span<const views::Overlaid> overlaid) {
+  const Zoom zoom(compact_layout.zoom);
+  const Subject subject{scene, view, compact_layout.rows_max, overlaid};
+  const float inner = width - 2 * px(card_padding_css);
+  return painter_of(view).measure(subject, inner).height + card_margins(subject, inner) +
+         px(card_gap_css);
 }
 
 float view_column_width(const Scene& scene, float stage_width) {

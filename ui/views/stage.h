@@ -19,15 +19,22 @@ class ViewStack {
   // they do not jump back and forth while it plays.
   float draw(const Scene& scene, Surface surface, const Rect& room,
              std::span<const views::Overlaid> overlaid = {});
+  // The same for a choice of views.
+  float draw(const Scene& scene, std::span<const viz::DataView* const> chosen, Surface surface,
+             const Rect& room, std::span<const views::Overlaid> overlaid);
   // Where each view was last drawn.
   const std::vector<Rect>& cards() const { return cards_; }
 
  private:
   std::vector<Rect> cards_;
   std::size_t fit_ = 0;  // index into the layouts, from the largest to the smallest
-  // Generation, number of the reader's plots, width, height.
-  std::tuple<std::uint64_t, std::size_t, float, float> fitted_for_;
+  // Generation, number of the reader's plots and of the views left out, width, height.
+  std::tuple<std::uint64_t, std::size_t, std::size_t, float, float> fitted_for_;
 };
+
+// The height of a view's card and the gap below it, in the smallest type and with seven rows.
+float compact_card_height(const Scene& scene, const viz::DataView& view, float width,
+                          std::span<const views::Overlaid> overlaid);
 
 // How much of a stage of this width the views take, beside the network. 0: the run has no views, or
 // the stage is too narrow for both.

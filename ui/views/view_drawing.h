@@ -13,15 +13,17 @@ namespace netsplit::ui::views {
 struct Overlaid {
   std::string_view name;
   const RunViews* views;
+  // If set, the run is not drawn, but the axes reach as far as its values do up to this time.
+  Time scales_until_us = 0;
 };
 
 struct Subject {
   const Scene& scene;
-  std::size_t index;     // of scene.views.shown().all
-  std::size_t rows_max;  // more rows are left out
+  const viz::DataView& data;  // a plot must be one of scene.views.shown().all
+  std::size_t rows_max;       // more rows are left out
   std::span<const Overlaid> overlaid;
 
-  const viz::DataView& view() const { return scene.views.shown().all[index]; }
+  const viz::DataView& view() const { return data; }
   Time elapsed_us() const;  // since the step at which the view was computed
   std::string text(const viz::Cell& cell) const { return cell_text(cell, elapsed_us()); }
   // The rows that are drawn. Totals and rows with a status are kept first, then the latest.

@@ -89,10 +89,10 @@ inline viz::DataView& add_transaction_table(const std::string& protocol, const P
 template <class Shard>
 viz::Cell shard_state(const Shard& shard, Transaction transaction) {
   using Record = decltype(shard.disk.of(transaction));
-  if (shard.blocked()) return viz::bad("in doubt");
+  if (shard.blocked()) return viz::warning("in doubt");
   const Record last = shard.disk.of(transaction);
   if (shard.disk.has(Record::committed, transaction)) return viz::good("committed");
-  if (last == Record::aborted) return "aborted";
+  if (last == Record::aborted) return viz::bad("aborted");
   if (last == Record::none) return viz::muted("idle");
   return viz::warning(last == Record::prepared ? "prepared" : "pre-commit");
 }
