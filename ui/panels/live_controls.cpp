@@ -40,6 +40,7 @@ void generator_control(Lab& lab, Action generator, const Rect& head, const Rect&
   const SliderResult slider =
       notched_slider(lab.controls, name + ".rate", {rest.x, rest.y, rest.w - px(52), rest.h},
                      rates.size(), position);
+  lab.controls.describe(name + ".rate", action_word(generator), rate_text(rate));
   draw::text(ImGui::GetWindowDrawList(), rest.right(), rest.center().y + face(Type::mono).cap / 2,
              Type::mono, palette().text, rate_text(rates[slider.shown]), Align::right);
   if (slider.chosen) set_rate(lab, generator, rates[slider.shown]);

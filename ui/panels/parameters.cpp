@@ -87,6 +87,8 @@ void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs) {
     const ParameterInfo* info = find_setting(lab.session().protocol(), knob.name);
     const std::int64_t current = setting_value(lab.session().setup(), *info);
     const std::int64_t chosen = knob_row(lab, knob, *info, column.take(control_row_height(lab)));
+    lab.controls.describe("set." + knob.name, knob_title(lab.scenario, knob),
+                          knob_value_text(*info, current));
     if (chosen != current) lab.set_parameter(*info, chosen);
   }
 }

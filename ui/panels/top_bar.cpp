@@ -273,6 +273,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
                  : draw_brand(list, rect.x + px(14), baseline) + px(form == Form::narrow ? 14 : 22);
   if (rect.x <= 0) {
     const Touch home = touch_area(workspace.controls, "home", {rect.x, y, left_end - px(10), h});
+    workspace.controls.describe("home", translated(phrase("First screen")));
     if (home.hovered) tip(translated(phrase("Go to the first screen")));
     if (home.pressed) workspace.command("start", {});
   }

@@ -139,6 +139,8 @@ std::int64_t SpaceTime::touched_input(Lab& lab) {
     if (apart < px(10)) continue;
     const Touch touch = touch_area(lab.controls, "input." + std::to_string(i),
                                    {c.x - px(6), c.y - px(7), px(12), px(14)});
+    if (lab.controls.focus == "input." + std::to_string(i))
+      lab.controls.describe(lab.controls.focus, input_text(lab.session(), script[i]));
     if (touch.hovered) {
       hot_input_ = static_cast<std::int64_t>(i);
       tip(input_text(lab.session(), script[i]) + "\n" + clock_text(script[i].at_us));
