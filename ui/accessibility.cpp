@@ -9,6 +9,7 @@
 #include "core/scenario/workload_json.h"
 #include "ui/analysis/handler_calls.h"
 #include "ui/lesson/lesson_mirror.h"
+#include "ui/outline_mirror.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -334,6 +335,7 @@ void write_challenge(JsonBuilder& out, const Workspace& workspace) {
   out.key("challenge").open('{').key("goal").text(page.goal);
   out.key("shown").text(enumerator_name_of(workspace.challenge.shown));
   out.key("solved").flag(is_solved(workspace)).key("searching").flag(workspace.challenge.job != 0);
+  out.key("playing").flag(workspace.challenge.keeps_playing);
   out.key("resets").number(workspace.challenge.resets);
   out.key("result").text(result.heading).key("why").text(result.text).key("notes").open('[');
   for (const std::string& note : {result.details, page.prompt}) {
@@ -486,6 +488,8 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("editing").text(
       workspace.editing ? section_names[static_cast<std::size_t>(workspace.section)] : "");
   out.key("focus").text(workspace.controls.focus);
+  write_outline(out, workspace);
+  out.key("text_size").text(workspace.text_size == TextSize::large ? "large" : "usual");
   out.key("refused").open('[');
   for (const auto& [name, sentence] : workspace.refused)
     out.open('{').key("name").text(name).key("sentence").text(sentence).close('}');

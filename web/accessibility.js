@@ -135,6 +135,10 @@
     if (element.textContent !== text) element.textContent = text;
   }
 
+  function set_live(id, is_live) {
+    by_id(id).setAttribute('aria-live', is_live ? 'polite' : 'off');
+  }
+
   function set_list(list, items, make, fill) {
     while (list.children.length > items.length) list.lastElementChild.remove();
     items.forEach((item, i) => {
@@ -152,6 +156,7 @@
   function row(...buttons) {
     const made = element('li', element('span'), ...buttons.map(() => element('button')));
     made.className = 'row';
+    for (const button of made.querySelectorAll('button')) button.dataset.views = 'lab';
     return made;
   }
   function set_button(button, label, command, argument) {
@@ -197,19 +202,46 @@
     });
   }
 
-  // A question can be answered until a guess was made; what came out is said whenever it does.
-  function show_lesson(lesson) {
+  // Sliders, and a button that only scrolls the canvas, are of no use as buttons of the text view.
+  const is_useful = ({ name }) => !['guide.slider', 'guide.time', 'start.playgrounds'].includes(name);
+
+  // The buttons of the lesson view or the challenge view. `listed` has better labels than the canvas, and also the values
+  // of sliders. A button that repeats another one, such as a target on the stage, is left out.
+  function staged_buttons(state) {
+    const listed = state.challenge?.buttons ?? state.lesson?.closing_stage?.buttons ?? [];
+    const names = new Set(listed.map(({ name }) => name));
+    const labels = new Set(listed.map(({ label }) => label));
+    const is_new = ({ name, label }) => !names.has(name) && !labels.has(label) && labels.add(label);
+    return [...listed, ...state.outline.filter(is_useful).filter(is_new)];
+  }
+
+  // In the lab, a question can be answered until a guess was made.
+  function lab_lesson_buttons(lesson) {
+    const button = (label, command) => ({ name: command, label, command });
+    const answers = lesson.question && lesson.picked === undefined ? lesson.answers : [];
+    return [...answers.map((answer, i) => button(answer, `answer:${i}`)),
+      ...(lesson.task && !lesson.task_done ? [button(words('show_me'), 'lesson_show')] : []),
+      button(words('previous_step'), 'lesson_previous'), button(words('next_step'), 'lesson_next')];
+  }
+
+  function show_lesson(state) {
+    const { lesson, scenario } = state;
     by_id('mirror-lesson').hidden = !lesson;
     if (!lesson) return;
-    set_text(by_id('mirror-lesson-step'), `${words('lesson_step', lesson.step + 1, lesson.steps)} ${lesson.note}`.trim());
-    set_text(by_id('mirror-lesson-text'), lesson.title + ' ' + lesson.text);
+    const { page_kind = 'step', closing_stage } = lesson;
+    const told = page_kind === 'introduction' ? { title: scenario.title, text: scenario.summary } : lesson;
+    const position = page_kind === 'step' ? words('lesson_step', lesson.step + 1, lesson.steps) : '';
+    set_text(by_id('mirror-lesson-title'), told.title || words('lesson'));
+    set_text(by_id('mirror-lesson-step'), `${position} ${lesson.note}`.trim());
+    set_text(by_id('mirror-lesson-text'), closing_stage?.answer || told.text);
     set_text(by_id('mirror-question'), lesson.question || '');
-    const open = lesson.question && lesson.picked === undefined ? lesson.answers : [];
-    set_list(by_id('mirror-answers'), open, () => element('li', element('button')), (item, answer) =>
-      set_button(item.children[0], answer, 'answer', String(lesson.answers.indexOf(answer))));
-    by_id('mirror-task').hidden = !lesson.task;
-    set_text(by_id('mirror-task').children[0], words(lesson.task_done ? 'task_done' : 'your_turn', lesson.task || ''));
-    by_id('mirror-task').children[1].hidden = lesson.task_done;
+    set_text(by_id('mirror-task'), lesson.task ? words(lesson.task_done ? 'task_done' : 'your_turn', lesson.task) : '');
+    set_text(by_id('mirror-violations'), closing_stage?.violations ?? '');
+    set_list(by_id('mirror-evidence'), lesson.evidence ?? [], () => element('li'), set_text);
+    set_list(by_id('mirror-terms'), lesson.terms ?? [], () => element('li'), set_text);
+    netsplit.show_outline(by_id('mirror-lesson-buttons'), state.view === 'lesson' ? staged_buttons(state) : lab_lesson_buttons(lesson));
+    // The lesson view has already said the outcome in the step's note.
+    set_live('mirror-answered', state.view === 'lab');
     set_list(by_id('mirror-answered'), lesson.answered, () => {
       const item = element('li', element('span'), element('span'));
       item.children[0].dataset.told = '';
@@ -220,19 +252,16 @@
     });
   }
 
-  function show_challenge(challenge) {
-    by_id('mirror-challenge').hidden = !challenge;
+  function show_challenge(state) {
+    const { challenge } = state;
     if (!challenge) return;
     set_text(by_id('mirror-challenge-goal'), challenge.goal);
     set_text(by_id('mirror-challenge-result'), `${challenge.result} ${challenge.why}`.trim());
+    set_live('mirror-challenge-notes', !challenge.playing);
     set_list(by_id('mirror-challenge-notes'), challenge.notes, () => element('li'), set_text);
-    set_list(by_id('mirror-challenge-buttons'), challenge.buttons, () => element('li', element('button')), (item, button) => {
-      set_button(item.children[0], button.label, button.command, '');
-      item.children[0].ariaCurrent = String(button.on);
-    });
+    netsplit.show_outline(by_id('mirror-challenge-buttons'), staged_buttons(state));
   }
 
-  // Only the latest line of the feed is announced.
   function show_live({ buttons, feed_title, feed }) {
     set_list(by_id('mirror-live-buttons'), buttons, () => element('li', element('button')), (item, button) => {
       set_button(item.children[0], button.label, button.command, button.argument);
@@ -273,7 +302,7 @@
   // Only while stepping: a running simulation says more than anyone can listen to.
   function show_events(events, playing) {
     const list = by_id('mirror-events');
-    list.setAttribute('aria-live', playing ? 'off' : 'polite');
+    set_live(list.id, !playing);
     const last = events.slice(-events_listed);
     const wanted = new Set(last.map((event) => String(event.index)));
     for (const item of [...list.children]) if (!wanted.has(item.dataset.index)) item.remove();
@@ -332,7 +361,7 @@
   function show_checks(checker) {
     const task = checker.tasks.find((one) => one.kind === checker.shown);
     const status = by_id('mirror-check-status');
-    status.setAttribute('aria-live', task.running ? 'off' : 'polite');
+    set_live(status.id, !task.running);
     const more = { explore: [task.depth], sweep: [task.total, task.failing], fuzz: [], verify: [], shrink: [], judge: [] }[task.kind];
     const done = () => words('done_' + (task.kind === 'verify' ? 'fuzz' : task.kind), task.done, ...more);
     set_text(status, task.running ? words('working', done(), seconds(task.elapsed_ms * 1000)) :
@@ -360,20 +389,15 @@
     }
   }
 
-  function show(state) {
-    // Back leaves a recorded history for the run.
-    if (state.history && !history.state?.judged) history.pushState({ entry, judged: true }, '');
-    if (state.language !== netsplit.language) netsplit.speak(state.language);
-    if (state.told_in !== listed_in) fill_library(state.told_in);
-    set_text(by_id('mirror-status'), state.toast);
-    set_text(by_id('mirror-play'), words(state.playing ? 'pause' : 'play'));
-    if (!state.open) return;
+  // Hides the parts whose data-views attribute does not name the view.
+  function show_parts_of(view) {
+    for (const part of by_id('mirror').querySelectorAll('[data-views]')) {
+      part.classList.toggle('other-view', !part.dataset.views.split(' ').includes(view));
+    }
+  }
+
+  function show_run(state) {
     by_id('mirror-code').hidden = !state.code;
-    netsplit.editor?.follow(state);
-    const title = state.scenario.title || state.scenario.id;
-    const whole_title = words('title', title);
-    if (document.title !== whole_title) document.title = whole_title;
-    set_text(by_id('mirror-title'), title);
     set_text(by_id('mirror-summary'), state.scenario.summary);
     set_text(by_id('mirror-moment'), words(state.playing ? 'playing_at' : 'stands_at', seconds(state.time_us), state.step,
       state.steps_known, state.seed_text));
@@ -381,10 +405,11 @@
     show_speed(state.speed_ppm);
     show_parameters(state.parameters);
     show_branches(state.branches, state.branch);
-    show_challenge(state.challenge);
-    show_lesson(state.lesson);
+    show_challenge(state);
+    show_lesson(state);
     show_live(state.live);
     show_sequence(state.sequence);
+    set_live('mirror-verdicts', state.view === 'lab' || !!state.lesson?.closing_stage);
     show_properties(state.properties);
     show_checks(state.checker);
     show_views(state.views);
@@ -392,8 +417,41 @@
     show_links(state.links);
     show_operations(state.operations);
     show_legend(state.legend.parts);
-    show_events(state.events, state.playing);
+    show_events(state.events, state.playing || state.view === 'lesson' || state.challenge?.playing);
+    netsplit.show_outline(by_id('mirror-navigation'), state.navigation);
     hide_unavailable(state.unavailable);
+  }
+
+  function announce(state, view) {
+    const listed = view === 'start' ? [] : staged_buttons(state);
+    netsplit.announce_focus(state.focused && (listed.find(({ name }) => name === state.focus) ?? state.focused), state.selected_word);
+    if (view === 'start') netsplit.announce_news(state.home?.feed[0] ?? '', true);
+    else if (view === 'lab' || state.lesson?.closing_stage) netsplit.announce_news(state.live.feed[0] ?? '', state.playing);
+  }
+
+  function show(state) {
+    // Back leaves a recorded history for the run.
+    if (state.history && !history.state?.judged) history.pushState({ entry, judged: true }, '');
+    if (state.language !== netsplit.language) netsplit.speak(state.language);
+    if (state.told_in !== listed_in) fill_library(state.told_in);
+    set_text(by_id('mirror-status'), state.toast);
+    set_text(by_id('mirror-play'), words(state.playing ? 'pause' : 'play'));
+    netsplit.keep_text_size(state.text_size);
+    if (!state.open) return;
+    netsplit.editor?.follow(state);
+    const view = state.overlay === 'start' ? 'start' : state.view;
+    const start_title = view === 'start' && state.outline.find(({ role }) => role === 'title')?.label;
+    const title = start_title || state.scenario.title || state.scenario.id;
+    const whole_title = words('title', title);
+    if (document.title !== whole_title) document.title = whole_title;
+    const successor = { lesson: 'mirror-lesson-title', challenge: 'mirror-challenge-goal' }[view] ?? 'mirror-title';
+    netsplit.keep_focus(view === 'lab' ? view : `${view} ${title}`, successor, () => {
+      set_text(by_id('mirror-title'), title);
+      netsplit.show_outline(by_id('mirror-start'), view === 'start' ? state.outline.filter(is_useful) : []);
+      show_run(state);
+      show_parts_of(view);
+    });
+    announce(state, view);
     // Experiments are told in English until their translation is there.
     for (const told of document.querySelectorAll('[data-told]')) {
       if (told.lang !== state.told_in) told.lang = state.told_in;
@@ -450,13 +508,26 @@
       const { command, argument } = event.target.dataset;
       if (command) netsplit.command(command, argument || '');
     });
-    by_id('mirror').addEventListener('keydown', (event) => { if (event.key === 'Escape') by_id('canvas').focus(); });
+    // The window must not see these keys: Escape would also close its dialog, and make the next Tab leave it again.
+    by_id('mirror').addEventListener('keydown', (event) => {
+      if (event.key !== 'Escape' && event.key !== 'F6') return;
+      event.preventDefault();
+      event.stopPropagation();
+      by_id('canvas').focus();
+    });
+    by_id('canvas').addEventListener('keydown', (event) => {
+      if (event.key !== 'F6') return;
+      event.preventDefault();
+      by_id('mirror-title').focus();
+    });
     // Fields and lists act when they are left or Enter is pressed, as the browser has it.
     by_id('mirror').addEventListener('change', (event) => {
       const { act, argument } = event.target.dataset;
       if (act) netsplit.command(act, event.target.value.trim());
       else if (argument) netsplit.command('parameter', argument + '=' + event.target.value.trim());
     });
+    // The next frame announces a moved focus, even while something moves.
+    addEventListener('keydown', (event) => { if (event.key === 'Tab') shown_ms = -1e9; });
     by_id('mirror-leave').addEventListener('click', () => by_id('canvas').focus());
     by_id('mirror-check').addEventListener('click', () => netsplit.command('check', by_id('mirror-check-kind').value));
     by_id('mirror-check-kind').addEventListener('change', (event) => netsplit.command('check_show', event.target.value));
@@ -491,6 +562,7 @@
     fill_library('');
     by_id('mirror').hidden = false;
     if (embedded) netsplit.command('embed', embeds_lesson ? 'lesson' : '');
+    else netsplit.restore_text_size();
     if (location.hash.length > 1) open_address(location.href);
     else if (!embedded) Module._page_restore();
     if (!embedded) netsplit.keep_when_left();

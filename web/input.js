@@ -13,6 +13,7 @@
   const zoom_step = Math.log(1.12);  // of one notch of the wheel, as the window zooms
   const link_longest = 40000;        // anything longer is refused anyway; less need not be copied
   const file_longest = 64 * 1024 * 1024;
+  const framed = window.top !== window;
 
   const string_call = (name, ...strings) =>
     Module.ccall('page_' + name, 'number', strings.map(() => 'string'), strings);
@@ -21,6 +22,7 @@
   netsplit.open_scenario = (id) => !!string_call('open_scenario', id.slice(0, 100));
   netsplit.open_lesson = (address) => !!string_call('open_lesson', address.slice(0, 100));
   netsplit.command = (name, argument = '') => void string_call('command', name, String(argument));
+  netsplit.press = (control) => void string_call('press', control);
   netsplit.set_cursor = (name) => { canvas.style.cursor = name; };
 
   netsplit.open_file = async function (file) {
@@ -141,7 +143,15 @@
     });
     canvas.addEventListener('mousedown', (event) => event.preventDefault());  // no selecting, no scrolling wheel button
     canvas.addEventListener('contextmenu', (event) => event.preventDefault());
+    // In a frame, the wheel and a swipe scroll the host page, unless they are over a panel that can still scroll.
+    document.documentElement.classList.toggle('framed', framed);
+    canvas.addEventListener('touchmove', (event) => {
+      if (!framed || !event.cancelable || !start) return;
+      start.scrolls_panel ??= Module._page_can_scroll(start.x, start.y, event.touches[0].clientY < start.y);
+      if (event.touches.length > 1 || start.scrolls_panel) event.preventDefault();
+    }, { passive: false });
     canvas.addEventListener('wheel', (event) => {
+      if (framed && !event.ctrlKey && !Module._page_can_scroll(event.clientX, event.clientY, event.deltaY > 0)) return;
       event.preventDefault();
       // In notches: 100 pixels or 3 lines make one. A pinch on a touch pad comes as a wheel with Control held.
       const notch = event.ctrlKey ? 100 * zoom_step : [100, 3, 1][event.deltaMode];

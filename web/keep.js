@@ -16,6 +16,21 @@
     try { return (localStorage.getItem(key) || '').slice(0, longest); } catch { return ''; }
   };
 
+  // The presenter's text size belongs to this screen, so it is stored apart from the work.
+  const text_size_key = key + ' text size';
+  let text_size = '';  // empty until it has been restored, which an embedded page never does
+
+  netsplit.restore_text_size = function () {
+    text_size = 'usual';
+    try { if (localStorage.getItem(text_size_key) === 'large') text_size = 'large'; } catch { /* the browser stores nothing */ }
+    if (text_size === 'large') netsplit.command('text_size', text_size);
+  };
+  netsplit.keep_text_size = function (size) {
+    if (!text_size || size === text_size) return;
+    text_size = size;
+    try { localStorage.setItem(text_size_key, size); } catch { /* as above */ }
+  };
+
   // Work is saved when it rests for a moment; who leaves at once loses nothing either. A phone may never say more than that the
   // page is hidden.
   netsplit.keep_when_left = function () {

@@ -341,6 +341,21 @@ EMSCRIPTEN_KEEPALIVE int page_tab(int back) {
   return taken;
 }
 
+// Draws at once, because the browser allows copying and opening tabs only during a user's action.
+EMSCRIPTEN_KEEPALIVE void page_press(const char* control) {
+  page.app->press(control);
+  draw_now();
+  wake();
+}
+
+// Whether the panel at this point (in CSS pixels) can scroll further down, or else further up.
+EMSCRIPTEN_KEEPALIVE int page_can_scroll(float x, float y, int down) {
+  ImGuiWindow* window = nullptr;
+  ImGui::FindHoveredWindowEx({x * page.ratio, y * page.ratio}, false, &window, nullptr);
+  if (window == nullptr || (window->Flags & ImGuiWindowFlags_NoScrollWithMouse) != 0) return 0;
+  return down ? window->Scroll.y < window->ScrollMax.y : window->Scroll.y > 0;
+}
+
 // False: it was refused, a sentence says why, and what was open stays.
 EMSCRIPTEN_KEEPALIVE int page_open_link(const char* link) {
   return open_or_wait([link = std::string(link)] { return page.app->open_link(link).ok(); });

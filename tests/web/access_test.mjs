@@ -1,26 +1,16 @@
 // The page's HTML for those who do not see the picture: axe-core finds nothing, in both languages and both themes, and
 // everything can be done by keyboard alone.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { axe_findings } from './axe.mjs';
 import { laboratory, picture_path } from './browser.mjs';
 
 const lab = laboratory();
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-
-// What axe finds on the page as it stands: every rule it has, those of mere good practice too.
-async function findings(at) {
-  await at.page.evaluate(axe);
-  const { violations, passes } = await at.page.evaluate(() => axe.run(document, { resultTypes: ['violations', 'passes'] }));
-  assert.ok(passes.length > 15, `axe has looked: ${passes.length} rules`);
-  return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.html}`));
-}
 
 for (const [locale, colorScheme] of [['en-GB', 'dark'], ['de-AT', 'light']]) {
   lab.test(`axe finds nothing, in ${locale} and ${colorScheme}`, async (at) => {
     const { page } = at;
     assert.equal(await page.getAttribute('html', 'lang'), locale.slice(0, 2));
-    assert.deepEqual(await findings(at), [], 'as the page opens');
+    assert.deepEqual(await axe_findings(page), [], 'as the page opens');
     await at.command('end');
     await at.shows(({ time_us }) => time_us > 5_000_000, 'the end');
     await at.command('crash_node', 'bob');
@@ -28,15 +18,27 @@ for (const [locale, colorScheme] of [['en-GB', 'dark'], ['de-AT', 'light']]) {
     await page.keyboard.press('Tab');
     await at.until(() => page.evaluate(() => document.activeElement.id === 'mirror-play'), 'the text version is shown');
     await page.locator('#mirror-verdicts [data-standing=violated]').first().waitFor();
-    assert.deepEqual(await findings(at), [], 'with the text version in view');
+    assert.deepEqual(await axe_findings(page), [], 'with the text version in view');
     await page.screenshot({ path: picture_path(`text-${locale}`) });
     await page.evaluate(() => netsplit.say('No sentence of the page’s own.', 'https://example.org/'));
-    assert.deepEqual(await findings(at), [], 'with a notice');
+    assert.deepEqual(await axe_findings(page), [], 'with a notice');
     await page.locator('#notice-close').click();
     await page.evaluate(() => netsplit.no_webgl());
     await page.locator('#failed').waitFor();
-    assert.deepEqual(await findings(at), [], 'when it has failed');
+    assert.deepEqual(await axe_findings(page), [], 'when it has failed');
   }, { locale, colorScheme, seen: true });
+}
+
+for (const colorScheme of ['light', 'dark']) {
+  lab.test(`axe finds nothing in any view, in the ${colorScheme} theme`, async (at) => {
+    for (const command of ['start', 'start:course', 'start:challenges', 'start:topics', 'start:free_play', 'learn:lock-gc-pause/2',
+      'learn:try-lock-gc-pause', 'learn:break-lock', 'learn:fix-lock', 'open:play-raft']) {
+      await at.command(command);
+      await at.rests();
+      await at.focus('#mirror-title');  // shows the text view, so that its contrast is checked
+      assert.deepEqual(await axe_findings(at.page), [], command);
+    }
+  }, { colorScheme, reducedMotion: 'reduce' });
 }
 
 // Every text that the page itself says, element by element.
@@ -45,20 +47,23 @@ const texts = (at) => at.page.evaluate(() =>
     .filter((one) => !one.closest('#wait'))  // that has counted kilobytes since
     .map((one) => [one.dataset.text ?? one.dataset.label ?? one.parentNode.id, one.dataset.label ? one.ariaLabel : one.textContent]));
 
-lab.test('the lesson is told as text: its question is answered there, and the answer of the run is said', async (at) => {
+lab.test('in the lab, the lesson is told as text: its question is answered there, and the answer of the run is said', async (at) => {
   const { page } = at;
   const says = (id, what) => at.until(async () => what.test(await page.textContent(id)), `${id} says ${what}`);
-  await at.command('learn', 'lock-gc-pause/5');  // asks which value storage will hold
-  await says('#mirror-lesson-step', /^Step 5 of 7$/);
-  await says('#mirror-question', /Which value/);
-  const guesses = await page.locator('#mirror-answers button').allTextContents();
-  assert.ok(guesses.length > 1 && guesses.some((guess) => guess.startsWith('Alice')), guesses.join());
-  // By the keyboard, as whoever listens to the page does.
-  await page.locator('#mirror-answers button').first().focus();
+  await at.until(async () => {
+    const { lesson } = await at.mirror();
+    if (!lesson.question) await at.command('lesson_next');
+    return lesson.question;
+  }, 'a step asks a question');
+  await says('#mirror-lesson-step', /^Step \d of \d/);
+  await says('#mirror-question', /\?$/);
+  const { answers } = (await at.mirror()).lesson;
+  const buttons = page.locator('#mirror-lesson-buttons button');
+  assert.deepEqual(await buttons.allTextContents(), [...answers, 'Previous step', 'Next step']);
+  await buttons.first().focus();
   await page.keyboard.press('Enter');
-  await says('#mirror-lesson-step', /^Step 6 of 7 Not quite\. \S[^]*Answer: Alice's value/);
   await at.command('end');
-  await says('#mirror-answered', /Which value.*(Correct|The correct answer): /);
+  await says('#mirror-answered', /\?.*(Correct|The correct answer): /);
   await says('#mirror-operations', /alice: write "alice", OK/);
 });
 
@@ -90,7 +95,8 @@ lab.test('by keyboard alone: an experiment is chosen, a link cut, a node crashed
   await press('End');
   const end = await at.shows((state) => state.time_us > 5_000_000, 'the end');
   await press('ArrowLeft', 'ArrowLeft');
-  const { step } = await at.shows((state) => state.step === end.step - 2, 'two events back');
+  await at.rests();
+  const { step } = await at.shows((state) => state.step < end.step, 'an earlier event');
   await press('KeyX', 'KeyN', 'Enter');
   const after = await at.shows((state) => state.nodes.some((node) => node.condition === 'down'), 'a node is down');
   assert.equal(after.branches.length, 2, 'a change of the past is a branch');

@@ -33,8 +33,7 @@ inline constexpr PageStrings page_in_english{
 
     .title = "{} – Netsplit",
     .picture =
-        "Network and timeline. Space plays, arrow keys step. Press Escape, then Tab, for the text "
-        "view.",
+        "Netsplit. Tab moves through the controls, and Enter presses one. F6 opens the text view.",
     .drop_here = "Drop a scenario or a recorded history to open it",
     .too_large =
         "“{}” is too large for the browser: it is {} kB, and the limit is {} kB. The “netsplit” "

@@ -36,8 +36,8 @@ inline constexpr PageStrings page_in_german{
 
     .title = "{} – Netsplit",
     .picture =
-        "Netz und Zeitachse. Die Leertaste spielt ab, Pfeiltasten gehen Schritt für Schritt. "
-        "Escape, dann Tab führt zur Textansicht.",
+        "Netsplit. Tab geht durch die Bedienelemente, die Eingabetaste betätigt eines. "
+        "F6 öffnet die Textansicht.",
     .drop_here = "Ein Szenario oder eine aufgezeichnete Historie hier ablegen, um sie zu öffnen",
     .too_large =
         "„{}“ ist zu groß für den Browser: Die Datei hat {} kB, das Limit ist {} kB. Der Befehl "
