@@ -155,7 +155,7 @@ class Verifier {
     const std::uint64_t due =
         (checked - std::min(checked, head_start_work)) * percent / (100 - percent);
     while (is_running() && spent(random_account_) < due) take_random_turn();
-    return is_running();
+    return is_running() && report_.states < control_.states_max;
   }
 
   // Returns whether the round found a violation.

@@ -88,6 +88,7 @@ struct VerifyControl {
   check::Executor execute = check::run_in_order;
   std::int64_t bytes_max = std::int64_t{1} << 30;  // of each model checker
   std::int64_t time_ms_max = 0;                    // 0 for no limit
+  std::uint64_t states_max = UINT64_MAX;           // of both model checkers together
   // Any thread may call these two. A time limit requires the clock.
   std::function<std::int64_t()> now_ms;
   std::function<bool()> is_cancelled;
