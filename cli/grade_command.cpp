@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <map>
 #include <optional>
 
 #include "cli/challenge_commands.h"
@@ -72,9 +73,7 @@ Result<Scenario> attempt_in(const Submission& submission, const Scenario& refere
     attempt.setup.code.text = std::make_shared<const std::string>(text);
     return attempt;
   }
-  const Result<ShareLink> link = decode_share_link(text);
-  if (!link) return Error{link.error()};
-  return link.value().scenario;
+  return linked_attempt(text, reference);
 }
 
 // Many students submit the same solution, and the searches give the same result each time.
@@ -169,13 +168,29 @@ std::string grades_text(const Scenario& reference, const std::vector<Graded>& al
          challenge::score_text(reference.challenge->kind, par.unit, par.score).english() + ".\n";
 }
 
+// The columns of the submitted tables follow the grade. A heading that is taken gets a number.
 std::string grades_csv(const std::vector<Graded>& all) {
-  std::vector<SpreadsheetRow> rows{{"name", "solved", "score", "outcome", "reason", "source"}};
+  const SpreadsheetRow own{"name", "solved", "score", "outcome", "reason", "source"};
+  std::vector<SpreadsheetRow> rows{own};
+  std::map<std::string, std::size_t> columns;
   for (const Graded& one : all) {
-    rows.push_back({one.submission.name, one.outcome == challenge::Outcome::solved ? "yes" : "no",
-                    one.score, std::string(enumerator_name_of(one.outcome)), one.reason,
-                    one.submission.source});
+    SpreadsheetRow row{
+        one.submission.name, one.outcome == challenge::Outcome::solved ? "yes" : "no",
+        one.score,           std::string(enumerator_name_of(one.outcome)),
+        one.reason,          one.submission.source};
+    std::map<std::string, int> uses;
+    for (const std::string& heading : own) uses[heading] = 1;
+    for (const Submission::Cell& cell : one.submission.cells) {
+      const int use = ++uses[cell.heading];
+      const std::string heading = cell.heading + (use > 1 ? " " + std::to_string(use) : "");
+      const auto [column, is_new] = columns.emplace(heading, rows.front().size());
+      if (is_new) rows.front().push_back(heading);
+      row.resize(rows.front().size());
+      row[column->second] = cell.text;
+    }
+    rows.push_back(std::move(row));
   }
+  for (SpreadsheetRow& row : rows) row.resize(rows.front().size());
   return write_csv(rows);
 }
 
@@ -192,11 +207,12 @@ std::string grades_junit(const Scenario& reference, const std::vector<Graded>& a
   return junit_xml(cases);
 }
 
-Result<std::vector<Submission>> all_submissions(const std::vector<std::string>& arguments) {
+Result<std::vector<Submission>> all_submissions(const std::vector<std::string>& arguments,
+                                                const Scenario& reference) {
   std::vector<Submission> all;
   std::size_t links = 0;
   for (const std::string& argument : arguments) {
-    Result<std::vector<Submission>> found = submissions_in(argument);
+    Result<std::vector<Submission>> found = submissions_in(argument, reference);
     if (!found) return found;
     for (Submission& one : found.value()) {
       if (one.name.empty()) one.name = "share link " + std::to_string(++links);
@@ -234,7 +250,8 @@ Status open_if_named(const char* option, const std::string& path, std::optional<
 int grade(const GradeOptions& options) {
   const Result<Scenario> reference = open_challenge(options.challenge);
   if (!reference) return refuse(reference.error());
-  const Result<std::vector<Submission>> submissions = all_submissions(options.submissions);
+  const Result<std::vector<Submission>> submissions =
+      all_submissions(options.submissions, reference.value());
   if (!submissions) return refuse(submissions.error());
   if (const Status distinct = check_outputs(options); !distinct) return refuse(distinct.error());
   if (reference.value().challenge->kind == ChallengeKind::break_it &&
