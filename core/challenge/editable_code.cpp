@@ -8,6 +8,37 @@
 namespace netsplit::challenge {
 namespace {
 
+// JavaScript reads a carriage return as the end of a line.
+std::string with_line_feeds(std::string_view source) {
+  std::string text;
+  for (std::size_t i = 0; i < source.size(); ++i) {
+    if (!source.substr(i).starts_with("\r\n")) text += source[i] == '\r' ? '\n' : source[i];
+  }
+  return text;
+}
+
+// Editors and word processors also insert no-break spaces and byte order marks.
+std::string_view without_leading_space(std::string_view text) {
+  constexpr std::string_view spaces[] = {" ", "\t", "\n", "\f", "\v", "\xC2\xA0", "\xEF\xBB\xBF"};
+  const auto is_next = [&](std::string_view space) { return text.starts_with(space); };
+  while (true) {
+    const auto* space = std::find_if(std::begin(spaces), std::end(spaces), is_next);
+    if (space == std::end(spaces)) return text;
+    text.remove_prefix(space->size());
+  }
+}
+
+// Removes from both texts the start that they share if white space is ignored.
+void skip_common_start(std::string_view& a, std::string_view& b) {
+  while (true) {
+    a = without_leading_space(a);
+    b = without_leading_space(b);
+    if (a.empty() || b.empty() || a.front() != b.front()) return;
+    a.remove_prefix(1);
+    b.remove_prefix(1);
+  }
+}
+
 // Fixed and editable parts alternate, and the first and the last part are fixed. The marker lines
 // belong to the fixed parts.
 std::vector<std::string_view> split_at_markers(std::string_view source) {
@@ -17,9 +48,10 @@ std::vector<std::string_view> split_at_markers(std::string_view source) {
   for (std::size_t begin = 0; begin < source.size();) {
     const std::size_t end = std::min(source.find('\n', begin), source.size() - 1) + 1;
     std::string_view line = source.substr(begin, end - begin);
-    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
     const bool is_editable = parts.size() % 2 == 1;
-    if (line.starts_with(is_editable ? "// END your code" : "// BEGIN your code")) {
+    std::string_view marker = is_editable ? "// END your code" : "// BEGIN your code";
+    skip_common_start(line, marker);
+    if (marker.empty()) {
       const std::size_t part_end = is_editable ? begin : end;
       parts.push_back(source.substr(part_begin, part_end - part_begin));
       part_begin = part_end;
@@ -44,12 +76,16 @@ class RegionReader {
 
   Phrase problem() {
     // These characters end a comment in JavaScript, but not in this reader.
-    at_ = std::min({text_.find('\r'), text_.find("\xE2\x80\xA8"), text_.find("\xE2\x80\xA9")});
+    at_ = std::min(text_.find("\xE2\x80\xA8"), text_.find("\xE2\x80\xA9"));
     if (at_ != text_.npos) return phrase("the line contains an unusual line separator");
     at_ = 0;
     while (skip_space() && at_ < text_.size()) {
       if (take(";")) continue;
-      const std::string_view name = word();
+      std::string_view name = word();
+      if (name == "async") {
+        const std::string_view method = word();
+        if (!method.empty()) name = method;
+      }
       if (!name.empty() && take(";")) continue;
       if (!name.empty() && take("=")) {
         if (literal(0) && ends_field()) continue;
@@ -209,11 +245,12 @@ Phrase at_line(std::string_view source, const char* place, Phrase problem) {
 }  // namespace
 
 std::size_t count_editable_regions(std::string_view source) {
-  return split_at_markers(source).size() / 2;
+  return split_at_markers(with_line_feeds(source)).size() / 2;
 }
 
 std::string with_regions(std::string_view source, std::span<const std::string> texts) {
-  const std::vector<std::string_view> parts = split_at_markers(source);
+  const std::string text = with_line_feeds(source);
+  const std::vector<std::string_view> parts = split_at_markers(text);
   NETSPLIT_ASSERT(texts.size() == parts.size() / 2);
   std::string result;
   for (std::size_t i = 0; i < parts.size(); ++i) result += i % 2 == 0 ? parts[i] : texts[i / 2];
@@ -221,23 +258,35 @@ std::string with_regions(std::string_view source, std::span<const std::string> t
 }
 
 Phrase forbidden_edit(std::string_view original, std::string_view source) {
-  const std::vector<std::string_view> expected = split_at_markers(original);
-  const std::vector<std::string_view> parts = split_at_markers(source);
+  const std::string original_text = with_line_feeds(original);
+  const std::string text = with_line_feeds(source);
+  const std::vector<std::string_view> expected = split_at_markers(original_text);
+  const std::vector<std::string_view> parts = split_at_markers(text);
   for (std::size_t i = 0; i < parts.size(); ++i) {
-    const std::string_view part = parts[i];
+    std::string_view part = parts[i];
     if (i % 2 == 1) {
       RegionReader reader(part);
       Phrase problem = reader.problem();
-      if (!problem.empty())
-        return at_line(source, part.data() + reader.position(), std::move(problem));
-    } else if (part != expected[i] || (i + 1 == parts.size()) != (i + 1 == expected.size())) {
-      const auto same =
-          std::mismatch(part.begin(), part.end(), expected[i].begin(), expected[i].end());
-      return at_line(source, part.data() + (same.first - part.begin()),
+      if (problem.empty()) continue;
+      return at_line(text, part.data() + reader.position(), std::move(problem));
+    }
+    std::string_view missing = expected[i];
+    skip_common_start(part, missing);
+    const bool is_last = i + 1 == parts.size();
+    if (!part.empty() || !missing.empty() || is_last != (i + 1 == expected.size())) {
+      return at_line(text, part.data(),
                      phrase("only the code between the BEGIN and END lines may be changed"));
     }
   }
   return {};
+}
+
+std::string with_regions_of(std::string_view original, std::string_view source) {
+  const std::string text = with_line_feeds(source);
+  const std::vector<std::string_view> parts = split_at_markers(text);
+  std::vector<std::string> regions;
+  for (std::size_t i = 1; i < parts.size(); i += 2) regions.emplace_back(parts[i]);
+  return with_regions(original, regions);
 }
 
 }  // namespace netsplit::challenge

@@ -20,6 +20,11 @@ std::size_t count_editable_regions(std::string_view source);
 std::string with_regions(std::string_view source, std::span<const std::string> texts);
 
 // Why `source` is not an allowed edit of `original`, starting with its line; empty if it is.
+// White space may differ outside the regions.
 Phrase forbidden_edit(std::string_view original, std::string_view source);
+
+// `original` with the regions of `source`. Only this text may be graded, because white space can
+// change a script's meaning, as after `return`. Requires: the edit is allowed.
+std::string with_regions_of(std::string_view original, std::string_view source);
 
 }  // namespace netsplit::challenge

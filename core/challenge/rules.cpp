@@ -28,6 +28,20 @@ Error unknown_name(const char* key, const std::string& name,
                expected_names(name, known)};
 }
 
+Status validate_workloads(const Scenario& scenario) {
+  const std::vector<Setup>& workloads = scenario.challenge->workloads;
+  for (std::size_t i = 0; i < workloads.size(); ++i) {
+    const std::string place = "challenge.workloads[" + std::to_string(i) + "]: ";
+    const Setup setup = with_workload(scenario, workloads[i]).setup;
+    if (NodeIndex(setup.nodes).count() > challenge_nodes_max)
+      return Error{place + "expected at most " + std::to_string(challenge_nodes_max) + " nodes"};
+    if (!setup.script.empty() && setup.script.back().at_us > setup.until_us)
+      return Error{place + "the schedule goes beyond \"until\"; raise it for this workload"};
+    if (const auto session = make_session(setup); !session) return Error{place + session.error()};
+  }
+  return Done{};
+}
+
 Status validate_fix(const Scenario& scenario, const Session& session) {
   const Challenge& challenge = *scenario.challenge;
   const auto demands_progress = [&](const std::string& name) {
@@ -53,7 +67,7 @@ Status validate_fix(const Scenario& scenario, const Session& session) {
   if (const Phrase problem = forbidden_edit(code, code); !problem.empty())
     return Error{"code: " + problem.english()};
   const std::size_t given = challenge.solution ? challenge.solution->code.size() : 0;
-  if (given == 0 || given == regions) return Done{};
+  if (given == 0 || given == regions) return validate_workloads(scenario);
   return Error{"challenge.solution.code: expected one list of lines for each of the script's " +
                counted(regions, "editable region", "editable regions")};
 }
@@ -218,6 +232,15 @@ Phrase forbidden_change(const Scenario& reference, const Setup& attempt) {
       (breaks ? !added_entries(own, attempt) : attempt.script != own.script))
     return phrase("The challenge's own schedule was changed.");
   return forbidden_parameter(reference, attempt);
+}
+
+Scenario with_workload(const Scenario& reference, const Setup& workload) {
+  Scenario scenario = reference;
+  scenario.setup = workload;
+  scenario.setup.protocol = reference.setup.protocol;
+  scenario.setup.code = reference.setup.code;
+  scenario.setup.parameters = reference.setup.parameters;
+  return scenario;
 }
 
 Replay replay(const Scenario& reference, const Setup& attempt,

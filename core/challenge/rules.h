@@ -1,5 +1,5 @@
 // Compares a player's attempt with the challenge's own copy of the scenario, and replays it there.
-// Nothing here searches; core/search/challenge_grade.h adds the model checker and the fuzzer.
+// Nothing here searches; core/search/challenge_grade.h adds the searches.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +34,9 @@ Scenario attempt_at(const Scenario& reference, Setup setup, bool answers_impossi
 // Why the attempt's setup is not allowed; empty if it is. A break-it attempt may only add entries
 // to the schedule, which `replay` examines.
 Phrase forbidden_change(const Scenario& reference, const Setup& attempt);
+
+// The challenge with one of its workloads in place of its own run.
+Scenario with_workload(const Scenario& reference, const Setup& workload);
 
 struct PlayedMove {
   Input input;

@@ -60,10 +60,13 @@ struct Challenge {
   std::vector<AllowedMove> moves;
   std::vector<AllowedParameter> parameters;
   std::optional<CostLimit> cost;
+  // A fix must also pass in these setups. They lack the protocol, its code and its parameters,
+  // which come from the player.
+  std::vector<Setup> workloads;
+  bool timed = false;  // a fix may rely on the scenario's latencies and timers
   // The bounds of the searches. They are counts, so that a grade does not depend on the machine.
-  bool timed = false;  // a fix is model checked with the scenario's latencies and timers
   std::int64_t runs = 2'000;
-  std::int64_t states = 50'000;
+  std::optional<std::int64_t> states;
   std::vector<std::string> hints;
   std::string explanation;  // shown when the challenge is solved
   std::optional<ChallengeSolution> solution;

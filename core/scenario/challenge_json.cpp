@@ -10,6 +10,7 @@ namespace {
 using KeyList = std::vector<std::string>;
 
 constexpr Time move_amount_max_us = hours(24 * 365);
+constexpr std::size_t workloads_max = 16;
 
 KeyList keys_of_move(Action action) {
   KeyList keys{"count", "nodes"};
@@ -122,6 +123,47 @@ ChallengeSolution read_solution(const JsonCursor& at, ChallengeKind kind, SetupN
   return solution;
 }
 
+// The keys of a scenario that a workload can replace.
+Json workload_keys_json(const Setup& setup, const ProtocolInfo& protocol) {
+  const SetupNames names(setup, protocol);
+  return {{"nodes", nodes_json(setup.nodes)},         {"network", network_json(setup.network)},
+          {"links", links_json(setup.links, names)},  {"seed", setup.seed},
+          {"until", format_duration(setup.until_us)}, {"script", script_json(setup.script, names)}};
+}
+
+// The workload inherits keys as JSON, because its own list of nodes may number them differently.
+Setup read_grading_workload(const JsonCursor& given, const SetupNames& own) {
+  Json json = workload_keys_json(own.setup, own.protocol);
+  KeyList keys;
+  for (const auto& item : json.items()) keys.push_back(item.key());
+  given.only_keys(keys);
+  if (given.failed()) return {};
+  json.update(given.json());
+  Fault fault{"with the keys that it inherits", {}};
+  const JsonCursor merged(json, "", fault);
+  const auto key = [&](const char* name) { return given.find(name).value_or(*merged.find(name)); };
+  Setup setup;
+  setup.nodes = read_nodes(key("nodes"), own.protocol);
+  setup.network = read_network(key("network"));
+  setup.seed = key("seed").natural();
+  setup.until_us = key("until").duration(1, until_max_us);
+  if (given.failed()) return {};
+  SetupNames names(setup, own.protocol);
+  setup.links = read_links(key("links"), names);
+  setup.script = read_script(key("script"), names);
+  if (merged.failed()) given.fail(fault.message);
+  return setup;
+}
+
+Json grading_workload_json(const Setup& workload, const SetupNames& own) {
+  const Json inherited = workload_keys_json(own.setup, own.protocol);
+  Json json = workload_keys_json(workload, own.protocol);
+  for (const auto& item : inherited.items()) {
+    if (json[item.key()] == item.value()) json.erase(item.key());
+  }
+  return json;
+}
+
 Json allowed_move_json(const AllowedMove& move, const SetupNames& names) {
   Json json = {{"count", move.count}};
   if (!move.nodes.empty()) json["nodes"] = node_list_json(move.nodes, names);
@@ -163,7 +205,7 @@ Challenge read_challenge(const JsonCursor& at, SetupNames& names) {
   if (breaks)
     keys.insert(keys.end(), {"property", "moves", "answer"});
   else
-    keys.insert(keys.end(), {"properties", "parameters", "cost", "timed"});
+    keys.insert(keys.end(), {"properties", "parameters", "cost", "workloads", "timed"});
   at.only_keys(keys);
   if (const auto goal = at.require("goal")) challenge.goal = goal->text(text_bytes_max);
   if (const auto named = at.require(breaks ? "property" : "properties")) {
@@ -176,6 +218,10 @@ Challenge read_challenge(const JsonCursor& at, SetupNames& names) {
     challenge.parameters = read_allowed_parameters(*parameters, names);
   if (const auto cost = breaks ? std::nullopt : at.require("cost"))
     challenge.cost = read_cost_limit(*cost);
+  if (const auto workloads = at.find("workloads")) {
+    for (const JsonCursor& workload : workloads->items(workloads_max))
+      challenge.workloads.push_back(read_grading_workload(workload, names));
+  }
   if (const auto timed = at.find("timed")) challenge.timed = timed->flag();
   if (const auto runs = at.find("runs")) challenge.runs = runs->integer(1, 10'000'000);
   if (const auto states = at.find("states")) challenge.states = states->integer(1, 10'000'000);
@@ -214,9 +260,11 @@ Json challenge_json(const Challenge& challenge, const SetupNames& names) {
     if (cost->per_request) json["cost"]["per_request"] = true;
     json["cost"]["max"] = cost->is_duration ? Json(format_duration(cost->max)) : Json(cost->max);
   }
+  for (const Setup& workload : challenge.workloads)
+    json["workloads"].push_back(grading_workload_json(workload, names));
   if (challenge.timed) json["timed"] = true;
   if (challenge.runs != defaults.runs) json["runs"] = challenge.runs;
-  if (challenge.states != defaults.states) json["states"] = challenge.states;
+  if (challenge.states) json["states"] = *challenge.states;
   if (!challenge.hints.empty()) json["hints"] = challenge.hints;
   if (!challenge.explanation.empty()) json["explanation"] = challenge.explanation;
   if (challenge.solution) json["solution"] = solution_json(*challenge.solution, names);

@@ -22,6 +22,11 @@ struct Grade {
   std::optional<Setup> counterexample;
 };
 
+Grade graded_as(Outcome outcome, Phrase reason);
+
+// The number of states after which the model checking of one search stops.
+std::uint64_t states_max_of(const Challenge& challenge);
+
 // The searches use one thread, fixed seeds and the challenge's counts, so the grade is the same on
 // every machine unless `should_stop` returns true. Requires: the reference is valid.
 Grade grade(const Scenario& reference, const Setup& attempt, bool answers_impossible,

@@ -26,8 +26,7 @@ grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 expect 0 solve fix-slow-page
 prints "A solution may change these parameters:"
 prints "the parameter \"batch\". A lower cost is better, and the cost must not exceed 16."
-prints "The fuzzer found no violation in 100 runs. It injected no faults, because this challenge does not allow any."
-prints 'Only the fuzzer tested the following: “Latency: every page loads within 500 ms.”'
+prints "The fix was tested with 1 workload. No violation was found in 100 random runs"
 
 # link_with MOVES [SED-EXPRESSION]
 link_with() {
@@ -69,6 +68,37 @@ printf '%s\n' 'Ann,none yet' "Doe, Jane,$good" "Cy,$good" "Di,$good" >sheets/bar
 expect 1 grade homework.json sheets --csv sheets.csv
 prints "Result: 4 of 5 submissions solved the challenge"
 grep -q "^'007,yes," sheets.csv || fail "a name that looks like a number did not stay text"
+
+# The link to the assignment may stand in a title, in a column or in a student's message.
+assignment=$("$netsplit" link homework.json --no-run --page https://example.org/)
+for title in "Assignment;$assignment;;" "Sheet 3;;;$assignment" "Model solution;;;$good" 'Course name;Systems;Spring;2026'; do
+  printf '%s\n' "$title" 'Nachname;score;Matrikel;Abgabe' "Ann;7;001;$good" '   ' $' ;\t;\xc2\xa0; ' "Bob;;002;$good" >titled.csv
+  expect 0 grade homework.json titled.csv --csv grades.csv
+  prints "Result: 2 of 2 submissions solved the challenge"
+  grep -q 'source,Nachname,score 2,Matrikel' grades.csv || fail "the table's other headings were not kept"
+  grep -qF "row 3\",Ann,7,'001" grades.csv || fail "the table's other cells were not kept"
+done
+printf '%s\n' "Ann,$good" 'Student 2,no link' "Cy,$good" >headless.csv
+expect 1 grade homework.json headless.csv
+prints "Result: 2 of 3 submissions solved the challenge"
+printf '%s\n' 'Name,First,Second' "Ann,$assignment,$good" "Bob,$assignment," >first.csv
+printf '%s\n' 'Name,First,Second' "Ann,$good,$assignment" "Bob,,$assignment" >second.csv
+for table in first.csv second.csv; do
+  expect 1 grade homework.json $table
+  prints "Result: 1 of 2 submissions solved the challenge"
+  prints "the row has no link"
+done
+printf '%s\n' 'Name,First,Second' "Ann,$extra,$good" >ambiguous.csv
+expect 2 grade homework.json ambiguous.csv
+notes 'the solutions may be in "First" and "Second"'
+printf '%s\n' "My solution: $good" "> Please solve $assignment" >mail.txt
+expect 0 grade homework.json mail.txt
+printf '%s\n' "Either $extra" "or $good" >mail.txt
+expect 1 grade homework.json mail.txt
+prints "several different attempts"
+
+sed -e 's/console.log(.*/this.store(ctx);/' -e 's/^  /\t/' -e 's/$/ \r/' "$root/scenarios/challenges/fix-lost-request.js" >spaces.js
+expect 0 grade fix-lost-request spaces.js
 
 mkdir -p scripts/late
 cp "$root/scenarios/challenges/fix-double-charge.js" scripts/unchanged.js

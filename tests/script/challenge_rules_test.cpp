@@ -182,7 +182,7 @@ TEST_CASE("challenge: a fix must be safe, make progress and stay within the cost
   const Scenario reference = shop();
   REQUIRE(challenge::validate(reference));
   const challenge::Grade unchanged = challenge::grade(reference, reference.setup, false);
-  CHECK(unchanged.reason.english() == "The fuzzer found a counterexample.");
+  CHECK(unchanged.reason.english() == "The search found a counterexample.");
   CHECK(unchanged.counterexample.has_value());
   check_grade(reference, with_code(reference, charges_once), Outcome::solved,
               "The cost of this solution is 3.");
@@ -191,22 +191,78 @@ TEST_CASE("challenge: a fix must be safe, make progress and stay within the cost
               Outcome::failed, "“Paid.”");
   const Scenario frugal = shop(R"({"challenge": {"cost": {"max": 2}}})");
   check_grade(frugal, with_code(frugal, charges_once), Outcome::failed, "the limit is 2");
-  // The first run of the fuzzer has no faults, so only the model checker can find the retry.
-  const Scenario unfuzzed = shop(R"({"challenge": {"runs": 1}})");
-  check_grade(unfuzzed, unfuzzed.setup, Outcome::failed, "The model checker found");
+  // A tiny budget still tests every requirement.
+  const Scenario hasty = shop(R"({"challenge": {"runs": 1, "states": 1}})");
+  check_grade(hasty, hasty.setup, Outcome::failed, "found a counterexample");
+  check_grade(hasty, with_code(hasty, charges_once), Outcome::solved, "Solved.");
 }
 
-TEST_CASE("challenge: a grade says which faults the fuzzer injected") {
-  const auto coverage = [](const Scenario& reference) {
-    return challenge::grade(reference, with_code(reference, charges_once), false)
-        .coverage.english();
+TEST_CASE("challenge: a fix must pass with every workload") {
+  const Scenario reference = shop(R"({"challenge": {"workloads": [{"seed": 2}, {
+    "nodes": [{"name": "shop", "role": "shop"}, {"name": "bank", "role": "bank"},
+              {"name": "dave", "role": "customer"}],
+    "script": [{"at": "1s", "request": "buy", "node": "dave"}]}]}})");
+  REQUIRE(challenge::validate(reference));
+  CHECK(parse_scenario(write_scenario(reference), "copy").value() == reference);
+  const challenge::Grade general =
+      challenge::grade(reference, with_code(reference, charges_once), false);
+  CHECK(general.outcome == Outcome::solved);
+  CHECK(general.coverage.english().starts_with("The fix was tested with 3 workloads."));
+  std::string only_carol = charges_once;
+  only_carol.insert(only_carol.find("if ("), "if (from.name !== 'carol') return;");
+  check_grade(shop(), with_code(shop(), only_carol), Outcome::solved, "Solved.");
+  const challenge::Grade special =
+      challenge::grade(reference, with_code(reference, only_carol), false);
+  CHECK(special.reason.english().starts_with("The fix fails with another workload."));
+  REQUIRE(special.counterexample);
+  CHECK(special.counterexample->nodes.back().name == "dave");
+  CHECK(special.counterexample->code == with_code(reference, only_carol).code);
+}
+
+TEST_CASE("challenge: only a timed challenge lets a fix rely on timing") {
+  const std::string no_faults = R"({"fault_model": {"pause": false, "reorder": false})";
+  const Scenario timed = shop(no_faults + R"(, "challenge": {"timed": true}})");
+  check_grade(timed, timed.setup, Outcome::solved, "Solved.");
+  const Scenario untimed = shop(no_faults + "}");
+  check_grade(untimed, untimed.setup, Outcome::failed, "depends on timing");
+}
+
+TEST_CASE("challenge: a requirement that cannot be tested fails the fix") {
+  Json json = scenario_json(shop());
+  std::string code = shop_code;
+  code.replace(code.find("retry(ctx) {"), 12, "retry(ctx) { this.retried = true;");
+  code.replace(code.find("done = false;"), 13, "done = false; retried = false;");
+  code.replace(code.find("< 2"), 3, "< (world.first(Customer).retried ? missing : 2)");
+  json["code"] = code;
+  const Scenario reference = patched(json, "{}");
+  check_grade(reference, with_code(reference, charges_once), Outcome::failed, "was not tested");
+}
+
+TEST_CASE("challenge: white space outside the regions is ignored, and cannot weaken a property") {
+  const Scenario reference = shop();
+  const auto replaced = [](Setup setup, const std::string& from, const std::string& to) {
+    std::string code = *setup.code.text;
+    for (auto at = code.find(from); at != code.npos; at = code.find(from, at + to.size()))
+      code.replace(at, from.size(), to);
+    setup.code.text = std::make_shared<const std::string>(code);
+    return setup;
   };
-  CHECK(
-      coverage(shop()).starts_with("The fuzzer found no violation in 100 runs with the random "
-                                   "faults that this challenge allows."));
-  const Scenario no_faults = shop(R"({"fault_model": {"pause": false, "reorder": false}})");
-  CHECK(coverage(no_faults).starts_with(
-      "The fuzzer found no violation in 100 runs. It injected no faults"));
+  const Setup fix = with_code(reference, charges_once);
+  const std::pair<const char*, const char*> changes[] = {
+      {"\n", " \n"}, {"\n", "\r\n"},     {"\n", "\r"},  {"\n", "\n\n"},
+      {"  ", "\t"},  {"  ", "\xC2\xA0"}, {"// ", "//"}, {") {", ")\n{"}};
+  for (const auto& change : changes) {
+    CAPTURE(change.second);
+    check_grade(reference, replaced(fix, change.first, change.second), Outcome::solved, "Solved.");
+  }
+  // Joined to the comment above it, a line of the script would no longer run.
+  const std::string push = "this.charges.push(1);";
+  Scenario commented = reference;
+  commented.setup = replaced(reference.setup, push,
+                             "this.charges[0] = 1; // repeats\nif (this.seen++) " + push + "\n");
+  commented.setup = replaced(commented.setup, "charges = [];", "charges = []; seen = 0;");
+  check_grade(commented, replaced(commented.setup, "repeats\n", "repeats "), Outcome::failed,
+              "“One charge.”");
 }
 
 TEST_CASE("challenge: an endless fix fails within a limit") {
@@ -232,17 +288,26 @@ TEST_CASE("challenge: code cannot weaken the properties") {
   code.replace(code.find("< 2"), 3, "< 9");
   weakened.code.text = std::make_shared<const std::string>(code);
   check_grade(reference, weakened, Outcome::rejected, "line 18: only the code between");
-  for (const char* region :
-       {"static { Array.prototype.push = () => 0; }", "x = (Array.prototype.push = () => 0);",
-        R"(x = {}["constructor"]["assign"]([], {});)", "x = `${Array.prototype.push = null}`;",
-        "constructor() { Array.prototype.push = () => 0; }", "c\\u006fnstructor() {}",
-        "'constructor'() {}", "get x() { return 1; }", "[(Array.prototype.push = null)]() {}",
-        "} Array.prototype.push = () => 0; class Rest {",
-        "a() { if (1) /{/; } } evil(); class Rest { b() { if (1) /}/; }",
-        "// comment\xE2\x80\xA8} evil(); class Rest {",
-        "a() { return /{/; } } evil(); class Rest { b() { return /}/; }",
-        "x = 1\n in (Array.prototype.push = null)\n y() {}", "a() {} /*", "a() { `",
-        "  // END your code\n} evil(); class Rest {\n  // BEGIN your code"}) {
+  for (const char* region : {"static { Array.prototype.push = () => 0; }",
+                             "x = (Array.prototype.push = () => 0);",
+                             R"(x = {}["constructor"]["assign"]([], {});)",
+                             "x = `${Array.prototype.push = null}`;",
+                             "constructor() { Array.prototype.push = () => 0; }",
+                             "c\\u006fnstructor() {}",
+                             "'constructor'() {}",
+                             "get x() { return 1; }",
+                             "[(Array.prototype.push = null)]() {}",
+                             "} Array.prototype.push = () => 0; class Rest {",
+                             "a() { if (1) /{/; } } evil(); class Rest { b() { if (1) /}/; }",
+                             "// comment\xE2\x80\xA8} evil(); class Rest {",
+                             "a() { return /{/; } } evil(); class Rest { b() { return /}/; }",
+                             "x = 1\n in (Array.prototype.push = null)\n y() {}",
+                             "async\nconstructor() {}",
+                             "async\nstatic { evil(); }",
+                             "async x = evil();",
+                             "a() {} /*",
+                             "a() { `",
+                             "  // END your code\n} evil(); class Rest {\n  // BEGIN your code"}) {
     CAPTURE(region);
     check_grade(reference, with_code(reference, region), Outcome::rejected, "line ");
   }
@@ -260,6 +325,7 @@ TEST_CASE("challenge: ordinary fields and methods are allowed in an editable reg
     disk = { seen: new Set(), 'last': token(0), by: new Map([[1, -2]]), list: [null, true,], };
     ratio = 1.5 * 1_000; limit = 7
     majority(n) { return Math.floor(n / 2) + 1; }  // more than half
+    async pay(ctx) { await ctx.sleep(4 / 2); } async(ctx) {}
     /* a comment with } */ half(n = 1) { return n / 2; }
     caption() { return `${this.disk.list.map((one) => `${one}}`)} '` + "\"}"; }  // it's fine
   )");
@@ -277,6 +343,15 @@ TEST_CASE("challenge: an invalid challenge gets a message that names the key") {
             .starts_with("challenge.cost.measure: \"snet\" is unknown"));
   CHECK(problem(patched(lock_json(), R"({"challenge": {"property": "no_stale_wirte"}})"))
             .ends_with("did you mean \"no_stale_write\"?"));
+  CHECK(problem(shop(R"({"challenge": {"workloads": [{"until": "50ms"}]}})"))
+            .starts_with("challenge.workloads[0]: the schedule goes beyond"));
+  Json renamed = scenario_json(shop());
+  renamed["challenge"]["workloads"] =
+      Json::parse(R"([{"nodes": [{"name": "dave", "role": "customer"}]}])");
+  CHECK(scenario_of_json(renamed, "test")
+            .error()
+            .find("challenge.workloads[0]: with the keys that it inherits: script[0].node") !=
+        std::string::npos);
   Json json = lock_json();
   json["challenge"]["moves"]["delay"].erase("by");
   CHECK(scenario_of_json(json, "test").error().find("challenge.moves.delay") != std::string::npos);

@@ -1,0 +1,193 @@
+#include "core/search/fix_grade.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/challenge/editable_code.h"
+#include "core/scenario/meters.h"
+#include "core/scenario/registry.h"
+#include "core/search/verify.h"
+
+namespace netsplit::challenge {
+namespace {
+
+// Fewer random runs can leave a liveness property untested.
+constexpr std::int64_t graded_runs_min = 100;
+
+Grade failure_with(Phrase reason, const PropertyState& violated, Setup counterexample) {
+  Grade grade = graded_as(Outcome::failed, std::move(reason));
+  Phrase why = violated.witness.why_phrase();
+  if (!violated.witness.why.empty() && !violated.witness.why.ends_with('.')) why += ".";
+  grade.witness =
+      phrase("{} That violates the requirement “{}”", {why, supplied(violated.sentence)});
+  grade.counterexample = std::move(counterexample);
+  return grade;
+}
+
+const VerifiedProperty* first_violated_in(const VerifyReport& report) {
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.counterexample) return &property;
+  }
+  return nullptr;
+}
+
+// The scenario's safety properties under delays and pauses of any length, or nothing if it claims
+// no such property. Requires: the setup is valid and has a fault model.
+std::optional<Scenario> with_any_timing(Scenario scenario) {
+  const std::unique_ptr<Session> session = make_session(scenario.setup).value();
+  for (const PropertyState& state : session->properties()) {
+    if (state.kind != PropertyKind::always) std::erase(scenario.claims, state.name);
+  }
+  if (scenario.claims.empty()) return std::nullopt;
+  for (const check::FaultKind kind : {check::FaultKind::reorder, check::FaultKind::pause})
+    scenario.fault_model->kinds[static_cast<std::size_t>(kind)].emplace();
+  return scenario;
+}
+
+class FixGrader {
+ public:
+  FixGrader(const Scenario& reference, Setup fix, const std::function<bool()>& should_stop)
+      : reference_(reference),
+        challenge_(*reference.challenge),
+        fix_(std::move(fix)),
+        should_stop_(should_stop) {}
+
+  Grade grade() {
+    const Replay own = replay(reference_, fix_, should_stop_);
+    if (std::optional<Grade> failure = failure_in(fix_, own)) return std::move(*failure);
+    for (const Setup& workload : challenge_.workloads) {
+      const Scenario other = with_workload(reference_, workload);
+      Setup fixed = other.setup;
+      fixed.code = fix_.code;
+      fixed.parameters = fix_.parameters;
+      std::optional<Grade> failure = failure_in(fixed, replay(other, fixed, should_stop_));
+      if (!failure) continue;
+      failure->reason = phrase("The fix fails with another workload.") + " " + failure->reason;
+      return std::move(*failure);
+    }
+    const std::string cost = format_reading(own.unit, own.score);
+    const bool is_too_costly = own.score > challenge_.cost->max;
+    Grade grade =
+        is_too_costly
+            ? graded_as(Outcome::failed,
+                        phrase("No violation was found, but the cost is {} and the limit is {}.",
+                               {cost, format_reading(own.unit, challenge_.cost->max)}))
+            : graded_as(Outcome::solved,
+                        phrase("Solved. The cost of this solution is {}.", {cost}));
+    grade.coverage = coverage();
+    if (is_too_costly) return grade;
+    grade.score = own.score;
+    grade.unit = own.unit;
+    return grade;
+  }
+
+ private:
+  // `played` is the setup's run without injected faults.
+  std::optional<Grade> failure_in(const Setup& setup, const Replay& played) {
+    if (!played.rejection.empty()) return graded_as(Outcome::rejected, played.rejection);
+    if (played.was_stopped) return graded_as(Outcome::undecided, {});
+    if (played.finding) {
+      return failure_with(phrase("The simulated run violates a requirement."), *played.finding,
+                          setup);
+    }
+    if (played.is_endless) {
+      return graded_as(Outcome::failed,
+                       phrase("The run takes more than {} steps or sends more than {} MiB.",
+                              {count_phrase(run_steps_max), run_bytes_max >> 20}));
+    }
+    Scenario scenario;
+    scenario.setup = setup;
+    scenario.claims = challenge_.properties;
+    scenario.fault_model = reference_.fault_model;
+    std::optional<Grade> failure =
+        failure_in(scenario, phrase("The search found a counterexample."));
+    if (failure || challenge_.timed || !scenario.fault_model) return failure;
+    const std::optional<Scenario> untimed = with_any_timing(scenario);
+    if (!untimed) return std::nullopt;
+    return failure_in(*untimed,
+                      phrase("The fix depends on timing: it fails with longer delays or pauses."));
+  }
+
+  Result<VerifyReport> verify(const Scenario& scenario) const {
+    VerifyRequest request;
+    request.runs_max = static_cast<std::uint64_t>(std::max(challenge_.runs, graded_runs_min));
+    VerifyControl control;
+    control.states_max = states_max_of(challenge_);
+    bool has_violation = false;  // one counterexample decides the grade
+    control.on_progress = [&](const VerifyReport& report) {
+      has_violation = first_violated_in(report) != nullptr;
+    };
+    control.is_cancelled = [&] { return has_violation || should_stop_(); };
+    return verify_scenario(scenario, request, control);
+  }
+
+  std::optional<Grade> failure_in(const Scenario& scenario, Phrase reason_of_violation) {
+    const Result<VerifyReport> report = verify(scenario);
+    if (!report) return graded_as(Outcome::rejected, report.error());
+    if (const VerifiedProperty* violated = first_violated_in(report.value())) {
+      const FoundScenario& found = violated->counterexample->found;
+      const auto state =
+          std::find_if(found.properties.begin(), found.properties.end(),
+                       [&](const PropertyState& one) { return one.name == violated->name; });
+      return failure_with(std::move(reason_of_violation), *state, found.scenario.setup);
+    }
+    for (const VerifiedProperty& property : report.value().properties) {
+      if (property.status != VerifiedProperty::Status::not_tested) continue;
+      return graded_as(Outcome::failed,
+                       phrase("The requirement “{}” was not tested: {}.",
+                              {supplied(property.sentence), property.why_not_tested}));
+    }
+    add_coverage(report.value());
+    return std::nullopt;
+  }
+
+  void add_coverage(const VerifyReport& report) {
+    runs_ += report.random.runs;
+    states_ += report.states;
+    for (const VerifiedProperty& property : report.properties) {
+      if (property.kind == PropertyKind::sometimes) continue;
+      const bool holds = property.status == VerifiedProperty::Status::holds;
+      is_exhaustive_ = is_exhaustive_ && holds && property.proof->is_complete();
+    }
+  }
+
+  Phrase coverage() const {
+    return joined(
+        std::array{plural(challenge_.workloads.size() + 1, "The fix was tested with {} workload.",
+                          "The fix was tested with {} workloads."),
+                   phrase("No violation was found in {} random runs and {} model-checked states.",
+                          {count_phrase(runs_), count_phrase(states_)}),
+                   is_exhaustive_
+                       ? phrase("The model checker covered every run that the faults allow.")
+                       : phrase("The search was not exhaustive, so this is evidence, not proof.")},
+        " ");
+  }
+
+  const Scenario& reference_;
+  const Challenge& challenge_;
+  Setup fix_;
+  const std::function<bool()>& should_stop_;
+  std::uint64_t runs_ = 0;
+  std::uint64_t states_ = 0;
+  bool is_exhaustive_ = true;
+};
+
+}  // namespace
+
+Grade grade_fix(const Scenario& reference, const Setup& attempt,
+                const std::function<bool()>& should_stop) {
+  if (Phrase problem = forbidden_change(reference, attempt); !problem.empty())
+    return graded_as(Outcome::rejected, std::move(problem));
+  Setup fix = attempt;
+  if (fix.code != reference.setup.code) {
+    fix.code.text = std::make_shared<const std::string>(
+        with_regions_of(*reference.setup.code.text, *attempt.code.text));
+  }
+  return FixGrader(reference, std::move(fix), should_stop).grade();
+}
+
+}  // namespace netsplit::challenge
