@@ -34,8 +34,11 @@ export class Teller {
   }
 }
 
+/** @type {any} */
+const TwoPartitions = Topic.with({ partitions: 2, autoCommit: "off", session: "10s" });
+
 // The records decide what the balances must be, so only a teller may append one.
-export class Deposits extends Topic.with({ partitions: 2, autoCommit: "off", session: "10s" }) {
+export class Deposits extends TwoPartitions {
   /** @type {OnCall} */
   Append(ctx, from, fields) {
     if (!ctx.all(Teller).includes(from)) throw new Failure("forbidden");

@@ -38,7 +38,7 @@ export class Customer {
     this._waiting.add(order);
     const receipt = await ctx.retry(() => ctx.parts.shop.Pay({ key: `k${order}`, order, amount }),
       { attempts: Infinity, when: () => true });
-    if (equal(receipt, { action: "charge", id: order, amount })) this._waiting.delete(order);
+    if (equal(receipt ?? null, { action: "charge", id: order, amount })) this._waiting.delete(order);
     else this._waiting.add(order);
   }
   caption() { return this._waiting.size > 0 ? "waiting for a receipt" : ""; }

@@ -47,10 +47,10 @@ export class Customer {
 
 export const scenario = design({ customer: [Customer, 2], shop: Shop, db: Database.with({ tables }) });
 
-/** @type {(customers: Customer[]) => (Order & { outcome: string })[]} */
+/** @type {(customers: readonly SeenPart[]) => (Order & { outcome: string })[]} */
 const orders = (customers) => customers.flatMap(({ _orders }) => [..._orders.values()]);
 
-/** @type {(customers: Customer[]) => { id: string, left: number }[]} */
+/** @type {(customers: readonly SeenPart[]) => { id: string, left: number }[]} */
 const unsold = (customers) => tables.stock.map(({ id, left }) => ({
   id,
   left: orders(customers).filter(({ item, outcome }) => item === id && outcome === "bought")
@@ -58,7 +58,7 @@ const unsold = (customers) => tables.stock.map(({ id, left }) => ({
 }));
 
 // An order may be refused only if the items that remain in the end do not suffice for it.
-/** @type {(customers: Customer[]) => Order[]} */
+/** @type {(customers: readonly SeenPart[]) => Order[]} */
 const servedOrders = (customers) => orders(customers).filter(({ item, count, outcome }) =>
   outcome === "bought" ||
   (outcome === "sold out" && !unsold(customers).some(({ id, left }) => id === item && left >= count)));

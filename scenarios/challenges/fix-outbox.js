@@ -72,7 +72,7 @@ export const eventually = {
 };
 /** @type {Properties} */
 export const sometimes = {
-  ordersConfirmed: ({ parts: { carol } }) => carol.confirmed.length >= carol._total,
+  ordersConfirmed: { holds: ({ parts: { carol } }) => carol.confirmed.length >= carol._total },
 };
 export const sentences = {
   shippedIsStored: "The warehouse ships only orders that the database holds.",

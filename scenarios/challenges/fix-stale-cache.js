@@ -16,6 +16,7 @@ export class Wiki {
     const { cache, db } = ctx.parts;
     const cached = await cache.get(page);
     if (typeof cached === "number") return cached;
+    console.log(`Request ${request} missed the cache.`);
     const { version } = await db.get("pages", page);
     await cache.set(page, version);
     return version;
@@ -51,7 +52,7 @@ export class Author {
     const version = await ctx.retry(
       () => ctx.parts.wiki.Read({ page, request: `r${++this._attempts}` }), untilSuccess);
     this._waiting -= 1;
-    this._reads.push({ page, version, completed });
+    this._reads.push({ page, version: version ?? null, completed });
   }
   /** @type {OnAsync<{ page: string }>} */
   async write(ctx, { page }) {
@@ -71,10 +72,13 @@ export class Author {
   get latestVersions() { return Object.entries(this._begun).map(([id, version]) => ({ id, version })); }
 }
 
-// Counts the reads that it serves, which are the cost of a fix.
-export class Pages extends Database.with({
+/** @type {any} */
+const TwoPages = Database.with({
   tables: { pages: [{ id: "home", version: 1 }, { id: "news", version: 1 }] },
-}) {
+});
+
+// Counts the reads that it serves, which are the cost of a fix.
+export class Pages extends TwoPages {
   _reads = 0;
   /** @type {OnCall} */
   Select(ctx, from, fields) { this._reads += 1; return super.Select(ctx, from, fields); }
