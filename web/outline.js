@@ -140,8 +140,8 @@
     acted_ms = performance.now();
     news_left = news_per_action;
   }
-  addEventListener('click', note_action, true);
-  addEventListener('keydown', (event) => {
+  document.addEventListener('click', note_action, true);
+  document.addEventListener('keydown', (event) => {
     if (['Enter', ' ', 'ArrowLeft', 'ArrowRight'].includes(event.key)) note_action();
   }, true);
 })();

@@ -1,4 +1,5 @@
 // Runs axe-core on a page.
+/* global axe */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,5 +1,6 @@
 // From the first screen, a lesson with its closing stage, a playground and both kinds of challenge are completed without a
 // pointer: once with the keyboard on the canvas, and once through the roles and names of the accessibility tree.
+/* global netsplit */
 import assert from 'node:assert/strict';
 import { laboratory } from './browser.mjs';
 

@@ -1,4 +1,5 @@
 // The page in a talk and inside another page.
+/* global netsplit, Module */
 import assert from 'node:assert/strict';
 import { laboratory } from './browser.mjs';
 

@@ -36,7 +36,7 @@ for (const [width, height] of [[390, 844], [844, 390]]) {
     await at.command('speed', 8_000_000);
     await at.command('play');
     const state = await at.shows((seen) => seen.lesson.waits, 'a question');
-    assert.ok(state.controls.some(({ name }) => name.startsWith('answer.')), 'its answers are in view');
+    assert.ok(state.controls.some(({ name }) => name.startsWith('guide.answer.')), 'its answers are in view');
     assert.ok(state.nodes.every((node) => node.x > 0 && node.x < width && node.y > 0 && node.y < height));
   }, { ...phone(width, height), repeats: width > height });
 }
