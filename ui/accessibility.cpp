@@ -341,7 +341,7 @@ void write_challenge(JsonBuilder& out, const Workspace& workspace) {
   for (const std::string& note : {result.details, page.prompt}) {
     if (!note.empty()) out.text(note);
   }
-  for (const auto* notes : {&page.moves, &page.requirements, &page.hints}) {
+  for (const auto* notes : {&page.moves, &page.requirements, &page.hints, &page.pane_lines}) {
     for (const std::string& note : *notes) out.text(note);
   }
   out.close(']').key("buttons").open('[');

@@ -1,7 +1,6 @@
 #include "ui/challenge/challenge_text.h"
 
 #include <algorithm>
-#include <span>
 
 #include "ui/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
@@ -44,7 +43,7 @@ class ChallengeColumn {
     if (goal_follows) goal(page.goal);
     if (summary_follows) text(page.summary, summary_ink);
     if (!page.tools.empty() || summary_follows) gap();
-    list(page.moves_heading, std::span(page.moves).first(page.move_count), "");
+    list(page.moves_heading, page.moves, "");
     parameter_sentences(page.parameters);
     if (!page.requirements_heading.empty())
       list(page.requirements_heading, page.requirements, "•  ");
@@ -129,8 +128,8 @@ class ChallengeColumn {
     column_.skip(2);
   }
 
-  void list(std::string_view heading, std::span<const std::string> items, std::string_view bullet,
-            float item_zoom = 1.12f, float spacing_css = 2) {
+  void list(std::string_view heading, const std::vector<std::string>& items,
+            std::string_view bullet, float item_zoom = 1.12f, float spacing_css = 2) {
     if (items.empty()) return;
     if (!heading.empty()) label(heading);
     for (const std::string& item : items) {

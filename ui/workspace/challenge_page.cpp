@@ -58,8 +58,6 @@ class ChallengeText {
       page_.hints.push_back(said(rules_.hints[i]));
     add_options();
     add_pane();
-    page_.move_count = page_.moves.size();
-    page_.moves.insert(page_.moves.end(), page_.pane_lines.begin(), page_.pane_lines.end());
     add_main_buttons();
     return std::move(page_);
   }

@@ -2,7 +2,6 @@
 // screen readers.
 #pragma once
 
-#include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
@@ -54,10 +53,7 @@ struct ChallengePage {
   std::string prompt;
   std::vector<ChallengeTarget> targets;  // of the chosen tool, the free repairs, or the reasons
   std::string moves_heading;
-  // The moves or the faults of a counterexample, followed by a copy of `pane_lines` for screen
-  // readers.
-  std::vector<std::string> moves;
-  std::size_t move_count = 0;
+  std::vector<std::string> moves;  // or the faults of a counterexample
   std::vector<ChallengeParameter> parameters;
   std::string requirements_heading;       // empty if they are a remark on the options
   std::vector<std::string> requirements;  // of a fix, or the penalty of a break-it challenge
