@@ -45,8 +45,44 @@ bool allow_as_move(const Input& input, std::vector<AllowedMove>& moves) {
   return true;
 }
 
+// Returns true if the goal is a liveness property and has this verdict at the end of the run.
+bool ends_with_liveness(const Setup& setup, const std::string& goal, PropertyStatus verdict) {
+  const Result<std::unique_ptr<Session>> run = finished_run(setup);
+  if (!run) return false;
+  const auto& properties = run.value()->properties();
+  return std::any_of(properties.begin(), properties.end(), [&](const PropertyState& state) {
+    return state.name == goal && state.kind == PropertyKind::finally && state.standing == verdict;
+  });
+}
+
+// A liveness goal is decided only at the end of the run, which in free play is far away. This
+// ends the run soon after the author's last fault, if the verdicts with and without the faults stay
+// the same. The end is free of requests, so that the last ones can complete.
+void shorten_liveness_challenge(Setup& calm, const Setup& played, const std::string& goal) {
+  if (!ends_with_liveness(played, goal, PropertyStatus::violated)) return;
+  Time last_fault_us = 0;
+  for (const Input& input : played.script) {
+    if (std::find(calm.script.begin(), calm.script.end(), input) == calm.script.end())
+      last_fault_us = std::max(last_fault_us, input.at_us);
+  }
+  for (Time rest_us = seconds(10); last_fault_us + rest_us < calm.until_us; rest_us *= 2) {
+    const auto shortened = [&](Setup setup) {
+      setup.until_us = last_fault_us + rest_us;
+      std::erase_if(setup.script,
+                    [&](const Input& input) { return input.at_us > last_fault_us + rest_us / 4; });
+      return setup;
+    };
+    if (ends_with_liveness(shortened(calm), goal, PropertyStatus::holds) &&
+        ends_with_liveness(shortened(played), goal, PropertyStatus::violated)) {
+      calm = shortened(calm);
+      return;
+    }
+  }
+}
+
 Status fill_break_it(Scenario& scenario, const Session& run, const std::string& property,
                      Challenge& challenge) {
+  const Setup played = scenario.setup;
   std::erase_if(scenario.setup.script, [&](const Input& input) {
     return allow_as_move(input, challenge.moves) || is_free(input.action);
   });
@@ -74,6 +110,7 @@ Status fill_break_it(Scenario& scenario, const Session& run, const std::string& 
                      : "That property is violated even without faults. Choose another."};
   }
   challenge.properties = {std::string(goal->name)};
+  shorten_liveness_challenge(scenario.setup, played, challenge.properties.front());
   if (challenge.goal.empty())
     challenge.goal = "Violate this property: " + std::string(goal->sentence);
   return Done{};
