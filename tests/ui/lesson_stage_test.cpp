@@ -7,16 +7,32 @@
 
 #include "core/library/library.h"
 #include "core/scenario/lesson_reader.h"
+#include "ui/lesson/reference_runs.h"
 #include "ui/network/drawing.h"
 #include "ui/run_picture.h"
+#include "ui/space_time/drawing.h"
+#include "ui/views/stage.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::lesson_stage_test {
 namespace {
 
+std::string texts_in(const picture::Picture& picture) {
+  std::string texts = "\n";
+  for (const picture::Item& item : picture.items) {
+    if (!item.text.empty()) texts += item.text + "\n";
+  }
+  return texts;
+}
+
+bool has_line(const std::string& texts, const std::string& line) {
+  return texts.find("\n" + line + "\n") != std::string::npos;
+}
+
 struct Lesson {
   PictureContext context{Theme::dark};
   Workspace workspace;
+  ReferenceRuns references;
 
   Lesson(const Scenario& scenario, std::size_t page) {
     REQUIRE(workspace.start(scenario).ok());
@@ -25,17 +41,26 @@ struct Lesson {
   }
 
   // The texts on the network, one on each line.
-  std::string drawn() {
+  std::string drawn(bool dims_rest = false) {
     picture::Picture picture;
     NetworkDrawing drawing;
     drawing.bare = true;
+    drawing.dims_rest = dims_rest;
     drawing.arrange(workspace, {0, 0, 900, 560}, workspace.network, true);
     drawing.draw(workspace, Surface(picture), workspace.network);
-    std::string texts = "\n";
-    for (const picture::Item& item : picture.items) {
-      if (!item.text.empty()) texts += item.text + "\n";
-    }
-    return texts;
+    return texts_in(picture);
+  }
+  std::string diagram() {
+    picture::Picture picture;
+    SpaceTimeDrawing().draw_lesson(workspace, Surface(picture), {0, 0, 900, 300});
+    return texts_in(picture);
+  }
+  std::string views() {
+    while (workspace.views.catching_up()) workspace.refresh_views();
+    references.follow(workspace);
+    picture::Picture picture;
+    ViewStack().draw(workspace, Surface(picture), {0, 0, 450, 800}, references.overlaid());
+    return texts_in(picture);
   }
   bool draws(std::string_view text) { return drawn().find(text) != std::string::npos; }
 };
@@ -136,8 +161,65 @@ TEST_CASE("lesson stage: the choice survives a file, and a misspelt name is a fl
   REQUIRE(flaws.size() == 3);
   CHECK(flaws[0].starts_with("lesson_view.timers: the protocol has no \"election_timer\""));
   scenario.lesson_view = {};
-  scenario.lesson_view.hidden_messages = {"RequestVote"};
+  scenario.lesson_view.hidden_messages = {"Vote"};
   CHECK(lesson_flaws(scenario).value().at(0).find("a step highlights it") != std::string::npos);
+}
+
+TEST_CASE("lesson stage: a highlight with a sender labels only that sender's message") {
+  Scenario scenario = *find_scenario("vector");
+  const auto labels = [&] {
+    const std::string texts = Lesson(scenario, 3).drawn(true);
+    return texts.find("News") == texts.rfind("News") ? 1 : 2;
+  };
+  REQUIRE(Lesson(scenario, 3).draws("News"));
+  CHECK(labels() == 1);
+  scenario.lesson[2].highlight.back() = {Highlight::Kind::message, {}, {}, "News"};
+  CHECK(labels() == 2);
+}
+
+TEST_CASE("lesson stage: the diagram begins where the step says") {
+  const std::string texts = Lesson(*find_scenario("clock-drift"), 4).diagram();
+  CHECK(has_line(texts, "24.289"));
+  CHECK(has_line(texts, "24.288"));
+  CHECK(texts.find("News") == texts.rfind("News"));
+}
+
+TEST_CASE("lesson stage: a plot has its final scale from the first step") {
+  CHECK(has_line(Lesson(*find_scenario("fallacy-latency"), 1).views(), "40"));
+}
+
+TEST_CASE("lesson stage: a remedy is shown beside the run before the change") {
+  CHECK_FALSE(has_line(Lesson(*find_scenario("fallacy-latency"), 5).views(), "Before the change"));
+  Lesson batched(*find_scenario("fallacy-latency"), 6);
+  const std::string texts = batched.views();
+  CHECK(has_line(texts, "88 ms"));
+  CHECK(has_line(texts, "Before the change"));
+  REQUIRE(batched.references.earlier_faults() != nullptr);
+  CHECK(view_lines(*batched.references.earlier_faults(), 0).at(0).ends_with("3.208 s"));
+}
+
+TEST_CASE("lesson stage: the run before a second change includes the first change") {
+  Lesson fenced(*find_scenario("lock-fenced"), 8);
+  CHECK(has_line(fenced.views(), "rejected: 1 < 2"));
+  REQUIRE(fenced.references.earlier_faults() != nullptr);
+  CHECK(fenced.references.earlier_faults()->rows.at(0).cells.back().text.starts_with("accepted"));
+}
+
+TEST_CASE("lesson stage: a highlight's options survive a file, and wrong ones are flaws") {
+  Scenario scenario = *find_scenario("clock-drift");
+  CHECK(parse_scenario(write_scenario(scenario), "file").value() == scenario);
+  for (Highlight& highlight : scenario.lesson[3].highlight) {
+    if (highlight.kind == Highlight::Kind::message) highlight.node = highlight.other;
+    if (highlight.name == "view") highlight.other = "Wall clock";
+  }
+  const std::vector<std::string> flaws = lesson_flaws(scenario).value();
+  REQUIRE(flaws.size() == 2);
+  CHECK(flaws[0].ends_with("no such \"News\" has been sent"));
+  CHECK(flaws[1].find("there is no view \"Wall clock\"") != std::string::npos);
+
+  std::string file = write_scenario(*find_scenario("clock-drift"));
+  file.replace(file.find("space_time"), 10, "properties");
+  CHECK(parse_scenario(file, "file").error().find("applies only to") != std::string::npos);
 }
 
 }  // namespace netsplit::ui::lesson_stage_test

@@ -1,11 +1,15 @@
-// Lays out the lab at laptop and phone size, and reports text that overlaps other text, crosses the
-// left or right edge of its region, or is cut short. Text under a shape is not detected.
+// Lays out the lab and the course's stages at laptop and phone size, and reports text that overlaps
+// other text, crosses the left or right edge of its region, or is cut short. Text under a shape is
+// not detected.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "core/library/course.h"
 #include "core/library/library.h"
 #include "tests/ui/drawn_text.h"
 #include "tests/ui/harness.h"
@@ -75,6 +79,32 @@ void check_playgrounds(Harness& window) {
   }
 }
 
+// The cards in sight must also end above the lower edge of their region.
+void check_course(Harness& window) {
+  window.app->command("motion:reduced");
+  for (const CourseStep& entry : course()) {
+    const Scenario& scenario = *find_scenario(entry.scenario);
+    REQUIRE(window.app->open_scenario(scenario.id).ok());
+    window.app->command("learn");
+    for (std::size_t step = 0; step < scenario.lesson.size(); ++step) {
+      INFO(scenario.id << "/" << step + 1);
+      window.app->command("lesson", std::to_string(step));
+      while (window.seen()["moving"] == true) window.frames();
+      window.frames(4, 0.25);
+      const nlohmann::json seen = window.seen();
+      REQUIRE(seen["lesson"]["title"] == scenario.lesson[step].title);
+      for (const std::string& fault : layout_faults()) {
+        if (fault.find("in lesson header") == std::string::npos) FAIL_CHECK(fault);
+      }
+      std::map<std::string, nlohmann::json> controls;
+      for (const nlohmann::json& control : seen["controls"]) controls[control["name"]] = control;
+      if (!controls.contains("views")) continue;
+      CHECK(controls["views"]["y"].get<float>() + controls["views"]["h"].get<float>() <=
+            controls.at("guide.time")["y"].get<float>() + slack);
+    }
+  }
+}
+
 }  // namespace
 
 TEST_CASE("text layout: the check finds overlapping, clipped and shortened text") {
@@ -104,6 +134,37 @@ TEST_CASE("text layout: every experiment on a laptop") {
 TEST_CASE("text layout: every experiment on a phone") {
   Harness window(390, 844, false, false, {}, true);
   check_experiments(window);
+}
+
+TEST_CASE("text layout: every step of the course on a laptop and on a projector") {
+  {
+    Harness laptop(1366, 768);
+    check_course(laptop);
+  }
+  Harness projector(1280, 720);
+  projector.app->command("text_size:large");
+  check_course(projector);
+}
+
+TEST_CASE("text layout: every step of the course on a phone") {
+  Harness window(390, 844, false, false, {}, true);
+  check_course(window);
+}
+
+TEST_CASE("text layout: a card that appears while a step plays comes into sight on a phone") {
+  Harness window(390, 844, false, false, {}, true);
+  REQUIRE(window.app->open_scenario("fallacy-latency").ok());
+  window.app->command("learn");
+  for (const char* command : {"lesson:4", "lesson_next"}) {
+    window.app->command(command);
+    window.frames(3);
+    while (window.seen()["moving"] == true) window.frames(1, 0.1);
+  }
+  window.frames(3);
+  const std::vector<DrawnText> texts = TextReader::read_frame();
+  CHECK(std::any_of(texts.begin(), texts.end(), [](const DrawnText& one) {
+    return one.text.starts_with("3.208") && one.clip.Contains(one.bounds);
+  }));
 }
 
 TEST_CASE("text layout: the first screen and the playgrounds on a laptop") {
