@@ -85,6 +85,7 @@ float control_row_height(const Scene& scene) {
 void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs) {
   for (const Knob& knob : knobs) {
     const ParameterInfo* info = find_setting(lab.session().protocol(), knob.name);
+    if (info == nullptr) continue;  // a button has opened another protocol earlier in this frame
     const std::int64_t current = setting_value(lab.session().setup(), *info);
     const std::int64_t chosen = knob_row(lab, knob, *info, column.take(control_row_height(lab)));
     lab.controls.describe("set." + knob.name, knob_title(lab.scenario, knob),
