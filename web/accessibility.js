@@ -258,7 +258,9 @@
     set_text(by_id('mirror-challenge-goal'), challenge.goal);
     set_text(by_id('mirror-challenge-result'), `${challenge.result} ${challenge.why}`.trim());
     set_live('mirror-challenge-notes', !challenge.playing);
-    set_list(by_id('mirror-challenge-notes'), challenge.notes, () => element('li'), set_text);
+    const offered = state.parameters.filter(({ label }) => challenge.buttons.some((button) => button.label.startsWith(`${label}: `)));
+    const notes = [...offered.map(({ label, sentence }) => `${label}: ${sentence}`), ...challenge.notes];
+    set_list(by_id('mirror-challenge-notes'), notes, () => element('li'), set_text);
     netsplit.show_outline(by_id('mirror-challenge-buttons'), staged_buttons(state));
   }
 

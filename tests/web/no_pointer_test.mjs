@@ -110,6 +110,7 @@ async function break_it(at, press) {
 async function fix_it(at, press) {
   await press(/^Challenges$/);
   await press(/^(\d+ )?Fix the lock/);
+  await tree_says(at, /listitem: "fencing: \w+ \w+/);  // the parameter is explained
   await press(/^fencing: token$/i);
   await press(/^Test/);
   await tree_says_solved(at);
