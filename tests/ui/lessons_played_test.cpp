@@ -59,8 +59,11 @@ void do_as_told(Harness& window, const Guesses& guesses) {
   } else if (lesson.value("task_done", true) == false) {
     REQUIRE(window.press("lesson.show"));
   }
-  window.frames(4);  // the next step scrolls into view
-  if (window.seen()["lesson"]["waits"] == true) window.press("lesson.pass");
+  window.frames(4);
+  if (window.seen()["lesson"]["waits"] == true) {
+    window.frames(3);  // the next step scrolls into view
+    window.press("lesson.pass");
+  }
   if (window.seen()["playing"] == false) window.app->command("play");
 }
 

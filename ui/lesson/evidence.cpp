@@ -6,6 +6,7 @@
 #include "core/scenario/meters.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/knobs.h"
 
 namespace netsplit::ui {
 namespace {
@@ -39,7 +40,7 @@ void add_operations(const Scene& scene, std::vector<Evidence>& lines) {
     if (outcome.empty()) outcome = t().ok;
     if (scene.on_closing_stage() && record.outcome != Outcome::pending) {
       const Time took_us = record.completed_us - record.invoked_us;
-      outcome = translated(phrase("{}, after {}", {outcome, format_time_for_people(took_us)}));
+      outcome = translated(phrase("{}, after {}", {outcome, short_duration_text(took_us)}));
     }
     lines.push_back({session.node_name(record.client) + ": " +
                          translated_operation(session.describe_operation(record)),

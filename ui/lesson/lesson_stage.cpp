@@ -144,7 +144,7 @@ Rect LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
 std::string LessonStage::frame(Scene& scene, Controls& controls, const Rect& rect) {
   std::string command;
   const Rect time_line =
-      draw(scene, controls, rect, [&] { command = draw_stage_targets(scene, controls); });
+      draw(scene, controls, rect, [&] { command = draw_stage_targets(scene, controls, network_); });
   if (!scene.on_closing_stage()) return draw_time_line(scene, controls, time_line), command;
   const std::string pressed = draw_closing_transport(scene, controls, time_line);
   return pressed.empty() ? command : pressed;

@@ -100,12 +100,15 @@ bool draw_task_targets(Scene& scene, Controls& controls, const LessonStep& step)
 }
 
 // Messages come first, because the first control under the pointer gets the click.
-std::string draw_tool_targets(const Scene& scene, Controls& controls) {
+std::string draw_tool_targets(const Scene& scene, Controls& controls,
+                              const NetworkDrawing& network) {
   const ClosingStagePage page = closing_stage_page(scene);
   std::string command;
   for (const ToolTarget kind : {ToolTarget::message, ToolTarget::node, ToolTarget::link}) {
     for (const StageTarget& target : page.targets) {
       if (target.kind != kind) continue;
+      // The stage does not draw the other links.
+      if (kind == ToolTarget::link && !network.is_used(scene.moment.links[target.index])) continue;
       const std::optional<Rect> rect = target_rect(scene, kind, target.index);
       if (rect && is_target_hit(controls, target.action.name, *rect, target.action.label))
         command = target.action.command;
@@ -135,11 +138,11 @@ bool select_under_pointer(Scene& scene) {
 
 }  // namespace
 
-std::string draw_stage_targets(Scene& scene, Controls& controls) {
+std::string draw_stage_targets(Scene& scene, Controls& controls, const NetworkDrawing& network) {
   const LessonStep* step = step_told(scene);
   const bool has_task = step != nullptr && step->wait && !is_guide_moving(scene);
   std::string command;
-  if (scene.on_closing_stage()) command = draw_tool_targets(scene, controls);
+  if (scene.on_closing_stage()) command = draw_tool_targets(scene, controls, network);
   if (has_task && step->wait->input && draw_task_targets(scene, controls, *step))
     command = "lesson_show";
   const bool is_other_click =

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "ui/network/drawing.h"
 #include "ui/toolkit/widgets.h"
 #include "ui/workspace/scene.h"
 
@@ -11,6 +12,6 @@ namespace netsplit::ui {
 // Offers the targets of the step's task, or the fault tools of a closing stage. A click on another
 // node or message selects it, which shows its whole label. Returns the command that the reader
 // gave, or nothing. Requires: the network was drawn into the current region.
-std::string draw_stage_targets(Scene& scene, Controls& controls);
+std::string draw_stage_targets(Scene& scene, Controls& controls, const NetworkDrawing& network);
 
 }  // namespace netsplit::ui

@@ -38,6 +38,8 @@ class NetworkDrawing {
   bool arrange(const Scene& scene, const Rect& rect, NetworkPlaces& places, bool fit);
   // Requires: arranged. Finds room for the words first, and tells `places` of it.
   void draw(const Scene& scene, Surface surface, NetworkPlaces& places);
+  // Whether the link has carried a message in the run that was last drawn.
+  bool is_used(const LinkShown& link) const { return spoken_.is_used(link.a, link.b); }
 
  protected:
   // What lies under the pointer, by index where it has no number.

@@ -80,8 +80,13 @@ struct TimeRange {
 // The time line's range, when that shows this run on the real axis.
 TimeRange time_range(const Scene& scene) {
   if (scene.is_live()) {
-    const Time to_us = std::max(scene.timeline->cursor_us(), live_plot_window_us);
-    return {static_cast<double>(to_us - live_plot_window_us), static_cast<double>(to_us)};
+    constexpr Time stage_window_s = 30;  // of playback
+    const Time window_us =
+        scene.on_closing_stage()
+            ? std::min(live_plot_window_us, stage_window_s * scene.scenario.speed_ppm)
+            : live_plot_window_us;
+    const Time to_us = std::max(scene.timeline->cursor_us(), window_us);
+    return {static_cast<double>(to_us - window_us), static_cast<double>(to_us)};
   }
   if (scene.guide.open) return {0, static_cast<double>(lesson_length_us(scene))};
   const TimeView& view = scene.time_view;

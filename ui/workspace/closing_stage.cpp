@@ -19,16 +19,6 @@ const ParameterInfo* stage_parameter(const Scene& scene) {
   return knobs.empty() ? nullptr : find_setting(scene.session().protocol(), knobs.front().name);
 }
 
-// Prints seconds as the stage's own text does: "4 s" and "1.5 s", not "4.000 s" and "1.500 s".
-std::string stage_value_text(const ParameterInfo& info, std::int64_t value) {
-  std::string text = knob_value_text(info, value);
-  if (info.unit != Unit::time || value < seconds(1) || value >= minutes(1)) return text;
-  const std::size_t unit = text.rfind(' ');
-  std::size_t end = text.find_last_not_of('0', unit - 1);
-  if (text[end] != '.' && text[end] != ',') ++end;
-  return text.erase(end, unit - end);
-}
-
 Phrase hint_of_tool(Action tool) {
   switch (tool) {
     case Action::pause:
@@ -132,7 +122,7 @@ void add_stage_setting(const Scene& scene, ClosingStagePage& page) {
   for (const std::int64_t value :
        knob_values(knob, *info, setting_value(scene.scenario.setup, *info), current)) {
     const std::string text = format_parameter(*info, value);
-    page.values.push_back({"value." + text, stage_value_text(*info, value),
+    page.values.push_back({"value." + text, knob_value_text(*info, value),
                            "parameter:" + knob.name + "=" + text, value == current});
   }
 }
@@ -142,7 +132,7 @@ std::string violations_text(const Scene& scene) {
   if (info == nullptr || scene.guide.violated_with.empty()) return {};
   std::string values;
   for (const std::int64_t value : scene.guide.violated_with)
-    values += (values.empty() ? "" : ", ") + stage_value_text(*info, value);
+    values += (values.empty() ? "" : ", ") + knob_value_text(*info, value);
   return translated(phrase("You have seen a violation with: {}", {values}));
 }
 

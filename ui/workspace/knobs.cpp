@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/base/names.h"
 #include "core/library/library.h"
@@ -35,6 +36,17 @@ std::vector<std::int64_t> round_values_near(const ParameterInfo& info, std::int6
 }
 
 }  // namespace
+
+std::string short_duration_text(Time duration_us) {
+  std::string text = format_time_for_people(duration_us);
+  if (duration_us >= seconds(1) && duration_us < minutes(1)) {
+    const std::size_t unit = text.rfind(' ');
+    std::size_t end = text.find_last_not_of('0', unit - 1);
+    if (text[end] != '.') ++end;
+    text.erase(end, unit - end);
+  }
+  return with_decimal_sign(std::move(text));
+}
 
 std::string percent_text(std::int64_t ppm) {
   std::string text = std::to_string(ppm / ppm_per_percent);
@@ -95,7 +107,7 @@ std::string knob_title(const Scenario& scenario, const Knob& knob) {
 
 std::string knob_value_text(const ParameterInfo& info, std::int64_t value) {
   if (info.unit == Unit::choice) return translated_name(format_parameter(info, value));
-  return info.unit == Unit::time && value != 0 ? with_decimal_sign(format_time_for_people(value))
+  return info.unit == Unit::time && value != 0 ? short_duration_text(value)
                                                : field_text(info, value);
 }
 

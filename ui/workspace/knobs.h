@@ -16,6 +16,8 @@ std::vector<Knob> key_knobs(const Scenario& scenario, const ProtocolInfo& protoc
 std::string knob_title(const Scenario& scenario, const Knob& knob);
 inline constexpr std::int64_t ppm_per_percent = 10'000;
 
+// "4 s" and "1.5 s", where duration_text() has "4.000 s" and "1.500 s".
+std::string short_duration_text(Time duration_us);
 std::string percent_text(std::int64_t ppm);
 // A value as a text field shows it: "5 %", "120ms", "3".
 std::string field_text(const ParameterInfo& info, std::int64_t value);

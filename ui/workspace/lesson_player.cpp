@@ -286,6 +286,8 @@ void show_task(Workspace& workspace) {
   const LessonStep* step = step_told(workspace);
   if (step == nullptr || !step->wait || workspace.lesson.task_done) return;
   const Task task = *step->wait;
+  // The lab shows the first step before its moment, and an earlier move would not be the task.
+  if (workspace.timeline->cursor_us() < step->at_us) workspace.timeline->seek_time(step->at_us);
   if (task.input) {
     workspace.push(*task.input);
     return;

@@ -115,8 +115,12 @@ function play() {
 
 function verify() {
   run();
-  netsplit.command('check_show', 'verify');
-  netsplit.command('check', 'verify');
+  if (netsplit.mirror().view === 'challenge') {
+    netsplit.command('challenge', 'test');
+  } else {
+    netsplit.command('check_show', 'verify');
+    netsplit.command('check', 'verify');
+  }
   return true;
 }
 
