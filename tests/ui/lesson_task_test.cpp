@@ -142,6 +142,17 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   CHECK(window.seen()["lesson"]["closing_stage"]["answer"] == "No.");
 }
 
+TEST_CASE("closing stage: a click near a moving message drops it") {
+  Harness window(1366, 768);
+  open_in_lesson_view(window, with_exercise());
+  while (window.seen()["messages"].empty()) window.frames();
+  window.frames(12);
+  const json message = window.seen()["messages"][0];
+  window.click(message["x"].get<double>() + 45, message["y"]);
+  const json events = window.seen()["events"];
+  CHECK(events.back()["text"].get<std::string>().find("drop") != std::string::npos);
+}
+
 TEST_CASE("closing stage: the lab shows the same run, and its link keeps the exercise") {
   Harness window(1366, 768);
   open_in_lesson_view(window, with_exercise());

@@ -16,12 +16,16 @@ namespace {
 
 constexpr std::string_view slider_name = "guide.slider";
 
+ButtonLook reveal_look(const ClosingStagePage& page) {
+  return {.icon = Icon::question, .label = page.reveal.label, .plain = true, .left = true};
+}
+
 class ClosingControls {
  public:
   ClosingControls(Controls& controls, Column& column)
       : controls_(controls), column_(column), row_height_(px(44)), gap_(px(6)) {}
 
-  std::string draw(const ClosingStagePage& page) {
+  std::string draw(const ClosingStagePage& page, bool compact) {
     const Zoom zoom(large_type);
     if (page.has_slider) {
       slider(page);
@@ -36,9 +40,8 @@ class ClosingControls {
     }
     wrapped_buttons(page.suggestions, palette().orange);
     wrapped_buttons(page.repairs, palette().green);
-    const ButtonLook look{
-        .icon = Icon::question, .label = page.reveal.label, .plain = true, .left = true};
-    if (button(controls_, page.reveal.name, column_.take(row_height_), look))
+    if (compact) return command_;
+    if (button(controls_, page.reveal.name, column_.take(row_height_), reveal_look(page)))
       command_ = page.reveal.command;
     column_.advance(gap_);
     return command_;
@@ -108,9 +111,9 @@ class ClosingControls {
 
 bool is_slider_focused(const Controls& controls) { return controls.focus == slider_name; }
 
-std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page,
-                                  Column& column) {
-  return ClosingControls(controls, column).draw(page);
+std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
+                                  bool compact) {
+  return ClosingControls(controls, column).draw(page, compact);
 }
 
 std::string draw_closing_transport(const Scene& scene, Controls& controls, const Rect& rect) {
@@ -133,11 +136,25 @@ std::string draw_closing_transport(const Scene& scene, Controls& controls, const
        .loud = !scene.playing,
        .plain = scene.playing},
       "toggle_play");
-  add("guide.restart", {.icon = Icon::restart, .label = t().start_again, .plain = true},
+  const bool compact = scene.places.form == Form::narrow;
+  add("guide.restart",
+      {.icon = Icon::restart,
+       .label = compact ? "" : t().start_again,
+       .tip = compact ? t().start_again : "",
+       .plain = true},
       "lesson_restart");
-  draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), place.h}, Type::mono,
-                palette().muted, clock_text(scene.timeline->cursor_us(), scene.speed < 0.2 ? 2 : 1),
-                draw::Align::right);
+  if (compact) {
+    const ClosingStagePage page = closing_stage_page(scene);
+    ButtonLook look = reveal_look(page);
+    look.left = false;
+    place.x = rect.right() - px(4) - button_width(look);
+    add(page.reveal.name, look, page.reveal.command.c_str());
+  } else {
+    draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), place.h},
+                  Type::mono, palette().muted,
+                  clock_text(scene.timeline->cursor_us(), scene.speed < 0.2 ? 2 : 1),
+                  draw::Align::right);
+  }
   end_region();
   return command;
 }

@@ -71,7 +71,8 @@ std::string lesson_keys(Scene& scene, const Controls& controls) {
 std::string LessonView::draw_text(Scene& scene, Controls& controls, const Rect& rect,
                                   bool compact) {
   begin_region("lesson text", rect, palette().panel, Region::scrolls);
-  const std::pair page{scene.opened, scene.lesson.page};
+  // A closing stage has one page, and its answer appears at the top.
+  const std::pair page{scene.opened, scene.lesson.page + (scene.guide.shows_answer ? 1 : 0)};
   if (std::exchange(scrolled_for_, page) != page) ImGui::SetScrollY(0);
   const float margin = px(compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();

@@ -43,18 +43,21 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
 }  // namespace
 
 // The views that the step names come first. If it names none, the last view with a finding does.
-// On a closing stage, measurements and violations come even before the views.
+// On a closing stage, measurements come before the views that the prompt does not name. So does a
+// violation, except on a phone, where it would hide the view that explains it.
 std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) const {
   const auto& all = scene.views.shown().all;
   std::vector<Card> cards;
   const auto add = [&](Card card) {
     if (std::find(cards.begin(), cards.end(), card) == cards.end()) cards.push_back(card);
   };
-  const auto is_news = [](const Evidence& line) { return !line.verdict || line.tone == Tone::bad; };
-  if (scene.on_closing_stage() && std::any_of(evidence_.begin(), evidence_.end(), is_news))
-    add(nullptr);
+  const auto is_news = [&](const Evidence& line) {
+    return !line.verdict || (line.tone == Tone::bad && scene.places.form != Form::narrow);
+  };
   const std::vector<Card> named = named_views(scene);
   for (const Card card : named) add(card);
+  if (scene.on_closing_stage() && std::any_of(evidence_.begin(), evidence_.end(), is_news))
+    add(nullptr);
   if (named.empty() && !all.empty()) {
     const auto finding = std::find_if(all.rbegin(), all.rend(), has_finding);
     add(finding != all.rend() ? &*finding : &all.front());
@@ -137,7 +140,9 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     draw_group(cards.begin(), fold, in_sight_, room);
   }
   if (fold != cards.end()) {
-    column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
+    // On a closing stage the next card begins in sight, so that the reader knows to scroll.
+    if (!scene.on_closing_stage())
+      column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
     draw_group(fold, cards.end(), below_, std::max(room, needed));
   }
   ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});

@@ -99,6 +99,26 @@ bool draw_task_targets(Scene& scene, Controls& controls, const LessonStep& step)
   return is_done;
 }
 
+bool is_network_clicked() {
+  return ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem) &&
+         ImGui::IsMouseClicked(ImGuiMouseButton_Left);
+}
+
+// A moving message is hard to hit, so a click near it counts too.
+std::string command_of_nearest_message(const Scene& scene, const ClosingStagePage& page) {
+  float least = px(80);
+  std::string command;
+  for (const StageTarget& target : page.targets) {
+    const std::optional<Rect> rect = target_rect(scene, target.kind, target.index);
+    if (target.kind != ToolTarget::message || !rect) continue;
+    const float distance = length(rect->center() - ImGui::GetIO().MousePos);
+    if (distance >= least) continue;
+    least = distance;
+    command = target.action.command;
+  }
+  return command;
+}
+
 // Messages come first, because the first control under the pointer gets the click.
 std::string draw_tool_targets(const Scene& scene, Controls& controls,
                               const NetworkDrawing& network) {
@@ -114,7 +134,8 @@ std::string draw_tool_targets(const Scene& scene, Controls& controls,
         command = target.action.command;
     }
   }
-  return command;
+  const bool has_missed = command.empty() && scene.playing && is_network_clicked();
+  return has_missed ? command_of_nearest_message(scene, page) : command;
 }
 
 // Returns true if the click was on a node or a message.
@@ -145,10 +166,7 @@ std::string draw_stage_targets(Scene& scene, Controls& controls, const NetworkDr
   if (scene.on_closing_stage()) command = draw_tool_targets(scene, controls, network);
   if (has_task && step->wait->input && draw_task_targets(scene, controls, *step))
     command = "lesson_show";
-  const bool is_other_click =
-      command.empty() && ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem) &&
-      ImGui::IsMouseClicked(ImGuiMouseButton_Left);
-  if (is_other_click && select_under_pointer(scene) && has_task)
+  if (command.empty() && is_network_clicked() && select_under_pointer(scene) && has_task)
     scene.say_toast(translated(phrase("Your task: {}", {task_words(scene, *step)})));
   return command;
 }
