@@ -8,6 +8,7 @@
 
 #include "core/explain/step_selection.h"
 #include "core/faults/latency_bound.h"
+#include "core/run/data_view.h"
 #include "core/run/event_text.h"
 #include "core/run/faulty_property.h"
 
@@ -42,8 +43,31 @@ std::size_t first_inspected_step(const std::vector<RunStep>& steps, const Sessio
   return first;
 }
 
+// Some parameters stop a node from saving a field of `disk`. This moves such fields out of `disk`,
+// so that a change does not claim that they survive a crash.
+Row state_as_saved(const Session& session, NodeId node, const viz::Views& views) {
+  Row state = session.node(node).state;
+  const auto role = static_cast<std::size_t>(session.node_role(node));
+  for (const viz::UnsavedField& unsaved : views.unsaved) {
+    std::vector<Row>& fields = state.children;
+    const auto disk = std::find_if(fields.begin(), fields.end(),
+                                   [](const Row& row) { return row.name == "disk"; });
+    if (unsaved.role != session.protocol().roles[role].name || disk == fields.end()) continue;
+    std::vector<Row> in_memory;
+    std::erase_if(disk->children, [&](const Row& field) {
+      const bool is_unsaved = unsaved.path == "disk" || unsaved.path == "disk." + field.name;
+      if (is_unsaved) in_memory.push_back(field);
+      return is_unsaved;
+    });
+    fields.insert(fields.end(), in_memory.begin(), in_memory.end());
+  }
+  return state;
+}
+
 // Replays the steps, and compares each one's node before and after it.
 void add_changes(std::span<RunStep> steps, const Trace& trace, Session& replay) {
+  const viz::Views views =
+      replay.node_count() <= viz::nodes_max ? replay.views(nullptr, {}) : viz::Views{};
   while (!steps.empty()) {
     const std::uint64_t number = trace[steps.front().event].step;
     while (replay.steps() + 1 < number && replay.step(nullptr)) {
@@ -57,13 +81,13 @@ void add_changes(std::span<RunStep> steps, const Trace& trace, Session& replay) 
     for (; !steps.empty() && trace[steps.front().event].step == number; steps = steps.subspan(1)) {
       RunStep& step = steps.front();
       if (step.is_cause && step.node != nobody && step.kind != RunStep::Kind::silent)
-        before.try_emplace(
-            step.node, Before{&step, replay.node(step.node).state, replay.suspended(step.node)});
+        before.try_emplace(step.node, Before{&step, state_as_saved(replay, step.node, views),
+                                             replay.suspended(step.node)});
     }
     if (replay.steps() < number) replay.step(nullptr);
     for (const auto& [node, earlier] : before) {
       RunStep& step = *earlier.step;
-      step.changes = field_changes(earlier.state, replay.node(node).state);
+      step.changes = field_changes(earlier.state, state_as_saved(replay, node, views));
       step.advances_handler = earlier.suspended.hash != replay.suspended(node).hash;
       if (step.kind == RunStep::Kind::fault) step.awaited_lines = earlier.suspended.lines;
       step.is_ignored = step.changes.empty() && !step.sends && !step.advances_handler &&

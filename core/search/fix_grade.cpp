@@ -48,6 +48,11 @@ std::optional<Scenario> with_any_timing(Scenario scenario) {
   return scenario;
 }
 
+Grade in_other_workload(Grade failure) {
+  failure.reason = phrase("The fix fails with another workload.") + " " + failure.reason;
+  return failure;
+}
+
 class FixGrader {
  public:
   FixGrader(const Scenario& reference, Setup fix, const std::function<bool()>& should_stop)
@@ -58,16 +63,21 @@ class FixGrader {
 
   Grade grade() {
     const Replay own = replay(reference_, fix_, should_stop_);
-    if (std::optional<Grade> failure = failure_in(fix_, own)) return std::move(*failure);
+    if (std::optional<Grade> failure = failure_in_run(fix_, own)) return std::move(*failure);
+    // The plain runs come before all searches, because they take almost no time.
+    std::vector<Setup> others;
     for (const Setup& workload : challenge_.workloads) {
       const Scenario other = with_workload(reference_, workload);
-      Setup fixed = other.setup;
+      Setup& fixed = others.emplace_back(other.setup);
       fixed.code = fix_.code;
       fixed.parameters = fix_.parameters;
-      std::optional<Grade> failure = failure_in(fixed, replay(other, fixed, should_stop_));
-      if (!failure) continue;
-      failure->reason = phrase("The fix fails with another workload.") + " " + failure->reason;
-      return std::move(*failure);
+      if (std::optional<Grade> failure = failure_in_run(fixed, replay(other, fixed, should_stop_)))
+        return in_other_workload(std::move(*failure));
+    }
+    if (std::optional<Grade> failure = failure_in_searches(fix_)) return std::move(*failure);
+    for (const Setup& fixed : others) {
+      if (std::optional<Grade> failure = failure_in_searches(fixed))
+        return in_other_workload(std::move(*failure));
     }
     const std::string cost = format_reading(own.unit, own.score);
     const bool is_too_costly = own.score > challenge_.cost->max;
@@ -86,8 +96,8 @@ class FixGrader {
   }
 
  private:
-  // `played` is the setup's run without injected faults.
-  std::optional<Grade> failure_in(const Setup& setup, const Replay& played) {
+  // `played` is the setup's run with only the faults of its schedule.
+  static std::optional<Grade> failure_in_run(const Setup& setup, const Replay& played) {
     if (!played.rejection.empty()) return graded_as(Outcome::rejected, played.rejection);
     if (played.was_stopped) return graded_as(Outcome::undecided, {});
     if (played.finding) {
@@ -99,6 +109,10 @@ class FixGrader {
                        phrase("The run takes more than {} steps or sends more than {} MiB.",
                               {count_phrase(run_steps_max), run_bytes_max >> 20}));
     }
+    return std::nullopt;
+  }
+
+  std::optional<Grade> failure_in_searches(const Setup& setup) {
     Scenario scenario;
     scenario.setup = setup;
     scenario.claims = challenge_.properties;

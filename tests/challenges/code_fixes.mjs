@@ -207,6 +207,9 @@ const consumer_offsets = {
     'marks outside the transaction': ['tx.insert', 'db.insert'],
     'credits outside the transaction': ['tx.update', 'db.update'],
     'remembers in memory': [is_applied, 'this.seen.has(id)', commit, `this.seen.add(id); ${commit}`, 'async Deposit', 'seen = new Set(); async Deposit'],
+    'reads its stored offset without a lock': [`if (${is_applied}) return;`, `
+      if ((await tx.get("offsets", record.partition))?.last >= record.offset) return;
+      await tx.insert("offsets", { id: record.partition, last: record.offset }, { onConflict: "update" });`],
     'keyed by offset alone': [record_id, 'record.offset'],
     'keyed by value': [record_id, '`${account}-${amount}`'],
     'handles only the first record': ['of records', 'of records.slice(0, 1)', commit, 'await topic.commit(records.at(-1));'],
@@ -277,6 +280,7 @@ const stale_cache = {
     'marks after the read': [set_marker, '', fill, set_marker + fill],
     'deletes before the update': [invalidate, '', 'await db.update', `${invalidate} await db.update`],
     'does not await the delete': [invalidate, 'cache.delete(page).catch(() => {});'],
+    'deletes only after a change': ['await db.update', 'const changed = await db.update', invalidate, `if (changed > 0) ${invalidate}`],
     'invalidates only the home page': [invalidate, 'await cache.delete("home");'],
     'lets an old write win': ['{ id: page, version: { below: version } }', 'page'],
     'invents a version': ['return version;', 'return 99;'],

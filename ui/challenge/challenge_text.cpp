@@ -51,8 +51,8 @@ class ChallengeColumn {
       draw_lesson_card(column_, Icon::none, palette().sky,
                        say(s.hint_number, {std::to_string(i + 1)}), page.hints[i]);
     }
-    if (page.requirements_heading.empty()) remarks(page.requirements);
     if (!page.is_solved) options(page.options);
+    if (page.requirements_heading.empty()) remarks(page.requirements);
     return command_;
   }
 

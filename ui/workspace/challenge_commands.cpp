@@ -406,7 +406,7 @@ Status act_in_challenge(Workspace& workspace, std::string_view action) {
     return show_solution(workspace);
   if (verb == "share") return copy_attempt_link(workspace);
   if (verb == "impossible" && play.breaks()) {
-    change_attempt(workspace, play.reference.setup, 0);
+    change_attempt(workspace, play.reference.setup, workspace.timeline->cursor_us());
     play.answers_impossible = true;
     return start_searches(workspace);
   }
