@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "core/base/time.h"
 #include "core/run/session.h"
@@ -16,6 +17,11 @@ inline constexpr std::string_view view_panel = "view";
 
 inline bool is_view(const Highlight& highlight) {
   return highlight.kind == Highlight::Kind::panel && highlight.name == view_panel;
+}
+
+// For a lesson whose protocol is replaced by its JavaScript port, which has views of its own.
+inline void remove_view_highlights(std::vector<LessonStep>& lesson) {
+  for (LessonStep& step : lesson) std::erase_if(step.highlight, is_view);
 }
 
 // Null if the step does not highlight the panel.

@@ -10,6 +10,7 @@
 
 #include "core/library/library.h"
 #include "core/library/share_link.h"
+#include "core/scenario/highlights.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
@@ -180,12 +181,13 @@ TEST_CASE("twins: opened as code, a lesson fits into a link and can be played by
     ShareLink link;
     link.scenario = twin_of(scenario);
     link.scenario.id.clear();  // it is carried whole
+    remove_view_highlights(link.scenario.lesson);
     const Result<std::string> text = encode_share_link(link);
     const Result<ShareLink> read = text ? decode_share_link(text.value()) : Error{text.error()};
     REQUIRE_MESSAGE(read.ok(), (read.ok() ? "" : read.error()));
     const Scenario& opened = read.value().scenario;
     CHECK(opened.expect == scenario.expect);
-    CHECK(opened.lesson == scenario.lesson);
+    CHECK(opened.lesson == link.scenario.lesson);
     CHECK(opened.stagings == scenario.stagings);
     const auto flaws = lesson_flaws(opened);
     CHECK((flaws ? joined(flaws.value()) : flaws.error()) == "");

@@ -289,10 +289,10 @@ TEST_CASE("challenge view: a wrong \"impossible\" costs moves, even in a later v
     Player player;
     player.open("break-lock");
     CHECK(player.has_note("permanently adds 2 moves"));
-    player.choose("It's impossible");
+    player.choose("It's impossible (+2 if wrong)");
     player.frames(2);
     CHECK(player.result() == "There is a solution.");
-    CHECK(player.offered("It's impossible").empty());
+    CHECK(player.offered("It's impossible (+2 if wrong)").empty());
     CHECK(player.saved().done.empty());
     storage = Player::kept();
   }
@@ -322,7 +322,7 @@ TEST_CASE("challenge view: a right \"impossible\" counts once the reason is righ
   Player player;
   player.open("break-fenced-lock");
   player.act("reason=1");  // too early
-  player.choose("It's impossible");
+  player.choose("It's impossible (+2 if wrong)");
   player.frames(2);
   CHECK(player.result() == "Correct: it is impossible.");
   CHECK(!player.has_note("highest token survives"));

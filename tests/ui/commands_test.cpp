@@ -71,6 +71,7 @@ TEST_CASE("commands: a key does what its command does by name") {
     nlohmann::json seen = window.seen();
     // Who edits by keyboard is taken to the first tab.
     seen.erase("focus");
+    seen.erase("focused");
     return seen.dump();
   };
   for (const Command& command : commands()) {

@@ -128,14 +128,17 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   CHECK(seen["view"] == "lesson");
   CHECK(seen["playing"] == false);
   CHECK(seen["lesson"]["evidence"][0].get<std::string>().starts_with("Property violated"));
-  CHECK(seen["lesson"]["closing_stage"]["violations"] == "You have seen a violation with: 4 s");
+  CHECK(
+      seen["lesson"]["closing_stage"]["violations"].get<std::string>().starts_with("Violation: "));
 
   REQUIRE(window.press("guide.slider"));  // its middle
+  CHECK(window.seen()["toast"] == "This is a new run. Inject your fault again.");
   window.frames(100, 0.1);
   seen = window.seen();
   CHECK(Harness::named(seen["parameters"], "lease")["value"] == "6s");
   CHECK(seen["playing"] == true);
   CHECK(paused_client(window).empty());
+  CHECK(seen["lesson"]["closing_stage"]["violations"] == "Earlier violations (Lease): 4 s");
   CHECK(seen["lesson"]["evidence"][0].get<std::string>().starts_with("Property holds"));
   CHECK(seen["lesson"]["closing_stage"]["answer"] == "");
   REQUIRE(window.press("guide.reveal"));

@@ -55,7 +55,7 @@ TEST_CASE("playing: idle hours pass in seconds, and no question is leapt over") 
 
 TEST_CASE("the run's end: `end` goes where playing ends") {
   Harness window;
-  for (const char* id : {"2pc-abort", "saga-isolation", "commit-compare", "quorum-nrw"}) {
+  for (const char* id : {"2pc-cooperative", "saga-isolation", "commit-compare", "quorum-nrw"}) {
     REQUIRE(window.app->open_scenario(id).ok());
     window.app->command("end");
     window.frames(3);

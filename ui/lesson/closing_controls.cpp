@@ -38,8 +38,10 @@ class ClosingControls {
       column_.paragraph(Type::caption, palette().vermilion, page.violations);
       column_.advance(gap_);
     }
+    // A repair can be urgent, so it must not be the button that a phone scrolls away.
+    if (compact) wrapped_buttons(page.repairs, palette().green);
     wrapped_buttons(page.suggestions, palette().orange);
-    wrapped_buttons(page.repairs, palette().green);
+    if (!compact) wrapped_buttons(page.repairs, palette().green);
     if (compact) return command_;
     if (button(controls_, page.reveal.name, column_.take(row_height_), reveal_look(page)))
       command_ = page.reveal.command;

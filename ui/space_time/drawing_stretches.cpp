@@ -221,7 +221,18 @@ void SpaceTimeDrawing::draw_message_names(const Scene& scene) {
     const ImU32 ink = mix(bright ? p.text : p.muted, p.kinds[span.kind % 8], 0.55f);
     // A lesson leaves out fields where there is no room for them.
     std::size_t fields = is_emphasised(span.send) ? 2 : 1;
-    while (!place_message_name(span, label.text(fields), ink) && in_lesson_ && fields > 0) --fields;
+    bool is_placed = place_message_name(span, label.text(fields), ink);
+    while (!is_placed && in_lesson_ && fields > 0)
+      is_placed = place_message_name(span, label.text(--fields), ink);
+    if (is_placed || !is_emphasised(span.send)) continue;
+    // The message that the step is about gets its name even if that covers other lines.
+    const float width = draw::text_width(Type::small, label.text(0)) + px(8);
+    const ImVec2 middle = lerp(span.a, span.b, 0.5f);
+    const Rect area{std::min(middle.x - width / 2, plot_.right() - width), middle.y - px(8), width,
+                    px(16)};
+    if (!claim(area)) continue;
+    draw::card(surface_, area, ink, p.ground, px(4));
+    draw::text_in(surface_, area, Type::small, ink, label.text(0), draw::Align::center);
   }
 }
 

@@ -293,7 +293,8 @@ class ChallengeText {
     else if (rules_.solution || find_listed(play_.reference.id) != nullptr)
       options.push_back(action("solution", s_.show_solution));
     if (play_.breaks() && !play_.has_penalty)
-      options.push_back(action("impossible", s_.impossible));
+      options.push_back(action(
+          "impossible", translated(phrase("{} (+{} if wrong)", {s_.impossible, penalty_moves}))));
     if (play_.breaks() && (!page_.result || page_.result->text != penalty_note()))
       page_.requirements.push_back(penalty_note());
     if (play_.attempt != play_.reference.setup || !play_.code_error.empty())

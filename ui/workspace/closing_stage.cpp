@@ -127,13 +127,22 @@ void add_stage_setting(const Scene& scene, ClosingStagePage& page) {
   }
 }
 
+bool is_seen_violation(const Scene& scene, const PropertyState& property) {
+  return property.standing == PropertyStatus::violated && is_watched(scene.scenario, property);
+}
+
 std::string violations_text(const Scene& scene) {
+  for (const PropertyState& property : scene.session().properties()) {
+    if (is_paused_at_violation(scene) && is_seen_violation(scene, property))
+      return translated(phrase("Violation: {}", {property.witness.why_phrase()}));
+  }
   const ParameterInfo* info = stage_parameter(scene);
   if (info == nullptr || scene.guide.violated_with.empty()) return {};
   std::string values;
   for (const std::int64_t value : scene.guide.violated_with)
     values += (values.empty() ? "" : ", ") + knob_value_text(*info, value);
-  return translated(phrase("You have seen a violation with: {}", {values}));
+  const std::string name = knob_title(scene.scenario, scene.scenario.playground->knobs.front());
+  return translated(phrase("Earlier violations ({}): {}", {name, values}));
 }
 
 std::string address_of_page(const CourseStep& step, std::size_t after_last_step) {
@@ -154,6 +163,9 @@ void open_closing_stage(Lab& lab) {
 }
 
 Status restart_closing_stage(Lab& lab, Setup setup) {
+  const bool removes_faults = setup != lab.timeline->setup() &&
+                              std::any_of(setup.script.begin(), setup.script.end(),
+                                          [](const Input& input) { return input.by_hand; });
   setup.script = lab.scenario.setup.script;
   std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
   setup.until_us = lab.scenario.setup.until_us;
@@ -161,6 +173,8 @@ Status restart_closing_stage(Lab& lab, Setup setup) {
   if (Status varied = lab.vary(setup); !varied) return varied;
   lab.live = {};
   begin_playground(lab);
+  if (removes_faults)
+    lab.say_toast(translated(phrase("This is a new run. Inject your fault again.")));
   return Done{};
 }
 
@@ -170,7 +184,7 @@ void follow_closing_stage(Scene& scene) {
   const ParameterInfo* info = stage_parameter(scene);
   if (info == nullptr) return;
   for (const PropertyState& property : scene.session().properties()) {
-    if (property.standing == PropertyStatus::violated && is_watched(scene.scenario, property))
+    if (is_seen_violation(scene, property))
       scene.guide.violated_with.insert(setting_value(scene.session().setup(), *info));
   }
 }

@@ -34,7 +34,7 @@ struct ClosingStagePage {
   std::vector<StageAction> repairs;  // of the faults that are in effect
   std::vector<StageTarget> targets;
   StageAction reveal;      // shows or hides the answer
-  std::string violations;  // names the parameter's values with which the reader has seen one
+  std::string violations;  // the present one, or the parameter's values in earlier ones
 };
 
 // Requires for all these: the open scenario has an exercise.

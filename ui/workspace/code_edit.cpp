@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/scenario/highlights.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "ui/text/strings.h"
@@ -39,6 +40,7 @@ Result<Scenario> changed_scenario(const Workspace& workspace, const std::string&
   if (change == CodeChange::forked) {
     run.id.clear();
     run.compare.clear();
+    if (run.setup.code.text == nullptr) remove_view_highlights(run.lesson);
     run.original.clear();
     if (workspace.lesson.left) run = without_librarys_words(run);
   } else if (!run.chapter.empty() &&
