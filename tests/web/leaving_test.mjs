@@ -44,17 +44,17 @@ lab.test('what is being typed outlasts a reload, and an embedded page leaves it 
 
 lab.test('a lesson stays read when an older tab keeps its work', async (at) => {
   const other = await at.new_page();
-  await other.open('#2pc-abort');
+  await other.open('#2pc-cooperative');
   await other.command('end');
   // The saved text has a header, the theme, the language, the reading pace, and then the lessons that were read.
   const kept = async (line) => (await at.page.evaluate(() => netsplit.kept())).split('\n')[line] ?? '';
-  await at.until(async () => (await kept(4)).includes('2pc-abort'), 'it is read');
+  await at.until(async () => (await kept(4)).includes('2pc-cooperative'), 'it is read');
   await other.page.close();
   await at.until(async () => {  // the closing tab saves once more, and may do so late
     await at.command('theme', 'dark');
     return await kept(1) === 'dark';
   }, 'the older tab has saved');
-  assert.match(await kept(4), /2pc-abort/);
+  assert.match(await kept(4), /2pc-cooperative/);
 }, alone);
 
 lab.test('Back leaves a recorded history for the run, and a saved address opens', async (at) => {

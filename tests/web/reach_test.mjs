@@ -86,7 +86,7 @@ lab.test('Escape and Tab lead from the canvas to the same as text, and Escape ba
 lab.test('the text version tells verdicts, nodes and events, and acts on them', async (at) => {
   const { page } = at;
   const mirror = page.locator('#mirror');
-  assert.equal(await mirror.locator('h1').textContent(), 'A paused client breaks a lease-based lock');
+  await mirror.locator('h1', { hasText: 'A paused client breaks a lease-based lock' }).waitFor({ state: 'attached' });
   await at.command('end');
   await mirror.locator('#mirror-verdicts').getByText(/^Violated, safety/).first().waitFor({ state: 'attached' });
   assert.match(await mirror.locator('#mirror-verdicts').textContent(), /Why: /);
