@@ -5,6 +5,7 @@
 #include "core/challenge/solver.h"
 #include "core/check/fault_bounds.h"
 #include "core/scenario/node_names.h"
+#include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/fix_grade.h"
 
