@@ -18,6 +18,11 @@ struct SharedLibrary {
 };
 
 SharedLibrary open_pango() {
+  // The font libraries can crash if an allocation fails while they are loaded or started. Trying
+  // the memory first lets the new handler report a shortage instead.
+  constexpr std::size_t start_up_bytes = 40 << 20;
+  void* volatile probe = ::operator new(start_up_bytes);
+  ::operator delete(probe);
   for (const char* name : {"libpangocairo-1.0.so.0", "libpangocairo-1.0.0.dylib",
                            "/opt/homebrew/lib/libpangocairo-1.0.0.dylib"}) {
     if (void* handle = dlopen(name, RTLD_LAZY)) return {handle, true};
@@ -97,14 +102,8 @@ void note_missing(std::string_view text, std::string_view why) {
 void on_fatal_error(const char*, int, const char*, void*) { std::get_new_handler()(); }
 
 Pango::Object new_layout(const Pango& pango) {
-  if (std::get_new_handler() != nullptr) {
+  if (std::get_new_handler() != nullptr)
     pango.g_log_set_handler("GLib", Pango::fatal_errors, on_fatal_error, nullptr);
-    // The font libraries can crash if an allocation fails while they start. Trying the memory first
-    // lets the new handler report a shortage instead.
-    constexpr std::size_t start_up_bytes = 32 << 20;
-    void* volatile probe = ::operator new(start_up_bytes);
-    ::operator delete(probe);
-  }
   Pango::Object context = pango.font_map_create_context(pango.cairo_font_map_get_default());
   pango.context_set_round_glyph_positions(context, 0);  // a width is in proportion to the size
   return pango.layout_new(context);
