@@ -23,6 +23,9 @@ struct NodeOutput {
   // Why the node cannot continue, as a predicate: "exited with status 3". Empty if it can.
   std::string failure;
   bool hit_limit = false;  // the host stopped the node; another run would be as slow
+  // The failure is a limit of virtual time and not an error of the program, such as a system call
+  // that is not modelled, or a spin loop. Only a run in real time can judge such a program.
+  bool needs_real_time = false;
 };
 
 // One running node. Destroying it kills the program and all its child processes.

@@ -23,6 +23,9 @@ struct JudgeQuestion {
   // sets and counters "linearizable", when a read must see at once what is there.
   std::string consistency;
   bool trust_failed_cas = false;  // a compare-and-set that failed found another value
+  // The store was empty when the history began, and the history has all of its operations. A read
+  // of nil then observes that a key is absent, and a value that nobody wrote is an anomaly.
+  bool starts_empty = false;
   check::JudgeLimits limits;
 };
 
@@ -32,6 +35,7 @@ struct JudgedHistory {
   std::size_t operations = 0;
   check::Ruling ruling{};
   Phrase untested;  // why the history shows nothing; the ruling is then unknown
+  std::vector<Phrase> warnings;  // what a reader must know to rely on the verdict
   // Things that the test broke meanwhile.
   std::vector<check::RecordedFault> faults;
   // Of an object that clients share.
