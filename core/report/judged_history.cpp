@@ -71,6 +71,7 @@ Status check_consistency(const std::string& consistency, bool transactions, bool
   if (transactions) known = check::isolation_levels();
   if (delays) known = {"linearizable"};
   if (is_in(known, consistency)) return Done{};
+  if (transactions && check::isolation_level_named(consistency)) return Done{};
   if (known.empty())
     return Error{"--consistency applies only to histories of transactions, sets and counters"};
   return Error{"--consistency " + consistency + ": " + expected_choices(consistency, known)};
@@ -130,7 +131,8 @@ Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorde
   judged.findings = std::move(judgement.value().anomalies);
   judged.notes = std::move(judgement.value().notes);
   judged.excluded = std::move(judgement.value().excluded);
-  if (judged.consistency.empty()) judged.consistency = "strict-serializable";
+  judged.consistency =
+      check::isolation_level_named(judged.consistency).value_or("strict-serializable");
   judged.ruling =
       is_in(judged.excluded, judged.consistency) ? Ruling::not_linearizable : Ruling::linearizable;
   return Done{};

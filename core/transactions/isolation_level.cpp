@@ -1,6 +1,7 @@
 #include "core/transactions/isolation_level.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 namespace netsplit::check {
@@ -23,19 +24,27 @@ const std::vector<Level>& levels() {
       {"cursor-stability", {"read-committed"}, {"lost-update"}},
       {"consistent-view", {"cursor-stability"}, {"G-single"}},
       {"update-serializable", {"consistent-view"}, {}},
-      {"parallel-snapshot-isolation", {"causal"}, {"lost-update"}},
+      {"update-atomic", {"read-atomic"}, {"lost-update"}},
+      {"parallel-snapshot-isolation", {"causal", "update-atomic"}, {}},
       {"snapshot-isolation", {"consistent-view", "parallel-snapshot-isolation"}, {"G-nonadjacent"}},
       {"repeatable-read",
        {"cursor-stability", "monotonic-atomic-view"},
        {"G-single", "G-nonadjacent", "G2-item"}},
       {"serializable", {"repeatable-read", "snapshot-isolation", "update-serializable"}, {}},
+      {"strong-session-read-uncommitted", {"read-uncommitted"}, {"G0-process"}},
+      {"strong-session-read-committed",
+       {"read-committed", "strong-session-read-uncommitted"},
+       {"G1c-process"}},
+      {"strong-read-uncommitted", {"strong-session-read-uncommitted"}, {"G0-realtime"}},
+      {"strong-read-committed",
+       {"strong-session-read-committed", "strong-read-uncommitted"},
+       {"G1c-realtime"}},
       {"strong-session-snapshot-isolation",
-       {"snapshot-isolation"},
-       {"G0-process", "G1c-process", "G-single-process", "G-nonadjacent-process"}},
+       {"snapshot-isolation", "strong-session-read-committed"},
+       {"G-single-process", "G-nonadjacent-process", "cyclic-versions-process"}},
       {"strong-snapshot-isolation",
-       {"strong-session-snapshot-isolation"},
-       {"G0-realtime", "G1c-realtime", "G-single-realtime", "G-nonadjacent-realtime",
-        "cyclic-versions-realtime"}},
+       {"strong-session-snapshot-isolation", "strong-read-committed"},
+       {"G-single-realtime", "G-nonadjacent-realtime", "cyclic-versions-realtime"}},
       {"strong-session-serializable",
        {"serializable", "strong-session-snapshot-isolation"},
        {"G2-item-process"}},
@@ -44,6 +53,50 @@ const std::vector<Level>& levels() {
        {"G2-item-realtime"}}};
   return all;
 }
+
+// Another of Elle's names for a consistency model, and the level that is checked for it.
+struct Alias {
+  std::string_view name;
+  std::string_view level;
+  bool exact = true;
+};
+
+constexpr Alias aliases[] = {
+    {"PL-1", "read-uncommitted"},
+    {"PL-2", "read-committed"},
+    {"PL-CS", "cursor-stability"},
+    {"PL-2+", "consistent-view"},
+    {"PL-3U", "update-serializable"},
+    {"PL-SI", "snapshot-isolation"},
+    {"PL-2.99", "repeatable-read"},
+    {"PL-3", "serializable"},
+    {"PL-SS", "strict-serializable"},
+    {"causal-cerone", "causal"},
+    {"strong-serializable", "strict-serializable"},
+    {"session-serializable", "strong-session-serializable"},
+    {"strong-session-PL-1", "strong-session-read-uncommitted"},
+    {"strong-session-PL-2", "strong-session-read-committed"},
+    {"strong-PL-1", "strong-read-uncommitted"},
+    {"strong-PL-2", "strong-read-committed"},
+    // Clients cannot distinguish these three from each other.
+    {"conflict-serializable", "serializable"},
+    {"view-serializable", "serializable"},
+    {"1SR", "serializable"},
+    {"monotonic-view", "read-committed", false},
+    {"PL-2L", "read-committed", false},
+    {"monotonic-snapshot-read", "read-committed", false},
+    {"PL-MSR", "read-committed", false},
+    {"forward-consistent-view", "consistent-view", false},
+    {"PL-FCV", "consistent-view", false},
+    {"prefix", "causal", false},
+    // Models of single objects say nothing about isolation, so they get the weakest level.
+    {"linearizable", "read-uncommitted", false},
+    {"sequential", "read-uncommitted", false},
+    {"PRAM", "read-uncommitted", false},
+    {"monotonic-reads", "read-uncommitted", false},
+    {"monotonic-writes", "read-uncommitted", false},
+    {"read-your-writes", "read-uncommitted", false},
+    {"writes-follow-reads", "read-uncommitted", false}};
 
 bool is_in(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
@@ -65,6 +118,27 @@ const std::vector<std::string>& isolation_levels() {
     return made;
   }();
   return names;
+}
+
+std::optional<std::string> isolation_level_named(std::string_view name) {
+  for (const Alias& alias : aliases) {
+    if (alias.name == name) return std::string(alias.level);
+  }
+  if (is_in(isolation_levels(), std::string(name))) return std::string(name);
+  return std::nullopt;
+}
+
+std::string substitute_level(std::string_view name) {
+  bool exact = std::none_of(std::begin(aliases), std::end(aliases),
+                            [&](const Alias& alias) { return alias.name == name && !alias.exact; });
+  std::string checked = isolation_level_named(name).value_or("");
+  for (const Level& level : levels()) {
+    // The checker knows no anomaly that separates this level from the next weaker one.
+    if (level.name != checked || !level.forbids.empty() || level.implies.size() != 1) continue;
+    checked = level.implies.front();
+    exact = false;
+  }
+  return exact ? std::string() : checked;
 }
 
 std::vector<std::string> excluded_levels(const std::vector<std::string>& anomalies) {
