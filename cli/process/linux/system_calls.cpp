@@ -4,15 +4,18 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysinfo.h>
 #include <sys/sysmacros.h>
 #include <sys/times.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
-#include <csignal>
+#include <string_view>
 
 #include "cli/process/linux/buffers.h"
+#include "cli/process/linux/proc_files.h"
 #include "cli/process/linux/traced_node.h"
 
 namespace netsplit::process {
@@ -20,23 +23,34 @@ namespace netsplit::process {
 const std::map<std::uint64_t, TracedNode::Handler>& TracedNode::handlers() {
   static const std::map<std::uint64_t, Handler> table = [] {
     std::map<std::uint64_t, Handler> made;
-    const auto add = [&](Handler handler, std::initializer_list<std::uint64_t> calls) {
+    const auto add = [&](Handler handler, const std::vector<std::uint64_t>& calls) {
       for (const std::uint64_t call : calls) made[call] = handler;
     };
     add(&TracedNode::on_clock, {SYS_clock_gettime, SYS_gettimeofday, SYS_time});
     add(&TracedNode::on_usage, {SYS_getrusage, SYS_times});
+    add(&TracedNode::on_sysinfo, {SYS_sysinfo});
     add(&TracedNode::on_identity, {SYS_getpid, SYS_getcpu, SYS_sched_getaffinity});
     add(&TracedNode::on_getrandom, {SYS_getrandom});
-    add(&TracedNode::on_write, {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg});
+    add(&TracedNode::on_write, {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg, SYS_sendmmsg});
     add(&TracedNode::on_close, {SYS_close, SYS_dup2, SYS_dup3, SYS_shutdown, SYS_epoll_ctl});
-    add(&TracedNode::on_kill, {SYS_kill, SYS_tgkill});
-    add(&TracedNode::on_exit, {SYS_exit});
-    add(&TracedNode::on_unsupported,
-        {SYS_timerfd_create, SYS_timer_settime, SYS_setitimer, SYS_alarm});
+    add(&TracedNode::on_exit, {SYS_exit, SYS_exit_group});
+    add(&TracedNode::on_kill,
+        {SYS_kill, SYS_tkill, SYS_tgkill, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo});
+    add(&TracedNode::on_timerfd_create, {SYS_timerfd_create});
+    add(&TracedNode::on_timerfd, {SYS_timerfd_settime, SYS_timerfd_gettime});
+    add(&TracedNode::on_interval_timer, {SYS_alarm, SYS_setitimer, SYS_getitimer});
+    add(&TracedNode::on_timer_create, {SYS_timer_create});
+    add(&TracedNode::on_timer,
+        {SYS_timer_settime, SYS_timer_gettime, SYS_timer_getoverrun, SYS_timer_delete});
+    add(&TracedNode::on_unmodelled, unmodelled_calls());
+    add(&TracedNode::on_connect, {SYS_connect});
+    add(&TracedNode::on_socket_option, {SYS_setsockopt});
+    add(&TracedNode::on_execve, {SYS_execve, SYS_execveat});
     add(&TracedNode::on_sleep, {SYS_nanosleep, SYS_clock_nanosleep});
     add(&TracedNode::on_yield, {SYS_sched_yield});
     add(&TracedNode::on_futex, {SYS_futex});
-    add(&TracedNode::on_read, {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg});
+    add(&TracedNode::on_read,
+        {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_accept, SYS_accept4});
     add(&TracedNode::on_poll, {SYS_poll, SYS_ppoll, SYS_select, SYS_pselect6, SYS_epoll_wait,
                                SYS_epoll_pwait, SYS_pause, SYS_rt_sigsuspend, SYS_rt_sigtimedwait});
     add(&TracedNode::on_wait, {SYS_wait4, SYS_waitid});
@@ -76,6 +90,18 @@ void TracedNode::on_usage(Thread& thread) {
   finish(thread, now_ns_ / (ns_per_second / 100));
 }
 
+// The machine is idle, and its uptime is the monotonic time.
+void TracedNode::on_sysinfo(Thread& thread) {
+  struct sysinfo real {
+  }, shown{};
+  ::sysinfo(&real);
+  shown.uptime = now_ns_ / ns_per_second;
+  shown.totalram = shown.freeram = real.totalram;
+  shown.mem_unit = real.mem_unit;
+  shown.procs = 1;
+  finish(thread, store(thread.tid, thread.call.rdi, shown) ? 0 : -EFAULT);
+}
+
 // A program has a process id that depends on the seed, and one CPU.
 void TracedNode::on_identity(Thread& thread) {
   const Registers& call = thread.call;
@@ -101,18 +127,22 @@ void TracedNode::on_getrandom(Thread& thread) {
   finish(thread, fill_random(thread.tid, thread.call.rdi, thread.call.rsi));
 }
 
-TracedNode::FileKind TracedNode::kind_of(Thread& thread, int descriptor) const {
-  std::map<int, FileKind>& files = thread.process->files;
+TracedNode::File TracedNode::file_of(Thread& thread, int descriptor) {
+  std::map<int, File>& files = thread.process->files;
   if (const auto known = files.find(descriptor); known != files.end()) return known->second;
-  const std::string path =
-      "/proc/" + std::to_string(thread.tid) + "/fd/" + std::to_string(descriptor);
+  const std::string path = descriptor_path(thread.tid, descriptor);
   struct stat file {};
-  if (::stat(path.c_str(), &file) != 0) return FileKind::regular;  // the kernel reports the error
+  if (::stat(path.c_str(), &file) != 0) return {};  // the kernel reports the error
   FileKind kind = FileKind::stream;
   if (S_ISFIFO(file.st_mode)) {
     if (file.st_ino == pipes_[0]) kind = FileKind::input;
     if (file.st_ino == pipes_[1]) kind = FileKind::output;
     if (file.st_ino == pipes_[2]) kind = FileKind::error;
+    if (file_timer_with(file.st_ino) != nullptr) kind = FileKind::timer;
+  } else if (S_ISSOCK(file.st_mode)) {
+    char protocol[32] = {};
+    ::getxattr(path.c_str(), "system.sockprotoname", protocol, sizeof protocol - 1);
+    if (std::string_view(protocol).starts_with("UDP")) kind = FileKind::udp;
   } else if (S_ISCHR(file.st_mode)) {
     const bool is_random = file.st_rdev == makedev(1, 8) || file.st_rdev == makedev(1, 9);
     kind = is_random ? FileKind::random : FileKind::regular;
@@ -121,7 +151,7 @@ TracedNode::FileKind TracedNode::kind_of(Thread& thread, int descriptor) const {
     char first = 0;
     if (::readlink(path.c_str(), &first, 1) != 1 || first == '/') kind = FileKind::regular;
   }
-  return files[descriptor] = kind;
+  return files[descriptor] = {kind, file.st_ino};
 }
 
 // A write to a full pipe would block for ever, because the reader cannot run meanwhile. Only busy
@@ -131,8 +161,7 @@ void TracedNode::make_room_for_write(const Thread& thread) {
   constexpr int pipe_bytes = 1 << 20;  // the default limit without privileges
   for (const Buffer& buffer : buffers_of(thread.tid, thread.call)) stream_bytes_ += buffer.size;
   if (stream_bytes_ < busy_bytes) return;
-  const std::string path = "/proc/" + std::to_string(thread.tid) + "/fd/" +
-                           std::to_string(static_cast<int>(thread.call.rdi));
+  const std::string path = descriptor_path(thread.tid, static_cast<int>(thread.call.rdi));
   struct stat file {};
   if (::stat(path.c_str(), &file) != 0 || !S_ISFIFO(file.st_mode)) return;
   const Descriptor reader(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
@@ -142,7 +171,8 @@ void TracedNode::make_room_for_write(const Thread& thread) {
 
 // Output is copied from the program's memory, so its pipes never fill up.
 void TracedNode::on_write(Thread& thread) {
-  const FileKind kind = kind_of(thread, static_cast<int>(thread.call.rdi));
+  const FileKind kind = file_of(thread, static_cast<int>(thread.call.rdi)).kind;
+  if (kind == FileKind::udp) return give_up("sends a datagram over the network (UDP)");
   if (kind == FileKind::stream) ++changes_;
   if (thread.call.orig_rax != SYS_write && thread.call.orig_rax != SYS_writev) return;
   if (kind == FileKind::stream) make_room_for_write(thread);
@@ -171,58 +201,15 @@ void TracedNode::on_close(Thread& thread) {
   ++changes_;
 }
 
-// The tracer sends the signal itself, because the program names its target by a virtual id.
-void TracedNode::on_kill(Thread& thread) {
-  const Registers& call = thread.call;
-  const bool to_thread = call.orig_rax == SYS_tgkill;
-  const auto pid = static_cast<pid_t>(call.rdi);
-  const auto signal = static_cast<int>(to_thread ? call.rdx : call.rsi);
-  const auto target = std::find_if(threads_.begin(), threads_.end(), [&](const Thread& other) {
-    return (other.process->virtual_pid == pid || other.process->pid == pid) &&
-           (!to_thread || other.tid == static_cast<pid_t>(call.rsi));
-  });
-  if (target == threads_.end()) return;
-  finish(thread, 0);
-  // Go preempts goroutines with SIGURG, but no other thread is running.
-  if (signal == 0 || (to_thread && signal == SIGURG)) return;
-  if (to_thread) {
-    ::syscall(SYS_tgkill, target->process->pid, target->tid, signal);
-  } else {
-    ::kill(target->process->pid, signal);
-  }
-  ++changes_;
-  if (target->state == State::on_input) {
-    restart(*target);
-  } else if (target->state != State::ready && target->state != State::in_vfork) {
-    finish(*target, -EINTR);
-  }
-}
-
 void TracedNode::on_exit(Thread& thread) {
   thread.exiting = true;
+  if (thread.call.orig_rax == SYS_exit_group) return;
   const bool has_others = std::any_of(threads_.begin(), threads_.end(), [&](const Thread& other) {
     return other.process == thread.process && other.tid != thread.tid;
   });
   // The kernel does not report the exit of a main thread while other threads live.
   if (thread.tid == thread.process->pid && has_others)
     block(thread, State::sleeping, no_deadline, 0);
-}
-
-// These timers would fire in real time.
-void TracedNode::on_unsupported(Thread& thread) {
-  const std::uint64_t call = thread.call.orig_rax;
-  if (call == SYS_timerfd_create) {
-    unsupported_ = "timerfd";
-    return finish(thread, -ENOSYS);
-  }
-  const Address setting = call == SYS_setitimer ? thread.call.rsi : thread.call.rdx;
-  const bool arms = call == SYS_alarm
-                        ? thread.call.rdi != 0
-                        : load<std::array<std::uint64_t, 2>>(thread.tid, setting + 16) !=
-                              std::array<std::uint64_t, 2>{};
-  if (!arms) return;
-  unsupported_ = "timers that raise a signal";
-  finish(thread, 0);
 }
 
 }  // namespace netsplit::process

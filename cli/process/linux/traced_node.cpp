@@ -41,6 +41,7 @@ void emulate_cpuid(Registers& registers) {
   const auto leaf = static_cast<unsigned>(registers.rax);
   const auto subleaf = static_cast<unsigned>(registers.rcx);
   unsigned a = 0, b = 0, c = 0, d = 0;
+  InstructionTraps::disable();
   __cpuid_count(leaf, subleaf, a, b, c, d);
   if (leaf == 1) b &= 0x00ffffffU, c &= ~unsigned{bit_RDRND};
   if (leaf == 7 && subleaf == 0) b &= ~unsigned{bit_RDSEED};
@@ -82,22 +83,42 @@ maelstrom::NodeOutput TracedNode::run(Time now_us, std::string_view input) {
   pending_input_ += input;
   stream_bytes_ = 0;
   watchdog_.reset(std::exchange(started_, true) ? step_cpu_s : start_cpu_s);
+  fire_file_timers();
+  fire_signal_timer();
   while (output_.failure.empty()) {
-    if (feed(child_.in, pending_input_)) ++changes_;
-    Thread* const thread = next_thread();
-    if (thread == nullptr) break;
-    run_thread(*thread);
-    std::string failure = watchdog_.check_counts();
-    if (!failure.empty()) fail(std::move(failure), true);
+    offer_input();
+    if (Thread* const thread = next_thread()) {
+      run_thread(*thread);
+    } else if (!fire_signal_timer()) {
+      break;
+    }
+    std::string cause = watchdog_.check_counts();
+    if (!cause.empty()) give_up(std::move(cause));
   }
-  for (const Thread& thread : threads_) {
-    if (thread.deadline_ns == no_deadline) continue;
-    output_.next_us = std::min(output_.next_us, (thread.deadline_ns - boot_ns_ + 999) / 1000);
-  }
-  if (!unsupported_.empty())
-    output_.err += "netsplit: virtual time does not support " + std::exchange(unsupported_, {}) +
-                   "; if the program depends on it, use --real-time\n";
+  std::int64_t deadline_ns = next_timer_deadline();
+  for (const Thread& thread : threads_) deadline_ns = std::min(deadline_ns, thread.deadline_ns);
+  if (deadline_ns != no_deadline) output_.next_us = (deadline_ns - boot_ns_ + 999) / 1000;
   return std::exchange(output_, {});
+}
+
+// Input goes straight into the buffer of a blocked read, and otherwise into the pipe.
+void TracedNode::offer_input() {
+  for (Thread& thread : threads_) {
+    if (pending_input_.empty() || !input_is_empty_) break;
+    if (thread.state != State::on_input || thread.call.orig_rax != SYS_read) continue;
+    const std::size_t size = std::min<std::size_t>(pending_input_.size(), thread.call.rdx);
+    if (!write_memory(thread.tid, thread.call.rsi, pending_input_.data(), size)) break;
+    pending_input_.erase(0, size);
+    finish(thread, static_cast<std::int64_t>(size));
+  }
+  if (!feed(child_.in, pending_input_)) return;
+  input_is_empty_ = false;
+  ++changes_;
+}
+
+void TracedNode::give_up(std::string cause) {
+  if (output_.failure.empty()) output_.needs_real_time = true;
+  fail(std::move(cause), true);
 }
 
 void TracedNode::fail(std::string failure, bool hit_limit) {
@@ -116,30 +137,37 @@ void TracedNode::wake_if_due(Thread& thread) {
   } else if (thread.state == State::on_input && changed && has_input()) {
     thread.call.orig_rax == SYS_poll ? finish_input_poll(thread) : restart(thread);
   } else if (thread.deadline_ns <= now_ns_) {
+    if (thread.state == State::polling) report_time_left(thread, thread.deadline_ns);
     finish(thread, thread.timeout_result);
   }
   if (thread.state == State::on_input) thread.blocked_at = changes_;
 }
 
 TracedNode::Thread* TracedNode::next_thread() {
-  std::vector<Thread*> ready;
+  std::uint32_t ready_count = 0;
   for (Thread& thread : threads_) {
     wake_if_due(thread);
-    if (thread.state == State::ready) ready.push_back(&thread);
+    if (thread.state != State::ready) continue;
+    if (std::exchange(thread.runs_first, false)) return &thread;
+    ++ready_count;
   }
-  if (ready.size() <= 1) return ready.empty() ? nullptr : ready.front();
-  return ready[schedule_.below(static_cast<std::uint32_t>(ready.size()))];
+  std::uint32_t skipped = ready_count > 1 ? schedule_.below(ready_count) : 0;
+  for (Thread& thread : threads_) {
+    if (thread.state == State::ready && skipped-- == 0) return &thread;
+  }
+  return nullptr;
 }
 
 void TracedNode::run_thread(Thread& thread) {
   yielded_ = false;
   for (int calls = 0; calls < calls_per_turn; ++calls) {
     thread.process->clock.set(thread.tid, now_ns_, wall_ns_);
-    trace(PTRACE_CONT, thread.tid, 0, static_cast<std::uint64_t>(std::exchange(thread.signal, 0)));
-    std::optional<int> status;
-    while (!(status = tracer_.wait_or_tick(thread.tid))) {
-      std::string failure = watchdog_.tick(thread.process->pid, thread.tid);
-      if (!failure.empty()) return fail(std::move(failure), true);
+    const bool may_die = thread.exiting || thread.signal != 0;
+    std::optional<int> status =
+        tracer_.resume(thread.tid, std::exchange(thread.signal, 0), may_die);
+    for (; !status; status = tracer_.wait_or_tick(thread.tid)) {
+      std::string cause = watchdog_.tick(thread.process->pid, thread.tid);
+      if (!cause.empty()) return give_up(std::move(cause));
     }
     watchdog_.note_stop();
     if (!WIFSTOPPED(*status)) return on_death(thread, *status);
@@ -150,17 +178,26 @@ void TracedNode::run_thread(Thread& thread) {
 
 void TracedNode::on_stop(Thread& thread, int status) {
   const int event = status >> 16;
+  const bool may_restart = std::exchange(thread.may_restart, false);
   if (event == PTRACE_EVENT_SECCOMP) {
-    thread.call = registers_of(thread.tid);
-    const auto handler = handlers().find(thread.call.orig_rax);
-    if (handler != handlers().end()) (this->*handler->second)(thread);
+    on_call(thread);
   } else if (event == PTRACE_EVENT_EXEC) {
     on_exec(thread);
   } else if (event != 0) {
     on_clone(thread, event);
   } else if (WSTOPSIG(status) != SIGSEGV || !emulate_instruction(thread)) {
     thread.signal = WSTOPSIG(status);
+    if (may_restart) offer_restart(thread);
   }
+}
+
+void TracedNode::on_call(Thread& thread) {
+  ++calls_;
+  thread.call = registers_of(thread.tid);
+  release_signals(thread);
+  const auto handler = handlers().find(thread.call.orig_rax);
+  if (handler != handlers().end()) (this->*handler->second)(thread);
+  if (thread.has_signal) interrupt(thread);
 }
 
 void TracedNode::on_clone(Thread& parent, int event) {
@@ -173,6 +210,7 @@ void TracedNode::on_clone(Thread& parent, int event) {
   if (call.orig_rax != SYS_clone || (call.rdi & CLONE_THREAD) == 0) {
     watchdog_.note_fork();
     child.process = new_process(child.tid);
+    child.process->parent = parent.process->pid;
     child.process->clock = parent.process->clock;
   }
   if (!WIFSTOPPED(tracer_.wait(child.tid))) return threads_.pop_back();
@@ -193,10 +231,13 @@ void TracedNode::on_exec(Thread& thread) {
       [&](const Thread& other) { return other.process == thread.process && other.tid != tid; });
   end_vfork(tid);
   thread.process->files.clear();
+  delete_signal_timers(tid, true);
   ++changes_;
   tracer_.finish_call(tid);
+  constexpr std::uint64_t code_segment_32 = 0x23;
+  if (registers_of(tid).cs == code_segment_32) return give_up("is a 32-bit program");
   const Address vdso = thread.process->clock.install(tracer_, tid);
-  if (vdso == 0) return fail("cannot be given a virtual clock; use --real-time", false);
+  if (vdso == 0) return give_up("cannot be given a virtual clock");
   // Makes the instruction cpuid fault, if the CPU has that feature.
   tracer_.inject_call(tid, SYS_arch_prctl, {ARCH_SET_CPUID, 0});
   for (Address at = auxiliary_vector(tid);; at += sizeof(Elf64_auxv_t)) {
@@ -210,7 +251,7 @@ void TracedNode::on_exec(Thread& thread) {
 void TracedNode::on_death(Thread& thread, int status) {
   const std::shared_ptr<Process> process = thread.process;
   const pid_t tid = thread.tid;
-  const bool alone = thread.exiting && tid != process->pid;
+  const bool alone = thread.exiting && thread.call.orig_rax == SYS_exit && tid != process->pid;
   for (Thread& other : threads_) {
     if (other.process != process || other.tid == tid) continue;
     if (!alone) {
@@ -224,7 +265,10 @@ void TracedNode::on_death(Thread& thread, int status) {
       [&](const Thread& other) { return alone ? other.tid == tid : other.process == process; });
   end_vfork(tid);
   ++changes_;
-  if (!alone && process->pid == child_.pid) fail(exit_text(status), false);
+  if (alone) return;
+  delete_signal_timers(process->pid, false);
+  if (process->pid == child_.pid) return on_program_end(status);
+  deliver_signals(process->parent);
 }
 
 // The instructions rdtsc, rdtscp and cpuid fault in a traced process.
@@ -281,7 +325,7 @@ void TracedNode::finish_empty_poll(Thread& thread, std::int64_t result) {
     ++thread.empty_polls;
     return finish(thread, result);
   }
-  thread.state = State::sleeping;
+  thread.state = State::throttled;
   thread.deadline_ns = now_ns_ + poll_ns;
   thread.timeout_result = result;
 }

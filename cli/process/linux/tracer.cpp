@@ -102,6 +102,16 @@ std::optional<int> Tracer::wait_or_tick(pid_t tid) {
   }
 }
 
+std::optional<int> Tracer::resume(pid_t tid, int signal, bool may_die) {
+  traps_.enable();
+  const bool resumed = trace(PTRACE_CONT, tid, 0, static_cast<std::uint64_t>(signal)) == 0;
+  if (may_die || !resumed) return wait_or_tick(tid);
+  // A wait for any thread would make the kernel look at every thread of every node.
+  int status = 0;
+  if (::waitpid(tid, &status, __WALL | __WNOTHREAD) == tid) return status;
+  return std::nullopt;
+}
+
 int Tracer::wait(pid_t tid) {
   for (;;) {
     if (const std::optional<int> status = wait_or_tick(tid)) return *status;
@@ -109,8 +119,11 @@ int Tracer::wait(pid_t tid) {
 }
 
 std::int64_t Tracer::finish_call(pid_t tid) {
-  trace(PTRACE_SYSCALL, tid);
-  const int status = wait(tid);
+  int status = 0;
+  do {
+    trace(PTRACE_SYSCALL, tid);
+    status = wait(tid);
+  } while (status >> 16 == PTRACE_EVENT_SECCOMP);  // an injected call meets the filter too
   if (WIFSTOPPED(status)) return static_cast<std::int64_t>(registers_of(tid).rax);
   statuses_[tid] = status;
   return -ESRCH;

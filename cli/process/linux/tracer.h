@@ -11,6 +11,8 @@
 #include <map>
 #include <optional>
 
+#include "cli/process/linux/instruction_traps.h"
+
 namespace netsplit::process {
 
 using Address = std::uint64_t;  // in a traced process
@@ -50,6 +52,9 @@ class Tracer {
   // The thread's next status, as from waitpid. Returns nothing at the next tick of real time.
   std::optional<int> wait_or_tick(pid_t tid);
   int wait(pid_t tid);
+  // Continues a stopped thread with a signal or 0, and then is like wait_or_tick(). It is faster
+  // without `may_die`, but the death of a process with several threads then waits for the tick.
+  std::optional<int> resume(pid_t tid, int signal, bool may_die);
 
   // Lets a thread that is stopped within a system call finish the call, and returns its result.
   std::int64_t finish_call(pid_t tid);
@@ -61,6 +66,7 @@ class Tracer {
   std::optional<timer_t> ticker_;
   cpu_set_t allowed_cpus_{};
   int cpu_ = -1;
+  InstructionTraps traps_;
 };
 
 }  // namespace netsplit::process

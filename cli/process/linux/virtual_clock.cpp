@@ -15,6 +15,9 @@ namespace {
 constexpr std::uint64_t page_bytes = 4096;
 constexpr std::int64_t read_cost_ns = 1000;
 constexpr Address last_read_offset = 16;
+constexpr unsigned wall_clocks = 1U << CLOCK_REALTIME | 1U << CLOCK_REALTIME_COARSE |
+                                 1U << CLOCK_REALTIME_ALARM | 1U << CLOCK_TAI;
+static_assert(wall_clocks == 0x0921, "clock_code contains this number");
 
 // int clock_gettime(clockid_t edi, timespec* rsi), which must agree with VirtualClock::read.
 constexpr unsigned char clock_code[] = {
@@ -24,8 +27,9 @@ constexpr unsigned char clock_code[] = {
     0x49, 0x3b, 0x00,                             // cmp rax, [r8]
     0x49, 0x0f, 0x4c, 0x00,                       // cmovl rax, [r8]
     0x49, 0x89, 0x40, 0x10,                       // mov [r8 + 16], rax
-    0x85, 0xff, 0x74, 0x05,                       // if edi is CLOCK_REALTIME
-    0x83, 0xff, 0x05, 0x75, 0x04,                 // or CLOCK_REALTIME_COARSE:
+    0x83, 0xff, 0x1f, 0x77, 0x0e,                 // if edi is below 32
+    0xb9, 0x21, 0x09, 0,    0,                    // and in wall_clocks
+    0x0f, 0xa3, 0xf9, 0x73, 0x04,                 // (bt ecx, edi; jnc):
     0x49, 0x03, 0x40, 0x08,                       //   add rax, [r8 + 8]
     0x31, 0xd2,                                   // xor edx, edx
     0xb9, 0x00, 0xca, 0x9a, 0x3b,                 // mov ecx, 1000000000
@@ -87,6 +91,10 @@ VdsoImage vdso_image(Address data) {
 
 }  // namespace
 
+bool is_wall_clock(clockid_t clock) {
+  return clock >= 0 && clock < 32 && (wall_clocks >> clock & 1) != 0;
+}
+
 Address VirtualClock::install(Tracer& tracer, pid_t tid) {
   *this = {};
   const std::int64_t mapped = tracer.inject_call(
@@ -120,8 +128,7 @@ std::int64_t VirtualClock::read(pid_t tid) const {
 }
 
 std::int64_t VirtualClock::offset_of(std::uint64_t clock_id) const {
-  const auto id = static_cast<clockid_t>(clock_id);
-  return id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE ? wall_ns_ : 0;
+  return is_wall_clock(static_cast<clockid_t>(clock_id)) ? wall_ns_ : 0;
 }
 
 }  // namespace netsplit::process

@@ -11,6 +11,11 @@
 namespace netsplit::process {
 
 inline constexpr std::int64_t ns_per_second = 1'000'000'000;
+// Longer times are as good as infinite. The sum of two shorter ones does not overflow.
+inline constexpr std::int64_t seconds_max = 4'000'000'000;
+
+// Whether the clock with this id shows the time since 1970. All others show the monotonic time.
+bool is_wall_clock(clockid_t clock);
 
 class VirtualClock {
  public:

@@ -19,9 +19,9 @@
 namespace netsplit::process {
 namespace {
 
-// Runtimes fall back to older calls when these are missing: rseq, io_uring_setup, clone3,
-// close_range, epoll_pwait2 and futex_waitv. Older headers do not name them.
-constexpr std::uint32_t hidden_calls[] = {334, 425, 435, 436, 441, 449};
+// Every runtime falls back to older calls when these are missing: rseq, clone3 and close_range.
+// Older headers do not name them.
+constexpr std::uint32_t hidden_calls[] = {334, 435, 436};
 
 std::vector<sock_filter> system_call_filter() {
   std::vector<sock_filter> filter{

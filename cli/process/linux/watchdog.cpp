@@ -4,15 +4,15 @@
 
 #include <cstdlib>
 #include <ctime>
-#include <fstream>
 
+#include "cli/process/linux/proc_files.h"
 #include "cli/process/linux/tracer.h"
 #include "core/base/names.h"
 
 namespace netsplit::process {
 namespace {
 
-constexpr std::int64_t asleep_ms_max = 5000;
+constexpr std::int64_t asleep_ms_max = 2000;
 constexpr std::int64_t forks_max = 2000, stops_max = 1'000'000;
 
 std::int64_t cpu_ms_of(pid_t pid) {
@@ -22,24 +22,15 @@ std::int64_t cpu_ms_of(pid_t pid) {
   return time.tv_sec * 1000 + time.tv_nsec / 1'000'000;
 }
 
-std::string first_line_of(pid_t tid, const char* file) {
-  std::ifstream stream("/proc/" + std::to_string(tid) + "/" + file);
-  std::string line;
-  std::getline(stream, line);
-  return line;
-}
-
 // A thread that waits for a CPU or a disk is not asleep.
 bool is_asleep(pid_t tid) {
-  const std::string status = first_line_of(tid, "stat");
+  const std::string status = proc_text(tid, "stat");
   const std::size_t name_end = status.rfind(") ");
   return name_end == std::string::npos || status[name_end + 2] == 'S';
 }
 
 std::string spin_text(const std::string& activity) {
-  return activity +
-         " without waiting for input, a timer or a lock. Virtual time cannot pass during a "
-         "spin loop; make the loop sleep, or use --real-time";
+  return activity + " without waiting for input, a timer or a lock";
 }
 
 std::string call_text(std::int64_t number) {
@@ -56,16 +47,11 @@ std::string call_text(std::int64_t number) {
     case SYS_open:
     case SYS_openat:
       return "the opening of a named pipe or a device";
-    case SYS_accept:
-    case SYS_accept4:
-      return "the system call accept";
     case SYS_connect:
       return "the system call connect";
     case SYS_flock:
     case SYS_fcntl:
       return "a wait for a file lock";
-    case SYS_splice:
-      return "the system call splice";
     default:
       return "system call " + std::to_string(number);
   }
@@ -85,12 +71,11 @@ std::string Watchdog::tick(pid_t pid, pid_t tid) {
   sampled_pid_ = pid;
   sampled_ms_ = cpu_ms;
   if (spent_ms_ > limit_s_ * 1000)
-    return spin_text("computed for " + std::to_string(limit_s_) + " s");
+    return spin_text("computed for " + std::to_string(limit_s_) + " s of CPU time");
   asleep_ticks_ = is_asleep(tid) ? asleep_ticks_ + 1 : 0;
   if (asleep_ticks_ * Tracer::tick_ms <= asleep_ms_max) return {};
-  const std::string call = first_line_of(tid, "syscall");
-  return "is blocked in " + call_text(std::strtoll(call.c_str(), nullptr, 10)) +
-         ", which virtual time does not support; use --real-time";
+  const std::string call = proc_text(tid, "syscall");
+  return "is blocked in " + call_text(std::strtoll(call.c_str(), nullptr, 10));
 }
 
 }  // namespace netsplit::process
