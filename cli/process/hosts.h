@@ -24,6 +24,7 @@ Status check_virtual_time();
 // Requires: check_processes() succeeded.
 std::unique_ptr<maelstrom::NodeHost> real_time_host(const Program& program);
 // Requires: check_virtual_time() succeeded, and the calling thread has no other child processes.
+// While the host exists, that thread must not start threads or processes of its own.
 std::unique_ptr<maelstrom::NodeHost> virtual_time_host(const Program& program);
 
 }  // namespace netsplit::process

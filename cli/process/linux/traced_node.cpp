@@ -92,6 +92,8 @@ maelstrom::NodeOutput TracedNode::run(Time now_us, std::string_view input) {
     } else if (!fire_signal_timer()) {
       break;
     }
+    std::string failure = watchdog_.check_pile_up();
+    if (!failure.empty()) fail(std::move(failure), true);
     std::string cause = watchdog_.check_counts();
     if (!cause.empty()) give_up(std::move(cause));
   }
@@ -208,7 +210,7 @@ void TracedNode::on_clone(Thread& parent, int event) {
   child.tid = static_cast<pid_t>(tid);
   child.process = parent.process;
   if (call.orig_rax != SYS_clone || (call.rdi & CLONE_THREAD) == 0) {
-    watchdog_.note_fork();
+    watchdog_.note_fork(child.tid);
     child.process = new_process(child.tid);
     child.process->parent = parent.process->pid;
     child.process->clock = parent.process->clock;

@@ -2,6 +2,8 @@
 
 #include <sys/syscall.h>
 
+#include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <ctime>
 
@@ -14,6 +16,7 @@ namespace {
 
 constexpr std::int64_t asleep_ms_max = 2000;
 constexpr std::int64_t forks_max = 2000, stops_max = 1'000'000;
+constexpr std::int64_t remaining_children_max = 500;
 
 std::int64_t cpu_ms_of(pid_t pid) {
   clockid_t clock = 0;
@@ -60,9 +63,19 @@ std::string call_text(std::int64_t number) {
 }  // namespace
 
 std::string Watchdog::check_counts() const {
-  if (forks_ > forks_max) return spin_text("started " + with_commas(forks_max) + " processes");
+  if (std::ssize(children_) > forks_max)
+    return spin_text("started " + with_commas(forks_max) + " processes");
   if (stops_ > stops_max) return spin_text("made " + with_commas(stops_max) + " system calls");
   return {};
+}
+
+std::string Watchdog::check_pile_up() const {
+  if (std::ssize(children_) <= forks_max) return {};
+  const auto remains = [](pid_t child) { return ::kill(child, 0) == 0; };  // also as a zombie
+  if (std::count_if(children_.begin(), children_.end(), remains) <= remaining_children_max)
+    return {};
+  return "started " + with_commas(forks_max) + " processes at once and left more than " +
+         with_commas(remaining_children_max) + " of them behind";
 }
 
 std::string Watchdog::tick(pid_t pid, pid_t tid) {
