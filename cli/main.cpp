@@ -113,6 +113,7 @@ int dispatch(const CLI::App& app, const Arguments& arguments) {
   if (name == "grade") return grade(arguments.grade);
   if (name == "solve") return solve(arguments.solve);
   if (name == "test") return test(arguments.test);
+  if (name == "serve") return serve(arguments.serve);
   if (name == "link") return link(arguments.link);
   if (name == "unlink") return unlink(arguments.link_text);
   if (name == "new") return new_protocol(arguments.new_file, arguments.new_from);

@@ -633,6 +633,9 @@ void describe(CLI::App& app, Arguments& arguments) {
         describe_solve, describe_new, describe_completion})
     add(app, arguments);
   describe_test(app, arguments.test);
+#if !defined(__EMSCRIPTEN__)  // in the npm package, `serve` serves the page
+  describe_serve(app, arguments.serve);
+#endif
 }
 
 }  // namespace netsplit::cli

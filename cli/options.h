@@ -7,6 +7,7 @@
 
 #include "cli/challenge_commands.h"
 #include "cli/commands.h"
+#include "cli/maelstrom/serve_command.h"
 #include "cli/maelstrom/test_command.h"
 
 namespace netsplit::cli {
@@ -26,6 +27,7 @@ struct Arguments {
   GradeOptions grade;
   SolveOptions solve;
   TestWords test;
+  ServeWords serve;
   std::string shown;
   bool shown_as_json = false;
   std::vector<std::string> list_words;

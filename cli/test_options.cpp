@@ -1,5 +1,7 @@
-// The options of `netsplit test`. Those that Maelstrom has keep its names and defaults.
+// The options of `netsplit test` and `netsplit serve`. Those that Maelstrom has keep its names and
+// defaults.
 #include "cli/help.h"
+#include "cli/maelstrom/serve_command.h"
 #include "cli/maelstrom/test_command.h"
 
 namespace netsplit::cli {
@@ -19,6 +21,8 @@ const TestOption test_options[] = {
      "txn-rw-register or unique-ids [default: lin-kv]"},
     {"--node-count", "N", &TestWords::node_count,
      "Run N nodes, named from n0 [default: five, named from n1]"},
+    {"--nodes", "NAMES", &TestWords::nodes, "The nodes' names, separated by commas"},
+    {"--nodes-file", "FILE", &TestWords::nodes_file, "A file with one node name per line"},
     {"--concurrency", "N", &TestWords::concurrency,
      "Number of clients; 2n means two per node [default: 1n]"},
     {"--time-limit", "SECONDS", &TestWords::time_limit,
@@ -70,6 +74,15 @@ void describe_test(CLI::App& app, TestWords& words) {
         ->required(option.value == &TestWords::bin)
         ->take_last();
   }
+  command.add_option("--node", words.node, "The name of a node; can be repeated")
+      ->type_name("NAME")
+      ->allow_extra_args(false);
+  // Maelstrom inherits these options from Jepsen, and they have no effect there either.
+  for (const char* name : {"--username", "--password", "--ssh-private-key"})
+    command.add_option(name)->group("");
+  for (const char* name :
+       {"--strict-host-key-checking", "--no-ssh", "--leave-db-running", "--logging-json"})
+    command.add_flag(name)->group("");
   command.add_flag("--real-time", words.real_time,
                    "Run on the machine's clock; such a run cannot be repeated");
   command.add_flag("--log-stderr", words.log_stderr, "Print what the nodes log");
@@ -90,6 +103,35 @@ void describe_test(CLI::App& app, TestWords& words) {
         {status(test_bad_input), "The options are invalid, or the program is not executable"},
         {status(test_crashed),
          "The program exited, hung or broke the protocol, or the results cannot be written"}}});
+}
+
+std::vector<std::string> test_option_names() {
+  std::vector<std::string> names;
+  for (const TestOption& option : test_options) {
+    const std::string name = option.name;
+    names.push_back(name.substr(name.find("--") + 2));
+  }
+  return names;
+}
+
+void describe_serve(CLI::App& app, ServeWords& words) {
+  CLI::App& command =
+      *app.add_subcommand("serve", "List the results of netsplit test, or open one");
+  command.add_option("run", words.run, "A number from the list, latest, or the folder of a run")
+      ->type_name("RUN");
+  command.add_option("--store", words.store, "Where the results are [default: store]")
+      ->type_name("FOLDER");
+  command.add_option("-p,--port", words.port)->group("");
+  command.add_option("-b,--host", words.host)->group("");
+  set_help_page(
+      command,
+      {"This command replaces \"maelstrom serve\", but starts no server. Without RUN, it lists the "
+       "runs and writes index.html in their folder, with links to the reports, plots and logs. "
+       "With RUN, it prints the run's report and starts netsplit-desktop, if that is installed.",
+       {{"List the runs after a test",
+         {"netsplit test -w echo --bin ./node --node-count 1 --time-limit 1", "netsplit serve"}}},
+       {{as_expected, "The runs were listed, or the run was opened"},
+        {bad_input, "There are no results, or there is no such run"}}});
 }
 
 }  // namespace netsplit::cli

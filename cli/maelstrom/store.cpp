@@ -21,6 +21,12 @@ void point_link(const fs::path& link, const fs::path& target) {
   fs::create_directory_symlink(target, link, error);
 }
 
+Status write_stored_file(const fs::path& path, const std::string& content) {
+  std::ofstream file(path, std::ios::binary);
+  if ((file << content).flush()) return Done{};
+  return Error{path.string() + ": cannot be written: " + std::strerror(errno)};
+}
+
 }  // namespace
 
 Result<fs::path> create_test_folder(const std::string& store, const std::string& workload) {
@@ -44,6 +50,10 @@ void link_test_folder(const fs::path& folder) {
     point_link(parent.parent_path() / link, parent.filename() / folder.filename());
 }
 
+Status store_report(const fs::path& folder, const std::string& report) {
+  return write_stored_file(folder / "report.txt", report);
+}
+
 Status store_run(const fs::path& folder, const maelstrom::CheckedRun& run,
                  const maelstrom::TestOptions& options, const std::string& title) {
   using maelstrom::HistoryFormat;
@@ -52,13 +62,12 @@ Status store_run(const fs::path& folder, const maelstrom::CheckedRun& run,
   fs::create_directories(folder / "node-logs", ignored);
   std::string error;
   const auto write = [&](const std::string& name, const std::string& content) {
-    std::ofstream file(folder / name, std::ios::binary);
-    if (!(file << content).flush() && error.empty())
-      error = (folder / name).string() + ": cannot be written: " + std::strerror(errno);
+    const Status written = write_stored_file(folder / name, content);
+    if (!written && error.empty()) error = written.error();
   };
   write("history.edn", history_of(journal, options, HistoryFormat::edn).text);
   write("history.txt", history_of(journal, options, HistoryFormat::text).text);
-  write("results.edn", results_edn(run.results, journal.plan.seed));
+  write("results.edn", results_edn(run.results, journal, options));
   for (std::size_t node = 0; node < options.nodes.size(); ++node)
     write("node-logs/" + options.nodes[node] + ".log", log_of(journal, node));
   write("latency-raw.svg", raw_latency_plot(journal));

@@ -16,6 +16,8 @@ Result<std::filesystem::path> create_test_folder(const std::string& store,
 // Points the links to a folder from create_test_folder, once that folder has results.
 void link_test_folder(const std::filesystem::path& folder);
 
+Status store_report(const std::filesystem::path& folder, const std::string& report);
+
 // Writes the histories, the results, the nodes' logs, the plots and the recording.
 Status store_run(const std::filesystem::path& folder, const maelstrom::CheckedRun& run,
                  const maelstrom::TestOptions& options, const std::string& title);

@@ -28,9 +28,9 @@ int stop_test(TestStatus status, const std::string& message) {
   return status;
 }
 
-void print_now(const std::string& text) {
-  print(text);
-  std::fflush(stdout);
+bool skews_clocks(const maelstrom::TestOptions& options) {
+  return std::count(options.nemesis.begin(), options.nemesis.end(), maelstrom::FaultKind::clock) >
+         0;
 }
 
 // Shows how far a slow run has come.
@@ -65,30 +65,58 @@ class ProgramTest {
       : words_(words), settings_(std::move(settings)), folder_(std::move(folder)) {}
 
   int run() {
-    print_now(heading());
-    const CheckedRun run = run_seeds();
+    report(heading());
+    CheckedRun run = run_seeds();
+    if (run.journal.limit.needs_real_time) fall_back_to_real_time(run);
+    for (const std::string& warning : settings_.warnings) run.results.warn(warning);
     const std::string seed = std::to_string(run.journal.plan.seed);
     print(requested_logs(run.journal, words_));
-    if (settings_.test_count > 1) print(seeds_text(run));
-    print_now(statistics_text(run.results) + anomalies_text(run.results));
+    if (settings_.test_count > 1) report(seeds_text(run));
+    report(statistics_text(run.results) + faults_text(run.journal, settings_.options) +
+           anomalies_text(run.results) + warnings_text(run.results));
     const std::string title = settings_.options.workload + ", seed " + seed;
     Status stored = store_run(folder_, run, settings_.options, title);
     if (stored) link_test_folder(folder_);
     std::filesystem::path shown = folder_;
     if (stored && run.results.validity == Validity::invalid && repeats(run)) {
       if (const std::optional<CheckedRun> shrunk = shrink(run)) {
-        print("\n" + shrunk_text(*shrunk, run, settings_.options));
+        report("\n" + shrunk_text(*shrunk, run, settings_.options));
         shown /= "shrunk";
         stored = store_run(shown, *shrunk, settings_.options, title + ", shrunk");
       }
     }
+    const auto [status, result] = result_of(run);
+    if (stored) stored = store_report(folder_, report_ + result);
     if (!stored) return stop_test(test_crashed, stored.error());
     print("\nFiles: " + folder_.string() +
-          "\nOpen in the GUI: " + shell_quoted((shown / "run.json").string()) + "\n");
-    return print_result(run);
+          "\nOpen in the GUI: " + shell_quoted((shown / "run.json").string()) + "\n" + result);
+    return status;
   }
 
  private:
+  // Prints at once, and keeps the text for report.txt.
+  void report(const std::string& text) {
+    report_ += text;
+    print(text);
+    std::fflush(stdout);
+  }
+
+  // Replaces a run that a limit of virtual time has ended.
+  void fall_back_to_real_time(CheckedRun& run) {
+    const std::string cause = "Virtual time cannot run this program: " + run.journal.limit.reason;
+    if (skews_clocks(settings_.options)) {
+      report(cause + ".\n");
+      run.results.why_unknown =
+          "the program needs real time, in which --nemesis clock is impossible";
+      return;
+    }
+    report(cause + ".\nThe test runs again in real time; --real-time skips the first attempt.\n");
+    settings_.real_time = true;
+    report(heading());
+    run = run_seeds();
+    run.results.warn(cause + ". This result is from a run in real time.");
+  }
+
   std::string heading() const {
     const maelstrom::TestOptions& options = settings_.options;
     const std::uint64_t first = settings_.first_seed;
@@ -165,14 +193,13 @@ class ProgramTest {
     const std::uint64_t seed = run.journal.plan.seed;
     const bool same =
         digest_of(journal_of(make_plan(settings_.options, seed), true)) == digest_of(run.journal);
-    print_now(same
-                  ? "The failure is reproducible: a second run with the same seed was identical. "
-                    "To reproduce it, use --seed " +
-                        std::to_string(seed) + ".\n"
-                  : "The run did not repeat: a second run with the same seed was different, so the "
-                    "failure is not shrunk.\nThe program depends on something outside the test, "
-                    "such as a file, a thread id, the process id that fork returns, or a hardware "
-                    "random number generator.\n");
+    report(same ? "The failure is reproducible: a second run with the same seed was identical. "
+                  "To reproduce it, use --seed " +
+                      std::to_string(seed) + ".\n"
+                : "The run did not repeat: a second run with the same seed was different, so the "
+                  "failure is not shrunk.\nThe program depends on something outside the test, "
+                  "such as a file, a thread id, the process id that fork returns, or a hardware "
+                  "random number generator.\n");
     return same;
   }
 
@@ -185,8 +212,8 @@ class ProgramTest {
     return shrink_run(run, [&](const maelstrom::Plan& plan) -> std::optional<CheckedRun> {
       if (Clock::now() > deadline) {
         status.clear();
-        print("Shrinking stopped after " + counted(count, "run", "runs") +
-              "; raise --shrink-time to continue.\n");
+        report("Shrinking stopped after " + counted(count, "run", "runs") +
+               "; raise --shrink-time to continue.\n");
         return std::nullopt;
       }
       ++count;
@@ -195,24 +222,23 @@ class ProgramTest {
     });
   }
 
-  static int print_result(const CheckedRun& run) {
-    if (!run.journal.error.kind.empty()) {
-      print("Result: the program failed\n");
-      return test_crashed;
-    }
-    if (run.results.validity == Validity::unknown) {
-      print("Result: unknown, because " + run.results.why_unknown + "\n");
-      return test_unknown;
-    }
-    const bool valid = run.results.validity == Validity::valid;
-    print(valid ? "Result: valid (no anomaly was found)\n"
-                : "Result: invalid (the run has an anomaly, marked ✗ above)\n");
-    return valid ? test_valid : test_invalid;
+  // The exit status, and the report's last line.
+  static std::pair<TestStatus, std::string> result_of(const CheckedRun& run) {
+    const maelstrom::Results& results = run.results;
+    if (!run.journal.error.kind.empty()) return {test_crashed, "Result: the program failed\n"};
+    if (results.validity == Validity::unknown)
+      return {test_unknown, "Result: unknown, because " + results.why_unknown + "\n"};
+    if (results.validity == Validity::invalid)
+      return {test_invalid, "Result: invalid (the run has an anomaly, marked ✗ above)\n"};
+    if (results.warnings.empty()) return {test_valid, "Result: valid (no anomaly was found)\n"};
+    return {test_valid, "Result: valid, with " +
+                            counted(results.warnings.size(), "warning", "warnings") + " above\n"};
   }
 
   const TestWords& words_;
   TestSettings settings_;
   std::filesystem::path folder_;
+  std::string report_;
   std::atomic<std::int64_t> run_count_ = 0;
 };
 
@@ -229,9 +255,7 @@ int test(const TestWords& words) {
     if (!available) note(available.error() + ", so the test runs in real time");
     settings.real_time = !available;
   }
-  const std::vector<maelstrom::FaultKind>& faults = settings.options.nemesis;
-  if (settings.real_time &&
-      std::count(faults.begin(), faults.end(), maelstrom::FaultKind::clock) > 0)
+  if (settings.real_time && skews_clocks(settings.options))
     return stop_test(test_bad_input, "--nemesis clock: clocks can be skewed only in virtual time");
   const Result<std::filesystem::path> folder =
       create_test_folder(settings.store, settings.options.workload);

@@ -21,15 +21,18 @@ enum TestStatus : int {
 
 // The options as they were given; empty if they were not.
 struct TestWords {
-  std::string bin, workload, node_count, concurrency, time_limit, rate, latency, latency_dist;
+  std::string bin, workload, node_count, nodes, nodes_file, concurrency, time_limit, rate, latency,
+      latency_dist;
   std::string nemesis, nemesis_interval, topology, availability, consistency_models;
   std::string key_count, max_txn_length, max_writes_per_key;
   std::string seed, test_count, threads, shrink_time, store;
   bool real_time = false, log_stderr = false, log_net_send = false, log_net_recv = false;
-  std::vector<std::string> arguments;
+  std::vector<std::string> node, arguments;
 };
 
 void describe_test(CLI::App& app, TestWords& words);
+// The long options, without their dashes.
+std::vector<std::string> test_option_names();
 int test(const TestWords& words);
 
 }  // namespace netsplit::cli

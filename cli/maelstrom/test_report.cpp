@@ -42,6 +42,26 @@ std::string statistics_text(const maelstrom::Results& results) {
          "that missed it. Lost values are excluded.\n";
 }
 
+std::string faults_text(const maelstrom::Journal& journal, const maelstrom::TestOptions& options) {
+  constexpr std::size_t listed_max = 5;
+  const std::vector<maelstrom::PlannedFault>& faults = journal.plan.faults;
+  if (journal.has_stopped()) return {};  // the plan was not carried out
+  if (faults.empty()) return "Faults: none\n";
+  std::string text = "Faults: " + grouped(std::ssize(faults)) + "\n";
+  for (std::size_t i = 0; i < std::min(faults.size(), listed_max); ++i) {
+    text += "    " + format_time_for_people(journal.origin_us + faults[i].from_us) + " to " +
+            format_time_for_people(journal.origin_us + faults[i].until_us) + ": " +
+            maelstrom::abbreviated(fault_text(faults[i], options.nodes), 200) + "\n";
+  }
+  return faults.size() > listed_max ? text + "    … history.txt lists the others.\n" : text;
+}
+
+std::string warnings_text(const maelstrom::Results& results) {
+  std::string text;
+  for (const std::string& warning : results.warnings) text += "Warning: " + warning + "\n";
+  return text;
+}
+
 std::string anomalies_text(const maelstrom::Results& results) {
   constexpr std::size_t explained_max = 3;
   std::string text;

@@ -10,6 +10,9 @@ namespace netsplit::cli {
 
 // The numbers of operations and messages, and the stable latencies.
 std::string statistics_text(const maelstrom::Results& results);
+// The faults that were injected.
+std::string faults_text(const maelstrom::Journal& journal, const maelstrom::TestOptions& options);
+std::string warnings_text(const maelstrom::Results& results);
 // The first few anomalies, with their explanations.
 std::string anomalies_text(const maelstrom::Results& results);
 // The size of a shrunk run, its operations and faults, and its anomaly.

@@ -3,13 +3,19 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <chrono>
+#include <cmath>
+#include <cstdlib>
 #include <filesystem>
+#include <fstream>
+#include <set>
 #include <sstream>
 
 #include "cli/common.h"
 #include "core/base/names.h"
 #include "core/maelstrom/results.h"
+#include "core/maelstrom/services.h"
 #include "core/maelstrom/workload.h"
 #include "core/threads/threads.h"
 #include "core/transactions/isolation_level.h"
@@ -18,6 +24,16 @@ namespace netsplit::cli {
 namespace {
 
 constexpr std::int64_t million = 1'000'000;
+
+// "0.5", "1e2" or "1/2", as Maelstrom takes them.
+std::optional<double> real_number(const std::string& text) {
+  if (text.find_first_not_of("0123456789.eE+-/") != std::string::npos) return std::nullopt;
+  char* end = nullptr;
+  double number = std::strtod(text.c_str(), &end);
+  if (end == text.c_str()) return std::nullopt;
+  if (*end == '/') number /= std::strtod(end + 1, &end);
+  return *end == '\0' && std::isfinite(number) ? std::optional(number) : std::nullopt;
+}
 
 // Converts options, and remembers the first error. An option that was not given changes nothing.
 class OptionReader {
@@ -33,9 +49,9 @@ class OptionReader {
   std::optional<std::int64_t> decimal(const char* option, const std::string& text, std::int64_t low,
                                       std::int64_t high) {
     if (text.empty()) return std::nullopt;
-    const bool is_plain = text.find_first_not_of("0123456789.") == std::string::npos;
-    const Result<Time> value = parse_duration(text + "s");
-    if (is_plain && value && value.value() >= low && value.value() <= high) return value.value();
+    const double value = std::round(real_number(text).value_or(-1) * million);
+    if (value >= static_cast<double>(low) && value <= static_cast<double>(high))
+      return static_cast<std::int64_t>(value);
     fail(option, text,
          "expected a number from " + maelstrom::ratio_text(low, million, 6) + " to " +
              std::to_string(high / million));
@@ -74,12 +90,50 @@ std::vector<std::string> comma_separated(std::string text) {
   return items;
 }
 
-void read_cluster(OptionReader& reader, const TestWords& words, maelstrom::TestOptions& options) {
-  std::int32_t count = 0;
-  reader.number("node-count", words.node_count, 1, 200, count);
-  if (count > 0) options.nodes.clear();
-  for (std::int32_t i = 0; i < count; ++i) options.nodes.push_back("n" + std::to_string(i));
+constexpr std::size_t nodes_max = 200;
 
+// A name is also that of a log file and of a lane in the recording.
+bool is_node_name(const std::string& name) {
+  const auto is_allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '_';
+  };
+  const bool is_client = name.size() > 1 && name[0] == 'c' &&
+                         name.find_first_not_of("0123456789", 1) == std::string::npos;
+  const auto& services = maelstrom::service_names;
+  return name.size() <= 24 && std::isalpha(static_cast<unsigned char>(name[0])) != 0 &&
+         std::all_of(name.begin(), name.end(), is_allowed) && !is_client && name != "setup" &&
+         std::count(services.begin(), services.end(), name) == 0;
+}
+
+// As in Maelstrom, the three ways to name nodes add up, and --node-count overrides them.
+void read_nodes(OptionReader& reader, const TestWords& words, maelstrom::TestOptions& options) {
+  std::size_t count = 0;
+  reader.number("node-count", words.node_count, 1, nodes_max, count);
+  std::string all;
+  if (!words.nodes_file.empty()) {
+    const Result<std::string> content = read_file(words.nodes_file);
+    if (!content) return reader.fail("--nodes-file: " + content.error());
+    all = content.value();
+  }
+  all += "," + words.nodes;
+  for (const std::string& name : words.node) all += "," + name;
+  std::vector<std::string> names = comma_separated(all);
+  if (count > 0) names.clear();
+  for (std::size_t i = 0; i < count; ++i) names.push_back("n" + std::to_string(i));
+  if (names.size() > nodes_max || (names.empty() && all + words.nodes_file != ","))
+    return reader.fail("--nodes: expected from 1 to 200 names");
+  std::set<std::string> seen;
+  for (const std::string& name : names) {
+    if (!seen.insert(name).second) reader.fail("nodes", name, "two nodes have this name");
+    if (is_node_name(name)) continue;
+    reader.fail("nodes", maelstrom::abbreviated(name, 40),
+                "expected a letter and up to 23 more letters, digits, - or _, and not the name of "
+                "a client (c1, setup) or a service");
+  }
+  if (!names.empty()) options.nodes = std::move(names);
+}
+
+void read_cluster(OptionReader& reader, const TestWords& words, maelstrom::TestOptions& options) {
   const std::string& clients = words.concurrency;
   const bool per_node = clients.empty() || (clients.size() > 1 && clients.back() == 'n');
   const auto factor = static_cast<std::int32_t>(per_node ? options.nodes.size() : 1);
@@ -112,11 +166,13 @@ void read_workload(OptionReader& reader, const TestWords& words, maelstrom::Test
                                  : reader.decimal("availability", words.availability, 0, million);
   const std::vector<std::string> models = comma_separated(words.consistency_models);
   if (!models.empty()) options.consistency_models = models;
-  for (const std::string& model : models)
-    reader.choice("consistency-models", model, check::isolation_levels());
+  for (const std::string& model : models) {
+    if (!check::isolation_level_named(model))
+      reader.choice("consistency-models", model, check::isolation_levels());
+  }
   reader.number("key-count", words.key_count, 1, million, options.key_count);
-  reader.number("max-txn-length", words.max_txn_length, 1, 100, options.max_txn_length);
-  reader.number("max-writes-per-key", words.max_writes_per_key, 1, million,
+  reader.number("max-txn-length", words.max_txn_length, 1, 1000, options.max_txn_length);
+  reader.number("max-writes-per-key", words.max_writes_per_key, 1, INT64_MAX,
                 options.max_writes_per_key);
 }
 
@@ -144,7 +200,34 @@ void read_program(OptionReader& reader, const TestWords& words, process::Program
     reader.fail("bin", words.bin, "expected an executable file, found a folder or a device");
   } else if (::access(program.path.c_str(), X_OK) != 0) {
     reader.fail("bin", words.bin, "the file is not executable; run chmod +x on it");
+  } else if (std::string start(2, ' ');
+             std::ifstream(program.path).read(start.data(), 2) && start == "#!") {
+    // Maelstrom resolves links, so a script can find its files beside $0. A binary keeps the name
+    // of its link, on which a Python virtual environment depends.
+    program.path = std::filesystem::canonical(program.path, error).string();
   }
+}
+
+// An argument for the program that was probably meant as an option. Web pages and word processors
+// turn hyphens into dashes.
+std::string warning_about_argument(const std::string& argument) {
+  constexpr std::pair<std::string_view, const char*> dashes[] = {
+      {"‐", "a Unicode hyphen"},     {"‑", "a Unicode hyphen"}, {"‒", "a figure dash"},
+      {"–", "an en dash"},           {"—", "an em dash"},       {"−", "a minus sign"},
+      {"\u00a0", "a no-break space"}};
+  std::string cause;
+  for (const auto& [dash, name] : dashes) {
+    if (argument.starts_with(dash)) cause = "it starts with " + std::string(name);
+  }
+  const std::vector<std::string> options = test_option_names();
+  if (std::count(options.begin(), options.end(), argument) > 0) cause = "it has no hyphens";
+  if (cause.empty()) return {};
+  const auto letter = std::find_if(argument.begin(), argument.end(),
+                                   [](unsigned char c) { return std::isalpha(c) != 0; });
+  const std::string name(letter, argument.end());
+  return "\"" + argument +
+         "\" was passed to the program and is not an option of the test, because " + cause +
+         ". Did you mean " + (name.size() == 1 ? "-" : "--") + name + "?";
 }
 
 }  // namespace
@@ -152,6 +235,7 @@ void read_program(OptionReader& reader, const TestWords& words, process::Program
 Result<TestSettings> settings_of(const TestWords& words) {
   TestSettings settings;
   OptionReader reader;
+  read_nodes(reader, words, settings.options);
   read_cluster(reader, words, settings.options);
   read_workload(reader, words, settings.options);
   read_nemesis(reader, words, settings.options);
@@ -166,6 +250,10 @@ Result<TestSettings> settings_of(const TestWords& words) {
   if (!words.store.empty()) settings.store = words.store;
   settings.real_time = words.real_time;
   read_program(reader, words, settings.program);
+  for (const std::string& argument : words.arguments) {
+    std::string warning = warning_about_argument(argument);
+    if (!warning.empty()) settings.warnings.push_back(std::move(warning));
+  }
   if (!reader.error().empty()) return Error{reader.error()};
   return settings;
 }

@@ -16,6 +16,7 @@ struct TestSettings {
   Time shrink_time_us = seconds(30);
   std::string store = "store";
   bool real_time = false;
+  std::vector<std::string> warnings;  // about the command line
 };
 
 // Errors: names the option, and says what it takes.

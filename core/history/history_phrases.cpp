@@ -1,5 +1,6 @@
 #include "core/history/history_phrases.h"
 
+#include <cstdlib>
 #include <utility>
 #include <vector>
 
@@ -13,6 +14,20 @@ Phrase client_phrase(std::string_view name) {
 
 Phrase operation_on_line(std::int64_t line, std::string_view client, std::string_view operation) {
   return phrase("line {}, {}: {}", {line, client_phrase(client), supplied(operation)});
+}
+
+Phrase with_names(const Phrase& whole, const NameOfNumber& operation_on_line,
+                  const NameOfNumber& client_of_process) {
+  std::vector<Phrase> arguments = whole.arguments();
+  if (whole.kind() == Phrase::Kind::formatted && !arguments.empty()) {
+    const std::int64_t number = std::strtoll(arguments[0].text().c_str(), nullptr, 10);
+    if (whole.text() == "line {}, {}: {}") return operation_on_line(number) + ": " + arguments[2];
+    if (whole.text() == "line {}") return operation_on_line(number);
+    if (whole.text() == "process {}") return client_of_process(number);
+  }
+  for (Phrase& argument : arguments)
+    argument = with_names(argument, operation_on_line, client_of_process);
+  return {whole.kind(), whole.text(), std::move(arguments)};
 }
 
 Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(const std::string&)) {

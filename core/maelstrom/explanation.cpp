@@ -89,6 +89,22 @@ void trace_element(Anomaly& anomaly, const Journal& journal, const LostElement& 
                               at_time(crash->at_us) + ".");
 }
 
+// The last stale response that a service sent to the operation's node during the operation. If the
+// node called no service then, it may have cached the last response before. SIZE_MAX if none.
+std::size_t stale_response_for(const Journal& journal, const ClientOperation& operation) {
+  if (operation.response_message == SIZE_MAX) return SIZE_MAX;
+  bool has_called = false;
+  for (std::size_t i = operation.response_message; i-- > 0;) {
+    if (i < operation.request_message && has_called) break;
+    const Message& message = journal.messages[i];
+    if (message.to != operation.node || journal.endpoints[message.from].role != Role::service)
+      continue;
+    if (journal.stale_responses.contains(i)) return i;
+    has_called = true;
+  }
+  return SIZE_MAX;
+}
+
 }  // namespace
 
 std::string operation_text(const Journal& journal, std::size_t operation) {
@@ -131,6 +147,42 @@ Anomaly explain_lost(const Journal& journal, const std::vector<LostElement>& los
   if (lost.size() > 1)
     anomaly.details.push_back(counted(lost.size() - 1, "other value was", "other values were") +
                               " lost too.");
+  return anomaly;
+}
+
+void explain_stale_response(Anomaly& anomaly, const Journal& journal) {
+  for (const std::size_t operation : anomaly.operations) {
+    const std::size_t index = stale_response_for(journal, journal.operations[operation]);
+    if (index == SIZE_MAX) continue;
+    const Message& message = journal.messages[index];
+    const std::string& service = journal.endpoints[message.from].name;
+    anomaly.messages.push_back(index);
+    anomaly.details.push_back(journal.endpoints[message.to].name + " received a stale response " +
+                              at_time(message.sent_us) + ": " + message_text(journal, index));
+    anomaly.details.push_back("The latest state would have given " +
+                              journal.stale_responses.at(index) + ".");
+    anomaly.details.push_back(
+        service + (service == "seq-kv"
+                       ? " may answer from an old state, however much time has passed. A write "
+                         "that changes a value brings the node up to date."
+                       : " answers from either of two replicas, which converge only eventually."));
+    return;
+  }
+}
+
+Anomaly explain_storm(const Journal& journal) {
+  Anomaly anomaly;
+  anomaly.check = Anomaly::Check::program;
+  anomaly.name = "message-storm";
+  anomaly.sentence = "At " + format_time_for_people(journal.end_us) + ", after " +
+                     counted(journal.operations.size(), "operation", "operations") + ", " +
+                     with_commas(static_cast<std::uint64_t>(journal.storm_size)) +
+                     " messages were in flight at once, so the test stopped.";
+  anomaly.details = {
+      "The last one was " + message_text(journal, journal.messages.size() - 1),
+      "Messages multiply if nodes forward or answer a message every time that they receive it. In "
+      "real time, requests would queue behind them and time out."};
+  if (!journal.operations.empty()) anomaly.operations = {journal.operations.size() - 1};
   return anomaly;
 }
 

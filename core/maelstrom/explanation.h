@@ -17,6 +17,12 @@ std::string message_text(const Journal& journal, std::size_t message);
 // Requires: `lost` is not empty.
 Anomaly explain_lost(const Journal& journal, const std::vector<LostElement>& lost);
 
+// Adds the stale response of a service on which one of the anomaly's operations may have relied.
+void explain_stale_response(Anomaly& anomaly, const Journal& journal);
+
+// Requires: a message storm ended the run.
+Anomaly explain_storm(const Journal& journal);
+
 // The journal's error, with the end of the node's standard error.
 Anomaly explain_program_error(const Journal& journal);
 

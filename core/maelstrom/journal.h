@@ -2,7 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/maelstrom/plan.h"
@@ -36,7 +39,12 @@ struct ClientOperation {
   Time invoked_us = 0, completed_us = never_us;
   Outcome outcome = Outcome::pending;
   std::string result, error;  // EDN
+  std::string request;        // the type of its last request; empty if it needed none
+  std::size_t request_message = SIZE_MAX, response_message = SIZE_MAX;  // of that request
 };
+
+// The error of an operation that got no response.
+inline constexpr std::string_view timeout_error = ":net-timeout";
 
 struct Entry {
   enum class Kind : std::uint8_t {
@@ -75,6 +83,12 @@ struct ProgramError {
   bool hit_limit = false;  // another run would be slow or large
 };
 
+// One of Netsplit's limits ended the run, which says nothing about the program.
+struct ReachedLimit {
+  std::string reason;  // a clause: "n1 computed for 5 s …"; empty if no limit was reached
+  bool needs_real_time = false;
+};
+
 struct Journal {
   Plan plan;  // as it was carried out: with the time and the client that each operation really had
   Time origin_us = 0;  // the time at which the plan began
@@ -85,7 +99,17 @@ struct Journal {
   std::vector<ClientOperation> operations;  // those of the plan, then the final ones
   std::vector<NodeLog> logs;
   ProgramError error;
+  ReachedLimit limit;
+  std::int64_t storm_size = 0;  // the messages in flight when their growth ended the run
+  std::set<std::string> accepted_requests;  // the types of the operations' requests that succeeded
+  std::set<std::size_t> clients_behind;     // their final polls never reached the end of the log
+  // For each response of a service that an old state gave: the response of the latest state.
+  std::map<std::size_t, std::string> stale_responses;
+  std::map<std::string, std::string> warnings;  // about the program: the first of each kind
 
+  bool has_stopped() const {
+    return !error.kind.empty() || !limit.reason.empty() || storm_size > 0;
+  }
   bool is_between_nodes(const Message& message) const {
     return endpoints[message.from].role == Role::node && endpoints[message.to].role == Role::node;
   }

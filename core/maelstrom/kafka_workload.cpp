@@ -7,35 +7,19 @@
 namespace netsplit::maelstrom {
 namespace {
 
-Value offsets_object(const std::map<std::string, std::int64_t>& offsets) {
+Value offsets_object(const std::map<std::string, std::int64_t>& offsets,
+                     std::size_t keys_max = SIZE_MAX) {
   Value map = object({});
-  for (const auto& [key, offset] : offsets) add_field(map, key, integer(offset));
+  for (auto at = offsets.begin(); at != offsets.end() && keys_max-- > 0; ++at)
+    add_field(map, at->first, integer(at->second));
   return map;
 }
 
-// Go writes an empty map as null, and a key without a committed offset may be null.
-bool is_map_of_offsets(const Value& offsets) {
-  if (offsets.kind != Value::Kind::map) return offsets.kind == Value::Kind::nil;
-  for (std::size_t i = 1; i < offsets.items.size(); i += 2) {
-    const Value::Kind kind = offsets.items[i].kind;
-    if (kind != Value::Kind::integer && kind != Value::Kind::nil) return false;
-  }
-  return true;
-}
-
-// The highest offset of each key in a poll's response. Nothing if the response is malformed.
-std::optional<std::map<std::string, std::int64_t>> highest_offsets(const Value& messages) {
-  const auto is_kind_or_null = [](const Value& value, Value::Kind kind) {
-    return value.kind == kind || value.kind == Value::Kind::nil;
-  };
-  if (!is_kind_or_null(messages, Value::Kind::map)) return std::nullopt;
+// The highest offset of each key in a poll's response.
+std::map<std::string, std::int64_t> highest_offsets(const Value& messages) {
   std::map<std::string, std::int64_t> highest;
   for (std::size_t i = 0; i + 1 < messages.items.size(); i += 2) {
-    if (!is_kind_or_null(messages.items[i + 1], Value::Kind::list)) return std::nullopt;
     for (const Value& pair : messages.items[i + 1].items) {
-      if (!pair.is_list_of(2) || pair.items[0].kind != Value::Kind::integer ||
-          pair.items[0].integer == INT64_MAX)
-        return std::nullopt;
       std::int64_t& offset = highest[messages.items[i].text];
       offset = std::max(offset, pair.items[0].integer);
     }
@@ -65,9 +49,15 @@ class KafkaWorkload final : public Workload {
   }
 
   ClientStep begin(const Invocation& invocation, ClientState& client) override {
-    if (invocation.function == "crash") return {{}, Outcome::unknown, {}};
-    if (invocation.function == "poll")
-      return send_request(body("poll", {{"offsets", offsets_object(client.offsets)}}));
+    if (invocation.function == "crash") {
+      client = {};
+      return {{}, Outcome::unknown, {}};
+    }
+    if (invocation.function == "poll") {
+      // A node that returns short pages needs thousands of final polls, so these name few keys.
+      const std::size_t keys_max = client.is_paging ? 16 : SIZE_MAX;
+      return send_request(body("poll", {{"offsets", offsets_object(client.offsets, keys_max)}}));
+    }
     if (invocation.function == "send") {
       const std::vector<Value>& call = invocation.value.items[0].items;
       return send_request(body("send", {{"key", call[1]}, {"msg", call[2]}}));
@@ -76,17 +66,11 @@ class KafkaWorkload final : public Workload {
     return send_request(body("list_committed_offsets", {{"keys", invocation.value}}));
   }
 
-  Result<ClientStep> resume(const Invocation& invocation, const Value& response,
-                            ClientState& client) override {
-    if (invocation.function == "poll") return resume_poll(response, client);
-    if (invocation.function == "assign") {
-      const Value* const offsets = response.find("offsets");
-      if (offsets == nullptr || !is_map_of_offsets(*offsets))
-        return Error{"the field \"offsets\" to map keys to integers"};
-      return assign(invocation, client);
-    }
-    const Value* const offset = field_of(response, "offset", Value::Kind::integer);
-    if (offset == nullptr) return Error{"an integer in the field \"offset\""};
+  ClientStep resume(const Invocation& invocation, const Value& response,
+                    ClientState& client) override {
+    if (invocation.function == "poll") return resume_poll(invocation, response, client);
+    if (invocation.function == "assign") return assign(invocation, client);
+    const Value* const offset = response.find("offset");
     Value result = invocation.value;
     std::vector<Value>& call = result.items[0].items;
     std::int64_t& highest = acknowledged_[call[1].text];
@@ -98,15 +82,11 @@ class KafkaWorkload final : public Workload {
   std::optional<Invocation> final_operation(const ClientState& client,
                                             std::int32_t count) const override {
     if (count == 0) return Invocation{"crash", {}, true};
+    if (count > 1 || acknowledged_.empty())
+      return client.offsets.empty() ? std::nullopt : std::optional(poll(true));
     Value keys = list({});
-    bool is_behind = false;
-    for (const auto& [key, highest] : acknowledged_) {
-      keys.items.push_back(text(key));
-      const auto next = client.offsets.find(key);
-      is_behind = is_behind || next == client.offsets.end() || next->second <= highest;
-    }
-    if (!is_behind) return std::nullopt;
-    return client.offsets.empty() ? Invocation{"assign", keys, true} : poll(true);
+    for (const auto& [key, highest] : acknowledged_) keys.items.push_back(text(key));
+    return Invocation{"assign", keys, true};
   }
 
  private:
@@ -120,21 +100,24 @@ class KafkaWorkload final : public Workload {
     return completed_with(invocation.value);
   }
 
-  static Result<ClientStep> resume_poll(const Value& response, ClientState& client) {
-    const Error malformed{"the field \"msgs\" to map keys to lists of [offset, message] pairs"};
+  // A final poll drops the keys that it has read to their end.
+  ClientStep resume_poll(const Invocation& invocation, const Value& response,
+                         ClientState& client) const {
     const bool is_committed = type_of(response) != "poll_ok";
-    if (!is_committed) {
-      const Value* const messages = response.find("msgs");
-      if (messages == nullptr) return malformed;
-      client.polled = *messages;
+    if (!is_committed) client.polled = *response.find("msgs");
+    const std::map<std::string, std::int64_t> highest = highest_offsets(client.polled);
+    if (!is_committed && !highest.empty())
+      return send_request(body("commit_offsets", {{"offsets", offsets_object(highest)}}));
+    ClientStep step = completed_with(list({list({keyword("poll"), client.polled})}));
+    for (const auto& [key, offset] : highest) {
+      if (invocation.final && !client.offsets.contains(key)) continue;
+      std::int64_t& next = client.offsets[key];
+      step.made_progress = step.made_progress || offset >= next;
+      next = std::max(next, offset + 1);
+      if (invocation.final && offset >= acknowledged_.at(key)) client.offsets.erase(key);
     }
-    const auto highest = highest_offsets(client.polled);
-    if (!highest) return malformed;
-    if (!is_committed && !highest->empty())
-      return send_request(body("commit_offsets", {{"offsets", offsets_object(*highest)}}));
-    for (const auto& [key, offset] : *highest)
-      client.offsets[key] = std::max(client.offsets[key], offset + 1);
-    return completed_with(list({list({keyword("poll"), client.polled})}));
+    client.is_paging = invocation.final && step.made_progress;
+    return step;
   }
 
   KeyPool keys_;

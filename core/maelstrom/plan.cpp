@@ -39,16 +39,17 @@ std::vector<Cut> ring_of_majorities(const std::vector<std::int32_t>& ring) {
 }
 
 // Requires: at least two nodes.
-std::vector<Cut> random_partition(std::int32_t count, bool one_way, Rng& rng) {
+std::vector<Cut> random_partition(std::int32_t count, bool one_way, bool must_split, Rng& rng) {
   const std::vector<std::int32_t> nodes = shuffled_nodes(count, rng);
   if (one_way) return {split_at(nodes, rng.between(1, count - 1), true)};
-  const std::uint32_t shape = rng.below(count >= 4 ? 4 : 3);
+  const std::uint32_t shape = rng.below(count >= 4 && !must_split ? 4 : 3);
   if (shape == 3) return ring_of_majorities(nodes);
   const std::int32_t sizes[] = {1, std::max(1, (count - 1) / 3), count / 2};
   return {split_at(nodes, sizes[shape], false)};
 }
 
 // Faults of one kind start and stop in turn. The first starts in the first half of the test.
+// The first partition splits the nodes in two, and lasts long enough for operations to meet it.
 void add_faults(Plan& plan, const TestOptions& options, FaultKind kind) {
   const auto count = static_cast<std::int32_t>(options.nodes.size());
   const bool cuts_links = kind == FaultKind::partition || kind == FaultKind::one_way;
@@ -57,13 +58,14 @@ void add_faults(Plan& plan, const TestOptions& options, FaultKind kind) {
   const Time mean_us = options.nemesis_interval_us;
   const auto pause_us = [&] { return rng.between(mean_us / 10 + 1, 2 * mean_us - mean_us / 10); };
   Time at_us = rng.between(0, std::min(mean_us, plan.time_limit_us / 2));
-  while (at_us < plan.time_limit_us) {
+  for (bool is_first = true; at_us < plan.time_limit_us; is_first = false) {
+    const Time shortest_us = cuts_links && is_first ? std::min(mean_us, plan.time_limit_us / 4) : 0;
     PlannedFault& fault = plan.faults.emplace_back();
     fault.kind = kind;
     fault.from_us = at_us;
-    fault.until_us = std::min(at_us + pause_us(), plan.time_limit_us);
+    fault.until_us = std::min(at_us + std::max(pause_us(), shortest_us), plan.time_limit_us);
     fault.node = static_cast<std::int32_t>(rng.between(0, count - 1));
-    if (cuts_links) fault.cuts = random_partition(count, kind == FaultKind::one_way, rng);
+    if (cuts_links) fault.cuts = random_partition(count, kind == FaultKind::one_way, is_first, rng);
     if (kind == FaultKind::loss || kind == FaultKind::duplicate)
       fault.amount = 50'000 * rng.between(1, 10);
     if (kind == FaultKind::clock) {

@@ -36,7 +36,7 @@ struct TestOptions {
   std::vector<std::string> consistency_models{"strict-serializable"};
   std::int32_t key_count = 10;
   std::int32_t max_txn_length = 4;
-  std::int32_t max_writes_per_key = 16;
+  std::int64_t max_writes_per_key = 16;
 };
 
 // An operation as the history shows its invocation.

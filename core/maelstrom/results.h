@@ -1,4 +1,4 @@
-// The verdict on a run and its statistics. The history is checked as `netsplit judge` checks it.
+// The verdict on a run and its statistics.
 #pragma once
 
 #include <map>
@@ -35,18 +35,21 @@ struct Results {
   Validity validity = Validity::valid;
   std::vector<Anomaly> anomalies;  // the most telling first
   std::string why_unknown;
+  std::vector<std::string> warnings;     // what a reader must know to rely on the verdict
+  std::vector<std::string> failed_keys;  // of lin-kv: those that are not linearizable
   OperationCounts operations;
   std::map<std::string, OperationCounts> by_function;
   MessageCounts client_messages, server_messages;
   std::optional<SetStatistics> set;
 
   const Anomaly* find(const std::string& name) const;
+  void warn(const std::string& warning);  // ignores a repetition
 };
 
 Results results_of(const Journal& journal, const TestOptions& options);
 
 // Maelstrom's results.edn.
-std::string results_edn(const Results& results, std::uint64_t seed);
+std::string results_edn(const Results& results, const Journal& journal, const TestOptions& options);
 
 // A quotient with up to this many decimals: "12.5". The quotient of 0 and 0 is 0.
 std::string ratio_text(std::int64_t dividend, std::int64_t divisor, std::int32_t decimals);

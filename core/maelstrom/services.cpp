@@ -81,6 +81,22 @@ Value Services::handle(Service service, std::int32_t caller, const Value& reques
   return effect.response;
 }
 
+Value Services::latest_response(Service service, const Value& request) const {
+  const std::string key = check::written(field_or_null(request, "key"));
+  const Version* latest = nullptr;
+  if (service == Service::seq_kv) {
+    const auto found = versions_.find(key);
+    if (found != versions_.end() && !found->second.empty()) latest = &found->second.back();
+  } else {
+    for (const Store& replica : replicas_) {
+      const auto found = replica.find(key);
+      if (found != replica.end() && (latest == nullptr || found->second.stamp > latest->stamp))
+        latest = &found->second;
+    }
+  }
+  return apply_to_key(request, latest != nullptr ? &latest->value : nullptr).response;
+}
+
 // A request runs on a random recent state that is not older than the last one its caller saw. If
 // the request would change that state, it runs on the latest state instead.
 Value Services::handle_sequential(std::int32_t caller, const std::string& key,

@@ -30,6 +30,8 @@ class Services {
 
   // Returns the body of the response, without "in_reply_to".
   Value handle(Service service, std::int32_t caller, const Value& request);
+  // The response that the latest state of seq-kv or lww-kv would give. Changes nothing.
+  Value latest_response(Service service, const Value& request) const;
 
  private:
   struct Version {

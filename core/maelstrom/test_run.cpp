@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/maelstrom/schema.h"
+
 namespace netsplit::maelstrom {
 
 Journal run_plan(const TestOptions& options, const Plan& plan, NodeHost& host) {
@@ -22,7 +24,9 @@ TestRun::TestRun(const TestOptions& options, const Plan& plan, NodeHost& host)
     endpoints.push_back({std::string(name), Role::service});
   first_setup_client_ = endpoints.size();
   first_client_ = first_setup_client_ + nodes_.size();
-  clients_.resize(nodes_.size() + static_cast<std::size_t>(options.concurrency));
+  // A node that has no client during the test gets one for its final read.
+  clients_.resize(nodes_.size() +
+                  std::max(static_cast<std::size_t>(options.concurrency), nodes_.size()));
   for (std::size_t i = 0; i < clients_.size(); ++i) {
     endpoints.push_back(
         {"c" + std::to_string(i), i < nodes_.size() ? Role::setup_client : Role::client});
@@ -41,7 +45,7 @@ Journal TestRun::run() && {
     schedule(start_us, &TestRun::start_node, node);
     start_us += starts.between(1000, 3000);
   }
-  while (phase_ != Phase::done && journal_.error.kind.empty()) {
+  while (phase_ != Phase::done && !journal_.has_stopped()) {
     NETSPLIT_ASSERT(!queue_.empty());
     const Scheduled next = queue_.top();
     const Wakeup wakeup = host_.wait(next.at_us);
@@ -68,8 +72,15 @@ void TestRun::record(Entry::Kind kind, std::size_t index, LossReason loss) {
 
 void TestRun::fail(std::size_t node, std::string kind, const std::string& predicate,
                    bool hit_limit) {
-  if (!journal_.error.kind.empty()) return;
+  if (journal_.has_stopped()) return;
   journal_.error = {std::move(kind), name_of(node) + " " + predicate, node, hit_limit};
+}
+
+void TestRun::warn_of_schema(std::size_t node, const std::string& objection,
+                             std::string_view json) {
+  if (objection.empty() || journal_.warnings.contains("schema")) return;
+  journal_.warnings["schema"] = "Maelstrom's schema refuses this message of " + name_of(node) +
+                                ", because " + objection + ":\n    " + abbreviated(json, 200);
 }
 
 const std::string& TestRun::name_of(std::size_t endpoint) const {
@@ -103,7 +114,7 @@ void TestRun::on_wake(std::size_t node) {
 }
 
 void TestRun::run_node(std::size_t node, std::string_view input) {
-  if (!journal_.error.kind.empty()) return;
+  if (journal_.has_stopped()) return;
   Node& state = nodes_[node];
   NodeOutput output = state.process->run(now_us_, input);
   if (output.next_us != state.wake_us && output.next_us != never_us)
@@ -111,12 +122,16 @@ void TestRun::run_node(std::size_t node, std::string_view input) {
   state.wake_us = output.next_us;
   if (input.empty() && !(output.out.empty() && output.err.empty())) record(Entry::Kind::wake, node);
   keep_log(node, std::move(output.err));
+  if (output.needs_real_time) {
+    journal_.limit = {name_of(node) + " " + output.failure, true};
+    return;
+  }
   if (output.hit_limit) return fail(node, "limit", output.failure, true);
 
   std::string_view rest = output.out;
   for (std::size_t end = rest.find('\n'); end != rest.npos; end = rest.find('\n')) {
     on_line(node, std::exchange(state.partial_line, {}).append(rest.substr(0, end)));
-    if (!journal_.error.kind.empty()) return;
+    if (journal_.has_stopped()) return;
     rest.remove_prefix(end + 1);
   }
   state.partial_line += rest;
@@ -160,7 +175,12 @@ Status TestRun::send_for_node(std::size_t node, std::string_view line) {
     return Error{std::string(name == source ? "\"src\"" : "\"dest\"") + " is " +
                  check::shown(*name) + "; expected the name of a node, a client or a service"};
   }
-  send(node, endpoint_named_[source->text], endpoint_named_[destination->text], *content);
+  warn_of_schema(node, objection_to_envelope(message.value()), line);
+  const std::size_t sender = endpoint_named_[source->text];
+  if (sender >= first_setup_client_ && content->find("in_reply_to") != nullptr)
+    ignore_response(node, R"(its "src" is a client, so "src" and "dest" are probably swapped)",
+                    line);
+  send(node, sender, endpoint_named_[destination->text], *content);
   return Done{};
 }
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <queue>
+#include <set>
 #include <tuple>
 
 #include "core/maelstrom/journal.h"
@@ -50,6 +51,7 @@ class TestRun {
     std::string partial_line;
     std::int64_t line_count = 0;
     std::vector<std::size_t> inbox;  // messages that have arrived and must wait
+    std::string ignored_response;    // the last one that no client could use, and why
   };
 
   struct Client {
@@ -59,7 +61,9 @@ class TestRun {
     std::string request_type;     // empty unless a request is open
     Time deadline_us = never_us;
     std::size_t operation = 0;
+    std::set<std::int64_t> abandoned_ids;  // of the requests that timed out
     std::int32_t final_count = 0;
+    Time final_deadline_us = never_us;
     ClientState state;
   };
 
@@ -74,6 +78,7 @@ class TestRun {
   void record(Entry::Kind kind, std::size_t index, LossReason loss = LossReason::none);
   void fail(std::size_t node, std::string kind, const std::string& predicate,
             bool hit_limit = false);
+  void warn_of_schema(std::size_t node, const std::string& objection, std::string_view json);
   const std::string& name_of(std::size_t endpoint) const;
 
   // Nodes.
@@ -87,9 +92,12 @@ class TestRun {
 
   // The network and the faults.
   void send(std::size_t from, std::size_t source, std::size_t to, const Value& content);
+  void put_in_flight(std::size_t message, Time arrival_us);
+  void stop_at_message_limit(std::size_t node);
   void on_arrival(std::size_t message);
   bool must_wait(const Message& message) const;
   void deliver(std::size_t message);
+  void call_service(const Message& request);
   void empty_inbox(std::size_t node);
   void begin_fault(std::size_t fault);
   void end_fault(std::size_t fault);
@@ -99,7 +107,9 @@ class TestRun {
   // Clients, which are named by their endpoints.
   Client& client_at(std::size_t endpoint) { return clients_[endpoint - first_setup_client_]; }
   void request(std::size_t client, Value content, Time timeout_us);
-  void on_response(std::size_t client, const Value& response);
+  void on_response(std::size_t message);
+  void ignore_response(std::size_t node, const std::string& reason, std::string_view json);
+  std::string hint_for_timeout(std::size_t node) const;
   void on_timeout(std::size_t client);
   void begin_setup(std::size_t node);
   void continue_setup(std::size_t node, const std::string& answered);
@@ -133,7 +143,7 @@ class TestRun {
   Time backlog_us_ = 0;  // how much busy clients have delayed the plan
   bool waits_for_client_ = false;
   std::size_t unfinished_clients_ = 0;  // in the final phase
-  Time final_deadline_us_ = never_us;
+  std::int64_t messages_in_flight_ = 0;
   std::size_t message_bytes_ = 0, log_bytes_ = 0;
 };
 

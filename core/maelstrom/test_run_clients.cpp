@@ -1,6 +1,7 @@
 // The clients, and the phases of a test. A client has at most one request open.
 #include <algorithm>
 
+#include "core/maelstrom/schema.h"
 #include "core/maelstrom/test_run.h"
 
 namespace netsplit::maelstrom {
@@ -8,7 +9,7 @@ namespace {
 
 constexpr Time setup_timeout_us = seconds(10);
 constexpr Time recovery_us = seconds(10);
-constexpr Time final_phase_us = seconds(10);
+constexpr Time final_patience_us = seconds(10);  // how long a client polls without progress
 
 Time request_timeout_us(const TestOptions& options) {
   return options.workload == "lin-kv" ? std::max(10 * options.latency_us, seconds(1)) : seconds(5);
@@ -34,19 +35,36 @@ void TestRun::request(std::size_t client, Value content, Time timeout_us) {
   state.request_type = type_of(content);
   state.deadline_us = now_us_ + timeout_us;
   add_field(content, "msg_id", integer(++state.message_id));
+  if (client >= first_client_) {
+    ClientOperation& operation = journal_.operations[state.operation];
+    operation.request = state.request_type;
+    operation.request_message = journal_.messages.size();
+  }
   send(client, client, state.node, content);
   schedule(state.deadline_us, &TestRun::on_timeout, client);
 }
 
-void TestRun::on_response(std::size_t client, const Value& response) {
+void TestRun::on_response(std::size_t message) {
+  const Message arrived = journal_.messages[message];  // a copy, because the list may grow
+  const std::size_t client = arrived.to;
+  const Value response = parse_value(arrived.body).value();
   Client& state = client_at(client);
   const Value* const id = field_of(response, "in_reply_to", Value::Kind::integer);
-  if (state.request_type.empty() || id == nullptr || id->integer != state.message_id) return;
+  if (id == nullptr)
+    return ignore_response(state.node, R"(it lacks an integer "in_reply_to")", arrived.body);
+  if (state.request_type.empty() || id->integer != state.message_id) {
+    const bool is_late = state.abandoned_ids.contains(id->integer);
+    if (is_late || (state.request_type.empty() && id->integer == state.message_id)) return;
+    return ignore_response(
+        state.node,
+        name_of(client) + "'s last request had the \"msg_id\" " + std::to_string(state.message_id),
+        arrived.body);
+  }
   const std::string request_type = std::exchange(state.request_type, {});
   const auto reject = [&](const std::string& expected) {
     fail(state.node, "malformed-response",
          "sent an invalid response to \"" + request_type + "\": expected " + expected + "\n    " +
-             abbreviated(json_text(response), 300));
+             abbreviated(arrived.body, 300));
   };
   const bool is_setup = client < first_client_;
   if (type_of(response) == "error" && !is_setup) {
@@ -59,26 +77,47 @@ void TestRun::on_response(std::size_t client, const Value& response) {
     return complete_with_error(client, is_definite_error(number), check::written(error));
   }
   if (type_of(response) != request_type + "_ok") return reject("the type " + request_type + "_ok");
+  const Invocation invocation =
+      is_setup ? Invocation{} : journal_.operations[state.operation].invocation;
+  const Conformance conformance = check_response(options_.workload, invocation, response);
+  if (!conformance.expected.empty()) return reject(conformance.expected);
+  warn_of_schema(state.node, conformance.objection, arrived.body);
   if (is_setup) return continue_setup(state.node, request_type);
-  Result<ClientStep> step =
-      workload_->resume(journal_.operations[state.operation].invocation, response, state.state);
-  if (!step) return reject(step.error());
-  take_step(client, std::move(step).value());
+  journal_.accepted_requests.insert(request_type);
+  journal_.operations[state.operation].response_message = message;
+  take_step(client, workload_->resume(invocation, response, state.state));
+}
+
+void TestRun::ignore_response(std::size_t node, const std::string& reason, std::string_view json) {
+  nodes_[node].ignored_response =
+      "This response was ignored, because " + reason + ":\n    " + abbreviated(json, 300);
+}
+
+// Something that the node wrote and that may have been meant as the response; empty if there is
+// none.
+std::string TestRun::hint_for_timeout(std::size_t node) const {
+  const Node& state = nodes_[node];
+  if (!state.ignored_response.empty() || state.partial_line.empty()) return state.ignored_response;
+  return "Its last output does not end with a newline:\n    " +
+         abbreviated(state.partial_line, 300);
 }
 
 void TestRun::on_timeout(std::size_t client) {
   Client& state = client_at(client);
   if (state.request_type.empty() || state.deadline_us > now_us_) return;
   const std::string request_type = std::exchange(state.request_type, {});
-  if (client >= first_client_) return complete_with_error(client, false, ":net-timeout");
-  const std::string& unfinished = nodes_[state.node].partial_line;
+  const std::string hint = hint_for_timeout(state.node);
+  const std::string silence = "did not respond to \"" + request_type + "\"";
+  state.abandoned_ids.insert(state.message_id);
+  if (client >= first_client_) {
+    if (!hint.empty())
+      journal_.warnings.try_emplace("timeout", name_of(state.node) + " " + silence + ". " + hint);
+    return complete_with_error(client, false, std::string(timeout_error));
+  }
   fail(state.node, "no-" + request_type,
-       "did not respond to \"" + request_type + "\" within 10 s; expected a message to " +
-           name_of(client) + " of type " + request_type +
-           "_ok with \"in_reply_to\": " + std::to_string(state.message_id) +
-           (unfinished.empty() ? ". Does the program flush standard output after each line?"
-                               : ". Its last output does not end with a newline:\n    " +
-                                     abbreviated(unfinished, 300)));
+       silence + " within 10 s; expected a message to " + name_of(client) + " of type " +
+           request_type + "_ok with \"in_reply_to\": " + std::to_string(state.message_id) + ". " +
+           (hint.empty() ? "Does the program flush standard output after each line?" : hint));
 }
 
 void TestRun::begin_setup(std::size_t node) {
@@ -127,9 +166,10 @@ void TestRun::invoke_planned(std::size_t) {
     }
     backlog_us_ += now_us_ - due_us;
     ++next_planned_;
+    const Invocation invocation = workload_->adapted(planned.invocation);
     journal_.plan.operations.push_back(
-        {now_us_ - journal_.origin_us, static_cast<std::int32_t>(chosen), planned.invocation});
-    invoke(first_client_ + chosen, planned.invocation);
+        {now_us_ - journal_.origin_us, static_cast<std::int32_t>(chosen), invocation});
+    invoke(first_client_ + chosen, invocation);
   }
 }
 
@@ -155,12 +195,15 @@ void TestRun::take_step(std::size_t client, ClientStep step) {
   operation.result = check::written(step.result);
   record(Entry::Kind::complete, state.operation);
   if (step.outcome == Outcome::unknown) {
-    state.process += options_.concurrency;
-    state.state = {};
+    workload_->note_unknown_outcome(operation.invocation);
+    state.process += static_cast<std::int64_t>(journal_.endpoints.size() - first_client_);
+    if (phase_ != Phase::final) state.state = {};
   }
   if (std::exchange(waits_for_client_, false)) schedule(now_us_, &TestRun::invoke_planned);
   if (phase_ == Phase::draining) recover_if_idle();
-  if (phase_ == Phase::final) schedule(now_us_ + milliseconds(10), &TestRun::invoke_final, client);
+  if (phase_ != Phase::final) return;
+  if (step.made_progress) state.final_deadline_us = now_us_ + final_patience_us;
+  schedule(now_us_ + (step.made_progress ? 0 : milliseconds(10)), &TestRun::invoke_final, client);
 }
 
 void TestRun::complete_with_error(std::size_t client, bool is_definite, std::string error) {
@@ -187,17 +230,19 @@ void TestRun::recover_if_idle() {
 
 void TestRun::begin_final(std::size_t) {
   phase_ = Phase::final;
-  final_deadline_us_ = now_us_ + final_phase_us;
-  unfinished_clients_ = static_cast<std::size_t>(options_.concurrency);
-  for (std::size_t client = first_client_; client < journal_.endpoints.size(); ++client)
+  unfinished_clients_ = journal_.endpoints.size() - first_client_;
+  for (std::size_t client = first_client_; client < journal_.endpoints.size(); ++client) {
+    client_at(client).final_deadline_us = now_us_ + final_patience_us;
     invoke_final(client);
+  }
 }
 
 void TestRun::invoke_final(std::size_t client) {
   Client& state = client_at(client);
   const std::optional<Invocation> next =
       workload_->final_operation(state.state, state.final_count++);
-  if (next && now_us_ < final_deadline_us_) return invoke(client, *next);
+  if (next && now_us_ < state.final_deadline_us) return invoke(client, *next);
+  if (next) journal_.clients_behind.insert(client);
   if (--unfinished_clients_ == 0) phase_ = Phase::done;
 }
 

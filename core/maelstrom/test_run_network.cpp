@@ -24,13 +24,8 @@ void TestRun::send(std::size_t from, std::size_t source, std::size_t to, const V
   journal_.messages.push_back({from, to, source, json_text(content), now_us_, index});
   record(Entry::Kind::send, index);
   message_bytes_ += journal_.messages.back().body.size();
-  if (from < nodes_.size() && (index >= messages_max || message_bytes_ > message_bytes_max)) {
-    return fail(from, "limit",
-                "floods the network: the run has exceeded 2,000,000 messages or 1 GiB. The last "
-                "message was " +
-                    abbreviated(journal_.messages.back().body, 200),
-                true);
-  }
+  if (from < nodes_.size() && (index >= messages_max || message_bytes_ > message_bytes_max))
+    return stop_at_message_limit(from);
 
   // The draws depend on the link and the time, and not on earlier messages. A message therefore
   // keeps its fate when shrinking removes other operations.
@@ -40,9 +35,11 @@ void TestRun::send(std::size_t from, std::size_t source, std::size_t to, const V
   Rng rng(mix64(plan_.seed) + static_cast<std::uint64_t>(now_ms),
           static_cast<std::uint32_t>(from << 16 | to), link.sends_in_ms++);
   // Every message takes a little time, as through a pipe, so that a retry loop lets time pass.
+  // A call to a service takes about as long as in Maelstrom, so that operations overlap as often.
   const bool of_client = std::max(from, to) >= first_setup_client_;
+  const bool between_nodes = std::max(from, to) < nodes_.size();
   const auto arrival_us = [&] {
-    const Time transfer_us = rng.between(50, 250);
+    const Time transfer_us = rng.between(50, 250) * (between_nodes || of_client ? 1 : 5);
     return now_us_ + transfer_us +
            (of_client ? 0 : draw_latency(configured_latency(options_), rng));
   };
@@ -50,18 +47,43 @@ void TestRun::send(std::size_t from, std::size_t source, std::size_t to, const V
   if (of_client || options_.latency_model == LatencyModel::fixed)
     due_us = link.last_arrival_us = std::max(due_us, link.last_arrival_us);
 
-  const bool between_nodes = std::max(from, to) < nodes_.size();
   if (between_nodes && rng.chance_ppm(loss_ppm_))
     return record(Entry::Kind::lose, index, LossReason::network);
-  schedule(due_us, &TestRun::on_arrival, index);
+  put_in_flight(index, due_us);
   if (!between_nodes || !rng.chance_ppm(duplicate_ppm_)) return;
   journal_.messages.push_back(Message(journal_.messages.back()));
   record(Entry::Kind::duplicate, index + 1);
   const Time delay_us = rng.between(0, milliseconds(100));
-  schedule(arrival_us() + delay_us, &TestRun::on_arrival, index + 1);
+  put_in_flight(index + 1, arrival_us() + delay_us);
+}
+
+// Computation takes no virtual time, so messages that multiply would never make a client time out.
+// The bound lets every operation so far have 20 messages in flight on every link, at once.
+void TestRun::put_in_flight(std::size_t message, Time arrival_us) {
+  schedule(arrival_us, &TestRun::on_arrival, message);
+  const std::int64_t links = std::ssize(nodes_) * std::ssize(nodes_);
+  const std::int64_t bound = (10'000 + 20 * links * (std::ssize(journal_.operations) + 1)) *
+                             (1 + options_.latency_us / milliseconds(100));
+  if (++messages_in_flight_ > bound) journal_.storm_size = messages_in_flight_;
+}
+
+// A large test can reach the limit with a correct program, but a few operations cannot.
+void TestRun::stop_at_message_limit(std::size_t node) {
+  constexpr std::size_t few_operations = 200;
+  const std::string amount = "2,000,000 messages or 1 GiB";
+  if (journal_.operations.size() > few_operations) {
+    journal_.limit.reason = "the run reached Netsplit's limit of " + amount + " at " +
+                            format_time_for_people(now_us_) + "; lower --rate or --time-limit";
+    return;
+  }
+  fail(node, "limit",
+       "floods the network: the run has exceeded " + amount + ". The last message was " +
+           abbreviated(journal_.messages.back().body, 200),
+       true);
 }
 
 void TestRun::on_arrival(std::size_t message) {
+  --messages_in_flight_;
   const Message& arrived = journal_.messages[message];
   if (arrived.to >= nodes_.size()) return deliver(message);
   Node& node = nodes_[arrived.to];
@@ -91,14 +113,23 @@ void TestRun::deliver(std::size_t message) {
     if (!std::exchange(nodes_[arrived.to].has_init, true)) empty_inbox(arrived.to);
     return;
   }
-  const Value content = parse_value(arrived.body).value();
-  if (arrived.to >= first_setup_client_) return on_response(arrived.to, content);
-  if (journal_.endpoints[arrived.from].role == Role::service) return;  // services do not converse
-  Value response = services_.handle(static_cast<Service>(arrived.to - nodes_.size()),
-                                    static_cast<std::int32_t>(arrived.source), content);
+  if (arrived.to >= first_setup_client_) return on_response(message);
+  if (journal_.endpoints[arrived.from].role != Role::service) call_service(arrived);
+}
+
+void TestRun::call_service(const Message& request) {
+  const Value content = parse_value(request.body).value();
+  const auto service = static_cast<Service>(request.to - nodes_.size());
+  const bool may_be_stale = (service == Service::seq_kv || service == Service::lww_kv) &&
+                            (type_of(content) == "read" || type_of(content) == "cas");
+  const std::string latest =
+      may_be_stale ? json_text(services_.latest_response(service, content)) : "";
+  Value response = services_.handle(service, static_cast<std::int32_t>(request.source), content);
+  if (may_be_stale && json_text(response) != latest)
+    journal_.stale_responses[journal_.messages.size()] = abbreviated(latest, 100);
   const Value* const id = content.find("msg_id");
   add_field(response, "in_reply_to", id != nullptr ? *id : Value{});
-  send(arrived.to, arrived.to, arrived.source, response);
+  send(request.to, request.to, request.source, response);
 }
 
 void TestRun::empty_inbox(std::size_t node) {

@@ -6,12 +6,6 @@
 namespace netsplit::maelstrom {
 namespace {
 
-Result<ClientStep> completed_with_field(const Value& response, const std::string& name) {
-  const Value* const field = response.find(name);
-  if (field == nullptr) return Error{"a field \"" + name + "\""};
-  return completed_with(*field);
-}
-
 class EchoWorkload final : public Workload {
  public:
   Invocation generate(Rng& rng) override {
@@ -20,8 +14,8 @@ class EchoWorkload final : public Workload {
   ClientStep begin(const Invocation& invocation, ClientState&) override {
     return send_request(body("echo", {{"echo", invocation.value}}));
   }
-  Result<ClientStep> resume(const Invocation&, const Value& response, ClientState&) override {
-    return completed_with_field(response, "echo");
+  ClientStep resume(const Invocation&, const Value& response, ClientState&) override {
+    return completed_with(*response.find("echo"));
   }
 };
 
@@ -31,8 +25,8 @@ class UniqueIdsWorkload final : public Workload {
   ClientStep begin(const Invocation&, ClientState&) override {
     return send_request(body("generate"));
   }
-  Result<ClientStep> resume(const Invocation&, const Value& response, ClientState&) override {
-    return completed_with_field(response, "id");
+  ClientStep resume(const Invocation&, const Value& response, ClientState&) override {
+    return completed_with(*response.find("id"));
   }
 };
 
@@ -59,16 +53,10 @@ class ConvergentWorkload final : public Workload {
     if (invocation.function == "read") return send_request(body("read"));
     return send_request(body(shape_.update, {{shape_.argument, invocation.value}}));
   }
-  Result<ClientStep> resume(const Invocation& invocation, const Value& response,
-                            ClientState&) override {
+  ClientStep resume(const Invocation& invocation, const Value& response, ClientState&) override {
     if (invocation.function != "read") return completed_with(invocation.value);
-    const Value::Kind kind = shape_.is_set ? Value::Kind::list : Value::Kind::integer;
-    if (const Value* state = field_of(response, shape_.state, kind)) return completed_with(*state);
-    // Go writes an empty slice as null.
-    if (shape_.is_set && field_of(response, shape_.state, Value::Kind::nil) != nullptr)
-      return completed_with(list({}));
-    return Error{std::string(shape_.is_set ? "a list" : "an integer") + " in the field \"" +
-                 shape_.state + "\""};
+    const Value& state = *response.find(shape_.state);
+    return completed_with(state.kind == Value::Kind::nil ? list({}) : state);
   }
   std::optional<Invocation> final_operation(const ClientState&, std::int32_t count) const override {
     return count == 0 ? std::optional(Invocation{"read", {}, true}) : std::nullopt;
@@ -79,22 +67,32 @@ class ConvergentWorkload final : public Workload {
   std::int64_t next_element_ = 0;
 };
 
-// Values are [key value]. Keys are replaced often, which keeps each key's history cheap to check.
+// Values are [key value]. As in Maelstrom, a key stays in use so that it outlives changes of
+// leader. It is replaced only after several unknown outcomes, each of which makes its history
+// harder to check.
 class RegisterWorkload final : public Workload {
  public:
   explicit RegisterWorkload(const TestOptions& options)
       : keys_(std::max<std::int64_t>(1, options.concurrency / (2 * std::ssize(options.nodes)))) {}
 
   Invocation generate(Rng& rng) override {
-    constexpr std::int64_t operations_per_key = 50;
-    const std::int64_t generation = count_++ / (operations_per_key * keys_);
-    const Value key = integer(generation * keys_ + rng.between(0, keys_ - 1));
+    const Value key = integer(rng.between(0, keys_ - 1));
     const Value first = integer(rng.below(5));
     const Value second = integer(rng.below(5));
     const std::uint32_t choice = rng.below(6);
     if (choice < 3) return {"read", list({key, {}})};
     if (choice == 3) return {"write", list({key, first})};
     return {"cas", list({key, list({first, second})})};
+  }
+  Invocation adapted(Invocation planned) const override {
+    constexpr std::int32_t unknown_outcomes_max = 14;
+    std::int64_t& key = planned.value.items[0].integer;
+    while (unknown_outcomes_.contains(key) && unknown_outcomes_.at(key) >= unknown_outcomes_max)
+      key += keys_;
+    return planned;
+  }
+  void note_unknown_outcome(const Invocation& invocation) override {
+    ++unknown_outcomes_[invocation.value.items[0].integer];
   }
   ClientStep begin(const Invocation& invocation, ClientState&) override {
     Value request = body(invocation.function, {{"key", invocation.value.items[0]}});
@@ -106,17 +104,14 @@ class RegisterWorkload final : public Workload {
     }
     return send_request(std::move(request));
   }
-  Result<ClientStep> resume(const Invocation& invocation, const Value& response,
-                            ClientState&) override {
+  ClientStep resume(const Invocation& invocation, const Value& response, ClientState&) override {
     if (invocation.function != "read") return completed_with(invocation.value);
-    const Value* const value = response.find("value");
-    if (value == nullptr) return Error{"a field \"value\""};
-    return completed_with(list({invocation.value.items[0], *value}));
+    return completed_with(list({invocation.value.items[0], *response.find("value")}));
   }
 
  private:
-  std::int64_t keys_;  // in use at a time
-  std::int64_t count_ = 0;
+  std::int64_t keys_;                                      // in use at a time
+  std::map<std::int64_t, std::int32_t> unknown_outcomes_;  // by key
 };
 
 class TransactionWorkload final : public Workload {
@@ -139,19 +134,10 @@ class TransactionWorkload final : public Workload {
   ClientStep begin(const Invocation& invocation, ClientState&) override {
     return send_request(body("txn", {{"txn", invocation.value}}));
   }
-  Result<ClientStep> resume(const Invocation& invocation, const Value& response,
-                            ClientState&) override {
-    const Error mismatch{"the field \"txn\" to repeat " + json_text(invocation.value) +
-                         " with the results of the reads filled in"};
-    const Value* const steps = response.find("txn");
+  ClientStep resume(const Invocation& invocation, const Value& response, ClientState&) override {
+    const std::vector<Value>& steps = response.find("txn")->items;
     Value result = invocation.value;
-    if (steps == nullptr || !steps->is_list_of(result.items.size())) return mismatch;
-    for (std::size_t i = 0; i < result.items.size(); ++i) {
-      if (!steps->items[i].is_list_of(3)) return mismatch;
-      std::vector<Value>& step = result.items[i].items;
-      if (step[0].text == "r") step[2] = steps->items[i].items[2];
-    }
-    if (json_text(result) != json_text(*steps)) return mismatch;
+    for (std::size_t i = 0; i < steps.size(); ++i) result.items[i].items[2] = steps[i].items[2];
     return completed_with(std::move(result));
   }
 

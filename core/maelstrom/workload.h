@@ -13,10 +13,12 @@
 
 namespace netsplit::maelstrom {
 
-// What a client remembers. It forgets everything when an operation's outcome is unknown.
+// What a client remembers. Until the final phase, it forgets everything when an operation's outcome
+// is unknown.
 struct ClientState {
   std::map<std::string, std::int64_t> offsets;  // the next offset to poll, by key
   Value polled;                                 // the messages whose offsets are being committed
+  bool is_paging = false;                       // its last final poll made progress
 };
 
 // The next thing that a client does for an operation: send a request, or complete the operation.
@@ -24,6 +26,7 @@ struct ClientStep {
   std::optional<Value> request;
   Outcome outcome = Outcome::ok;
   Value result;
+  bool made_progress = false;  // a poll has advanced the client's position
 };
 
 inline ClientStep send_request(Value request) { return {std::move(request), Outcome::pending, {}}; }
@@ -34,11 +37,14 @@ class Workload {
   virtual ~Workload() = default;
 
   virtual Invocation generate(Rng& rng) = 0;
+  // The operation to invoke for a planned one, given the outcomes so far.
+  virtual Invocation adapted(Invocation planned) const { return planned; }
+  virtual void note_unknown_outcome(const Invocation& /*invocation*/) {}
+
   virtual ClientStep begin(const Invocation& invocation, ClientState& client) = 0;
-  // Requires: the response's type is the request's type with "_ok".
-  // Errors: what the response should have contained.
-  virtual Result<ClientStep> resume(const Invocation& invocation, const Value& response,
-                                    ClientState& client) = 0;
+  // Requires: check_response() accepts the response.
+  virtual ClientStep resume(const Invocation& invocation, const Value& response,
+                            ClientState& client) = 0;
 
   // A client's next operation after the faults have ended and the nodes have had time to recover.
   // `count` is the number of final operations that the client has invoked.

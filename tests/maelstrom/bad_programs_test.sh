@@ -18,7 +18,6 @@ reports "n0 wrote an invalid message on line 2 of its standard output" "${python
 prints "got a message!"
 reports '"dest" is "n99"' "${python[@]}" stranger
 reports 'invalid response to "echo": expected a field "echo"' "${python[@]}" incomplete
-reports "without waiting for input, a timer or a lock" "${python[@]}" spin
 reports "wrote more than 16 MiB to standard output" "${python[@]}" flood
 expect 255 test --seed 1 -w kafka --node-count 1 --concurrency 100 --rate 100 --time-limit 1 --shrink-time 0 "${python[@]}"
 prints 'expected the field "offsets" to map keys to integers'
@@ -32,6 +31,6 @@ script '#!/bin/sh' 'kill -SEGV $$'
 reports "was killed by signal 11" --bin script
 script '#!/bin/sh' 'printf "{}"; sleep 100'
 reports "does not end with a newline" --bin script
-script '#!/bin/sh' 'while :; do (:); done'
-reports "started 2,000 processes without waiting" --bin script
+script '#!/bin/sh' 'read -r _' "echo '{\"src\":\"n0\",\"dest\":\"c0\",\"body\":{\"type\":\"init_ok\"}}'" 'sleep 100'
+reports 'ignored, because it lacks an integer "in_reply_to"' --bin script
 finish

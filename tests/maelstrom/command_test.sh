@@ -20,6 +20,9 @@ rejects "--rate 1e9: expected a number" "${cpp[@]}" --rate 1e9
 rejects "more than 500,000 operations" "${cpp[@]}" --rate 100000
 rejects "--availability 2: expected a number from 0 to 1" "${cpp[@]}" --availability 2
 rejects "--concurrency" "${cpp[@]}" --concurrency 0n
+rejects "--rate 1/0: expected a number" "${cpp[@]}" --rate 1/0
+rejects "--nodes a: two nodes have this name" "${cpp[@]}" --nodes a,b --node a
+for name in ../a c1 lin-kv; do rejects "--nodes $name: expected a letter" "${cpp[@]}" --nodes $name; done
 rejects "only in virtual time" "${cpp[@]}" --real-time --nemesis clock
 [ ! -e store ] || fail "a rejected command writes nothing"
 expect 255 test "${cpp[@]}" --store plain
@@ -31,6 +34,24 @@ prints "n1: n1 is ready"
 expect 0 run store/latest/run.json --quiet
 expect 255 test --real-time -w echo --node-count 1 --time-limit 30 "${python[@]}" exit
 prints "RuntimeError: the disk is full"
+
+# Maelstrom's spellings of options, and a script that is started through a link.
+mkdir elsewhere
+ln -s "${cpp[1]}" elsewhere/node
+# shellcheck disable=SC2016  # the script expands it
+printf '%s\n' '#!/bin/sh' 'exec "$(dirname "$0")/node"' >elsewhere/wrapper
+chmod +x elsewhere/wrapper
+ln -s elsewhere/wrapper linked
+echo gamma-1 >names
+expect 0 test -w echo --bin linked --nodes 'alpha, beta' --node n1 --nodes-file names --time-limit 1/2 --rate 1e2 \
+  --nemesis-interval 1/2 --max-writes-per-key 10000000 --consistency-models strong-serializable --no-ssh \
+  --username root –-nemesis partition
+prints "on 4 nodes for 0.5 s"
+prints "Faults: none"
+prints "because it starts with an en dash. Did you mean --nemesis?"
+prints "Result: valid, with 1 warning"
+stored node-logs/gamma-1.log "gamma-1 is ready"
+expect 0 run store/latest/run.json --quiet
 
 # Waits up to two minutes for a condition.
 eventually() {

@@ -14,6 +14,7 @@ fails() {
 
 fails "lost: The value" broadcast no-retry "${partitioned_broadcast[@]}"
 prints "to 1 operation and 1 fault (not counting the final reads):"
+grep -qE '^    [0-9.]+ m?s to [0-9.]+ s: partition between ' out || fail "the report lists the faults"
 prints "would have carried"
 prints "The shrunk run has the same anomaly."
 prints "was lost: the link was cut"
@@ -43,6 +44,8 @@ prints "crashed at"
 fails duplicated unique-ids counter --time-limit 5
 prints "to 2 operations and 0 faults:"
 fails wrong-sum g-counter stale --node-count 3 --time-limit 2 --rate 20
+grep -qE '^    c[0-9] → n[0-9] at [0-9.]+ s: read ' out || fail "the report names the client and the node"
+grep -qE 'n[0-9] received a stale response at .*: seq-kv → ' out || fail "the report shows the stale response"
 for service in seq-kv lww-kv; do fails not-linearizable lin-kv $service --node-count 2 --time-limit 2 --rate 20; done
 fails "" txn-rw-register --node-count 2 --time-limit 1 --rate 50 --latency 100 --consistency-models serializable
 fails unavailable unique-ids --time-limit 10 --node-count 1 --nemesis kill --availability total
@@ -50,12 +53,16 @@ expect 2 test -w broadcast "${cpp[@]}" broadcast --rate 0 --time-limit 1
 prints "Result: unknown"
 expect 2 test --seed 1 -w broadcast --node-count 3 --rate 10 --time-limit 2 "${python[@]}" tired
 prints "n2 did not respond to the final read"
+expect 1 test --seed 1 -w broadcast --shrink-time 0 "${python[@]}" storm
+prints "✗ message-storm"
 
-# A correct register can refuse every cas with error 20 or 22, but other errors count against it.
-refusing=(test --seed 1 -w lin-kv --node-count 1 --rate 20 --time-limit 2 "${python[@]}" refuse)
+# Errors 20 and 22 describe the register, and the other errors count against a request that never succeeds.
+refusing=(test --seed 1 -w lin-kv --node-count 1 --rate 20 --time-limit 2 --shrink-time 0 "${python[@]}" refuse)
 for code in 20 22; do
-  expect 2 "${refusing[@]}" $code
-  prints "raise --time-limit or --rate"
+  expect 1 "${refusing[@]}" $code
+  prints "✗ not-linearizable"
+  prints "Maelstrom ignores these errors"
+  expect 1 judge store/latest
 done
 expect 1 "${refusing[@]}" 11
 prints "failed (temporarily-unavailable)"

@@ -73,6 +73,9 @@ def handle(sender, body):
         return misbehave(body)
     if kind == "generate":
         return {"id": [uuid.uuid4().int, time.time(), os.getpid(), hash(node_id)]}
+    if variant == "storm" and kind in ("broadcast", "relay"):
+        for peer in unacknowledged:
+            send(peer, {"type": "relay"})
     if kind == "broadcast":
         values.add(body["message"])
         for missing in unacknowledged.values():

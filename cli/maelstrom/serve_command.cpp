@@ -1,0 +1,125 @@
+#include "cli/maelstrom/serve_command.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <vector>
+
+#include "cli/common.h"
+#include "cli/maelstrom/stored_runs.h"
+#include "core/base/escape.h"
+#include "core/base/names.h"
+
+namespace netsplit::cli {
+namespace {
+
+std::string table_of_runs(const std::vector<StoredRun>& runs) {
+  constexpr std::size_t rows_max = 20;
+  std::vector<std::vector<std::string>> rows{{"#", "Started", "Workload", "Seed", "Result"}};
+  for (std::size_t i = 0; i < std::min(runs.size(), rows_max); ++i) {
+    const StoredRun& run = runs[i];
+    rows.push_back({std::to_string(i + 1), run.time, run.workload, run.seed, run.result});
+  }
+  std::vector<std::size_t> widths(rows.front().size());
+  for (const std::vector<std::string>& row : rows) {
+    for (std::size_t i = 0; i + 1 < row.size(); ++i)
+      widths[i] = std::max(widths[i], columns_of(row[i]) + 2);
+  }
+  std::string table;
+  for (const std::vector<std::string>& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) table += pad_right(row[i], widths[i]);
+    table += "\n";
+  }
+  if (runs.size() <= rows_max) return table;
+  return table + "… and " + counted(runs.size() - rows_max, "older run", "older runs") + "\n";
+}
+
+int list_stored_runs(const ServeWords& words, const std::vector<StoredRun>& runs) {
+  const std::string option = words.store == "store" ? "" : " --store " + shell_quoted(words.store);
+  print(table_of_runs(runs) + "\nTo open a run: netsplit serve NUMBER" + option + "\n");
+  std::error_code ignored;
+  const std::filesystem::path index =
+      std::filesystem::absolute(words.store, ignored).lexically_normal() / "index.html";
+  // A page of the user's own is kept.
+  const Result<std::string> old = read_file(index.string());
+  if (old && !old.value().starts_with(index_page({}).substr(0, 160))) return as_expected;
+  std::ofstream page(index, std::ios::binary);
+  if ((page << index_page(runs)).flush())
+    print("To browse the reports, plots and logs, open " + index.string() + " in a browser.\n");
+  return as_expected;
+}
+
+Result<std::filesystem::path> folder_of_run(const ServeWords& words,
+                                            const std::vector<StoredRun>& runs) {
+  const std::string number = words.run == "latest" ? "1" : words.run;
+  if (number.find_first_not_of("0123456789") == std::string::npos) {
+    const Result<std::uint64_t> place = number_in_range("RUN", number, 1, runs.size());
+    if (!place) return Error{place.error()};
+    return runs[place.value() - 1].folder;
+  }
+  if (is_file(words.run + "/results.edn")) return std::filesystem::path(words.run);
+  return Error{"RUN " + words.run +
+               ": expected a number from the list that \"netsplit serve\" prints, latest, or a "
+               "folder that contains results.edn"};
+}
+
+bool has_display() {
+#if defined(__APPLE__)
+  return true;
+#else
+  const auto is_set = [](const char* name) {
+    const char* const value = std::getenv(name);
+    return value != nullptr && *value != '\0';
+  };
+  return is_set("DISPLAY") || is_set("WAYLAND_DISPLAY");
+#endif
+}
+
+// Returns only if the desktop app is neither beside this program nor on the PATH.
+void become_desktop_app(const std::filesystem::path& file) {
+  constexpr const char* name = "netsplit-desktop";
+  std::error_code ignored;
+  const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  const std::string argument = std::filesystem::absolute(file, ignored).string();
+  std::fflush(stdout);
+  if (!own.empty()) ::execl((own.parent_path() / name).c_str(), name, argument.c_str(), nullptr);
+  ::execlp(name, name, argument.c_str(), nullptr);
+}
+
+int open_stored_run(const std::filesystem::path& folder) {
+  if (const Result<std::string> report = read_file((folder / "report.txt").string()))
+    print(report.value() + "\n");
+  for (const char* name : {"shrunk/run.json", "run.json", "history.edn"}) {
+    const std::filesystem::path file = folder / name;
+    if (!is_file(file.string())) continue;
+    const std::string quoted = shell_quoted(file.string());
+    print("To look at this run, do one of these:\n  netsplit-desktop " + quoted +
+          "\n  Start the page (npx netsplit serve, or ./dev run in a clone), and drop " + quoted +
+          " on it.\n");
+    if (has_display()) become_desktop_app(file);
+    return as_expected;
+  }
+  return refuse(folder.string() + " has neither run.json nor history.edn; the test did not finish");
+}
+
+}  // namespace
+
+int serve(const ServeWords& words) {
+  if (!words.port.empty() || !words.host.empty())
+    note("--port and --host have no effect, because the results are opened without a server");
+  const std::vector<StoredRun> runs = stored_runs(words.store);
+  if (runs.empty() && !is_file(words.run + "/results.edn")) {
+    return refuse("--store " + words.store +
+                  ": there are no test results there; run \"netsplit test\" first, or name the "
+                  "folder that it wrote");
+  }
+  if (words.run.empty()) return list_stored_runs(words, runs);
+  const Result<std::filesystem::path> folder = folder_of_run(words, runs);
+  return folder ? open_stored_run(folder.value()) : refuse(folder.error());
+}
+
+}  // namespace netsplit::cli
