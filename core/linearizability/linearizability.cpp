@@ -26,6 +26,7 @@
 
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/register_search.h"
+#include "core/linearizability/register_sweep.h"
 #include "core/linearizability/sequential_object.h"
 #include "core/linearizability/unique_elements.h"
 #include "core/linearizability/unique_writes.h"
@@ -421,6 +422,7 @@ PartRuling Search::run(const JudgeLimits& limits, std::uint64_t& configurations)
       break;
     }
     ruling.misfits.push_back(next);
+    if (limits.stop_at_violation) break;
     dropped_ = stuck;
     starts.swap(reached_);
     reached_.clear();
@@ -445,6 +447,16 @@ PartRuling judge_part(const History& history, const std::vector<std::int32_t>& p
                       SequentialObject object, const JudgeLimits& limits,
                       std::uint64_t& configurations) {
   JudgeLimits first = limits;
+  if (suits_sweep(object)) {
+    // The depth-first search is faster on most linearizable histories, so it gets a short turn.
+    first.configurations_max =
+        std::min(limits.configurations_max, configurations + 10'000 + 10 * part.size());
+    PartRuling ruling = Search(history, part, object).run(first, configurations);
+    if (ruling.stopped_at < 0 || first.configurations_max == limits.configurations_max)
+      return ruling;
+    std::optional<PartRuling> swept = sweep_register(history, part, object, limits, configurations);
+    if (swept) return std::move(*swept);
+  }
   if (object.largest_value() >= 0)
     first.configurations_max = std::min(limits.configurations_max, configurations + patience);
   PartRuling ruling = Search(history, part, object).run(first, configurations);
@@ -485,6 +497,7 @@ Judgement judge(const History& history, const JudgeLimits& limits) {
     if (ruling.ruling == Ruling::unknown && judgement.ruling == Ruling::linearizable)
       judgement.ruling = Ruling::unknown;
     judgement.parts.push_back(std::move(ruling));
+    if (limits.stop_at_violation && judgement.ruling == Ruling::not_linearizable) break;
   }
   return judgement;
 }

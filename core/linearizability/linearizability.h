@@ -40,9 +40,20 @@ enum class Verb : std::uint8_t {
   transact,  // registers: the transaction numbered `argument`
 };
 
+// An observation that Maelstrom's checker ignores. The operation's outcome is `ok` and its verb
+// says what it observed, so the search treats it like any other.
+enum class Observation : std::uint8_t {
+  none,
+  nil_read,             // a read returned nil from a store that started empty
+  read_of_missing_key,  // a read failed with key-does-not-exist
+  cas_of_missing_key,   // so did a cas; its verb is `read`
+  failed_precondition   // a cas failed with precondition-failed
+};
+
 struct HistoryOperation {
   std::int32_t client = 0;
   Verb verb{};
+  Observation observation{};
   std::int64_t key = 0;
   std::int64_t argument = 0;
   std::int64_t expected = 0;
@@ -51,6 +62,9 @@ struct HistoryOperation {
   std::int64_t invoked = 0;    // any clock that all clients share: times, or places in a log
   std::int64_t completed = 0;  // not before `invoked`; of an unknown outcome: ignored
   std::int64_t line = 0;       // where it stands in the file, for messages; 0 when it has none
+
+  // Whether the client received an error, from which the result was inferred.
+  bool is_error() const { return observation > Observation::nil_read; }
 };
 
 // What a transaction does to one of several registers.
@@ -68,7 +82,8 @@ struct History {
   // words, and they are only compared; `nothing` and `unsaid` stay what they are.
   std::vector<std::string> texts;
   bool named = false;
-  bool ownerless = false;  // of a lock: any client may release it
+  bool ownerless = false;     // of a lock: any client may release it
+  bool starts_empty = false;  // it is certain that there was no initial value
   // What a register, or a store's key, holds at first. Not used by other objects.
   std::int64_t initial = nothing;
   std::vector<std::int64_t> initial_by_key;  // instead, unless empty
@@ -86,6 +101,8 @@ struct History {
 struct JudgeLimits {
   std::uint64_t configurations_max = 50'000'000;  // tried in all
   std::int64_t bytes_max = 512 << 20;             // for one part; parts follow each other
+  // Only the ruling is needed: the search ends at the first non-linearizable operation.
+  bool stop_at_violation = false;
 };
 
 enum class Ruling : std::uint8_t { linearizable, not_linearizable, unknown };

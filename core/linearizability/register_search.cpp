@@ -548,6 +548,7 @@ std::optional<PartRuling> judge_repeated_values(const History& history,
     if (end == End::limit) return std::nullopt;
     const auto misfit = answers.begin() + static_cast<std::ptrdiff_t>(fails) - 1;
     ruling.misfits.push_back(part[static_cast<std::size_t>(*misfit)]);
+    if (limits.stop_at_violation) break;
     left_out[static_cast<std::size_t>(*misfit)] = true;
     answers.erase(misfit);
   }

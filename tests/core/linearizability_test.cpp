@@ -2,6 +2,7 @@
 // order, by objects that are written once more.
 #include "core/linearizability/linearizability.h"
 #include "core/linearizability/register_search.h"
+#include "core/linearizability/register_sweep.h"
 
 #include <doctest/doctest.h>
 
@@ -404,6 +405,11 @@ TEST_CASE(
       if (!other) continue;
       CHECK(other->misfits == misfits);
       check_order(history, *other);
+      REQUIRE(suits_sweep(object));
+      const auto swept = sweep_register(history, members, object, {}, tried);
+      REQUIRE(swept.has_value());
+      CHECK(swept->misfits == misfits);
+      check_order(history, *swept);
     }
     CHECK(good > 60);
     CHECK(bad > 60);
@@ -463,6 +469,74 @@ History hard_history() {
 }
 
 }  // namespace
+
+namespace {
+
+// A register with the values 0 to 4, as in Maelstrom's lin-kv workload, whose clients are always
+// busy. About 14 updates are indeterminate, and every `wrong_every`-th operation changes the value.
+History busy_register(std::int32_t clients, std::uint32_t count, std::uint32_t wrong_every,
+                      std::uint32_t seed) {
+  Rng rng(seed, 78, 0);
+  History history;
+  history.object = ObjectKind::cas_register;
+  std::int64_t value = nothing;
+  const auto span = static_cast<std::uint32_t>(clients) * 10;
+  for (std::uint32_t i = 1; i <= count; ++i) {
+    const std::uint32_t kind = rng.below(6);
+    HistoryOperation made;
+    made.verb = kind < 3 ? Verb::read : kind == 3 ? Verb::write : Verb::cas;
+    made.argument = rng.below(5);
+    made.expected = rng.below(5);
+    made.invoked = std::int64_t{i} * 10 - rng.below(span);
+    made.completed = std::int64_t{i} * 10 + rng.below(span);
+    if (i % wrong_every == 0) value = rng.below(2) == 0 ? nothing : rng.below(5);
+    made.result = made.verb == Verb::read ? value : value == made.expected ? 1 : 0;
+    const bool is_unknown = made.verb != Verb::read && rng.below(count) < 28;
+    if (is_unknown) made.outcome = Outcome::unknown;
+    const bool updates = made.verb == Verb::write || (made.verb == Verb::cas && made.result == 1);
+    if (updates && !(is_unknown && rng.below(2) == 0)) value = made.argument;
+    history.operations.push_back(made);
+  }
+  std::stable_sort(history.operations.begin(), history.operations.end(),
+                   [](const auto& a, const auto& b) { return a.invoked < b.invoked; });
+  return history;
+}
+
+}  // namespace
+
+TEST_CASE("linearizability: the sweep agrees with the search on longer histories") {
+  std::size_t misfits = 0;
+  for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+    INFO("seed " << seed);
+    const History history = busy_register(6, 100, 15, seed);
+    std::vector<std::int32_t> members(history.operations.size());
+    std::iota(members.begin(), members.end(), 0);
+    SequentialObject object(history, members);
+    std::uint64_t tried = 0;
+    const auto swept = sweep_register(history, members, object, {}, tried);
+    REQUIRE(swept.has_value());
+    check_order(history, *swept);
+    const Judgement searched = judge(history, {10'000});  // too few for the sweep to get a turn
+    if (searched.parts[0].stopped_at >= 0) continue;
+    CHECK(swept->misfits == searched.parts[0].misfits);
+    misfits += swept->misfits.size();
+  }
+  CHECK(misfits > 20);
+}
+
+TEST_CASE("linearizability: thousands of operations on one register need few configurations") {
+  for (const std::int32_t clients : {6, 30}) {
+    for (const std::uint32_t wrong_every : {7U, 900U, 9'999U}) {
+      INFO(clients << " clients, a wrong value every " << wrong_every << " operations");
+      History history = busy_register(clients, 2'000, wrong_every, 1);
+      const bool is_correct = wrong_every > 2'000;
+      if (!is_correct) history.operations.push_back(op(0, Verb::read, 0, 9, 40'000, 40'001));
+      const Judgement judgement = judge(history, {2'000'000});
+      CHECK(judgement.ruling == (is_correct ? Ruling::linearizable : Ruling::not_linearizable));
+      CHECK(judgement.parts[0].stopped_at == -1);
+    }
+  }
+}
 
 TEST_CASE("linearizability: past a limit the answer is that it is not known") {
   const History history = hard_history();
