@@ -132,6 +132,7 @@ struct JudgeWords {
   std::string initial;
   std::string consistency;
   bool trust_failed_cas = false;
+  bool starts_empty = false;
   bool order = false;
   std::string states;
   std::string memory;

@@ -58,6 +58,14 @@ std::string history_of_last_test(const fs::path& store) {
 
 }  // namespace
 
+bool is_history_of_maelstrom(const std::string& path) {
+  const fs::path file(path);
+  const fs::path name = file.extension() == ".gz" ? file.stem() : file.filename();
+  std::error_code fault;
+  return (name == "history.edn" || name == "history.txt" || name == "jepsen.log") &&
+         fs::is_directory(file.parent_path() / "node-logs", fault);
+}
+
 Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t bytes_max) {
   std::error_code fault;
   std::string found;

@@ -16,4 +16,7 @@ struct HistoryFile {
 // Errors: what was looked for, and not found.
 Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t bytes_max);
 
+// Whether the file is the history in a folder that Maelstrom or `netsplit test` wrote.
+bool is_history_of_maelstrom(const std::string& path);
+
 }  // namespace netsplit::cli

@@ -30,6 +30,7 @@ Result<JudgeQuestion> question_of(const JudgeWords& words) {
   question.initial = words.initial;
   question.consistency = words.consistency;
   question.trust_failed_cas = words.trust_failed_cas;
+  question.starts_empty = words.starts_empty;
   question.limits.bytes_max = std::int64_t{2} << 30;
   if (const Status known = check_model(words.model); !known) return Error{known.error()};
   if (!words.states.empty()) {
@@ -95,13 +96,19 @@ Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& q
   return judged;
 }
 
+Result<JudgedHistory> judge_saved(std::string text, const std::string& path,
+                                  JudgeQuestion question) {
+  if (question.initial.empty() && is_history_of_maelstrom(path)) question.starts_empty = true;
+  return judge_file(std::move(text), path, question);
+}
+
 Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& question) {
   std::error_code fault;
   if (find_scenario(what) == nullptr && (what == "-" || is_file(what))) {
     if (std::filesystem::is_directory(what, fault)) {
       Result<HistoryFile> file = history_in_folder(what, history_bytes_max);
       if (!file) return Error{file.error()};
-      return judge_file(std::move(file.value().text), file.value().name, question);
+      return judge_saved(std::move(file.value().text), file.value().name, question);
     }
     Result<std::string> text = read_file(what, history_bytes_max);
     if (!text) return Error{text.error()};
@@ -109,7 +116,7 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
     if (text.value().size() > history_bytes_max)
       return Error{where + ": the history exceeds the limit of 256 MiB"};
     if (!looks_like_scenario(text.value()))
-      return judge_file(std::move(text).value(), where, question);
+      return judge_saved(std::move(text).value(), where, question);
     const Result<Scenario> scenario = parse_scenario(text.value(), where);
     if (!scenario) return Error{scenario.error()};
     return judge_run(scenario.value(), question);

@@ -9,10 +9,11 @@ namespace netsplit::check {
 namespace {
 
 // The cells of the row that begins at `at`, which moves behind it. Cells in quotes may hold the
-// separator, line ends, and quotes written twice.
-std::vector<std::string> take_row(std::string_view text, std::size_t& at, char separator) {
+// separator, line ends, and quotes written twice. `quoted`: the text ends inside quotes.
+std::vector<std::string> take_row(std::string_view text, std::size_t& at, char separator,
+                                  bool& quoted) {
   std::vector<std::string> cells(1);
-  bool quoted = false;
+  quoted = false;
   for (; at < text.size(); ++at) {
     const char c = text[at];
     if (quoted) {
@@ -66,7 +67,8 @@ std::string value_of_cell(const std::string& cell) {
 std::vector<std::string> csv_header(std::string_view line, char& separator) {
   for (const char candidate : {',', ';', '\t'}) {
     std::size_t at = 0;
-    std::vector<std::string> columns = take_row(line, at, candidate);
+    bool quoted = false;
+    std::vector<std::string> columns = take_row(line, at, candidate, quoted);
     for (std::string& column : columns) {
       column = trimmed(column);
       if (column.starts_with(':')) column.erase(0, 1);
@@ -89,9 +91,11 @@ Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::str
   std::string edn;
   for (std::size_t at = 0; at < rows.size();) {
     const std::size_t begun = at;
-    const std::vector<std::string> cells = take_row(rows, at, separator);
+    bool quoted = false;
+    const std::vector<std::string> cells = take_row(rows, at, separator, quoted);
     const std::string_view row = rows.substr(begun, at - begun);
     const auto lines = static_cast<std::size_t>(std::count(row.begin(), row.end(), '\n'));
+    if (quoted && lines > 1) return fault_at(where, line, "a quote in this row is never closed");
     const bool empty = std::all_of(cells.begin(), cells.end(),
                                    [](const std::string& cell) { return trimmed(cell).empty(); });
     if (!empty && cells.size() > columns.size()) {

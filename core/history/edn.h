@@ -73,7 +73,11 @@ class EdnReader {
   char peek() const { return rest_.front(); }
   // Requires: more().
   void take_one() { take(); }
-  void take_line() { rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size())); }
+  std::string_view take_line() {
+    const std::string_view line = rest_.substr(0, rest_.find('\n'));
+    rest_.remove_prefix(line.size());
+    return line;
+  }
   // After a map's key: the colon of JSON, where there is one.
   void take_colon();
   // Requires: more() and a tag. `#jepsen.history.Op{…}`: what follows is the value.

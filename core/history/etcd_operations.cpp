@@ -204,7 +204,20 @@ void EtcdTranslator::translate(const Datum& operation) {
 }
 
 void EtcdTranslator::translate() {
-  for (const Datum& operation : operations_) translate(operation);
+  for (const Datum& operation : operations_) {
+    const Datum& input = in(operation, "Input");
+    const Datum& range = in(input, "Range");
+    const bool is_checked = range.kind == Datum::Kind::map
+                                ? in(range, "Revision").integer == 0
+                                : in(input, "Txn").kind == Datum::Kind::map;
+    if (!is_checked) {
+      history_.warnings.add(phrase(
+          "Line {} was not checked, because it is neither a transaction nor a read of the latest "
+          "revision.",
+          {operation.line}));
+    }
+    translate(operation);
+  }
 }
 
 }  // namespace

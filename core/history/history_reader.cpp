@@ -11,6 +11,7 @@
 #include "core/history/etcd_operations.h"
 #include "core/history/history_format.h"
 #include "core/history/log_line.h"
+#include "core/history/pairing.h"
 #include "core/history/time_order.h"
 
 namespace netsplit::check {
@@ -35,9 +36,9 @@ class Recorder {
  public:
   explicit Recorder(RecordedHistory& history) : history_(history) {}
 
-  Status read_log(std::size_t from, std::int64_t line);
+  Status read_log(std::size_t from);
   Status read_maps(EdnReader& reader);
-  const std::vector<std::int64_t>& times() const { return times_; }
+  void apply_times();
 
  private:
   Status read_map(EdnReader& reader);
@@ -46,6 +47,8 @@ class Recorder {
   Status end(const RecordedLine& event, std::int32_t client);
   void begin_unseen(const RecordedLine& event, std::int32_t client);
   bool is_cut(std::int64_t line) const;
+  void warn_skipped(std::int64_t line);
+  void warn_cut(std::int64_t line);
   Span span(std::string_view part) const {
     if (part.empty() || part == "nil" || part == "null") return {};
     return {static_cast<std::uint32_t>(part.data() - history_.text.data()),
@@ -68,8 +71,30 @@ class Recorder {
   std::vector<Client> clients_;
   std::int64_t place_ = 0;
   std::vector<std::int64_t> times_;  // by place
-  bool cut_ = false;  // the text ends in the middle of a map, which is left out
+  std::int64_t latest_time_ = no_recorded_time;
+  std::int64_t first_early_line_ = 0;  // its time is before that of an earlier line
+  bool cut_ = false;                   // the text ends in the middle of a map, which is left out
 };
+
+void Recorder::warn_skipped(std::int64_t line) {
+  history_.warnings.add(
+      phrase("Line {} looks like an operation, but is malformed and was skipped.", {line}));
+}
+
+void Recorder::warn_cut(std::int64_t line) {
+  history_.warnings.add(phrase("Line {} is incomplete and was skipped.", {line}));
+}
+
+void Recorder::apply_times() {
+  const bool used = order_by_time(history_, times_);
+  if (first_early_line_ == 0) return;
+  history_.warnings.add(
+      used ? phrase("The time goes backwards on line {}. Events were ordered by their times.",
+                    {first_early_line_})
+           : phrase("The time goes backwards on line {}. Events were ordered by their lines, "
+                    "because the times are incomplete or inconsistent.",
+                    {first_early_line_}));
+}
 
 // Whether the text ends in this line, and so perhaps in the middle of it: who wrote it was killed,
 // or writes still.
@@ -109,9 +134,21 @@ std::int32_t Recorder::function_number(std::string_view function) {
 Status Recorder::add(const RecordedLine& event) {
   ++place_;
   times_.push_back(event.time);
+  if (event.time != no_recorded_time && event.time < latest_time_ && first_early_line_ == 0)
+    first_early_line_ = event.line;
+  latest_time_ = std::max(latest_time_, event.time);
   // Who is no client breaks things. In JSON names are texts, so one of them is known by its name.
   if (event.process.starts_with(':') || name_in(event.process) == "nemesis") {
     history_.faults.push_back({std::string(event.function), span(event.value), place_, event.line});
+    // A nemesis logs its faults as :info.
+    const std::vector<std::string>& known = history_.functions;
+    const bool like_client = name_in(event.process) != "nemesis" ||
+                             std::find(known.begin(), known.end(), event.function) != known.end();
+    if (like_client && event.type != "info") {
+      history_.warnings.add(
+          phrase("Line {} was taken for a fault and was not checked, because its process is {}.",
+                 {event.line, event.process}));
+    }
     return Done{};
   }
   const std::int32_t client = client_number(event.process);
@@ -175,6 +212,16 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
     begin_unseen(event, client);
   }
   RecordedOperation& operation = history_.operations[static_cast<std::size_t>(who.pending)];
+  const bool other_function =
+      !event.function.empty() && event.function != history_.function_of(operation);
+  const Span key = span(event.key);
+  if (other_function || (!key.empty() && name_in(history_.text_of(key)) !=
+                                             name_in(history_.text_of(operation.key)))) {
+    history_.warnings.add_damage(
+        phrase("The response on line {} differs in function or key from its invocation on line "
+               "{}.",
+               {event.line, operation.line}));
+  }
   who.pending = -1;
   who.ended = place_;
   operation.outcome = event.type == "ok"     ? Outcome::ok
@@ -196,8 +243,9 @@ Status Recorder::read_map(EdnReader& reader) {
   std::string_view inner;
   const auto broken = [&](Error error) -> Status {
     cut_ = !reader.more() && is_cut(event.line);
-    if (cut_) return Done{};
-    return error;
+    if (!cut_) return error;
+    warn_cut(event.line);
+    return Done{};
   };
   while (true) {
     if (!reader.more()) return broken(fault(event.line, "\"{\" is never closed; expected \"}\""));
@@ -230,6 +278,7 @@ Status Recorder::read_map(EdnReader& reader) {
   if (event.process.empty() && event.function.empty()) {
     // Elle's examples have one client, and nothing but transactions.
     const bool transaction = is_type(event.type) && event.value.starts_with('[');
+    if (!transaction && is_type(event.type) && event.type != "info") warn_skipped(event.line);
     if (!transaction) return Done{};
     event.process = "0";
     event.function = "txn";
@@ -266,7 +315,10 @@ Status Recorder::read_maps(EdnReader& reader) {
     } else if (last_map != reader.line() && (open.empty() || open.front().line == reader.line())) {
       // A line of a log between the maps, which may begin with a bracket too.
       open.clear();
-      reader.take_line();
+      const std::string_view skipped = reader.take_line();
+      const auto has = [&](const char* word) { return skipped.find(word) != skipped.npos; };
+      if (((has(":process ") || has("\"process\"")) && has("type")) || resembles_operation(skipped))
+        warn_skipped(reader.line());
     } else {
       const std::int64_t line = reader.line();
       const Result<Datum> found = reader.datum();
@@ -281,19 +333,27 @@ Status Recorder::read_maps(EdnReader& reader) {
                                      "\"");
 }
 
-Status Recorder::read_log(std::size_t from, std::int64_t line) {
+// `from` is where the first operation begins.
+Status Recorder::read_log(std::size_t from) {
   const std::string_view text = history_.text;
-  for (std::size_t at = from; at < text.size(); ++line) {
+  std::int64_t line = 1;
+  for (std::size_t at = 0; at < text.size(); ++line) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
     const std::string_view one = text.substr(at, end - at);
     const bool last = end == text.size() && !history_.operations.empty();
+    const bool is_title = at < from;
     at = end + 1;
     // Knossos's report of a history goes on with the orders that it tried.
-    if (one.starts_with("World with fixed history")) break;
+    if (!is_title && one.starts_with("World with fixed history")) break;
     const std::optional<LogLine> found = operation_in(one);
-    if (!found) continue;
+    if (!found && resembles_operation(one)) warn_skipped(line);
+    if (!found || is_title) continue;
+    const auto cut = [&]() -> Status {
+      warn_cut(line);
+      return Done{};
+    };
     if (found->function.empty()) {
-      if (last) break;
+      if (last) return cut();
       return fault(line, "the line ends early; expected process, type, function and value");
     }
     RecordedLine event;
@@ -302,10 +362,10 @@ Status Recorder::read_log(std::size_t from, std::int64_t line) {
     event.function = found->function;
     event.line = line;
     EdnReader rest(found->rest, history_.where, line);
-    if (last && event.type == "invoke" && !rest.more()) break;
+    if (last && event.type == "invoke" && !rest.more()) return cut();
     if (rest.more()) {
       const Result<std::string_view> value = rest.datum_text();
-      if (!value && last) break;
+      if (!value && last) return cut();
       if (!value) return fault(line, "expected process, type, function and value");
       event.value = value.value();
       event.error = found->rest.substr(rest.position());
@@ -375,13 +435,13 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
   } else if (begins->format == Format::log) {
     const std::string_view rest = std::string_view(history.text).substr(begins->at);
     history.says_absent = rest.starts_with("INFO  jepsen.util - ");
-    read = Recorder(history).read_log(begins->at, begins->line);
+    read = Recorder(history).read_log(begins->at);
   } else {
     EdnReader reader(std::string_view(history.text).substr(begins->at), history.where,
                      begins->line);
     Recorder recorder(history);
     read = recorder.read_maps(reader);
-    if (read) order_by_time(history, recorder.times());
+    if (read) recorder.apply_times();
   }
   if (!read) return Error{read.error()};
   if (history.operations.empty()) return history.fault(1, "there is no operation in this file");
@@ -390,6 +450,7 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
                                          " has no value, and neither does any other operation; "
                                          "expected a :value key or a column named value");
   }
+  check_pairing(history);
   const auto unseen = [](const RecordedOperation& one) { return one.begins_unseen; };
   if (std::any_of(history.operations.begin(), history.operations.end(), unseen)) {
     std::stable_sort(history.operations.begin(), history.operations.end(),

@@ -14,6 +14,7 @@
 
 #include "core/base/result.h"
 #include "core/history/edn.h"
+#include "core/history/history_warnings.h"
 #include "core/run/operation.h"
 
 namespace netsplit::check {
@@ -60,6 +61,7 @@ struct RecordedHistory {
   // The source says of a read what was not there (nil), and that a compare-and-set that failed
   // found another value: the logs that Porcupine is tested with. Jepsen's own files say neither.
   bool says_absent = false;
+  HistoryWarnings warnings;
 
   std::string_view text_of(Span span) const {
     return std::string_view(text).substr(span.from, span.size);

@@ -24,6 +24,24 @@ bool is_process(std::string_view word) {
 
 }  // namespace
 
+bool resembles_operation(std::string_view line) {
+  std::string_view process;
+  std::string_view type;
+  for (std::string_view word = take_word(line); !word.empty(); word = take_word(line)) {
+    if (word.find('{') != word.npos) return false;
+    const bool is_type = type == ":invoke" || type == ":ok" || type == ":fail";
+    const bool is_number = is_process(process) && process.front() >= '0' && process.front() <= '9';
+    const bool is_function =
+        word == ":read" || word == ":write" || word == ":cas" || word == ":txn";
+    if (is_type && !process.empty() && !process.starts_with(':') && word.starts_with(':'))
+      return true;
+    if (is_number && is_function) return true;
+    process = type;
+    type = word;
+  }
+  return false;
+}
+
 std::optional<LogLine> operation_in(std::string_view line) {
   // A console's colours end with the line.
   const std::size_t colour = line.rfind("\x1b[");

@@ -16,4 +16,7 @@ struct LogLine {
 // None when the line speaks of something else. `function` is empty where the line ends early.
 std::optional<LogLine> operation_in(std::string_view line);
 
+// Whether the line has the shape of an operation, even if its process or its type is mistyped.
+bool resembles_operation(std::string_view line);
+
 }  // namespace netsplit::check

@@ -6,8 +6,8 @@
 
 namespace netsplit::check {
 
-void order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& times) {
-  if (std::is_sorted(times.begin(), times.end())) return;
+bool order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& times) {
+  if (std::is_sorted(times.begin(), times.end())) return false;
   struct Moment {
     std::int64_t time;
     bool completes;  // at equal times invocations come first, so those operations overlap
@@ -20,16 +20,16 @@ void order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& ti
   };
   std::vector<std::int64_t> latest(history.clients.size(), no_recorded_time + 1);
   for (RecordedOperation& operation : history.operations) {
-    if (operation.begins_unseen) return;
+    if (operation.begins_unseen) return false;
     const std::int64_t invoked = add(operation.invoked, false);
     const std::int64_t completed =
         operation.completed > 0 ? add(operation.completed, true) : invoked;
     std::int64_t& last = latest[static_cast<std::size_t>(operation.client)];
-    if (invoked < last || completed < invoked) return;
+    if (invoked < last || completed < invoked) return false;
     last = completed;
   }
   for (RecordedFault& fault : history.faults) {
-    if (add(fault.at, false) == no_recorded_time) return;
+    if (add(fault.at, false) == no_recorded_time) return false;
   }
   std::stable_sort(moments.begin(), moments.end(), [](const Moment& a, const Moment& b) {
     return std::tie(a.time, a.completes) < std::tie(b.time, b.completes);
@@ -40,6 +40,7 @@ void order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& ti
             [](const auto& a, const auto& b) { return a.invoked < b.invoked; });
   std::sort(history.faults.begin(), history.faults.end(),
             [](const auto& a, const auto& b) { return a.at < b.at; });
+  return true;
 }
 
 }  // namespace netsplit::check

@@ -266,6 +266,7 @@ std::string write_history_job(const HistoryRequest& request) {
                      {"initial", safe(question.initial)},
                      {"consistency", question.consistency},
                      {"trust_failed_cas", question.trust_failed_cas},
+                     {"starts_empty", question.starts_empty},
                      {"bytes_max", question.limits.bytes_max},
                      {"configurations_max", question.limits.configurations_max},
                      {"operation", request.operation},
@@ -297,6 +298,7 @@ std::string run_history_job(std::string_view request) {
   made.question.initial = text("initial");
   made.question.consistency = text("consistency");
   made.question.trust_failed_cas = asked.value("trust_failed_cas", Json(false)) == Json(true);
+  made.question.starts_empty = asked.value("starts_empty", Json(false)) == Json(true);
   JudgeLimits& limits = made.question.limits;
   limits.bytes_max = number("bytes_max", limits.bytes_max);
   limits.configurations_max = static_cast<std::uint64_t>(std::max<std::int64_t>(

@@ -12,7 +12,7 @@ namespace netsplit::check {
 namespace {
 
 constexpr std::size_t values_max = 24;
-constexpr JudgeLimits limits_of_trial{200'000, 64 << 20};
+constexpr JudgeLimits limits_of_trial{200'000, 64 << 20, true};
 
 class Explainer {
  public:
@@ -52,6 +52,7 @@ class Explainer {
                        [&](std::int32_t i) { return operation(i).verb == Verb::append; });
   }
   Phrase why_not(std::int64_t wanted) const;
+  Phrase why_not_missing() const;
   Phrase why_no_such_text(const std::string& wanted) const;
   Phrase why_no_lock() const;
   Phrase why_no_element() const;
@@ -161,7 +162,7 @@ Phrase Explainer::why_not(std::int64_t wanted) const {
     if (over == INT64_MAX || !precedes(one, asked) || (one.invoked <= over && !writers.empty()))
       continue;
     if (one.verb == Verb::write && one.argument != wanted) replaced_by = i;
-    if (one.verb == Verb::read && one.result != wanted && one.result != unsaid &&
+    if (one.verb == Verb::read && one.result != wanted && one.result != unsaid && !one.is_error() &&
         std::find(part_.misfits.begin(), part_.misfits.end(), i) == part_.misfits.end())
       seen_by = i;
   }
@@ -180,6 +181,19 @@ Phrase Explainer::why_not(std::int64_t wanted) const {
   const HistoryOperation& writer = operation(writers.back());
   return phrase("The value {}, written by {} ({}), is stale: {}",
                 {what, client(writer.client), location(writer), evidence});
+}
+
+// Names the last write that had completed when an operation found no key. Empty if something may
+// have deleted the key.
+Phrase Explainer::why_not_missing() const {
+  std::int32_t writer = -1;
+  for (const std::int32_t i : members_) {
+    const HistoryOperation& one = operation(i);
+    if (one.outcome != Outcome::failed && writes(one, misfit().result)) return {};
+    if (precedes(one, misfit()) && one.verb == Verb::write) writer = i;
+  }
+  if (writer < 0) return {};
+  return phrase("The key existed, because this write had already completed: {}.", {named(writer)});
 }
 
 // What a text held that is appended to, by the order of all that was over before.
@@ -371,7 +385,9 @@ std::vector<Phrase> Explainer::explain() const {
   if (history_.object == ObjectKind::registers) add(why_not_at_once());
   if (!is_register(history_.object)) return sentences;
   const bool refused = asked.verb == Verb::cas && asked.result == 0;
-  if (asked.verb == Verb::read) add(why_not(asked.result));
+  if (asked.verb == Verb::read) add(asked.is_error() ? why_not_missing() : why_not(asked.result));
+  if (asked.observation == Observation::failed_precondition)
+    add(phrase("This error asserts that the value was not {}.", {value(asked.expected)}));
   if (asked.verb == Verb::cas && !refused) add(why_not(asked.expected));
   add(possible_values_sentence(history_, part_, misfit_));
   return sentences;

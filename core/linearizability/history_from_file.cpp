@@ -18,6 +18,12 @@ namespace {
 // How a history holds values; see History.
 enum class Values : std::uint8_t { numbers, named, texts };
 
+// The name of an error as Maelstrom records it: [:key-does-not-exist "text"].
+std::string_view error_name(std::string_view error) {
+  error.remove_prefix(std::min(error.find_first_not_of("[(:\" \t"), error.size()));
+  return error.substr(0, error.find_first_of("])\", \t\r\n\x1b"));
+}
+
 class Interpreter {
  public:
   Interpreter(const RecordedHistory& recorded, const FileMeaning& meaning, Values values)
@@ -42,6 +48,7 @@ class Interpreter {
   Status add(const RecordedOperation& operation);
   Status add_transaction(const RecordedOperation& operation, const Datum& asked);
   Status add_drained(const RecordedOperation& operation, HistoryOperation made);
+  void observe_error(const RecordedOperation& operation, HistoryOperation& made);
   Status set_initial();
   Result<Verb> verb_of(const RecordedOperation& operation) const;
   Result<Asked> asked(const RecordedOperation& operation);
@@ -49,6 +56,7 @@ class Interpreter {
   Result<std::int64_t> answer_to_read(const RecordedOperation& operation);
   // As History holds it.
   Result<std::int64_t> value(const Datum& datum, std::int64_t line);
+  std::int64_t no_value() { return values_ == Values::texts ? text_number("") : nothing; }
   std::int64_t text_number(std::string text);
   std::int64_t key_number(const Datum& key);
 
@@ -250,8 +258,8 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
     step.writes = function.starts_with('w');
     step.key = key_number(part.items[1]);
     const Datum written_or_read = value_in(part);
-    const bool says_nothing =
-        written_or_read.kind == Datum::Kind::nil && !step.writes && !nil_is_nothing_;
+    const bool says_nothing = written_or_read.kind == Datum::Kind::nil && !step.writes &&
+                              !nil_is_nothing_ && !meaning_.starts_empty;
     const Result<std::int64_t> number = value(written_or_read, operation.line);
     if (!number) return Error{number.error()};
     step.value = says_nothing || (!step.writes && operation.outcome != Outcome::ok)
@@ -262,6 +270,24 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
   history_.transactions.push_back(std::move(steps));
   history_.operations.push_back(made);
   return Done{};
+}
+
+// Two of Maelstrom's errors assert something about the state.
+void Interpreter::observe_error(const RecordedOperation& operation, HistoryOperation& made) {
+  const bool is_cas = made.verb == Verb::cas;
+  if (operation.outcome != Outcome::failed || (!is_cas && made.verb != Verb::read)) return;
+  const std::string_view error = error_name(recorded_.text_of(operation.error));
+  if (error == "key-does-not-exist") {
+    made.observation = is_cas ? Observation::cas_of_missing_key : Observation::read_of_missing_key;
+    made.verb = Verb::read;
+    made.result = no_value();
+    made.outcome = Outcome::ok;
+  } else if (error == "precondition-failed" && is_cas && made.expected != no_value()) {
+    // A store may also give this error for a missing key, so a cas from nil observes nothing.
+    made.observation = Observation::failed_precondition;
+    made.result = 0;
+    made.outcome = Outcome::ok;
+  }
 }
 
 Status Interpreter::add(const RecordedOperation& operation) {
@@ -297,6 +323,10 @@ Status Interpreter::add(const RecordedOperation& operation) {
       // Who takes nothing from a queue found it empty.
       const bool empty = made.verb == Verb::dequeue && result.value() == unsaid;
       made.result = empty ? nothing : result.value();
+      if (made.result == unsaid && meaning_.starts_empty) {
+        made.observation = Observation::nil_read;
+        made.result = no_value();
+      }
       break;
     }
     case Verb::cas: {
@@ -338,6 +368,7 @@ Status Interpreter::add(const RecordedOperation& operation) {
       made.result = 0;
     }
   }
+  if (is_register(history_.object)) observe_error(operation, made);
   history_.operations.push_back(made);
   return Done{};
 }
@@ -379,6 +410,7 @@ Result<History> Interpreter::interpret() {
   keyed_ = values_name_keys(recorded_);
   nil_is_nothing_ = recorded_.says_absent;
   history_.clients = recorded_.clients;
+  history_.starts_empty = meaning_.starts_empty;
   const Status chosen = choose_object();
   if (!chosen) return Error{chosen.error()};
   history_.named = values_ == Values::named;

@@ -21,6 +21,7 @@ struct FileMeaning {
   std::string initial;
   // A `cas` that failed found another value. Otherwise it did not happen, and says nothing.
   bool failed_cas_looked = false;
+  bool starts_empty = false;  // a read of nil observes that there is no value
 };
 
 // Places are line numbers of the file. Errors: start with `where:line:` and say what was found and

@@ -50,6 +50,13 @@ std::string describe(const History& history, const HistoryOperation& operation,
   const bool known = operation.outcome == Outcome::ok;
   if (operation.verb == Verb::transact) return describe_transaction(history, operation);
   const std::string argument = value_text(history, operation.argument, text_bytes_max);
+  if (operation.observation == Observation::read_of_missing_key)
+    return "read: failed with key-does-not-exist";
+  if (operation.is_error()) {
+    return "cas " + value_text(history, operation.expected, text_bytes_max) + " to " + argument +
+           ": failed with " +
+           (operation.verb == Verb::cas ? "precondition-failed" : "key-does-not-exist");
+  }
   std::string text(enumerator_name_of(operation.verb));
   switch (operation.verb) {
     case Verb::read:

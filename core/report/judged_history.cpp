@@ -10,6 +10,7 @@
 #include "core/history/workload.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/history_from_file.h"
+#include "core/linearizability/ignored_observations.h"
 #include "core/linearizability/object_names.h"
 #include "core/transactions/isolation_level.h"
 #include "core/transactions/transaction_judge.h"
@@ -114,27 +115,54 @@ Result<check::TransactionHistory> transactions_after(const std::string& initial,
   return check::transactions_of(extended);
 }
 
-template <class Operations>
-bool nothing_succeeded(const Operations& operations) {
+bool nothing_succeeded(const std::vector<check::RecordedOperation>& operations) {
   return std::none_of(operations.begin(), operations.end(),
                       [](const auto& one) { return one.outcome == Outcome::ok; });
 }
 
+bool nothing_succeeded(const std::vector<check::HistoryOperation>& operations) {
+  return std::none_of(operations.begin(), operations.end(), [](const auto& one) {
+    return one.outcome == Outcome::ok && !one.is_error();
+  });
+}
+
+// Puts the warnings about the file first. A damaged file can prove a violation, but not validity.
+void add_file_warnings(JudgedHistory& judged, const check::HistoryWarnings& warnings) {
+  std::vector<Phrase> all;
+  warnings.append_to(all);
+  judged.warnings.insert(judged.warnings.begin(), all.begin(), all.end());
+  judged.damaged = warnings.damaged() && judged.ruling == Ruling::linearizable;
+  if (judged.damaged) judged.ruling = judged.judgement.ruling = Ruling::unknown;
+}
+
 Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorded,
-                    const std::string& initial) {
-  const Result<check::TransactionHistory> history = transactions_after(initial, recorded);
+                    const JudgeQuestion& question) {
+  Result<check::TransactionHistory> history = transactions_after(question.initial, recorded);
   if (!history) return Error{history.error()};
-  Result<check::TransactionJudgement> judgement =
+  history.value().starts_empty = question.starts_empty;
+  Result<check::TransactionJudgement> result =
       check::judge_transactions(history.value(), recorded.where);
-  if (!judgement) return Error{judgement.error()};
+  if (!result) return Error{result.error()};
+  check::TransactionJudgement& judgement = result.value();
   judged.model = history.value().lists ? "list-append" : "rw-register";
-  judged.findings = std::move(judgement.value().anomalies);
-  judged.notes = std::move(judgement.value().notes);
-  judged.excluded = std::move(judgement.value().excluded);
   judged.consistency =
-      check::isolation_level_named(judged.consistency).value_or("strict-serializable");
-  judged.ruling =
-      is_in(judged.excluded, judged.consistency) ? Ruling::not_linearizable : Ruling::linearizable;
+      check::isolation_level_named(question.consistency).value_or("strict-serializable");
+  const bool valid = !is_in(judgement.excluded, judged.consistency);
+  judged.ruling = valid ? Ruling::linearizable : Ruling::not_linearizable;
+  history.value().warnings.append_to(judged.warnings);
+  judgement.warnings.append_to(judged.warnings);
+  if (const std::string other = check::substitute_level(question.consistency); !other.empty()) {
+    judged.warnings.push_back(
+        phrase("The {} model cannot be checked exactly. Only the anomalies of {} were checked.",
+               {question.consistency, other}));
+  }
+  if (valid && !nothing_succeeded(recorded.operations)) {
+    for (Phrase& reservation : check::reservations_about(judgement, judged.consistency))
+      judged.warnings.push_back(std::move(reservation));
+  }
+  judged.findings = std::move(judgement.anomalies);
+  judged.notes = std::move(judgement.notes);
+  judged.excluded = std::move(judgement.excluded);
   return Done{};
 }
 
@@ -145,6 +173,7 @@ Status judge_by_findings(JudgedHistory& judged, const check::RecordedHistory& re
   judged.findings = std::move(judgement.value().violations);
   judged.delays = std::move(judgement.value().delays);
   judged.notes = std::move(judgement.value().facts);
+  judgement.value().warnings.append_to(judged.warnings);
   if (judged.consistency == "linearizable") {
     judged.findings.insert(judged.findings.end(), judged.delays.begin(), judged.delays.end());
     judged.delays.clear();
@@ -189,8 +218,13 @@ JudgedHistory judge_object(check::History history, const std::string& source,
   if (nothing_succeeded(history.operations)) judged.untested = phrase("no operation succeeded");
   if (!judged.untested.empty()) judged.judgement.ruling = Ruling::unknown;
   judged.ruling = judged.judgement.ruling;
-  if (judged.ruling == Ruling::not_linearizable)
-    judged.first_value = check::first_value_that_fits(history, judged.judgement, left);
+  if (judged.ruling == Ruling::not_linearizable) {
+    left.stop_at_violation = true;
+    if (!history.starts_empty)
+      judged.first_value = check::first_value_that_fits(history, judged.judgement, left);
+    Phrase difference = check::difference_from_maelstrom(history, left);
+    if (!difference.empty()) judged.warnings.push_back(std::move(difference));
+  }
   judged.history = std::move(history);
   return judged;
 }
@@ -205,6 +239,8 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
                                         const JudgeQuestion& question) {
   const std::string model = question.model == "auto" ? "" : question.model;
   if (const Status known = check_model(model); !known) return Error{known.error()};
+  if (question.starts_empty && !question.initial.empty())
+    return Error{"--starts-empty and --initial contradict each other; use only one of them"};
   Result<std::string> text = text_of_file(std::move(bytes), source);
   if (!text) return Error{text.error()};
   Result<check::RecordedHistory> read = check::read_recorded(std::move(text).value(), source);
@@ -228,6 +264,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
   check::FileMeaning meaning;
   meaning.initial = question.initial;
   meaning.failed_cas_looked = question.trust_failed_cas;
+  meaning.starts_empty = question.starts_empty;
   for (std::size_t i = 0; i < enumerator_names<ObjectKind>().size(); ++i) {
     const auto object = static_cast<ObjectKind>(i);
     if (!model.empty() && check::name_of_object(object) == model) meaning.object = object;
@@ -238,9 +275,10 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
   history.value().ownerless = model == "mutex";
   file.object = std::move(history).value();
   // The text is large, and everything that is needed of it has been taken.
-  std::vector<check::RecordedFault> faults = std::move(file.recorded.faults);
-  file.recorded = {};
-  file.recorded.faults = std::move(faults);
+  check::RecordedHistory rest;
+  rest.faults = std::move(file.recorded.faults);
+  rest.warnings = std::move(file.recorded.warnings);
+  std::swap(file.recorded, rest);
   return file;
 }
 
@@ -256,6 +294,9 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
   if (file.object) {
     JudgedHistory judged = judge_object(std::move(*file.object), source, question.limits);
     judged.faults = std::move(file.recorded.faults);
+    if (judged.ruling == Ruling::linearizable)
+      check::warn_of_ignored_reads(*judged.history, file.recorded.warnings);
+    add_file_warnings(judged, file.recorded.warnings);
     return judged;
   }
   JudgedHistory judged;
@@ -264,12 +305,13 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
   judged.operations = file.recorded.operations.size();
   judged.consistency = question.consistency;
   const Status done = has_levels(file.workload)
-                          ? judge_levels(judged, file.recorded, question.initial)
+                          ? judge_levels(judged, file.recorded, question)
                           : judge_by_findings(judged, file.recorded, file.workload);
   if (!done) return Error{done.error()};
   if (nothing_succeeded(file.recorded.operations))
     judged.untested = phrase("no operation succeeded");
   if (!judged.untested.empty()) judged.ruling = Ruling::unknown;
+  add_file_warnings(judged, file.recorded.warnings);
   judged.faults = file.recorded.faults;
   judged.recorded = std::move(file.recorded);
   return judged;

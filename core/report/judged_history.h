@@ -36,6 +36,7 @@ struct JudgedHistory {
   check::Ruling ruling{};
   Phrase untested;  // why the history shows nothing; the ruling is then unknown
   std::vector<Phrase> warnings;  // what a reader must know to rely on the verdict
+  bool damaged = false;  // the ruling is unknown only because of a flaw that a warning names
   // Things that the test broke meanwhile.
   std::vector<check::RecordedFault> faults;
   // Of an object that clients share.
@@ -64,7 +65,7 @@ Result<std::string> text_of_file(std::string bytes, const std::string& source);
 struct HistoryInFile {
   check::Workload workload{};
   std::optional<check::History> object;  // of an object that clients share
-  check::RecordedHistory recorded;       // of such an object only its faults are left
+  check::RecordedHistory recorded;       // of such an object only faults and warnings are left
 };
 
 // `bytes` may be packed with gzip. Errors: the file's, or what is wrong with the question.

@@ -187,6 +187,7 @@ void add_anomaly_details(HistoryReportLines& report, const JudgedHistory& judged
 Phrase history_verdict(const JudgedHistory& judged) {
   if (!judged.untested.empty())
     return phrase("Unknown: {}, so there is nothing to check.", {judged.untested});
+  if (judged.damaged) return phrase("Unknown: no violation was found, but the history is damaged.");
   if (judged.ruling == Ruling::unknown)
     return phrase("Unknown: the search reached its limit (--states or --memory).");
   const bool valid = judged.ruling == Ruling::linearizable;
@@ -208,6 +209,7 @@ Phrase history_report(const JudgedHistory& judged, const std::string& prefix, Re
   report.line(prefix +
               phrase("{}, checked against the {} model.",
                      {plural(judged.operations, "{} operation", "{} operations"), judged.model}));
+  for (const Phrase& warning : judged.warnings) report.line(phrase("Warning: {}", {warning}));
   if (!judged.untested.empty()) return report.take();
   if (judged.history)
     add_object_details(report, judged, detail);
@@ -221,15 +223,19 @@ Json clean(const std::string& text) {
   return Json::parse(Json(text).dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
+Json json_of(const std::vector<Phrase>& sentences) {
+  Json list = Json::array();
+  for (const Phrase& sentence : sentences) list.push_back(clean(sentence.english()));
+  return list;
+}
+
 Json json_of(const std::vector<check::HistoryFinding>& findings) {
   Json list = Json::array();
   for (const check::HistoryFinding& finding : findings) {
-    Json steps = Json::array();
-    for (const Phrase& step : finding.steps) steps.push_back(clean(step.english()));
     list.push_back({{"name", finding.name},
                     {"count", finding.count},
                     {"sentence", clean(finding.sentence.english())},
-                    {"steps", steps},
+                    {"steps", json_of(finding.steps)},
                     {"lines", finding.lines}});
   }
   return list;
@@ -251,6 +257,7 @@ std::string judged_json(const JudgedHistory& judged) {
   if (judged.history) {
     Json json = Json::parse(judge_json(*judged.history, judged.judgement, judged.source));
     if (!judged.first_value.empty()) json["first_value"] = clean(judged.first_value);
+    json["warnings"] = json_of(judged.warnings);
     return json.dump(2) + "\n";
   }
   Json json = Json::object();
@@ -264,8 +271,8 @@ std::string judged_json(const JudgedHistory& judged) {
   json["excluded"] = judged.excluded;
   json["findings"] = json_of(judged.findings);
   json["delays"] = json_of(judged.delays);
-  json["notes"] = Json::array();
-  for (const Phrase& note : judged.notes) json["notes"].push_back(clean(note.english()));
+  json["notes"] = json_of(judged.notes);
+  json["warnings"] = json_of(judged.warnings);
   return json.dump(2) + "\n";
 }
 

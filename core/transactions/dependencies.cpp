@@ -20,7 +20,9 @@ class DependencyFinder {
  private:
   void add_list_edges();
   void add_register_edges();
+  void add_session_versions();
   void add_process_edges();
+  const TransactionPart* last_write(const Transaction& transaction, std::int32_t key) const;
   void add_time_edges();
 
   const TransactionHistory& history_;
@@ -87,6 +89,17 @@ void DependencyFinder::add_list_edges() {
   }
 }
 
+// Null if the transaction does not write the key.
+const TransactionPart* DependencyFinder::last_write(const Transaction& transaction,
+                                                    std::int32_t key) const {
+  for (const TransactionPart* at = history_.end_of(transaction);
+       at != history_.begin_of(transaction);) {
+    --at;
+    if (at->writes && at->key == key) return at;
+  }
+  return nullptr;
+}
+
 void DependencyFinder::add_register_edges() {
   const std::size_t keys = history_.keys.size();
   std::vector<std::vector<std::int32_t>> writers(keys);  // parts
@@ -113,8 +126,16 @@ void DependencyFinder::add_register_edges() {
   // Of each key the value that was read and that nobody wrote: it was there at first. Where there
   // are several, much of the history is missing, and nothing is known.
   std::map<std::int32_t, ValueCode> first_values;
-  for (const TransactionPart& read : history_.parts) {
-    if (read.writes || read.value == nothing || writes_.find(read.key, read.value) >= 0) continue;
+  // By the part that wrote a version: when the first transaction that wrote or read it completed.
+  std::vector<std::int64_t> known_at(history_.parts.size(), INT64_MAX);
+  for (std::int32_t i = 0; i < static_cast<std::int32_t>(history_.parts.size()); ++i) {
+    const TransactionPart& read = history_.part(i);
+    const std::int32_t writer = read.writes ? i : writes_.find(read.key, read.value);
+    if (writer >= 0 && history_.happened(writes_.transaction_of(i))) {
+      std::int64_t& known = known_at[static_cast<std::size_t>(writer)];
+      known = std::min(known, history_.transaction(writes_.transaction_of(i)).completed);
+    }
+    if (writer >= 0 || read.value == nothing) continue;
     const auto [first, fresh] = first_values.try_emplace(read.key, read.value);
     if (!fresh && first->second != read.value) first->second = nothing;
   }
@@ -136,19 +157,25 @@ void DependencyFinder::add_register_edges() {
     const bool own = std::any_of(begin, &read, [&](const TransactionPart& earlier) {
       return earlier.writes && earlier.key == read.key;
     });
+    const std::int32_t writer = read.value == nothing ? -1 : writes_.find(read.key, read.value);
+    if (writer >= 0 && history_.failed(writes_.transaction_of(writer))) continue;
+    if (own && writer >= 0) graph_.add({by, writes_.transaction_of(writer), overwritten, i});
     if (own) continue;
     const std::int32_t first_node = nodes[static_cast<std::size_t>(read.key)];
     if (read.value == nothing) {
       if (first_node >= 0) graph_.add({by, first_node, read_write, i});
       continue;
     }
-    const std::int32_t writer = writes_.find(read.key, read.value);
-    if (writer >= 0 && history_.failed(writes_.transaction_of(writer))) continue;
+    if (writer < 0 && history_.starts_empty) continue;
     if (writer >= 0) graph_.add({writes_.transaction_of(writer), by, write_read, i});
     for (const TransactionPart* later = &read + 1; later != history_.end_of(reader); ++later) {
       if (!later->writes || later->key != read.key) continue;
-      replaced.push_back(
-          {{read.key, read.value}, static_cast<std::int32_t>(later - history_.parts.data())});
+      const auto write = static_cast<std::int32_t>(later - history_.parts.data());
+      replaced.push_back({{read.key, read.value}, write});
+      // A read of an intermediate version does not order the final versions.
+      if (writer >= 0 && last_write(history_.transaction(writes_.transaction_of(writer)),
+                                    read.key) == &history_.part(writer))
+        graph_.add({writes_.transaction_of(writer), by, write_write, write});
       break;
     }
     if (writer < 0) {
@@ -156,12 +183,13 @@ void DependencyFinder::add_register_edges() {
         graph_.add({by, first_node, read_write, i});
       continue;
     }
-    // In real time: who began to write when that write was over came later.
-    const Transaction& wrote = history_.transaction(writes_.transaction_of(writer));
-    if (wrote.outcome != Outcome::ok) continue;
+    // In real time, a write that began after this version was known follows it. A version that was
+    // read before its own write began is left to the cycle through that read.
+    const std::int64_t known =
+        std::max(known_at[static_cast<std::size_t>(writer)], invoked(writer));
     const std::vector<std::int32_t>& all = writers[static_cast<std::size_t>(read.key)];
     const auto next = std::upper_bound(
-        all.begin(), all.end(), wrote.completed,
+        all.begin(), all.end(), known,
         [&](std::int64_t time, std::int32_t other) { return time < invoked(other); });
     if (next != all.end()) {
       graph_.add(
@@ -180,6 +208,46 @@ void DependencyFinder::add_register_edges() {
     const auto node = replaced_nodes.find({read.key, read.value});
     if (node != replaced_nodes.end())
       graph_.add({writes_.transaction_of(i), node->second, read_write, i});
+  }
+}
+
+// Under the strong session levels, the versions of a register that one process reads and writes
+// never go backwards. Elle calls this inference sequential-keys.
+void DependencyFinder::add_session_versions() {
+  const auto source = [&](const TransactionPart& part) {
+    const std::int32_t write = part.value == nothing ? -1 : writes_.find(part.key, part.value);
+    return write >= 0 && history_.failed(writes_.transaction_of(write)) ? -1 : write;
+  };
+  std::map<std::pair<std::int32_t, std::int32_t>, std::int32_t> latest;  // by client and key
+  // By the part that wrote a version: the node between its readers and the later writers.
+  std::vector<std::int32_t> nodes(history_.parts.size(), -1);
+  for (std::int32_t i = 0; i < static_cast<std::int32_t>(history_.parts.size()); ++i) {
+    const TransactionPart& part = history_.part(i);
+    const std::int32_t by = writes_.transaction_of(i);
+    const Transaction& transaction = history_.transaction(by);
+    const TransactionPart* const write = last_write(transaction, part.key);
+    // Only the first read and the last write of a key matter to other transactions.
+    const bool is_external =
+        part.writes ? &part == write
+                    : std::none_of(history_.begin_of(transaction), &part,
+                                   [&](const TransactionPart& one) { return one.key == part.key; });
+    const std::int32_t version = is_external ? source(part) : -1;
+    if (version < 0) continue;
+    std::int32_t& earlier = latest.try_emplace({transaction.client, part.key}, -1).first->second;
+    if (earlier >= 0 && earlier != version) {
+      const std::int32_t writer = writes_.transaction_of(version);
+      std::int32_t& node = nodes[static_cast<std::size_t>(earlier)];
+      if (node < 0) node = graph_.add_node();
+      graph_.add({node, writer, on, i});
+      graph_.add({writes_.transaction_of(earlier), writer, write_write_session, i});
+    }
+    if (history_.happened(by)) earlier = version;
+  }
+  for (std::int32_t i = 0; i < static_cast<std::int32_t>(history_.parts.size()); ++i) {
+    const std::int32_t version = history_.part(i).writes ? -1 : source(history_.part(i));
+    const std::int32_t node = version < 0 ? -1 : nodes[static_cast<std::size_t>(version)];
+    if (node >= 0 && writes_.transaction_of(version) != writes_.transaction_of(i))
+      graph_.add({writes_.transaction_of(i), node, read_write_session, i});
   }
 }
 
@@ -224,6 +292,7 @@ DependencyGraph DependencyFinder::run() {
     add_list_edges();
   } else {
     add_register_edges();
+    add_session_versions();
   }
   add_process_edges();
   add_time_edges();

@@ -73,7 +73,6 @@ std::vector<std::int32_t> DependencyGraph::components(Dependencies kinds) const 
 std::vector<DependencyEdge> CycleSearch::through(const DependencyEdge& first, Dependencies kinds,
                                                  bool apart,
                                                  const std::vector<std::int32_t>& components) {
-  constexpr Dependencies replaced = read_write | read_write_late;
   const auto component = [&](std::int32_t node) {
     return components[static_cast<std::size_t>(node)];
   };
@@ -91,7 +90,7 @@ std::vector<DependencyEdge> CycleSearch::through(const DependencyEdge& first, De
     at = {search_, before, edge};
     queue_.push_back(place);
   };
-  const bool first_replaces = (first.kind & replaced) != 0;
+  const bool first_replaces = (first.kind & anti_dependencies) != 0;
   visit(first.to, still_first | (apart && first_replaces ? replaced_last : 0), -1, -1);
   for (std::size_t next = 0; next < queue_.size(); ++next) {
     const std::int32_t place = queue_[next];
@@ -113,7 +112,7 @@ std::vector<DependencyEdge> CycleSearch::through(const DependencyEdge& first, De
     for (const DependencyEdge& edge : graph_.out(node)) {
       ++steps_;
       if (component(edge.to) != component(first.from)) continue;
-      const bool replaces = (edge.kind & replaced) != 0;
+      const bool replaces = (edge.kind & anti_dependencies) != 0;
       const bool goes_on = edge.kind == on;
       if (!goes_on && (edge.kind & kinds) == 0) continue;
       if (apart && replaces && (state & replaced_last) != 0) continue;

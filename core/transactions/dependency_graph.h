@@ -12,7 +12,7 @@
 
 namespace netsplit::check {
 
-enum Dependency : std::uint8_t {
+enum Dependency : std::uint16_t {
   write_write = 1,  // the version that one wrote follows the other's
   write_read = 2,   // one read what the other wrote
   read_write = 4,   // one read a version that the other replaced
@@ -20,9 +20,15 @@ enum Dependency : std::uint8_t {
   real_time = 16,  // one was over before the other began
   on = 32,
   // As read_write, where the versions follow each other in real time and not for a known reason.
-  read_write_late = 64
+  read_write_late = 64,
+  // As read_write and write_write, where one process saw the two versions in this order.
+  read_write_session = 128,
+  write_write_session = 256,
+  // One wrote a register and then read the other's value from it.
+  overwritten = 512
 };
-using Dependencies = std::uint8_t;  // some of them
+using Dependencies = std::uint16_t;  // some of them
+inline constexpr Dependencies anti_dependencies = read_write | read_write_late | read_write_session;
 
 struct DependencyEdge {
   std::int32_t from = 0;

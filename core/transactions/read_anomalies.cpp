@@ -9,11 +9,6 @@
 namespace netsplit::check {
 namespace {
 
-Phrase internal_inconsistency(const std::string& key) {
-  return phrase("A transaction's read of key {} contradicts its own earlier reads or writes.",
-                {key});
-}
-
 Phrase aborted_read(const std::string& value, const std::string& key) {
   return phrase(
       "A transaction read {} from key {}, but the writer of that value aborted (aborted read).",
@@ -37,6 +32,9 @@ class ReadJudge {
   void found(const char* name, const Phrase& sentence, const std::vector<std::int32_t>& of);
   void look_into_transactions();
   void look_into_lists();
+  void look_at_elements(std::int32_t part);
+  void found_garbage(ValueCode value, std::int32_t key, std::int32_t reader);
+  void found_internal(std::int32_t key, std::int32_t reader, bool misses_own_write);
   void look_at_read(std::int32_t reader, std::int32_t part, std::int32_t longest,
                     std::uint32_t first_failed);
   void look_into_registers();
@@ -66,6 +64,26 @@ void ReadJudge::found(const char* name, const Phrase& sentence,
   anomalies_.findings.push_back(std::move(made));
 }
 
+void ReadJudge::found_garbage(ValueCode value, std::int32_t key, std::int32_t reader) {
+  const std::vector<Phrase> what{history_.name_of(value), history_.key_name(key)};
+  found(
+      "garbage-read",
+      history_.lists
+          ? phrase("A transaction read {} from key {}, but no transaction appended that value.",
+                   what)
+          : phrase("A transaction read {} from key {}, but no transaction wrote that value.", what),
+      {reader});
+}
+
+void ReadJudge::found_internal(std::int32_t key, std::int32_t reader, bool misses_own_write) {
+  found("internal",
+        phrase("A transaction's read of key {} contradicts its own earlier reads or writes.",
+               {history_.key_name(key)}),
+        {reader});
+  if (misses_own_write && anomalies_.missed_own_write == 0)
+    anomalies_.missed_own_write = history_.transaction(reader).line;
+}
+
 // Reads that contradict what the same transaction read or wrote.
 void ReadJudge::look_into_transactions() {
   for (std::int32_t i = 0; i < static_cast<std::int32_t>(history_.transactions.size()); ++i) {
@@ -90,9 +108,7 @@ void ReadJudge::look_into_transactions() {
       if (!history_.lists) {
         const bool differs = !since.empty() ? since.back() != read->value
                                             : last != nullptr && last->value != read->value;
-        if (differs) {
-          found("internal", internal_inconsistency(history_.key_name(read->key)), {i});
-        }
+        if (differs) found_internal(read->key, i, !since.empty());
         continue;
       }
       const ValueCode* const seen = history_.list(*read);
@@ -103,7 +119,9 @@ void ReadJudge::look_into_transactions() {
           last == nullptr || (read->count == last->count + own &&
                               std::equal(seen, seen + last->count, history_.list(*last)));
       if (!ends || !begins) {
-        found("internal", internal_inconsistency(history_.key_name(read->key)), {i});
+        const bool has_own =
+            own == 0 || std::find(seen, seen + read->count, since.back()) != seen + read->count;
+        found_internal(read->key, i, !has_own);
       }
       for (const TransactionPart* later = read + 1; later != history_.end_of(one); ++later) {
         if (!later->writes || later->key != read->key) continue;
@@ -123,6 +141,7 @@ void ReadJudge::look_at_read(std::int32_t reader, std::int32_t part_number,
   const bool fits =
       std::equal(history_.list(read), history_.list(read) + read.count, history_.list(longest));
   if (!fits) {
+    look_at_elements(part_number);
     found("incompatible-order",
           phrase("Two reads of key {} disagree on the version order: neither list is a prefix of "
                  "the other.",
@@ -148,6 +167,23 @@ void ReadJudge::look_at_read(std::int32_t reader, std::int32_t part_number,
   }
 }
 
+// A read of a list must hold only elements that were appended, and each of them once.
+void ReadJudge::look_at_elements(std::int32_t part) {
+  const TransactionPart& read = history_.part(part);
+  const std::int32_t reader = writes_.transaction_of(part);
+  std::vector<ValueCode> sorted(history_.list(read), history_.list(read) + read.count);
+  for (const ValueCode element : sorted) {
+    if (writes_.find(read.key, element) < 0) found_garbage(element, read.key, reader);
+  }
+  std::sort(sorted.begin(), sorted.end());
+  const auto twice = std::adjacent_find(sorted.begin(), sorted.end());
+  if (twice == sorted.end()) return;
+  found("duplicate-elements",
+        phrase("A read of key {} contains {} more than once.",
+               {history_.key_name(read.key), history_.name_of(*twice)}),
+        {reader});
+}
+
 void ReadJudge::look_into_lists() {
   const auto keys = static_cast<std::int32_t>(history_.keys.size());
   std::vector<std::uint32_t> first_failed(history_.keys.size(), UINT32_MAX);
@@ -155,26 +191,11 @@ void ReadJudge::look_into_lists() {
     const std::int32_t longest = longest_[static_cast<std::size_t>(key)];
     if (longest < 0) continue;
     const TransactionPart& read = history_.part(longest);
-    const std::int32_t reader = writes_.transaction_of(longest);
-    std::vector<ValueCode> sorted(history_.list(read), history_.list(read) + read.count);
-    std::sort(sorted.begin(), sorted.end());
-    const auto twice = std::adjacent_find(sorted.begin(), sorted.end());
-    if (twice != sorted.end()) {
-      found("duplicate-elements",
-            phrase("A read of key {} contains {} more than once.",
-                   {history_.key_name(key), history_.name_of(*twice)}),
-            {reader});
-    }
+    look_at_elements(longest);
     std::int32_t aborted = -1;
     for (std::uint32_t i = 0; i < read.count; ++i) {
       const std::int32_t writer = writes_.find(key, history_.list(read)[i]);
-      if (writer < 0) {
-        found("garbage-read",
-              phrase("A transaction read {} from key {}, but no transaction appended that value.",
-                     {history_.name_of(history_.list(read)[i]), history_.key_name(key)}),
-              {reader});
-        continue;
-      }
+      if (writer < 0) continue;
       const std::int32_t by = writes_.transaction_of(writer);
       if (history_.failed(by)) {
         aborted = by;
@@ -192,9 +213,15 @@ void ReadJudge::look_into_lists() {
   }
   for (std::size_t i = 0; i < history_.parts.size(); ++i) {
     const TransactionPart& one = history_.parts[i];
+    const auto number = static_cast<std::int32_t>(i);
+    if (!one.writes && one.value != nothing) {
+      found("garbage-read",
+            phrase("A transaction read {} from key {}, but that value is not a list.",
+                   {history_.name_of(one.value), history_.key_name(one.key)}),
+            {writes_.transaction_of(number)});
+    }
     if (one.writes || one.count == 0) continue;
     const auto key = static_cast<std::size_t>(one.key);
-    const auto number = static_cast<std::int32_t>(i);
     look_at_read(writes_.transaction_of(number), number, longest_[key], first_failed[key]);
   }
 }
@@ -207,9 +234,12 @@ void ReadJudge::look_into_registers() {
     const std::int32_t reader = writes_.transaction_of(i);
     const std::int32_t writer = writes_.find(read.key, read.value);
     if (writer < 0) {
-      if (anomalies_.notes.empty()) {
-        anomalies_.notes.push_back(phrase(
-            "Line {} read {} from key {}. No transaction wrote it, so it may be the initial value.",
+      if (history_.starts_empty) {
+        found_garbage(read.value, read.key, reader);
+      } else {
+        anomalies_.warnings.add(phrase(
+            "Line {} read {} from key {}. No transaction wrote that value, so it was taken as an "
+            "initial value. With --starts-empty, such a read is an anomaly.",
             {history_.transaction(reader).line, history_.name_of(read.value),
              history_.key_name(read.key)}));
       }
@@ -219,6 +249,10 @@ void ReadJudge::look_into_registers() {
     if (history_.failed(by)) {
       found("G1a", aborted_read(history_.name_of(read.value), history_.key_name(read.key)),
             {reader, by});
+    }
+    if (by == reader && writer > i) {
+      found("future-read", phrase("A transaction read a value before writing that value itself."),
+            {reader});
     }
     const TransactionPart* const end = history_.end_of(history_.transaction(by));
     const bool replaced = std::any_of(

@@ -12,7 +12,8 @@ namespace netsplit::check {
 
 struct ReadAnomalies {
   std::vector<HistoryFinding> findings;  // one for each name, with its first case
-  std::vector<Phrase> notes;             // what is odd and no anomaly
+  HistoryWarnings warnings;
+  std::int64_t missed_own_write = 0;  // the line of the first transaction that did; else 0
 };
 
 ReadAnomalies anomalies_of_reads(const TransactionHistory& history, const WriteTable& writes);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "core/history/history_phrases.h"
@@ -22,7 +23,10 @@ class TransactionReader {
 
  private:
   Status add(const RecordedOperation& operation);
+  Status add_parts(Span value, std::int64_t line, bool known);
   Status add_part(EdnReader& reader, bool known);
+  void compare_with_request(const RecordedOperation& operation, std::size_t from);
+  ValueCode text_code(std::string text);
   Result<ValueCode> value(EdnReader& reader);
   Result<std::int32_t> key(EdnReader& reader);
   Error broken(const EdnReader& reader) const {
@@ -51,6 +55,10 @@ Result<ValueCode> TransactionReader::value(EdnReader& reader) {
     if (datum.value().kind == Datum::Kind::nil) return nothing;
     text = written(datum.value());
   }
+  return text_code(std::move(text));
+}
+
+ValueCode TransactionReader::text_code(std::string text) {
   const auto next = first_text + static_cast<ValueCode>(history_.texts.size());
   const auto [at, fresh] = texts_.try_emplace(std::move(text), next);
   if (fresh) history_.texts.push_back(at->first);
@@ -99,6 +107,7 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   } else if (!part.writes && (reader.peek() == '[' || reader.peek() == '(')) {
     reader.take_one();
     reads_lists_ = true;
+    part.is_list = true;
     part.from = static_cast<std::uint32_t>(history_.elements.size());
     while (reader.more() && reader.peek() != ']' && reader.peek() != ')') {
       const Result<ValueCode> element = value(reader);
@@ -119,6 +128,47 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   return Done{};
 }
 
+Status TransactionReader::add_parts(Span value, std::int64_t line, bool known) {
+  std::string_view text = recorded_.text_of(value);
+  std::string unwrapped;
+  const std::size_t first_item = text.find_first_not_of(" \t\r\n,", 1);
+  if (first_item != text.npos && std::string_view("[(])").find(text[first_item]) == text.npos) {
+    const Result<Datum> keyed = recorded_.value(value, line);
+    if (!keyed) return Error{keyed.error()};
+    text = unwrapped = written(unwrapped_transaction(keyed.value()));
+  }
+  EdnReader reader(text, recorded_.where, line);
+  if (!reader.more()) return Done{};
+  if (reader.peek() != '[' && reader.peek() != '(') return broken(reader);
+  reader.take_one();
+  while (reader.more() && reader.peek() != ']' && reader.peek() != ')') {
+    const Status added = add_part(reader, known);
+    if (!added) return added;
+  }
+  return Done{};
+}
+
+// Warns unless the response, whose parts start at `from`, completes the requested transaction.
+void TransactionReader::compare_with_request(const RecordedOperation& operation, std::size_t from) {
+  std::vector<TransactionPart>& parts = history_.parts;
+  const auto end = std::ssize(parts);
+  const auto flags = std::tuple(history_.lists, sets_, reads_lists_);
+  const auto same = [](const TransactionPart& response, const TransactionPart& request) {
+    return response.writes == request.writes && response.key == request.key &&
+           (!request.writes || request.value == nothing || response.value == request.value);
+  };
+  if (add_parts(operation.asked, operation.line, true) &&
+      !std::equal(parts.begin() + static_cast<std::ptrdiff_t>(from), parts.begin() + end,
+                  parts.begin() + end, parts.end(), same)) {
+    history_.warnings.add(
+        phrase("The response on line {} differs in its reads or writes from its invocation on line "
+               "{}. Only the response was checked.",
+               {operation.answer_line, operation.line}));
+  }
+  parts.resize(static_cast<std::size_t>(end));
+  std::tie(history_.lists, sets_, reads_lists_) = flags;
+}
+
 Status TransactionReader::add(const RecordedOperation& operation) {
   const bool known = operation.outcome == Outcome::ok;
   const Span value = known && !operation.answered.empty() ? operation.answered : operation.asked;
@@ -129,23 +179,10 @@ Status TransactionReader::add(const RecordedOperation& operation) {
   made.completed = operation.completed;
   made.line = operation.line;
   made.from = static_cast<std::uint32_t>(history_.parts.size());
-  std::string_view text = recorded_.text_of(value);
-  std::string unwrapped;
-  const std::size_t first_item = text.find_first_not_of(" \t\r\n,", 1);
-  if (first_item != text.npos && std::string_view("[(])").find(text[first_item]) == text.npos) {
-    const Result<Datum> keyed = recorded_.value(value, operation.line);
-    if (!keyed) return Error{keyed.error()};
-    text = unwrapped = written(unwrapped_transaction(keyed.value()));
-  }
-  EdnReader reader(text, recorded_.where, operation.line);
-  if (reader.more()) {
-    if (reader.peek() != '[' && reader.peek() != '(') return broken(reader);
-    reader.take_one();
-    while (reader.more() && reader.peek() != ']' && reader.peek() != ')') {
-      const Status added = add_part(reader, known);
-      if (!added) return added;
-    }
-  }
+  const Status added = add_parts(value, operation.line, known);
+  if (!added) return added;
+  if (!operation.asked.empty() && recorded_.text_of(value) != recorded_.text_of(operation.asked))
+    compare_with_request(operation, made.from);
   made.count = static_cast<std::uint32_t>(history_.parts.size()) - made.from;
   history_.transactions.push_back(made);
   return Done{};
@@ -162,6 +199,15 @@ Result<TransactionHistory> TransactionReader::translate() {
     }
   }
   history_.lists = history_.lists || (reads_lists_ && !sets_);
+  for (TransactionPart& part : history_.parts) {
+    if (history_.lists || !part.is_list) continue;
+    // A list in a register is a value like any other.
+    std::string text = "[";
+    for (std::uint32_t i = 0; i < part.count; ++i)
+      text += (i == 0 ? "" : " ") + history_.name_of(history_.list(part)[i]);
+    part.value = text_code(text + "]");
+    part.count = 0;
+  }
   return std::move(history_);
 }
 
@@ -180,7 +226,7 @@ std::string TransactionHistory::name_of(ValueCode value) const {
 std::string TransactionHistory::describe(const TransactionPart& part) const {
   const std::string& key = keys[static_cast<std::size_t>(part.key)];
   if (part.writes) return (lists ? "append " : "write ") + name_of(part.value) + " to " + key;
-  if (!lists) return "read " + key + " " + name_of(part.value);
+  if (!lists || part.value != nothing) return "read " + key + " " + name_of(part.value);
   std::string text = "read " + key + " [";
   const std::size_t left_out = part.count > described_max ? part.count - described_max : 0;
   if (left_out > 0) text += "… ";

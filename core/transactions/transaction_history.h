@@ -17,6 +17,7 @@ using ValueCode = std::int64_t;
 
 struct TransactionPart {
   bool writes = false;  // appends, or sets the register
+  bool is_list = false;  // a read that returned a list
   std::int32_t key = 0;
   ValueCode value = nothing;  // written, or a register's when it was read
   // What a list held when it was read: so many of the history's elements from here on.
@@ -35,7 +36,9 @@ struct Transaction {
 };
 
 struct TransactionHistory {
-  bool lists = false;  // otherwise registers
+  bool lists = false;         // otherwise registers
+  bool starts_empty = false;  // a register has no initial value
+  HistoryWarnings warnings;
   std::vector<Transaction> transactions;
   std::vector<TransactionPart> parts;
   std::vector<ValueCode> elements;

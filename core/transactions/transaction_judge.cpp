@@ -17,11 +17,12 @@ constexpr std::uint64_t steps_max = 200'000'000;
 
 class CycleJudge {
  public:
-  CycleJudge(const TransactionHistory& history, const DependencyGraph& graph,
-             TransactionJudgement& judgement)
-      : history_(history), graph_(graph), judgement_(judgement) {}
+  CycleJudge(const TransactionHistory& history, const WriteTable& writes,
+             const DependencyGraph& graph, TransactionJudgement& judgement)
+      : history_(history), writes_(writes), graph_(graph), judgement_(judgement) {}
 
   void search_cycles(Dependencies extra, const char* suffix);
+  void search_overwrites();
 
  private:
   void report_cycle(const char* name, const char* suffix, const std::vector<DependencyEdge>& cycle,
@@ -30,6 +31,7 @@ class CycleJudge {
                 std::int32_t to, const std::vector<std::string>& names) const;
 
   const TransactionHistory& history_;
+  const WriteTable& writes_;
   const DependencyGraph& graph_;
   TransactionJudgement& judgement_;
 };
@@ -43,17 +45,32 @@ Phrase CycleJudge::reason(const DependencyEdge& edge, std::int32_t last_part, st
   const auto precedes = [&](Phrase dependency, Phrase evidence) {
     return phrase("{} precedes {} ({}): {}", {a, b, std::move(dependency), std::move(evidence)});
   };
+  const auto session = [&] {
+    const Transaction& later = history_.transaction(writes_.transaction_of(last_part));
+    return phrase("One process read or wrote {}'s version of key {}, and later the value {} ({}).",
+                  {a, key(last_part), value(last_part), phrase("line {}", {later.line})});
+  };
   switch (edge.kind) {
-    case write_write:
+    case write_write: {
+      const std::vector<Phrase> arguments{b, value(last_part), key(last_part), a};
       return precedes(phrase("write-write dependency"),
-                      phrase("{} appended {} to key {} after {}'s append.",
-                             {b, value(last_part), key(last_part), a}));
+                      history_.lists
+                          ? phrase("{} appended {} to key {} after {}'s append.", arguments)
+                          : phrase("{} wrote {} to key {} after reading {}'s write.", arguments));
+    }
+    case overwritten:
+      return precedes(phrase("write-write dependency"),
+                      phrase("{} wrote key {} and then read {}, which {} wrote.",
+                             {a, key(edge.part), value(edge.part), b}));
+    case write_write_session:
+      return precedes(phrase("write-write dependency"), session());
     case write_read:
       return precedes(phrase("write-read dependency"),
                       history_.lists
                           ? phrase("{} observed {}'s append to key {}.", {b, a, key(edge.part)})
                           : phrase("{} observed {}'s write to key {}.", {b, a, key(edge.part)}));
     case read_write:
+    case read_write_session:
     case read_write_late: {
       const std::vector<Phrase> arguments{a, key(edge.part), b, value(last_part)};
       Phrase evidence =
@@ -62,6 +79,7 @@ Phrase CycleJudge::reason(const DependencyEdge& edge, std::int32_t last_part, st
               : phrase("{} read key {} and did not observe {}'s write of {}.", arguments);
       if (edge.kind == read_write_late)
         evidence += " " + phrase("In real time, that write follows the version that {} read.", {a});
+      if (edge.kind == read_write_session) evidence += " " + session();
       return precedes(phrase("read-write anti-dependency"), std::move(evidence));
     }
     case same_process:
@@ -106,6 +124,31 @@ void CycleJudge::report_cycle(const char* name, const char* suffix,
   judgement_.anomalies.push_back(std::move(made));
 }
 
+// Dirty writes to registers: each transaction of a cycle saw the next one overwrite its write.
+// These edges are not combined with others. A last-writer-wins store may discard a write in favour
+// of a version that the transaction has already read, and such a store has no write cycle.
+void CycleJudge::search_overwrites() {
+  if (std::any_of(judgement_.anomalies.begin(), judgement_.anomalies.end(),
+                  [](const HistoryFinding& one) { return one.name == "G0"; }))
+    return;
+  const std::vector<std::int32_t> components = graph_.components(overwritten);
+  CycleSearch search(graph_);
+  std::vector<bool> counted(components.size(), false);
+  std::vector<DependencyEdge> shortest;
+  std::uint64_t count = 0;
+  for (const DependencyEdge& edge : graph_.edges()) {
+    const std::int32_t component = components[static_cast<std::size_t>(edge.from)];
+    if (edge.kind != overwritten || component != components[static_cast<std::size_t>(edge.to)])
+      continue;
+    if (!counted[static_cast<std::size_t>(component)]) ++count;
+    counted[static_cast<std::size_t>(component)] = true;
+    if (shortest.size() == 2 || search.steps() > steps_max / 100) continue;
+    std::vector<DependencyEdge> cycle = search.through(edge, overwritten, false, components);
+    if (shortest.empty() || cycle.size() < shortest.size()) shortest = std::move(cycle);
+  }
+  if (count > 0) report_cycle("G0", "", shortest, count);
+}
+
 // Cycles that need these extra edges, or none.
 void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
   struct Kind {
@@ -114,18 +157,22 @@ void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
     Dependencies rest;
     bool apart;
   };
-  const Dependencies replaces =
-      extra == real_time ? Dependencies{read_write | read_write_late} : Dependencies{read_write};
+  // Version orders that are inferred from sessions or real time hold only under snapshot isolation
+  // and stronger levels, so they take no part in G0 and G1c.
+  const int session = extra == 0 ? 0 : write_write_session | read_write_session;
+  const int inferred = session | (extra == real_time ? read_write_late : 0);
+  const int replaces = read_write | (inferred & anti_dependencies);
+  const int flows = write_write | write_read | (inferred & write_write_session);
+  const int novel = extra | (extra == real_time ? int{read_write_late} : session);
   const auto with = [&](int kinds) { return static_cast<Dependencies>(kinds | extra); };
-  const std::array<Kind, 5> kinds{
-      {{"G0", write_write, with(write_write), false},
-       {"G1c", write_read, with(write_write | write_read), false},
-       {"G-single", read_write, with(write_write | write_read), false},
-       {"G-nonadjacent", read_write, with(write_write | write_read | replaces), true},
-       {"G2-item", read_write, with(write_write | write_read | replaces), false}}};
+  const std::array<Kind, 6> kinds{{{"G0", write_write, with(write_write), false},
+                                   {"G1c", write_read, with(write_write | write_read), false},
+                                   {"G-single", read_write, with(flows), false},
+                                   {"cyclic-versions", write_write_session, with(flows), false},
+                                   {"G-nonadjacent", read_write, with(flows | replaces), true},
+                                   {"G2-item", read_write, with(flows | replaces), false}}};
   const auto transactions = static_cast<std::int32_t>(history_.transactions.size());
-  const std::vector<std::int32_t> all =
-      graph_.components(with(write_write | write_read | replaces | on));
+  const std::vector<std::int32_t> all = graph_.components(with(flows | replaces | on));
   std::vector<std::int32_t> sizes(static_cast<std::size_t>(graph_.size()), 0);
   for (std::int32_t i = 0; i < transactions; ++i)
     ++sizes[static_cast<std::size_t>(all[static_cast<std::size_t>(i)])];
@@ -134,6 +181,7 @@ void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
   // Each component gets the worst name that one of its cycles has.
   std::vector<bool> named(sizes.size(), false);
   for (const Kind& kind : kinds) {
+    if (kind.first == write_write_session && extra == 0) continue;
     std::vector<DependencyEdge> shortest;
     std::uint64_t count = 0;
     // Where no version is replaced, an edge within a component is surely on a cycle.
@@ -153,9 +201,8 @@ void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
       std::vector<DependencyEdge> cycle = search.through(edge, kind.rest, kind.apart, own);
       if (cycle.empty()) continue;
       // Without an extra edge it was found before.
-      const bool uses_extra = std::any_of(cycle.begin(), cycle.end(), [&](const auto& one) {
-        return (one.kind & (extra | read_write_late)) != 0;
-      });
+      const bool uses_extra = std::any_of(cycle.begin(), cycle.end(),
+                                          [&](const auto& one) { return (one.kind & novel) != 0; });
       named[component] = true;
       if (extra != 0 && !uses_extra) continue;
       ++count;
@@ -167,6 +214,21 @@ void CycleJudge::search_cycles(Dependencies extra, const char* suffix) {
     judgement_.notes.push_back(phrase(
         "There were too many cycles to classify them all, so more models may be ruled out."));
   }
+}
+
+bool has_foreign_read(const TransactionHistory& history, const WriteTable& writes) {
+  for (std::int32_t i = 0; i < static_cast<std::int32_t>(history.parts.size()); ++i) {
+    const TransactionPart& read = history.part(i);
+    const auto is_foreign = [&](ValueCode value) {
+      const std::int32_t write = writes.find(read.key, value);
+      return write >= 0 && writes.transaction_of(write) != writes.transaction_of(i);
+    };
+    if (!read.writes &&
+        (is_foreign(read.value) ||
+         std::any_of(history.list(read), history.list(read) + read.count, is_foreign)))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -189,10 +251,16 @@ Result<TransactionJudgement> judge_transactions(const TransactionHistory& histor
   ReadAnomalies reads = anomalies_of_reads(history, writes);
   TransactionJudgement judgement;
   judgement.anomalies = std::move(reads.findings);
-  judgement.notes = std::move(reads.notes);
+  judgement.warnings = std::move(reads.warnings);
+  judgement.missed_own_write = reads.missed_own_write;
   const DependencyGraph graph = dependencies_of(history, writes);
-  CycleJudge cycles(history, graph, judgement);
+  for (const DependencyEdge& edge : graph.edges()) {
+    if ((edge.kind & (write_write | overwritten)) != 0) judgement.has_write_order = true;
+  }
+  judgement.has_foreign_read = has_foreign_read(history, writes);
+  CycleJudge cycles(history, writes, graph, judgement);
   cycles.search_cycles(0, "");
+  cycles.search_overwrites();
   cycles.search_cycles(same_process, "-process");
   cycles.search_cycles(real_time, "-realtime");
   std::vector<std::string> names;
@@ -215,6 +283,33 @@ Result<TransactionJudgement> judge_transactions(const TransactionHistory& histor
                      return excluded_levels({a.name}).size() > excluded_levels({b.name}).size();
                    });
   return judgement;
+}
+
+std::vector<Phrase> reservations_about(const TransactionJudgement& judgement,
+                                       const std::string& level) {
+  std::vector<Phrase> reservations;
+  if (!judgement.has_foreign_read) {
+    reservations.push_back(phrase(
+        "No read returned another transaction's write, so the checks tested almost nothing."));
+  }
+  const auto tolerated = [&](Phrase anomaly, std::int64_t line) {
+    reservations.push_back(
+        phrase("{} ({}). The check for {} allows this, but clients cannot rely on such a store.",
+               {std::move(anomaly), phrase("line {}", {line}), level}));
+  };
+  if (judgement.missed_own_write != 0)
+    tolerated(phrase("A transaction did not read its own write"), judgement.missed_own_write);
+  for (const HistoryFinding& anomaly : judgement.anomalies) {
+    if (anomaly.name == "future-read" || anomaly.name == "incompatible-order")
+      tolerated(phrase("The history has the anomaly \"{}\"", {anomaly.name}),
+                anomaly.lines.front());
+  }
+  if (level.ends_with("read-uncommitted") && !judgement.has_write_order) {
+    reservations.push_back(
+        phrase("Write cycles (G0) could not be checked, because no read revealed the order of two "
+               "transactions' writes."));
+  }
+  return reservations;
 }
 
 }  // namespace netsplit::check

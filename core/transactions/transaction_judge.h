@@ -19,11 +19,20 @@ struct TransactionJudgement {
   std::vector<HistoryFinding> anomalies;  // the worst first
   std::vector<std::string> excluded;      // isolation levels, the weakest first
   std::vector<Phrase> notes;              // what is odd and excludes nothing
+  HistoryWarnings warnings;               // whatever the level
+  // What the checks had to work with.
+  bool has_foreign_read = false;      // a read returned another transaction's write
+  bool has_write_order = false;       // the order of two transactions' writes is known
+  std::int64_t missed_own_write = 0;  // the line of the first transaction that did; else 0
 };
 
 // Errors: a value that is written twice to one key, with its line. `where` names the file.
 // Cost: linear in what was read and written, but for histories that are full of cycles.
 Result<TransactionJudgement> judge_transactions(const TransactionHistory& history,
                                                 const std::string& where);
+
+// Why it means little that the history satisfies `level`. Requires: the level is not excluded.
+std::vector<Phrase> reservations_about(const TransactionJudgement& judgement,
+                                       const std::string& level);
 
 }  // namespace netsplit::check

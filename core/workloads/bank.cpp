@@ -16,7 +16,10 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
     const Result<Datum> value = history.value(one.answered, one.answer_line);
     if (!value) return Error{value.error()};
     const Datum& accounts = value.value();
-    if (accounts.kind == Datum::Kind::nil) continue;
+    if (accounts.kind == Datum::Kind::nil) {
+      warn_of_empty_read(judgement.warnings, one);
+      continue;
+    }
     if (accounts.kind != Datum::Kind::map) {
       return history.fault(
           one.answer_line,

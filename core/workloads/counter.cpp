@@ -106,7 +106,11 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
       keyed_value(history_, read, read.answered, read.answer_line, keyed_);
   if (!value) return Error{value.error()};
   const Datum& answer = value.value().value;
-  if (answer.kind == Datum::Kind::nil) return Done{};
+  if (answer.kind == Datum::Kind::nil) {
+    warn_of_empty_read(judgement_.warnings, read);
+    return Done{};
+  }
+  if (read.final || !has_final_) judgement_.untested = {};
   if (answer.kind != Datum::Kind::integer) {
     return history_.fault(read.answer_line,
                           "expected a counter read to return an integer, found " + shown(answer));
@@ -133,7 +137,7 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
 
 Result<WorkloadJudgement> CounterJudge::run() {
   for (const RecordedOperation& one : history_.operations) {
-    has_final_ = has_final_ || (one.final && one.outcome == Outcome::ok);
+    has_final_ = has_final_ || one.final;
     const int direction = direction_of_count(history_.function_of(one));
     if (direction == 0 || one.outcome == Outcome::failed) continue;
     const Status taken = take_change(one, direction);
@@ -143,10 +147,10 @@ Result<WorkloadJudgement> CounterJudge::run() {
     for (Sums* sums : {&count.begun[0], &count.begun[1], &count.over[0], &count.over[1]})
       sums->seal();
   }
-  judgement_.untested = phrase("no read succeeded");
+  judgement_.untested =
+      has_final_ ? phrase("no final read succeeded") : phrase("no read succeeded");
   for (const RecordedOperation& one : history_.operations) {
     if (history_.function_of(one) != "read" || one.outcome != Outcome::ok) continue;
-    judgement_.untested = {};
     const Status looked = look_at_read(one);
     if (!looked) return Error{looked.error()};
   }

@@ -268,6 +268,11 @@ WorkloadJudgement LogJudge::run() {
       if (sender == nullptr || sender->recorded->outcome == Outcome::failed) sender = &operation;
     }
     if (!succeeded(operation)) continue;
+    if (operation.is_malformed) {
+      judgement_.warnings.add(
+          phrase("The response on line {} has a malformed send or poll, which was not checked.",
+                 {operation.recorded->answer_line}));
+    }
     for (const LogRecord& polled : operation.polls) facts_of(polled).polled = true;
   }
   for (const LogOperation& operation : operations_) {

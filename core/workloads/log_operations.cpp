@@ -16,11 +16,14 @@ LogRecord record_of(const Datum& key, const Datum& message) {
   return record;
 }
 
-void add_polls(std::vector<LogRecord>& polls, const std::vector<Datum>& keys_and_messages) {
+void add_polls(LogOperation& operation, const std::vector<Datum>& keys_and_messages) {
   for (std::size_t i = 0; i + 1 < keys_and_messages.size(); i += 2) {
     for (const Datum& message : keys_and_messages[i + 1].items) {
       LogRecord record = record_of(keys_and_messages[i], message);
-      if (record.offset) polls.push_back(std::move(record));
+      if (record.offset)
+        operation.polls.push_back(std::move(record));
+      else
+        operation.is_malformed = true;
     }
   }
 }
@@ -45,7 +48,9 @@ Result<std::vector<LogOperation>> log_operations(const RecordedHistory& history)
       } else if (is_call(part, "send", 3)) {
         operation.sends.push_back(record_of(part.items[1], part.items[2]));
       } else if (is_call(part, "poll", 2)) {
-        add_polls(operation.polls, part.items[1].items);
+        add_polls(operation, part.items[1].items);
+      } else if (function == "send" || function == "poll" || function == "txn") {
+        operation.is_malformed = true;
       }
     }
   }

@@ -21,6 +21,7 @@ struct LogOperation {
   std::vector<LogRecord> sends;
   std::vector<LogRecord> polls;   // also those of an operation that then failed
   std::vector<std::string> keys;  // of an :assign or a :subscribe
+  bool is_malformed = false;      // some part of it was skipped
 };
 
 // An operation is a list of [:send key value], [:send key [offset value]] and

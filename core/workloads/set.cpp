@@ -121,7 +121,8 @@ Status SetJudge::look_at_read(std::int32_t reader) {
     }
     element.seen_in = reader;
     element.known = std::min(element.known, read.completed);
-    element.last_present = reader;
+    if (element.last_present < 0 || operation(element.last_present).invoked < read.invoked)
+      element.last_present = reader;
   }
   for (auto& [name, element] : elements) {
     if (!element.removals.empty()) look_at_removed(element, reader);

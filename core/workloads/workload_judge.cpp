@@ -1,5 +1,6 @@
 #include "core/workloads/workload_judge.h"
 
+#include <string_view>
 #include <utility>
 
 #include "core/base/assert.h"
@@ -9,6 +10,32 @@ namespace netsplit::check {
 namespace {
 
 constexpr std::size_t value_bytes_max = 80;
+
+struct WorkloadChecker {
+  Result<WorkloadJudgement> (*judge)(const RecordedHistory&);
+  std::string_view functions;  // that it knows, each between spaces
+};
+
+WorkloadChecker checker_of(Workload workload) {
+  switch (workload) {
+    case Workload::set_full:
+    case Workload::broadcast:
+      return {judge_set, " add broadcast write remove delete read "};
+    case Workload::counter:
+      return {judge_counter, " read "};
+    case Workload::bank:
+      return {judge_bank, " transfer read "};
+    case Workload::unique_ids:
+      return {judge_unique_ids, " generate "};
+    case Workload::log:
+      return {judge_log, " send poll txn assign subscribe crash debug-topic-partitions "};
+    case Workload::echo:
+      return {judge_echo, " echo "};
+    default:
+      NETSPLIT_ASSERT(workload == Workload::total_queue);
+      return {judge_total_queue, " enqueue dequeue drain "};
+  }
+}
 
 }  // namespace
 
@@ -52,27 +79,25 @@ Phrase named(const RecordedHistory& history, const RecordedOperation& operation)
                            worded(history, operation));
 }
 
+void warn_of_empty_read(HistoryWarnings& warnings, const RecordedOperation& read) {
+  warnings.add(phrase("The read on line {} returned nil and was not checked.", {read.line}));
+}
+
 Result<WorkloadJudgement> judge_workload(const RecordedHistory& history, Workload workload) {
-  switch (workload) {
-    case Workload::set_full:
-    case Workload::broadcast:
-      return judge_set(history);
-    case Workload::counter:
-      return judge_counter(history);
-    case Workload::bank:
-      return judge_bank(history);
-    case Workload::unique_ids:
-      return judge_unique_ids(history);
-    case Workload::log:
-      return judge_log(history);
-    case Workload::echo:
-      return judge_echo(history);
-    case Workload::total_queue:
-      return judge_total_queue(history);
-    default:
-      NETSPLIT_ASSERT(false);
-      return WorkloadJudgement{};
+  const WorkloadChecker checker = checker_of(workload);
+  Result<WorkloadJudgement> judgement = checker.judge(history);
+  if (!judgement) return judgement;
+  for (const RecordedOperation& one : history.operations) {
+    const std::string& function = history.function_of(one);
+    if (one.outcome == Outcome::failed ||
+        checker.functions.find(" " + function + " ") != std::string_view::npos ||
+        (workload == Workload::counter && direction_of_count(function) != 0))
+      continue;
+    judgement.value().warnings.add(
+        phrase("Line {} was not checked, because the {} model has no function \"{}\".",
+               {one.line, name_of_workload(workload), function}));
   }
+  return judgement;
 }
 
 }  // namespace netsplit::check

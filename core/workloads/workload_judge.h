@@ -19,6 +19,7 @@ struct WorkloadJudgement {
   std::vector<Phrase> facts;  // "Unique IDs generated: 12."
   // Why the history could not have shown a violation; without one, the ruling is then unknown.
   Phrase untested;
+  HistoryWarnings warnings;
 };
 
 // Requires: a workload that is neither an object's nor one of transactions. Errors: a value that is
@@ -46,6 +47,9 @@ Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOpe
 // Adds a case to the finding of this name, or the finding with its first case. `steps` are shown.
 void add_case(std::vector<HistoryFinding>& findings, const std::string& name,
               const Phrase& sentence, std::vector<Phrase> steps, std::vector<std::int64_t> lines);
+
+// Warns that a successful read had no value to check.
+void warn_of_empty_read(HistoryWarnings& warnings, const RecordedOperation& read);
 
 // "read [1 2]", "add 3 (failed)"; of a long value the end.
 std::string worded(const RecordedHistory& history, const RecordedOperation& operation);

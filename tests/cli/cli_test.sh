@@ -253,6 +253,14 @@ refuses "$work/cut.log:2: the line ends early; expected process, type, function 
 refuses "$work/history.log:1: a queue does not support the operation \"write\"" \
   judge "$work/history.log" --model queue
 refuses "--model qeue: there is no such model; did you mean \"queue\"?" judge "$lock" --model qeue
+# A store that Maelstrom or netsplit test wrote has node logs, and started empty.
+mkdir "$work/maelstrom"
+printf '0 :invoke :txn [[:r 1 nil]]\n0 :ok :txn [[:r 1 777]]\n' >"$work/maelstrom/history.txt"
+expect 0 judge "$work/maelstrom"
+expect 1 judge "$work/maelstrom" --starts-empty
+mkdir "$work/maelstrom/node-logs"
+expect 1 judge "$work/maelstrom"
+prints "garbage-read"
 # Fifteen exchanges that may have happened, and a read that none of them explains: a limit stops it.
 {
   for i in $(seq 0 14); do echo "x - $((i + 10)) :invoke :cas [$((i % 4)) $(((i * 7 + 1) % 4))]"; done

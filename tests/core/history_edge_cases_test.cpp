@@ -68,6 +68,19 @@ TEST_CASE("judge: writes that no read tested are unknown") {
   CHECK(outcome(done("0", "transfer", "{:from 0 :to 1 :amount 2}"), question("bank")) == "unknown");
 }
 
+TEST_CASE("judge: a slow read that completes last does not make an element lost") {
+  const std::string history = done("0", "add", "1") + edn({"1 invoke read nil"}) +
+                              done("2", "read", "nil", "#{}") + done("2", "read", "nil", "#{1}") +
+                              edn({"1 ok read #{1}"});
+  CHECK(outcome(history) == "valid");
+}
+
+TEST_CASE("judge: a counter whose final reads all failed is unknown, not wrong") {
+  const std::string history = done("0", "add", "2") + done("1", "read", "nil", "0") +
+                              edn({"1 invoke read nil :final? true", "1 fail read nil"});
+  CHECK(outcome(history) == "unknown");
+}
+
 TEST_CASE("judge: a fractured read violates read atomic") {
   const JudgeQuestion atomic = question("", "read-atomic");
   const std::string appended = done("0", "txn", "[[:append :x 1] [:append :y 1]]");

@@ -442,7 +442,8 @@ TEST_CASE("files: what is told outdoes what is guessed") {
   question.consistency = "linearizable";
   CHECK(verdict_of(judge(edn({"0 add 1", "1 read =#{}", "1 read =#{1}"}), question)) ==
         "set-full: no");
-  CHECK(judge(late, question).error().find("--consistency linearizable: ") == 0);
+  question.consistency = "serialisable";
+  CHECK(judge(late, question).error().find("--consistency serialisable: ") == 0);
   CHECK(judge(stale, question).error().find("--consistency applies only") == 0);
   question = {};
   question.model = "qeue";

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <string>
 #include <vector>
 
@@ -67,6 +68,15 @@ TEST_CASE("transactions: each anomaly is named, and excludes the levels that it 
        {"[[:append x 1] [:append y 1]]", "[[:append x 2] [:append y 2]]", "[[:r x [1 2]]]",
         "[[:r y [2 1]]]"},
        "read-uncommitted"},
+      // Each transaction saw the other overwrite its write.
+      {"G0", {"[[:w x 1] [:r x 2] [:w x 3]]", "[[:w x 2] [:r x 3]]"}, "read-uncommitted"},
+      // Elle's wfr-keys: each transaction read the other's write and overwrote it.
+      {"G0", {"[[:w x 1] [:r y 1] [:w y 2]]", "[[:w y 1] [:r x 1] [:w x 2]]"}, "read-uncommitted"},
+      {"duplicate-elements",
+       {"[[:append x 1] [:append x 2] [:append x 3]]", "[[:r x [1 2 3]]]", "[[:r x [1 1]]]"},
+       "read-uncommitted"},
+      {"garbage-read", {"[[:append x 1]]", "[[:r x 1]]"}, "read-uncommitted"},
+      {"future-read", {"[[:r x 1] [:w x 1]]"}, "read-committed"},
       {"G1a", {"fail [[:append x 1]]", "[[:r x [1]]]"}, "read-committed"},
       {"G1a", {"fail [[:w x 1]]", "[[:r x 1]]"}, "read-committed"},
       {"G1b", {"[[:append x 1] [:append x 2]]", "[[:r x [1]]]"}, "read-committed"},
@@ -278,6 +288,178 @@ TEST_CASE("transactions: no level is excluded that a database keeps, and others 
     CHECK(skewed > (lists ? 10 : 1));
     CHECK(late > 40);
   }
+}
+
+namespace {
+
+struct MicroOperation {
+  bool writes;
+  std::uint32_t key;
+  std::int64_t value;  // 0 is nil
+};
+
+struct SmallTransaction {
+  std::uint32_t process = 0;
+  bool is_certain = true;
+  std::size_t invoked = 0;
+  std::size_t completed = 0;
+  std::vector<MicroOperation> parts;
+};
+
+std::string edn_of(const std::vector<SmallTransaction>& transactions) {
+  std::map<std::size_t, std::string> lines;
+  for (const SmallTransaction& one : transactions) {
+    std::string rest = " :process " + std::to_string(one.process) + " :f :txn :value [";
+    for (const MicroOperation& part : one.parts) {
+      rest += (part.writes ? "[:w " : "[:r ") + std::to_string(part.key) + " " +
+              (part.value == 0 ? "nil" : std::to_string(part.value)) + "]";
+    }
+    lines[one.invoked] = "{:type :invoke" + rest + "]}\n";
+    lines[one.completed] = (one.is_certain ? "{:type :ok" : "{:type :info") + rest + "]}\n";
+  }
+  std::string text;
+  for (const auto& [time, line] : lines) text += line;
+  return text;
+}
+
+// Five transactions of three processes. A read returns nil or any value written to its key.
+std::vector<SmallTransaction> small_history(std::uint32_t seed, std::uint32_t keys,
+                                            std::uint32_t parts_max) {
+  Rng rng(seed, 4, keys);
+  std::vector<SmallTransaction> all;
+  std::vector<std::vector<std::int64_t>> values(keys, {0});
+  std::map<std::uint32_t, std::size_t> pending;
+  for (std::size_t time = 0; all.size() < 5 || !pending.empty(); ++time) {
+    const std::uint32_t process = rng.below(3);
+    if (pending.contains(process)) {
+      all[pending.extract(process).mapped()].completed = time;
+    } else if (all.size() < 5) {
+      pending[process] = all.size();
+      all.push_back({process, rng.below(10) > 0, time, 0, {}});
+      for (std::uint32_t left = 1 + rng.below(parts_max); left > 0; --left) {
+        const std::uint32_t key = rng.below(keys);
+        const bool writes = rng.below(2) == 0;
+        if (writes) values[key].push_back(std::ssize(values[key]));
+        all.back().parts.push_back({writes, key, values[key].back()});
+      }
+    }
+  }
+  for (SmallTransaction& one : all) {
+    for (MicroOperation& part : one.parts) {
+      if (!part.writes && rng.below(2) == 0)
+        part.value = rng.below(static_cast<std::uint32_t>(values[part.key].size()));
+    }
+  }
+  return all;
+}
+
+// Tries every order. An indeterminate transaction that did not commit is as good as the last one.
+bool has_serial_order(const std::vector<SmallTransaction>& all, const std::string& level) {
+  const auto must_precede = [&](const SmallTransaction& a, const SmallTransaction& b) {
+    return a.is_certain && a.completed < b.invoked && level != "serializable" &&
+           (level == "strict-serializable" || a.process == b.process);
+  };
+  std::vector<std::size_t> order(all.size());
+  std::iota(order.begin(), order.end(), 0);
+  do {
+    std::map<std::uint32_t, std::int64_t> state;
+    bool fits = true;
+    for (std::size_t i = 0; fits && i < order.size(); ++i) {
+      const SmallTransaction& one = all[order[i]];
+      for (std::size_t j = 0; j < i; ++j) fits = fits && !must_precede(one, all[order[j]]);
+      for (const MicroOperation& part : one.parts) {
+        if (part.writes) state[part.key] = part.value;
+        fits = fits && (!one.is_certain || state[part.key] == part.value);
+      }
+    }
+    if (fits) return true;
+  } while (std::next_permutation(order.begin(), order.end()));
+  return false;
+}
+
+}  // namespace
+
+TEST_CASE("transactions: small register histories agree with a search over every order") {
+  for (const char* level : {"serializable", "strong-session-serializable", "strict-serializable"}) {
+    for (const std::uint32_t size : {1U, 2U}) {
+      int invalid = 0;
+      int found = 0;
+      for (std::uint32_t seed = 1; seed <= 600; ++seed) {
+        const std::vector<SmallTransaction> history = small_history(seed, size, size * 2 - 1);
+        const std::string text = edn_of(history);
+        INFO(level << "\n" << text);
+        const bool is_excluded = has(judged(text).excluded, level);
+        const bool is_valid = has_serial_order(history, level);
+        // The checker is exact for single operations on one key, and otherwise never too strict.
+        if (size == 1 || is_valid) REQUIRE(is_excluded == !is_valid);
+        invalid += is_valid ? 0 : 1;
+        found += is_excluded ? 1 : 0;
+      }
+      INFO(level << ": found " << found << " of " << invalid);
+      CHECK(found * 100 >= invalid * 97);
+    }
+  }
+}
+
+// Each of three replicas runs whole transactions locally and replicates them late. With `skewed`
+// clocks, a replica may discard a write in favour of a version that the transaction has just read.
+TEST_CASE("transactions: last-writer-wins replicas are read committed, even with skewed clocks") {
+  int unserializable = 0;
+  for (std::uint32_t seed = 1; seed <= 100; ++seed) {
+    const bool skewed = seed % 2 == 0;
+    Rng rng(seed, 5, 0);
+    using Version = std::pair<std::size_t, std::int64_t>;  // timestamp and value
+    std::vector<std::map<std::uint32_t, Version>> replicas(3);
+    std::vector<SmallTransaction> all;
+    std::int64_t next = 0;
+    for (std::size_t time = 1; time <= 60; ++time) {
+      const std::uint32_t node = rng.below(3);
+      auto& replica = replicas[node];
+      for (const auto& [key, version] : std::map(replicas[rng.below(3)]))
+        replica[key] = std::max(replica[key], version);
+      const std::size_t timestamp = (time + (skewed ? node * 5 : 0)) * 3 + node;
+      all.push_back({node, true, time * 2, time * 2 + 1, {}});
+      for (int i = 0; i < 4; ++i) {
+        const std::uint32_t key = rng.below(2);
+        const bool writes = rng.below(2) == 0;
+        if (writes) replica[key] = std::max(replica[key], Version{timestamp, ++next});
+        all.back().parts.push_back({writes, key, writes ? next : replica[key].second});
+      }
+    }
+    INFO("seed " << seed);
+    const TransactionJudgement judgement = judged(edn_of(all));
+    CHECK_FALSE(has(judgement.excluded, "strong-read-committed"));
+    unserializable += has(judgement.excluded, "serializable") ? 1 : 0;
+  }
+  CHECK(unserializable > 50);
+}
+
+TEST_CASE("transactions: a session orders the versions of a register") {
+  const auto sequential = [](const std::vector<std::pair<std::uint32_t, MicroOperation>>& steps) {
+    std::vector<SmallTransaction> all;
+    for (const auto& [process, part] : steps)
+      all.push_back({process, true, all.size() * 2, all.size() * 2 + 1, {part}});
+    return weakest_levels(judged(edn_of(all)).excluded);
+  };
+  const auto write = [](std::int64_t value) { return MicroOperation{true, 0, value}; };
+  const auto read = [](std::int64_t value) { return MicroOperation{false, 0, value}; };
+  const std::vector<std::string> session{"strong-session-snapshot-isolation"};
+  CHECK(sequential({{0, write(1)}, {0, write(2)}, {0, read(1)}}) == session);
+  CHECK(sequential({{0, write(1)}, {0, write(2)}, {1, read(2)}, {1, read(1)}}) == session);
+  CHECK(sequential({{0, write(1)}, {1, read(1)}, {1, write(2)}, {1, read(1)}}) == session);
+  CHECK(sequential({{0, write(1)}, {0, read(0)}}) == session);
+  CHECK(sequential({{0, write(1)}, {0, write(2)}, {1, read(1)}}) ==
+        std::vector<std::string>{"strong-snapshot-isolation"});
+}
+
+TEST_CASE("transactions: levels have Elle's other names too") {
+  CHECK(isolation_level_named("PL-2") == "read-committed");
+  CHECK(isolation_level_named("strong-serializable") == "strict-serializable");
+  CHECK(isolation_level_named("strong-session-read-committed") == "strong-session-read-committed");
+  CHECK(!isolation_level_named("serialisable"));
+  CHECK(substitute_level("PL-3").empty());
+  CHECK(substitute_level("PL-FCV") == "consistent-view");
+  CHECK(substitute_level("prefix") == "read-atomic");
 }
 
 TEST_CASE("transactions: levels know which others they contain") {
