@@ -312,6 +312,10 @@ void describe_judge(CLI::App& app, Arguments& arguments) {
       "--trust-failed-cas", words.trust_failed_cas,
       "Assume that a failed compare-and-set read a different value. By default such a failure "
       "implies nothing about the value");
+  command.flag("--starts-empty", words.starts_empty,
+               "Assume that the store was empty at first, so that a read of nil observes a missing "
+               "key and a value that nobody wrote is an anomaly. This is the default for the "
+               "output of Maelstrom and of netsplit test");
   command.flag("--order", words.order,
                "Also print the linearization that was found and the size of the search");
   command.option("--states", "N", words.states, "Stop after N search states [default: 50000000]");
