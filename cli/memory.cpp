@@ -17,6 +17,14 @@
 namespace netsplit::cli {
 namespace {
 
+#if defined(__SANITIZE_ADDRESS__)
+[[maybe_unused]] constexpr bool has_address_sanitizer = true;
+#elif defined(__has_feature)
+[[maybe_unused]] constexpr bool has_address_sanitizer = __has_feature(address_sanitizer);
+#else
+[[maybe_unused]] constexpr bool has_address_sanitizer = false;
+#endif
+
 char sentence[160] = "netsplit: out of memory; try a smaller run\n";
 
 // Called when nothing is left, so that it takes nothing.
@@ -76,6 +84,7 @@ void keep_to_memory(std::int64_t bytes, bool asked_for, [[maybe_unused]] std::in
                           : "netsplit: out of memory (%lldMiB available); try a smaller run\n",
                 static_cast<long long>(bytes >> 20));
 #if defined(__linux__)
+  if (has_address_sanitizer) return;  // it reserves terabytes, which count as data
   // Data alone: of programs and libraries more is mapped than used. So it is of the threads'
   // stacks, which count as data.
   rlimit stack{};

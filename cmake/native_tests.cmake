@@ -47,7 +47,17 @@ foreach(source IN LISTS fuzz_sources)
 endforeach()
 
 netsplit_shell_tests(dev - ${PROJECT_SOURCE_DIR}/dev)
-if(NETSPLIT_SANITIZE OR NOT TARGET netsplit)
+if(NOT TARGET netsplit)
+  return()
+endif()
+add_custom_target(maelstrom_programs)
+add_dependencies(maelstrom_programs netsplit maelstrom-node)
+if(NETSPLIT_SANITIZE)  # only the tests of the tracer
+  foreach(name facilities_test repeat_test)
+    netsplit_program_test(maelstrom/${name} maelstrom_programs
+      bash ${PROJECT_SOURCE_DIR}/tests/maelstrom/${name}.sh $<TARGET_FILE:netsplit>)
+    set_tests_properties(maelstrom/${name} PROPERTIES SKIP_RETURN_CODE 77)
+  endforeach()
   return()
 endif()
 
@@ -65,8 +75,6 @@ if(NODE)
 else()
   netsplit_skipped_test(parts/all "these tests need Node")
 endif()
-add_custom_target(maelstrom_programs)
-add_dependencies(maelstrom_programs netsplit maelstrom-node)
 netsplit_shell_tests(maelstrom maelstrom_programs $<TARGET_FILE:netsplit>)
 # The longest tests begin first, so that every processor is busy until the end.
 set_tests_properties(cli/cli_test scenarios/remedies_test ui/lessons_played_test PROPERTIES COST 100)
