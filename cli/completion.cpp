@@ -34,6 +34,7 @@ std::vector<Command> commands_of(const CLI::App& app) {
   for (const CLI::App* sub : app.get_subcommands([](const CLI::App*) { return true; })) {
     Command command{sub->get_name(), sub->get_description(), {}, {}, false};
     for (const CLI::Option* option : sub->get_options()) {
+      if (option->get_group().empty()) continue;  // hidden
       for (const std::string& name : option->get_lnames()) {
         command.flags.push_back(
             {"--" + name, summary_of(*option), option->get_items_expected_max() > 0});

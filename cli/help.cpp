@@ -40,7 +40,7 @@ std::string format_help(const CLI::App& command, const std::string& name, const 
   HelpRows arguments;
   HelpRows options;
   for (const CLI::Option* option : command.get_options()) {
-    if (option == command.get_help_ptr()) continue;
+    if (option == command.get_help_ptr() || option->get_group().empty()) continue;  // hidden
     const std::string term = usage_of(*option);
     if (option->get_positional()) {
       const std::string repeated = term + (option->get_items_expected_max() > 1 ? "..." : "");
