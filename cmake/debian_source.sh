@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# Fetches the upstream part of a Debian source package: debian_source.sh FOLDER PACKAGE VERSION SHA256
+# Fetches the upstream part of a Debian source package: debian_source.sh FOLDER SUITE PACKAGE VERSION SHA256
 #
 # The machine may well follow an older suite without source entries. So apt is given a private sources file, made
 # from the mirror the machine already uses, and private list folders: the machine's package state is not touched.
 # apt checks the signatures. When the suite has moved on from VERSION, what it has now is taken, with a notice.
 set -euo pipefail
-folder=$1 package=$2 version=$3 sha256=$4
-suite=forky
+folder=$1 suite=$2 package=$3 version=$4 sha256=$5
 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
 
 mirror=$(apt-get indextargets --format '$(ORIGIN) $(LABEL) $(REPO_URI)' 'Created-By: Packages' |

@@ -1,6 +1,6 @@
 # What the project borrows. Nothing of it is committed.
 #
-# Natively, libraries come from the system. For the browser, header-only libraries are linked out of the system's
+# Natively, libraries come from the system, unless NETSPLIT_PORTABLE is set. For the browser, header-only libraries are linked out of the system's
 # include folder one by one (all of /usr/include would shadow Emscripten's own headers), and the rest is compiled
 # from source. Dear ImGui is compiled from source everywhere: see fetch.cmake for where sources come from.
 include(cmake/fetch.cmake)
@@ -32,15 +32,17 @@ endif()
 
 # --- zlib -------------------------------------------------------------------------------------------------------
 add_library(netsplit_zlib INTERFACE)
-if(EMSCRIPTEN)
+if(EMSCRIPTEN OR NETSPLIT_PORTABLE)
   netsplit_fetch(zlib zlib.h)
   file(GLOB zlib_sources ${zlib_SOURCE}/*.c)
-  list(FILTER zlib_sources EXCLUDE REGEX "/gz[a-z]*\\.c$")  # files are not ours to read in a browser
+  list(FILTER zlib_sources EXCLUDE REGEX "/gz[a-z]*\\.c$")  # its functions for files are not used
   add_library(zlib STATIC ${zlib_sources})
   target_include_directories(zlib SYSTEM PUBLIC ${zlib_SOURCE})
   netsplit_borrowed(zlib)
   netsplit_runs_seldom(zlib)
-  target_compile_definitions(zlib PRIVATE DYNAMIC_CRC_TABLE BUILDFIXED)  # tables are computed, not downloaded
+  if(EMSCRIPTEN)  # tables are computed, not downloaded, which is not safe with threads
+    target_compile_definitions(zlib PRIVATE DYNAMIC_CRC_TABLE BUILDFIXED)
+  endif()
   target_link_libraries(netsplit_zlib INTERFACE zlib)
 else()
   find_package(ZLIB REQUIRED)
@@ -67,18 +69,7 @@ netsplit_runs_seldom(imgui)
 if(EMSCRIPTEN)
   target_compile_options(imgui PRIVATE -fno-rtti)
 else()
-  find_package(glfw3 3.3 QUIET)
-  find_package(OpenGL QUIET)
-endif()
-if(TARGET glfw AND TARGET OpenGL::GL)
-  add_library(imgui_glfw STATIC
-    ${imgui_SOURCE}/backends/imgui_impl_glfw.cpp ${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp)
-  target_include_directories(imgui_glfw SYSTEM PUBLIC ${imgui_SOURCE}/backends)
-  target_compile_definitions(imgui_glfw PUBLIC $<$<PLATFORM_ID:Darwin>:GL_SILENCE_DEPRECATION>)
-  netsplit_borrowed(imgui_glfw)
-  target_link_libraries(imgui_glfw PUBLIC imgui glfw OpenGL::GL ${CMAKE_DL_LIBS})
-elseif(NOT EMSCRIPTEN)
-  message(NOTICE "netsplit-desktop is left out: GLFW 3.3 or OpenGL was not found (Debian: libglfw3-dev libgl-dev).")
+  include(cmake/desktop_dependencies.cmake)
 endif()
 
 # --- QuickJS, which runs protocols that are written as scripts ------------------------------------------------------

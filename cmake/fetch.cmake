@@ -9,21 +9,30 @@
 
 set(NETSPLIT_CACHE ${PROJECT_SOURCE_DIR}/.cache/deps CACHE PATH "Where fetched sources are kept")
 
+# NAME_DEBIAN is the suite, the source package, its version and the checksum of its upstream archive.
 set(imgui_VERSION 1.92.2b)
 set(imgui_GIT https://github.com/ocornut/imgui.git 45acd5e0e82f4c954432533ae9985ff0e1aad6d5)
-set(imgui_DEBIAN 1.92.2b+ds-1 e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
+set(imgui_DEBIAN forky imgui 1.92.2b+ds-1 e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
 
 set(zlib_VERSION 1.3.1)
 set(zlib_GIT https://github.com/madler/zlib.git 51b7f2abdade71cd9bb0e7a373ef2610ec6f9daf)
-set(zlib_DEBIAN 1:1.3.dfsg+really1.3.1-1 60dd315c07f616887caa029408308a018ace66e3d142726a97db164b3b8f69fb)
+set(zlib_DEBIAN forky zlib 1:1.3.dfsg+really1.3.1-1 60dd315c07f616887caa029408308a018ace66e3d142726a97db164b3b8f69fb)
 
 set(benchmark_VERSION 1.9.1)
 set(benchmark_GIT https://github.com/google/benchmark.git c58e6d0710581e3a08d65c349664128a8d9a2461)
-set(benchmark_DEBIAN 1.9.1-1 32131c08ee31eeff2c8968d7e874f3cb648034377dfc32a4c377fa8796d84981)
+set(benchmark_DEBIAN forky benchmark 1.9.1-1 32131c08ee31eeff2c8968d7e874f3cb648034377dfc32a4c377fa8796d84981)
 
 set(quickjs_VERSION 2025.04.26)
 set(quickjs_GIT https://github.com/bellard/quickjs.git 19abf1888db5884a5758036ff6e7fa2b340acedc)
-set(quickjs_DEBIAN 2025.04.26-1 ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
+set(quickjs_DEBIAN forky quickjs 2025.04.26-1 ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
+
+set(glfw_VERSION 3.4)
+set(glfw_GIT https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)
+set(glfw_DEBIAN trixie glfw3 3.4-3 c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01)
+
+set(sdl_VERSION 3.2.10)
+set(sdl_GIT https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)
+set(sdl_DEBIAN trixie libsdl3 3.2.10+ds-1 dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335)
 
 # Leaves `folder` filled on success and absent otherwise. Without a network git gives up at once; on a bad one it
 # gives up after a minute.
@@ -46,13 +55,13 @@ function(netsplit_fetch_git folder url commit)
   file(RENAME ${folder}.part ${folder})
 endfunction()
 
-function(netsplit_fetch_debian folder name version sha256)
+function(netsplit_fetch_debian folder suite package version sha256)
   find_program(APT_GET apt-get)
   if(NOT APT_GET OR NOT EXISTS /etc/debian_version)
     return()
   endif()
   execute_process(
-    COMMAND bash ${PROJECT_SOURCE_DIR}/cmake/debian_source.sh ${folder} ${name} ${version} ${sha256}
+    COMMAND bash ${PROJECT_SOURCE_DIR}/cmake/debian_source.sh ${folder} ${suite} ${package} ${version} ${sha256}
     RESULT_VARIABLE failed)
 endfunction()
 
@@ -67,7 +76,7 @@ function(netsplit_fetch name probe)
     file(REMOVE_RECURSE ${folder})
     netsplit_fetch_git(${folder} ${${name}_GIT})
     if(NOT EXISTS ${folder}/${probe})
-      netsplit_fetch_debian(${folder} ${name} ${${name}_DEBIAN})
+      netsplit_fetch_debian(${folder} ${${name}_DEBIAN})
     endif()
   endif()
   if(NOT EXISTS ${folder}/${probe})
@@ -81,4 +90,11 @@ endfunction()
 function(netsplit_borrowed target)
   target_compile_options(${target} PRIVATE -w)
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+endfunction()
+
+# The same for sources that netsplit_fetch has found, and that have a CMake project of their own.
+function(netsplit_borrowed_project name)
+  set(CMAKE_UNITY_BUILD OFF)
+  set(CMAKE_MESSAGE_LOG_LEVEL WARNING)
+  add_subdirectory(${${name}_SOURCE} ${CMAKE_BINARY_DIR}/borrowed/${name} EXCLUDE_FROM_ALL SYSTEM)
 endfunction()

@@ -57,6 +57,16 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND 
   endif()
 endif()
 
+if(NETSPLIT_PORTABLE AND WIN32)
+  add_link_options(-static)
+elseif(NETSPLIT_PORTABLE AND NOT APPLE)
+  add_link_options(-static-libstdc++ -static-libgcc)
+  set(CMAKE_SKIP_RPATH ON)
+endif()
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm64")  # a fused multiply-add would round a script's numbers differently
+  add_compile_options(-ffp-contract=off)
+endif()
+
 if(NETSPLIT_SANITIZE)
   # A null pointer is caught when it is used; to check for it, and for alignment, at each use costs a quarter of the time.
   add_compile_options(-fsanitize=${NETSPLIT_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr

@@ -29,6 +29,7 @@ function(netsplit_program_as_library name program)
   add_library(netsplit::${name} ALIAS netsplit_${name})
   add_dependencies(netsplit_${name} ${program})
   get_target_property(libraries ${program} LINK_LIBRARIES)
+  list(TRANSFORM libraries REPLACE "^netsplit_sdl_dialogs$" netsplit_no_dialogs)  # SDL is not installed with the library
   target_link_libraries(netsplit_${name} PRIVATE ${libraries})
   set_target_properties(netsplit_${name} PROPERTIES EXPORT_NAME ${name} LINKER_LANGUAGE CXX)
 endfunction()
