@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <ctime>
 
 #include "cli/common.h"
 
@@ -11,6 +12,13 @@ StatusLine::StatusLine(bool wanted, std::chrono::milliseconds interval)
     : enabled_(wanted && shows_progress()), interval_(interval) {}
 
 bool StatusLine::is_due() const {
+#if defined(CLOCK_MONOTONIC_COARSE)
+  // The precise clock is slow in a thread that traces programs (see instruction_traps.h).
+  if (timespec now{}; enabled_ && ::clock_gettime(CLOCK_MONOTONIC_COARSE, &now) == 0) {
+    const auto time = std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec);
+    if (time - shown_.time_since_epoch() < interval_) return false;
+  }
+#endif
   return enabled_ && std::chrono::steady_clock::now() - shown_ >= interval_;
 }
 

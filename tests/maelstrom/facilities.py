@@ -277,9 +277,36 @@ def full_socket():
     with fails_with(errno.EAGAIN):
         while True:
             near.send(bytes(4096))
-    later(0.1, lambda: far.recv(1 << 24))
+    later(0.1, lambda: (far.recv(1 << 24), time.sleep(2)))
     with takes(0.1):
         assert select.select([], [near], [], 1)[1]
+
+
+def log_burst():
+    """Writes more than a pipe holds, with short and long writes in turn, without waiting."""
+    for index in range(3000):
+        os.write(2, b"%d%s\n" % (index, b" " * (5000 if index % 1000 == 999 else 100)))
+
+
+def nonblocking_log():
+    os.set_blocking(2, False)
+
+
+def writable_log():
+    for _ in range(300):
+        with takes(0):
+            os.write(2, b" " * 4095 + b"\n")
+            assert select.select([], [2], [], 1)[1]
+
+
+def redirected_output():
+    reader, writer = os.pipe()
+    original = os.dup(1)
+    os.dup2(writer, 1)
+    later(0.1, lambda: (os.write(1, b"x"), time.sleep(2)))
+    with takes(0.1):
+        assert os.read(reader, 1) == b"x"
+    os.dup2(original, 1)
 
 
 def idle_server():

@@ -15,9 +15,20 @@ is_modelled() {
   ! says "real time" || fail "$1 must run in virtual time"
 }
 for facility in timerfd timerfd_readiness timerfd_sharing alarm interrupted_read posix_timer child_signals \
-  futexes full_socket idle_server other_clocks probes; do
+  futexes full_socket writable_log redirected_output idle_server other_clocks probes; do
   is_modelled $facility
 done
+
+for mode in "" nonblocking_log; do
+  expect 0 "${echo_test[@]}" "${node[@]}" $mode log_burst
+  awk 'NR <= 3000 { print $1 }' store/latest/node-logs/n0.log | cmp -s - <(seq 0 2999) ||
+    fail "a burst of output must arrive complete and in order: $mode"
+done
+
+# On a terminal, the tracer's thread reads the real clock, which traps. Each burst takes up to 0.1 s of real time.
+python3 -c 'import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) != 0)' "$netsplit" test --seed 1 -w echo --node-count 12 \
+  --time-limit 1 "${node[@]}" log_burst >out 2>err </dev/null || fail "a test must run on a terminal"
+prints "Running: "
 
 # The node logs its clock, which counts every reading, so the log shows any difference between two runs.
 for run in 1 2; do

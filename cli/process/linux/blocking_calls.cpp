@@ -299,6 +299,7 @@ void TracedNode::on_poll(Thread& thread) {
     store(thread.tid, call.rdi + offsetof(pollfd, revents), std::int16_t{0});
     return block(thread, State::on_input, deadline_ns, 0);
   }
+  collect_output();  // so that the standard streams are writable
   const std::int64_t nothing = call.orig_rax == SYS_rt_sigtimedwait ? -EAGAIN : 0;
   const std::int64_t result = try_call(thread, call);
   if (result == nothing) return block(thread, State::polling, deadline_ns, nothing);

@@ -1,6 +1,5 @@
 // The table of intercepted system calls, and the emulation of those that never block.
 // The arguments of a call are in the registers rdi, rsi, rdx, r10, r8 and r9.
-#include <fcntl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -14,7 +13,6 @@
 #include <cerrno>
 #include <string_view>
 
-#include "cli/process/linux/buffers.h"
 #include "cli/process/linux/proc_files.h"
 #include "cli/process/linux/traced_node.h"
 
@@ -33,6 +31,7 @@ const std::map<std::uint64_t, TracedNode::Handler>& TracedNode::handlers() {
     add(&TracedNode::on_getrandom, {SYS_getrandom});
     add(&TracedNode::on_write, {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg, SYS_sendmmsg});
     add(&TracedNode::on_close, {SYS_close, SYS_dup2, SYS_dup3, SYS_shutdown, SYS_epoll_ctl});
+    add(&TracedNode::on_file_flags, {SYS_fcntl, SYS_ioctl});
     add(&TracedNode::on_exit, {SYS_exit, SYS_exit_group});
     add(&TracedNode::on_kill,
         {SYS_kill, SYS_tkill, SYS_tgkill, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo});
@@ -154,51 +153,14 @@ TracedNode::File TracedNode::file_of(Thread& thread, int descriptor) {
   return files[descriptor] = {kind, file.st_ino};
 }
 
-// A write to a full pipe would block for ever, because the reader cannot run meanwhile. Only busy
-// pipes are enlarged, because the kernel limits the total size of a user's pipes.
-void TracedNode::make_room_for_write(const Thread& thread) {
-  constexpr std::uint64_t busy_bytes = 16 << 10;
-  constexpr int pipe_bytes = 1 << 20;  // the default limit without privileges
-  for (const Buffer& buffer : buffers_of(thread.tid, thread.call)) stream_bytes_ += buffer.size;
-  if (stream_bytes_ < busy_bytes) return;
-  const std::string path = descriptor_path(thread.tid, static_cast<int>(thread.call.rdi));
-  struct stat file {};
-  if (::stat(path.c_str(), &file) != 0 || !S_ISFIFO(file.st_mode)) return;
-  const Descriptor reader(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
-  if (::fcntl(reader.get(), F_GETPIPE_SZ) < pipe_bytes)
-    ::fcntl(reader.get(), F_SETPIPE_SZ, pipe_bytes);
-}
-
-// Output is copied from the program's memory, so its pipes never fill up.
-void TracedNode::on_write(Thread& thread) {
-  const FileKind kind = file_of(thread, static_cast<int>(thread.call.rdi)).kind;
-  if (kind == FileKind::udp) return give_up("sends a datagram over the network (UDP)");
-  if (kind == FileKind::stream) ++changes_;
-  if (thread.call.orig_rax != SYS_write && thread.call.orig_rax != SYS_writev) return;
-  if (kind == FileKind::stream) make_room_for_write(thread);
-  if (kind != FileKind::output && kind != FileKind::error) return;
-  std::string& text = kind == FileKind::output ? output_.out : output_.err;
-  const std::size_t before = text.size();
-  for (const Buffer& buffer : buffers_of(thread.tid, thread.call)) {
-    if (buffer.size > maelstrom::output_bytes_max - text.size()) {
-      return fail("wrote more than " + std::to_string(maelstrom::output_bytes_max >> 20) +
-                      " MiB to standard " + (kind == FileKind::output ? "output" : "error") +
-                      " without waiting for input or a timer",
-                  true);
-    }
-    text.resize(text.size() + buffer.size);
-    if (!read_memory(thread.tid, buffer.address, &text[text.size() - buffer.size], buffer.size)) {
-      text.resize(before);
-      return finish(thread, -EFAULT);
-    }
-  }
-  finish(thread, static_cast<std::int64_t>(text.size() - before));
-}
-
 // These calls change what a descriptor means, or what another thread's poll returns.
 void TracedNode::on_close(Thread& thread) {
-  if (thread.call.orig_rax != SYS_epoll_ctl) thread.process->files.clear();
+  const Registers& call = thread.call;
   ++changes_;
+  if (call.orig_rax == SYS_epoll_ctl || call.orig_rax == SYS_shutdown) return;
+  thread.process->files.clear();
+  const auto closed = static_cast<int>(call.orig_rax == SYS_close ? call.rdi : call.rsi);
+  if (closed == STDOUT_FILENO || closed == STDERR_FILENO) stop_at_every_write(thread);
 }
 
 void TracedNode::on_exit(Thread& thread) {

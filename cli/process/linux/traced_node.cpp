@@ -97,6 +97,7 @@ maelstrom::NodeOutput TracedNode::run(Time now_us, std::string_view input) {
     std::string cause = watchdog_.check_counts();
     if (!cause.empty()) give_up(std::move(cause));
   }
+  collect_output();
   std::int64_t deadline_ns = next_timer_deadline();
   for (const Thread& thread : threads_) deadline_ns = std::min(deadline_ns, thread.deadline_ns);
   if (deadline_ns != no_deadline) output_.next_us = (deadline_ns - boot_ns_ + 999) / 1000;
@@ -168,6 +169,8 @@ void TracedNode::run_thread(Thread& thread) {
     std::optional<int> status =
         tracer_.resume(thread.tid, std::exchange(thread.signal, 0), may_die);
     for (; !status; status = tracer_.wait_or_tick(thread.tid)) {
+      collect_output();  // the thread may be blocked in a write
+      if (!output_.failure.empty()) return;
       std::string cause = watchdog_.tick(thread.process->pid, thread.tid);
       if (!cause.empty()) return give_up(std::move(cause));
     }
@@ -213,6 +216,7 @@ void TracedNode::on_clone(Thread& parent, int event) {
     watchdog_.note_fork(child.tid);
     child.process = new_process(child.tid);
     child.process->parent = parent.process->pid;
+    child.process->stops_at_every_write = parent.process->stops_at_every_write;
     child.process->clock = parent.process->clock;
   }
   if (!WIFSTOPPED(tracer_.wait(child.tid))) return threads_.pop_back();

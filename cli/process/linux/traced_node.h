@@ -1,10 +1,11 @@
 // A node program in virtual time. A seccomp filter stops the program at every system call that
-// reads the time or random bytes, blocks, or writes output. One thread runs at a time, until it
-// blocks. When all threads are blocked, the node reports its earliest deadline to the test.
+// reads the time or random bytes, blocks, or may wake another thread. One thread runs at a time,
+// until it blocks. When all threads are blocked, the node reports its earliest deadline to the
+// test.
 //
 // traced_node.cpp schedules the threads, system_calls.cpp emulates the calls that never block, and
-// blocking_calls.cpp emulates the others. The remaining files are timer_calls.cpp, signals.cpp and
-// unmodelled_calls.cpp.
+// blocking_calls.cpp emulates the others. The remaining files are output.cpp, timer_calls.cpp,
+// signals.cpp and unmodelled_calls.cpp.
 #pragma once
 
 #include <csignal>
@@ -53,6 +54,7 @@ class TracedNode final : public maelstrom::NodeProcess {
     pid_t pid = 0;
     pid_t virtual_pid = 0;
     pid_t parent = 0;
+    bool stops_at_every_write = false;
     VirtualClock clock;
     std::map<int, File> files;  // a cache, by descriptor
   };
@@ -149,12 +151,18 @@ class TracedNode final : public maelstrom::NodeProcess {
   void on_sysinfo(Thread& thread);
   void on_identity(Thread& thread);
   void on_getrandom(Thread& thread);
-  void on_write(Thread& thread);
   void on_close(Thread& thread);
   void on_exit(Thread& thread);
-  void make_room_for_write(const Thread& thread);
   File file_of(Thread& thread, int descriptor);
   std::int64_t fill_random(pid_t tid, Address to, std::uint64_t size);
+
+  // Output.
+  void on_write(Thread& thread);
+  void on_file_flags(Thread& thread);
+  void collect_output();
+  void stop_at_every_write(Thread& thread);
+  void make_room_for_write(const Thread& thread);
+  std::string* stream_with_room(FileKind kind, std::uint64_t size);
 
   // Calls that may block.
   void on_sleep(Thread& thread);

@@ -1,44 +1,19 @@
 // Starts node programs under ptrace and seccomp. Only the children that this file starts, and
-// their descendants, are traced and filtered. The filter is no sandbox.
-#include <linux/audit.h>
-#include <linux/filter.h>
+// their descendants, are traced and filtered.
 #include <linux/seccomp.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <csignal>
-#include <cstddef>
 
+#include "cli/process/linux/system_call_filter.h"
 #include "cli/process/linux/traced_node.h"
 
 namespace netsplit::process {
 namespace {
-
-// Every runtime falls back to older calls when these are missing: rseq, clone3 and close_range.
-// Older headers do not name them.
-constexpr std::uint32_t hidden_calls[] = {334, 435, 436};
-
-std::vector<sock_filter> system_call_filter() {
-  std::vector<sock_filter> filter{
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, arch)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS),
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
-  };
-  const auto add = [&](std::uint32_t call, std::uint32_t action) {
-    filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1));
-    filter.push_back(BPF_STMT(BPF_RET | BPF_K, action));
-  };
-  for (const std::uint32_t call : TracedNode::intercepted_calls()) add(call, SECCOMP_RET_TRACE);
-  for (const std::uint32_t call : hidden_calls) add(call, SECCOMP_RET_ERRNO | ENOSYS);
-  filter.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
-  return filter;
-}
 
 // The exit status of a child to which the kernel refuses ptrace or seccomp.
 constexpr int refused_status = 126;
@@ -79,7 +54,7 @@ class VirtualTimeHost final : public maelstrom::NodeHost {
 
  private:
   Program program_;
-  std::vector<sock_filter> filter_ = system_call_filter();
+  Filter filter_ = filter_for(TracedNode::intercepted_calls());
   Tracer tracer_;
 };
 
