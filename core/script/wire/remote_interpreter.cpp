@@ -104,8 +104,7 @@ Interpreter::OrFault read_remotely(Channel channel, std::string_view source) {
 }
 
 std::string answer_interpreter(std::string_view call) {
-  NETSPLIT_ASSERT(asked != nullptr);
-  return wire::Callbacks::answer(*asked, call);
+  return asked != nullptr ? wire::Callbacks::answer(*asked, call) : std::string();
 }
 
 }  // namespace netsplit::script

@@ -16,7 +16,7 @@ using Channel = std::function<std::string(std::string_view call)>;
 
 Interpreter::OrFault read_remotely(Channel channel, std::string_view source);
 
-// Requires: a call of this thread is under way.
+// The answer is empty if the callback is unknown, or if this thread is not running a script.
 std::string answer_interpreter(std::string_view call);
 
 }  // namespace netsplit::script

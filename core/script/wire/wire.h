@@ -3,6 +3,7 @@
 // what it returns.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -92,9 +93,9 @@ void get(ByteReader& in, T& value) {
   } else if constexpr (netsplit::detail::is_optional<T>::value) {
     if (in.integer() != 0) get(in, value.emplace());
   } else if constexpr (netsplit::detail::is_vector<T>::value) {
+    // Every element takes at least a byte, so a count that is too large makes the reader fail.
     const std::uint64_t count = in.integer();
-    NETSPLIT_ASSERT(count <= in.remaining());
-    value = T(static_cast<std::size_t>(count));
+    value = T(static_cast<std::size_t>(std::min(count, in.remaining() + 1)));
     for (auto& element : value) get(in, element);
   } else {
     std::apply([&](auto&... member) { (get(in, member), ...); }, members(value));
@@ -131,8 +132,7 @@ struct Methods {
     static constexpr Serve table[] = {&serve<methods>...};
     ByteReader in(call);
     const auto at = take<std::size_t>(in);
-    NETSPLIT_ASSERT(at < sizeof...(methods));
-    return table[at](around, in);
+    return at < sizeof...(methods) ? table[at](around, in) : std::string();
   }
 
  private:
