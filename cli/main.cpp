@@ -153,12 +153,8 @@ Result<std::vector<std::string>> words_to_parse(const CLI::App& app, int count, 
 }
 
 int main_of(int count, char** words) {
-#if defined(__EMSCRIPTEN__)
-  script::run_scripts();
-#else
   script::serve_if_sandbox(count, words);
   script::run_scripts_with_sandbox();
-#endif
   CLI::App app("Deterministic simulation and model checking for distributed protocols", "netsplit");
   Arguments arguments;
   describe(app, arguments);

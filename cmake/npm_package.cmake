@@ -1,4 +1,10 @@
 # The npm package: the command line as WebAssembly, the built site, and the launcher in packaging/npm.
+netsplit_script_library(netsplit_npm_sandbox packaging/npm netsplit_script_wire netsplit_script)
+target_sources(netsplit_npm_sandbox PRIVATE core/script/sandbox/untrusted_interpreter.cpp web/interpreter_calls.cpp)
+target_link_libraries(netsplit_npm_sandbox PRIVATE netsplit_json)
+set_target_properties(netsplit_npm_sandbox PROPERTIES CXX_EXTENSIONS ON)  # EM_JS needs extensions
+target_link_libraries(netsplit PRIVATE netsplit_npm_sandbox)
+
 set(NETSPLIT_NPM_TARBALL ${CMAKE_BINARY_DIR}/packages/netsplit-${PROJECT_VERSION}.tgz)
 set(stage ${CMAKE_BINARY_DIR}/npm)
 configure_file(packaging/npm/package.json.in ${NETSPLIT_GENERATED}/package.json @ONLY)

@@ -42,7 +42,7 @@ set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -Os
 
 # What works on long jobs, in a Worker: no window, loaded when the first job begins. It has its own scenarios, for links
 # and commands that name one.
-add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp)
+add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp web/interpreter_calls.cpp)
 set_target_properties(netsplit-worker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} CXX_EXTENSIONS ON)
 target_link_libraries(netsplit-worker PRIVATE ${remote_scripts})
 target_link_options(netsplit-worker PRIVATE ${page_link_options} -sENVIRONMENT=worker)

@@ -9,13 +9,9 @@
 #include "core/library/embedded.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/wire/remote_interpreter.h"
+#include "web/interpreter_calls.h"
 
 EM_JS(int, js_has_interpreter, (), { return !!Module.interpreter; });
-EM_JS(std::size_t, js_call_interpreter, (const char* bytes, std::size_t size),
-      { return Module.interpreter.call(HEAPU8, bytes, size); });
-EM_JS(void, js_answer_interpreter, (const char* bytes, std::size_t size),
-      { Module.interpreter.put(HEAPU8, bytes, size); });
-EM_JS(void, js_take_from_interpreter, (char* into), { Module.interpreter.take(HEAPU8, into); });
 EM_JS(std::size_t, js_scripted_bytes, (), { return Module.scripted ? Module.scripted.length : 0; });
 EM_JS(void, js_copy_scripted, (char* into), { HEAPU8.set(Module.scripted, into); });
 
@@ -23,16 +19,6 @@ namespace netsplit::web {
 namespace {
 
 bool interpreter_missed = false;
-
-std::string said_by_interpreter(std::size_t size) {
-  std::string bytes(size, '\0');
-  js_take_from_interpreter(bytes.data());
-  return bytes;
-}
-
-std::string call_interpreter(std::string_view call) {
-  return said_by_interpreter(js_call_interpreter(call.data(), call.size()));
-}
 
 }  // namespace
 
@@ -45,11 +31,6 @@ void connect_interpreter() {
 }
 
 bool interpreter_was_missed() { return std::exchange(interpreter_missed, false); }
-
-extern "C" EMSCRIPTEN_KEEPALIVE void interpreter_asks(std::size_t size) {
-  const std::string answer = script::answer_interpreter(said_by_interpreter(size));
-  js_answer_interpreter(answer.data(), answer.size());
-}
 
 }  // namespace netsplit::web
 

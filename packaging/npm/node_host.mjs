@@ -4,13 +4,14 @@
 import { fstatSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { isatty } from 'node:tty';
+import { sandboxes_for } from './sandbox.mjs';
 
 /**
  * The parts of Emscripten's runtime that are used here.
  * @typedef {{ nfd: number, tty: boolean, seekable: boolean }} Stream
  * @typedef {(...args: unknown[]) => number} Transfer
  * @typedef {{ streams: Stream[], open: (...args: unknown[]) => Stream, read: Transfer, write: Transfer }} FileSystem
- * @typedef {{ FS: FileSystem, ENV: Record<string, string | undefined> }} Runtime
+ * @typedef {{ FS: FileSystem, ENV: Record<string, string | undefined>, sandboxes: unknown }} Runtime
  */
 
 const EAGAIN = 6;  // as Emscripten numbers them
@@ -75,9 +76,10 @@ export function run_cli(words) {
       if (isatty(1) && !Number(ENV.COLUMNS)) ENV.COLUMNS = String(process.stdout.columns);
       support_pipes(FS);
     },
-    /** @this {Runtime} */
+    /** @this {Runtime & import('./sandbox.mjs').Engine} */
     onRuntimeInitialized() {
       for (const fd of [0, 1, 2]) this.FS.streams[fd].tty = isatty(fd);
+      this.sandboxes = sandboxes_for(this);
     },
   });
 }

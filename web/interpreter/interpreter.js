@@ -1,5 +1,5 @@
-// Carries bytes between a program of ours (web/interpreter_channel.cpp) and the interpreter of scripts, in the page and in a
-// Worker. The interpreter has a memory of its own and is given nothing else: no clock, no file, no network.
+// Carries bytes between a program of ours (web/interpreter_calls.cpp) and the interpreter of scripts, in the page, a Worker
+// or the npm package. The interpreter has a memory of its own and is given nothing else: no clock, no file, no network.
 'use strict';
 
 /* exported start_interpreter */
@@ -29,8 +29,9 @@ function start_interpreter(compiled) {
     const memory = () => view.length ? view : (view = new Uint8Array(program.memory.buffer));
     /** @type {Record<string, Record<string, (at: number, size: number) => unknown>>} */
     const imports = {};
-    // What its C library asks of a system is answered with nothing.
-    for (const { module, name } of WebAssembly.Module.imports(compiled)) (imports[module] ??= {})[name] = () => 0;
+    // What its C library asks of a system is answered with nothing. A write fails (EBADF), or the library would retry forever.
+    for (const { module, name } of WebAssembly.Module.imports(compiled))
+      (imports[module] ??= {})[name] = () => name === 'fd_write' ? 8 : 0;
     imports.engine = {
       answer: (at, size) => put(memory(), at, size),
       take: (at) => take(memory(), at),
