@@ -66,7 +66,7 @@ export async function clang_tidy(files) {
     const size = Math.min(largest_group, Math.ceil(files.length / at_once));
     for (let i = 0; i < files.length; i += size) groups.push([directory, files.slice(i, i + size)]);
   };
-  const is_page = (file) => file.startsWith('web/');
+  const is_page = (file) => /^(web|packaging\/npm)\//.test(file);
   const is_stand_in = (file) => /\/(none\.cpp$|unsupported\/)/.test(file);  // defines the same names as the real source
   add(files.filter((file) => !is_page(file) && !is_stand_in(file)), 'native', () => '-std=c++20');
   add(files.filter(is_stand_in), 'stand-ins', () => '-std=c++20');
