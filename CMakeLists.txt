@@ -93,14 +93,28 @@ if(NETSPLIT_FUZZ)  # the decoders are fuzzed; protocols are not
   endforeach()
 endif()
 
+# --- The operating system. The page does not link it. -------------------------------------------------------------
+if(WIN32)
+  add_library(netsplit_platform STATIC core/platform/windows.cpp)
+  enable_language(RC)
+  set(windows_resources ${NETSPLIT_GENERATED}/netsplit.rc)
+  configure_file(packaging/windows/netsplit.rc.in ${windows_resources} @ONLY)
+  set_source_files_properties(${windows_resources} PROPERTIES OBJECT_DEPENDS
+    "${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.manifest;${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.ico")
+else()
+  add_library(netsplit_platform STATIC core/platform/posix.cpp)
+endif()
+target_link_libraries(netsplit_platform PUBLIC netsplit_core)
+netsplit_runs_seldom(netsplit_platform)
+if(NOT EMSCRIPTEN)
+  find_package(Threads REQUIRED)
+  target_link_libraries(netsplit_platform PUBLIC Threads::Threads)
+endif()
+
 # --- Threads. WebAssembly can start none, so there the calling thread does all the work. ---------------------------
 netsplit_sources(thread_sources core/threads)
 add_library(netsplit_threads STATIC ${thread_sources})
-target_link_libraries(netsplit_threads PUBLIC netsplit_core)
-if(NOT EMSCRIPTEN)
-  find_package(Threads REQUIRED)
-  target_link_libraries(netsplit_threads PUBLIC Threads::Threads)
-endif()
+target_link_libraries(netsplit_threads PUBLIC netsplit_platform)
 
 # --- Protocols in JavaScript. In the page the interpreter is a separate program, reached over the wire protocol. ---
 # netsplit_script_library(name folder library...)
@@ -127,7 +141,7 @@ add_library(netsplit_script INTERFACE)  # the engine with the interpreter in the
 target_link_libraries(netsplit_script INTERFACE netsplit_script_engine netsplit_script_interpreter)
 if(NOT EMSCRIPTEN)
   netsplit_script_library(netsplit_script_sandbox core/script/sandbox
-    netsplit_script_wire netsplit_script_engine netsplit_script_interpreter)
+    netsplit_script_wire netsplit_script_engine netsplit_script_interpreter netsplit_platform)
   target_link_libraries(netsplit_script_sandbox PRIVATE netsplit_json)
   target_link_libraries(netsplit_script INTERFACE netsplit_script_sandbox)
 endif()
@@ -142,7 +156,9 @@ netsplit_runs_seldom(netsplit_picture)
 # A program that draws links one of two typesetters for letters that the built-in fonts lack.
 add_library(netsplit_no_typesetter STATIC core/picture/typesetter/none.cpp)
 target_link_libraries(netsplit_no_typesetter PUBLIC netsplit_picture)
-if(NOT EMSCRIPTEN)
+set(typesetter netsplit_no_typesetter)
+if(UNIX AND NOT EMSCRIPTEN)
+  set(typesetter netsplit_pango)
   add_library(netsplit_pango STATIC core/picture/typesetter/pango.cpp)
   target_link_libraries(netsplit_pango PUBLIC netsplit_picture PRIVATE ${CMAKE_DL_LIBS})
 endif()

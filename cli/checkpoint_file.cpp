@@ -7,6 +7,7 @@
 
 #include "cli/common.h"
 #include "cli/set_aside.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 
@@ -38,7 +39,7 @@ Status CheckpointFile::open(bool resume, bool& begun) {
         ": the file already exists; choose a new file, or add --resume to continue from it"};
   }
   if (begun) {
-    before_ = std::fopen(path_.c_str(), "rb");
+    before_ = platform::open_file(path_, platform::Access::read);
     if (before_ == nullptr) return Error{where() + ": cannot be read: " + std::strerror(errno)};
   }
   if (!begin_save()) return failure();
@@ -101,10 +102,10 @@ bool CheckpointFile::write(std::string_view bytes) {
 }
 
 void CheckpointFile::end_save(bool whole) {
-  const bool good = whole && part_.file() != nullptr && keep_on_disk(part_.file());
+  const bool good = whole && part_.file() != nullptr && platform::sync_file(part_.file());
   status_ = good ? Status(Done{}) : Status(failure());
   std::error_code fault;
-  if (good) std::filesystem::rename(path_ + ".part", path_, fault);
+  if (good) fault = platform::replace_file(path_ + ".part", path_);
   if (fault) status_ = Error{where() + ": cannot be written: " + fault.message()};
   if (!status_) std::filesystem::remove(path_ + ".part", fault);
   // Whoever waits for the old file finds that it has gone, and waits for this one.

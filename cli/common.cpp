@@ -9,16 +9,11 @@
 #include <memory>
 #include <vector>
 
-#if defined(_WIN32)
-#include <io.h>
-#else
-#include <unistd.h>
-#endif
-
 #include "cli/output_file.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
+#include "core/platform/platform.h"
 #include "core/report/compare.h"
 #include "core/run/steps_limit.h"
 #include "core/scenario/listed_run.h"
@@ -56,7 +51,7 @@ bool looks_like_link(std::string_view text) {
   if (fragment != std::string_view::npos)
     return fragment == 0 || text.find("://") < fragment || text.substr(fragment).starts_with("#v");
   return text.size() > 2 && text[0] == 'v' && text[1] >= '0' && text[1] <= '9' &&
-         text.find('.') != std::string_view::npos && text.find('/') == std::string_view::npos &&
+         text.find('.') != std::string_view::npos && text.find_first_of("/\\") == text.npos &&
          !text.ends_with(".json");
 }
 
@@ -213,24 +208,14 @@ Status limit_steps_to(const std::string& text) {
   return Done{};
 }
 
-bool shows_progress() {
-#if defined(_WIN32)
-  return false;
-#else
-  return isatty(STDERR_FILENO) != 0;
-#endif
-}
+bool shows_progress() { return platform::is_terminal(stderr); }
 
 bool wants_colour() {
   const char* no_colour = std::getenv("NO_COLOR");
   if (no_colour != nullptr && *no_colour != '\0') return false;
   const char* terminal = std::getenv("TERM");
   if (terminal != nullptr && std::string_view(terminal) == "dumb") return false;
-#if defined(_WIN32)
-  return false;
-#else
-  return isatty(STDOUT_FILENO) != 0;
-#endif
+  return platform::is_terminal(stdout);
 }
 
 void print(std::string_view raw, bool coloured) {

@@ -9,12 +9,12 @@
 #include "cli/common.h"
 #include "cli/junit.h"
 #include "cli/line_wrap.h"
-#include "cli/memory.h"
 #include "cli/output_file.h"
 #include "cli/spreadsheet.h"
 #include "cli/status_line.h"
 #include "cli/submissions.h"
 #include "core/base/names.h"
+#include "core/platform/platform.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
@@ -36,7 +36,7 @@ class GradingLimit {
     const GradeClock::duration elapsed = GradeClock::now() - begun_;
     if (elapsed >= next_look_) {
       next_look_ = elapsed + std::chrono::milliseconds(20);
-      is_too_large_ = resident_memory() - memory_before_ > growth_max;
+      is_too_large_ = platform::resident_memory() - memory_before_ > growth_max;
     }
     return is_too_large_ || elapsed >= time_max_;
   }
@@ -50,7 +50,7 @@ class GradingLimit {
   GradeClock::duration time_max_;
   GradeClock::time_point begun_ = GradeClock::now();
   GradeClock::duration next_look_{};
-  std::int64_t memory_before_ = resident_memory();
+  std::int64_t memory_before_ = platform::resident_memory();
   bool is_too_large_ = false;
 };
 

@@ -3,21 +3,16 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
+
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {
 
-#if defined(_WIN32)
-constexpr std::array handled_signals{SIGINT, SIGTERM};
-#else
-constexpr std::array handled_signals{SIGINT, SIGTERM, SIGHUP};
-#endif
-
-volatile std::sig_atomic_t received = 0;
-volatile std::sig_atomic_t is_deferring = 0;
+std::atomic<int> received = 0;
+std::atomic<bool> is_deferring = false;
 
 // A signal handler may not allocate, so the paths have fixed places. An empty place is free.
 using PathPlace = std::array<char, 4096>;
@@ -29,39 +24,29 @@ void remove_temporary_files() {
   }
 }
 
-extern "C" void on_told(int signal) {
-  if (is_deferring != 0 && received == 0) {
+void on_interrupt(int signal) {
+  if (is_deferring && received == 0) {
     received = signal;
-    std::signal(signal, on_told);
-    return;
+    return platform::handle_interrupts(on_interrupt);
   }
   remove_temporary_files();
-  std::signal(signal, SIG_DFL);
-  std::raise(signal);
-}
-
-void handle_signals() {
-  for (const int signal : handled_signals) {
-    // Under nohup, and in the background of a script, some are not to be heard.
-    if (std::signal(signal, on_told) == SIG_IGN) std::signal(signal, SIG_IGN);
-  }
+  platform::end_by_signal(signal);
 }
 
 }  // namespace
 
 Interruptible::Interruptible() {
-  is_deferring = 1;
-  handle_signals();
+  is_deferring = true;
+  platform::handle_interrupts(on_interrupt);
 }
 
-Interruptible::~Interruptible() { is_deferring = 0; }
+Interruptible::~Interruptible() { is_deferring = false; }
 
 bool is_interrupted() { return received != 0; }
 
 void end_as_interrupted() {
   remove_temporary_files();
-  std::signal(received, SIG_DFL);
-  std::raise(received);
+  platform::end_by_signal(received);
   std::abort();
 }
 
@@ -72,7 +57,7 @@ void remove_on_signal(const std::string& path) {
     std::copy_n(path.c_str() + 1, path.size(), place.begin() + 1);
     std::atomic_signal_fence(std::memory_order_release);
     place[0] = path[0];
-    return handle_signals();
+    return platform::handle_interrupts(on_interrupt);
   }
 }
 

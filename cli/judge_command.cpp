@@ -63,7 +63,7 @@ bool looks_like_path(std::string_view what) {
   for (const char* extension : {".edn", ".txt", ".log", ".json", ".jsonl", ".csv", ".gz"}) {
     if (what.ends_with(extension)) return true;
   }
-  return what.find('/') != what.npos;
+  return what.find_first_of("/\\") != what.npos;
 }
 
 Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& question) {

@@ -1,14 +1,13 @@
 #include "cli/line_wrap.h"
 
-#include <sys/ioctl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdint>
+#include <cstdio>
 #include <cstdlib>
 #include <sstream>
 
 #include "cli/common.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {
@@ -18,13 +17,12 @@ constexpr std::size_t terminal_columns_min = 40;
 
 // Zero if standard output is not a terminal, or the terminal does not report its size.
 std::size_t terminal_columns() {
-  if (isatty(STDOUT_FILENO) == 0) return 0;
+  if (!platform::is_terminal(stdout)) return 0;
   if (const char* text = std::getenv("COLUMNS")) {
     const Result<std::uint64_t> columns = number_in_range("COLUMNS", text, 1, UINT16_MAX);
     if (columns) return static_cast<std::size_t>(columns.value());
   }
-  winsize size{};
-  return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+  return platform::terminal_width();
 }
 
 // The indentation, with a label or a step number if two spaces follow it, or with a verdict mark.

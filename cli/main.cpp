@@ -12,6 +12,7 @@
 #include "cli/options.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
+#include "core/platform/platform.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/sandbox/sandbox.h"
 #include "core/threads/thread.h"
@@ -172,7 +173,7 @@ int main_of(int count, char** words) {
         refuse(explain(app, error, std::vector<std::string>(words + 1, words + count)));
     return app.got_subcommand("test") ? test_bad_input : status;
   }
-  std::int64_t memory = machine_memory();
+  std::int64_t memory = platform::machine_memory();
   if (!arguments.memory.empty()) {
     const Result<std::int64_t> bytes = bytes_of_text(arguments.memory);
     if (!bytes) return refuse(bytes.error());
@@ -186,6 +187,7 @@ int main_of(int count, char** words) {
 }  // namespace netsplit::cli
 
 int main(int count, char** words) {
+  netsplit::platform::prepare_process();
   int status = 0;
   netsplit::run_with_script_stack([&] { status = netsplit::cli::main_of(count, words); });
   return status;

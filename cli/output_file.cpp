@@ -4,15 +4,9 @@
 #include <cstring>
 #include <filesystem>
 
-#if !defined(_WIN32)
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
-#endif
-
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {
@@ -21,52 +15,14 @@ Error cannot_be_written(const std::string& where) {
   return Error{where + ": cannot be written: " + std::strerror(errno)};
 }
 
-#if defined(_WIN32)
-
-std::FILE* open_to_change(const std::string& path) {
-  std::FILE* file = std::fopen(path.c_str(), "r+b");
-  return file != nullptr ? file : std::fopen(path.c_str(), "w+b");
-}
-enum class Try { given, busy };
-Try try_lock(std::FILE*, bool) { return Try::given; }
-bool still_has_the_name(std::FILE*, const std::string&) { return true; }
-
-#else
-
-std::FILE* open_to_change(const std::string& path) {
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-  return file < 0 ? nullptr : ::fdopen(file, "r+b");
-}
-
-enum class Try { given, busy };
-
-// File systems that have no locks let everybody in.
-Try try_lock(std::FILE* file, bool waits) {
-  while (::flock(::fileno(file), waits ? LOCK_EX : LOCK_EX | LOCK_NB) != 0) {
-    if (errno == EWOULDBLOCK) return Try::busy;
-    if (errno != EINTR) break;
-  }
-  return Try::given;
-}
-
-// The one before may have put another file in its place, or taken it away.
-bool still_has_the_name(std::FILE* file, const std::string& path) {
-  struct stat own {};
-  struct stat named {};
-  return ::fstat(::fileno(file), &own) == 0 && ::stat(path.c_str(), &named) == 0 &&
-         own.st_dev == named.st_dev && own.st_ino == named.st_ino;
-}
-
-#endif
-
 }  // namespace
 
 Result<FileLock> FileLock::take(const std::string& where, const std::string& path, Second second) {
   for (bool told = false;;) {
     FileLock lock;
-    lock.file_ = open_to_change(path);
+    lock.file_ = platform::open_file(path, platform::Access::change);
     if (lock.file_ == nullptr) return cannot_be_written(where);
-    if (try_lock(lock.file_, false) == Try::busy) {
+    if (!platform::lock_file(lock.file_, false)) {
       if (second == Second::refused) {
         return Error{where +
                      ": another process is writing it; choose another file, or wait until that "
@@ -74,24 +30,15 @@ Result<FileLock> FileLock::take(const std::string& where, const std::string& pat
       }
       if (!std::exchange(told, true))
         note(where + ": another process is writing it; waiting for that process before resuming");
-      try_lock(lock.file_, true);
+      platform::lock_file(lock.file_, true);
     }
-    if (still_has_the_name(lock.file_, path)) return lock;
+    // The previous holder may have replaced or removed the file.
+    if (platform::has_path(lock.file_, path)) return lock;
   }
 }
 
 void FileLock::release() {
   if (file_ != nullptr) std::fclose(std::exchange(file_, nullptr));
-}
-
-bool keep_on_disk(std::FILE* file) {
-  if (std::fflush(file) != 0) return false;
-#if defined(_WIN32)
-  return true;
-#else
-  // What is no file has no disk behind it.
-  return ::fsync(::fileno(file)) == 0 || errno == EINVAL || errno == EROFS || errno == ENOTSUP;
-#endif
 }
 
 OutputFile::~OutputFile() {
@@ -144,11 +91,10 @@ Status OutputFile::write(std::string_view text) {
 }
 
 Status OutputFile::finish() {
-  if (!keep_on_disk(part_.file()) || std::ferror(part_.file()) != 0) return failure();
+  if (!platform::sync_file(part_.file()) || std::ferror(part_.file()) != 0) return failure();
   if (!in_place_) {
-    std::error_code fault;
     keep_on_signal(path_ + ".part");
-    std::filesystem::rename(path_ + ".part", path_, fault);
+    const std::error_code fault = platform::replace_file(path_ + ".part", path_);
     if (fault) return Error{where_ + ": cannot be written: " + fault.message()};
   }
   part_.release();

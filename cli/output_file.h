@@ -43,9 +43,6 @@ class FileLock {
   std::FILE* file_ = nullptr;
 };
 
-// Has the system put on disk what was written. False when it could not.
-bool keep_on_disk(std::FILE* file);
-
 // One result. It is written beside its place, as PATH.part, and put there when it is whole. What is
 // no file (a pipe, /dev/stdout) is written as it is.
 class OutputFile {

@@ -11,6 +11,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/output_file.h"
+#include "core/platform/platform.h"
 #include "core/report/sweep_file.h"
 
 namespace netsplit::cli {
@@ -40,7 +41,8 @@ class SweepOutput {
   }
   bool restarted() const { return restarted_; }
   Status finish() {
-    return lock_.file() == nullptr || keep_on_disk(lock_.file()) ? Status(Done{}) : failure();
+    if (lock_.file() == nullptr || platform::sync_file(lock_.file())) return Done{};
+    return failure();
   }
 
  private:

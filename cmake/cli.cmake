@@ -6,7 +6,7 @@ add_custom_target(netsplit_version
   BYPRODUCTS ${version_source} COMMENT "Reading the commit" VERBATIM)
 set_source_files_properties(${version_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a commit recompiles only this
 
-add_executable(netsplit ${cli_sources} ${version_source})
+add_executable(netsplit ${cli_sources} ${version_source} ${windows_resources})
 add_dependencies(netsplit netsplit_version)
 netsplit_runs_seldom(netsplit)
 set(cli_libraries netsplit_test_command netsplit_ui netsplit_script netsplit_threads netsplit_cli11 netsplit_json)
@@ -21,7 +21,7 @@ if(EMSCRIPTEN)
   set_target_properties(netsplit PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/cli)
   return()
 endif()
-target_link_libraries(netsplit PRIVATE netsplit_pango ${cli_libraries})
+target_link_libraries(netsplit PRIVATE ${typesetter} ${cli_libraries})
 
 # The same objects with the C and C++ runtimes and zlib linked in, so that it runs on any distribution.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT NETSPLIT_SANITIZE)

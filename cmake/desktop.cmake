@@ -8,6 +8,12 @@ if(TARGET netsplit_sdl)
   set(dialogs netsplit_sdl_dialogs)
 endif()
 
-netsplit_sources(desktop_sources ui/desktop)
-add_executable(netsplit-desktop ${desktop_sources})
-target_link_libraries(netsplit-desktop PRIVATE netsplit_pango ${dialogs} netsplit_ui netsplit_script netsplit_threads imgui_glfw)
+netsplit_sources(desktop_sources ui/desktop ui/desktop/window)
+add_executable(netsplit-desktop WIN32 ${desktop_sources} ${windows_resources})
+target_link_libraries(netsplit-desktop PRIVATE ${typesetter} ${dialogs} netsplit_ui netsplit_script netsplit_threads imgui_glfw)
+
+# ui/desktop/window/icon.cpp includes the page's icon as a string literal.
+file(READ web/icon.svg icon)
+file(CONFIGURE OUTPUT ${NETSPLIT_GENERATED}/icon/icon_svg.inc CONTENT "R\"svg(@icon@)svg\"" @ONLY)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS web/icon.svg)
+target_include_directories(netsplit-desktop PRIVATE ${NETSPLIT_GENERATED}/icon)

@@ -57,6 +57,9 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND 
   endif()
 endif()
 
+if(WIN32)
+  add_link_options(-Wl,--stack,8388608)  # the main thread runs scripts: see thread_stack_bytes in core/platform/platform.h
+endif()
 if(NETSPLIT_PORTABLE AND WIN32)
   add_link_options(-static)
 elseif(NETSPLIT_PORTABLE AND NOT APPLE)

@@ -5,7 +5,7 @@ target_link_libraries(netsplit_maelstrom PUBLIC netsplit_core PRIVATE netsplit_j
 target_compile_options(netsplit_maelstrom PRIVATE ${NETSPLIT_QUICK_OPTIONS})
 
 set(unsupported cli/process/unsupported)
-if(EMSCRIPTEN)
+if(EMSCRIPTEN OR WIN32)
   set(process_sources ${unsupported}/no_processes.cpp ${unsupported}/no_virtual_time.cpp)
 elseif(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   netsplit_sources(process_sources cli/process/posix cli/process/linux)

@@ -1,10 +1,6 @@
 #include "cli/maelstrom/serve_command.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <vector>
@@ -13,6 +9,7 @@
 #include "cli/maelstrom/stored_runs.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {
@@ -67,29 +64,6 @@ Result<std::filesystem::path> folder_of_run(const ServeWords& words,
                "folder that contains results.edn"};
 }
 
-bool has_display() {
-#if defined(__APPLE__)
-  return true;
-#else
-  const auto is_set = [](const char* name) {
-    const char* const value = std::getenv(name);
-    return value != nullptr && *value != '\0';
-  };
-  return is_set("DISPLAY") || is_set("WAYLAND_DISPLAY");
-#endif
-}
-
-// Returns only if the desktop app is neither beside this program nor on the PATH.
-void become_desktop_app(const std::filesystem::path& file) {
-  constexpr const char* name = "netsplit-desktop";
-  std::error_code ignored;
-  const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  const std::string argument = std::filesystem::absolute(file, ignored).string();
-  std::fflush(stdout);
-  if (!own.empty()) ::execl((own.parent_path() / name).c_str(), name, argument.c_str(), nullptr);
-  ::execlp(name, name, argument.c_str(), nullptr);
-}
-
 int open_stored_run(const std::filesystem::path& folder) {
   if (const Result<std::string> report = read_file((folder / "report.txt").string()))
     print(report.value() + "\n");
@@ -100,7 +74,8 @@ int open_stored_run(const std::filesystem::path& folder) {
     print("To look at this run, do one of these:\n  netsplit-desktop " + quoted +
           "\n  Start the page (npx netsplit serve, or ./dev run in a clone), and drop " + quoted +
           " on it.\n");
-    if (has_display()) become_desktop_app(file);
+    std::error_code ignored;
+    platform::open_in_desktop_app(std::filesystem::absolute(file, ignored).string());
     return as_expected;
   }
   return refuse(folder.string() + " has neither run.json nor history.edn; the test did not finish");

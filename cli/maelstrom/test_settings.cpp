@@ -1,7 +1,5 @@
 #include "cli/maelstrom/test_settings.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cctype>
 #include <chrono>
@@ -17,6 +15,7 @@
 #include "core/maelstrom/results.h"
 #include "core/maelstrom/services.h"
 #include "core/maelstrom/workload.h"
+#include "core/platform/platform.h"
 #include "core/threads/threads.h"
 #include "core/transactions/isolation_level.h"
 
@@ -198,7 +197,7 @@ void read_program(OptionReader& reader, const TestWords& words, process::Program
     reader.fail("bin", words.bin, "there is no such file");
   } else if (!std::filesystem::is_regular_file(program.path, error)) {
     reader.fail("bin", words.bin, "expected an executable file, found a folder or a device");
-  } else if (::access(program.path.c_str(), X_OK) != 0) {
+  } else if (!platform::is_executable(program.path)) {
     reader.fail("bin", words.bin, "the file is not executable; run chmod +x on it");
   } else if (std::string start(2, ' ');
              std::ifstream(program.path).read(start.data(), 2) && start == "#!") {

@@ -1,12 +1,8 @@
-// A thread whose stack is large enough to run scripts.
-//
-// std::thread cannot set a stack size. The default is 512 KiB on macOS and 128 KiB with musl, but
-// the interpreter lets a script use 1 MiB before it reports a stack overflow.
+// A thread whose stack is large enough to run scripts. std::thread cannot set a stack size.
 #pragma once
 
-#include <pthread.h>
-
 #include <functional>
+#include <memory>
 
 namespace netsplit {
 
@@ -16,15 +12,14 @@ class Thread {
   Thread(const Thread&) = delete;
   Thread& operator=(const Thread&) = delete;
   // Waits until the work has finished.
-  ~Thread();
+  ~Thread() = default;
 
   // False if the system refused to start a thread, as WebAssembly always does.
-  bool started() const { return started_; }
+  bool started() const { return thread_ != nullptr; }
 
  private:
   std::function<void()> work_;
-  pthread_t handle_{};
-  bool started_ = false;
+  std::shared_ptr<void> thread_;
 };
 
 // Does the work on the main thread, or on a Thread if the main thread's stack is too small.

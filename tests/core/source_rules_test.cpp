@@ -91,7 +91,7 @@ std::string where(const Source& source, std::size_t line) {
 const std::vector<std::vector<std::string>>& floors() {
   static const std::vector<std::vector<std::string>> from_below = {
       {"core/base"},
-      {"core/trace"},
+      {"core/trace", "core/platform"},
       {"core/run"},
       {"core/faults"},
       {"core/explain"},
@@ -146,7 +146,8 @@ std::size_t floor_of(const std::string& folder) {
 // there tests/script holds the hash of a run against every build.
 bool decides_runs(const std::string& path) {
   return path.starts_with("core/") && !path.starts_with("core/picture/") &&
-         !path.starts_with("core/threads/") && !path.starts_with("core/script/");
+         !path.starts_with("core/threads/") && !path.starts_with("core/script/") &&
+         !path.starts_with("core/platform/");
 }
 
 const std::regex include_pattern("^#include ([<\"])([^>\"]+)[>\"]");
@@ -220,6 +221,18 @@ TEST_CASE("sources: only protocols and what judges their states see the simulato
         if (from.empty() || !quoted || !name.starts_with("core/sim/")) return;
         CHECK_MESSAGE(inner.contains(from), where(source, line));
       });
+}
+
+TEST_CASE("sources: only core/platform and the process tracer include the system's headers") {
+  const std::regex system("(sys|linux|mach-o)/.*|(unistd|fcntl|pthread|spawn|windows|io)\\.h");
+  for_each_include("", [&](const Source& source, std::size_t line, const std::string& name, bool) {
+    const std::string folder = folder_of(source.path);
+    if (folder.empty() || folder == "core/platform" || folder == "cli/process") return;
+    if (source.path != "core/base/large_array.cpp")
+      CHECK_MESSAGE(!std::regex_match(name, system), where(source, line));
+    if (decides_runs(source.path))
+      CHECK_MESSAGE(!name.starts_with("core/platform/"), where(source, line));
+  });
 }
 
 TEST_CASE("sources: of the window only the desktop's own files use threads") {

@@ -11,7 +11,7 @@
 #include <cerrno>
 #include <functional>
 
-#include "core/script/sandbox/child_process.h"
+#include "core/platform/platform.h"
 #include "core/script/sandbox/untrusted_interpreter.h"
 #include "tests/script/small_world.h"
 
@@ -57,7 +57,7 @@ TEST_CASE("sandbox: without its rights a process can open neither a file nor a s
   if (child == 0) {
     const auto is_refused = [](int result) { return result < 0 && errno == EPERM; };
     const bool could_open = open("/dev/null", O_RDONLY) >= 0;
-    const bool is_confined = could_open && drop_rights().ok() &&
+    const bool is_confined = could_open && platform::drop_rights().ok() &&
                              is_refused(open("/dev/null", O_RDONLY)) &&
                              is_refused(socket(AF_UNIX, SOCK_STREAM, 0));
     syscall(SYS_exit_group, is_confined ? 0 : 1);

@@ -1,5 +1,5 @@
-// Stands in for pango.cpp in programs that cannot load a shared library: the static Linux binary
-// and the WebAssembly command line.
+// Stands in for pango.cpp in programs that cannot load Pango: the static Linux binary, the Windows
+// programs and the WebAssembly command line.
 #include "core/picture/lettering.h"
 #include "core/picture/system_fonts.h"
 

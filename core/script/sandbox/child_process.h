@@ -1,12 +1,14 @@
-// The operating system's part of the sandbox: starting the child, framing calls, dropping rights.
+// The sandbox's child process, and the frames that it exchanges with its parent.
 #pragma once
 
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/base/result.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::script {
 
@@ -22,38 +24,20 @@ class FrameSocket {
     std::string bytes;
   };
 
-  explicit FrameSocket(int descriptor) : descriptor_(descriptor) {}
+  explicit FrameSocket(std::unique_ptr<platform::Connection> connection)
+      : connection_(std::move(connection)) {}
   bool send(Kind kind, std::string_view bytes) const;
   // Nothing when the other end is gone, or announces an absurd length.
   std::optional<Frame> receive();
 
- protected:
-  int descriptor_;
-
  private:
   bool fill(std::size_t bytes);
+  std::unique_ptr<platform::Connection> connection_;
   std::string received_;
 };
 
-// The parent's end. Destroying it ends the child.
-class ChildProcess : public FrameSocket {
- public:
-  // Errors: the child could not be started, or could not drop its rights.
-  static Result<std::unique_ptr<ChildProcess>> start();
-  ~ChildProcess();
-  ChildProcess(const ChildProcess&) = delete;
-  ChildProcess& operator=(const ChildProcess&) = delete;
-
- private:
-  ChildProcess(int descriptor, int process) : FrameSocket(descriptor), process_(process) {}
-  int process_;
-};
-
-// The child's end, which is its standard input.
-inline constexpr int child_descriptor = 0;
-
-// Closes every other descriptor and forbids, for good, all system calls but those for memory and
-// for that socket. Errors: why this system cannot do so.
-Status drop_rights();
+// Returns the parent's end. Destroying it ends the child.
+// Errors: the child could not be started, or could not drop its rights.
+Result<std::unique_ptr<FrameSocket>> start_confined_child();
 
 }  // namespace netsplit::script

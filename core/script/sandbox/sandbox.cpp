@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/platform/platform.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/sandbox/child_process.h"
@@ -18,9 +19,15 @@ namespace {
 using FrameKind = FrameSocket::Kind;
 
 std::atomic<bool> has_seen_link_code{false};
+std::atomic<bool> has_consent{false};
+
+bool environment_trusts_links() {
+  const char* trust = std::getenv("NETSPLIT_TRUST_LINKS");
+  return trust != nullptr && std::string_view(trust) == "1";
+}
 
 // Returns the child's answer, or nothing when the child is gone.
-std::optional<std::string> call_child(ChildProcess& child, std::string_view call) {
+std::optional<std::string> call_child(FrameSocket& child, std::string_view call) {
   bool connected = child.send(FrameKind::call, call);
   while (connected) {
     std::optional<FrameSocket::Frame> frame = child.receive();
@@ -32,10 +39,10 @@ std::optional<std::string> call_child(ChildProcess& child, std::string_view call
 }
 
 // A child that has crashed is replaced for the next call.
-Channel channel_to(std::shared_ptr<ChildProcess> child) {
+Channel channel_to(std::shared_ptr<FrameSocket> child) {
   return [child = std::move(child)](std::string_view call) mutable {
     if (child == nullptr) {
-      Result<std::unique_ptr<ChildProcess>> started = ChildProcess::start();
+      Result<std::unique_ptr<FrameSocket>> started = start_confined_child();
       if (!started) return std::string();
       child = std::move(started).value();
     }
@@ -46,10 +53,9 @@ Channel channel_to(std::shared_ptr<ChildProcess> child) {
 }
 
 Interpreter::OrFault read_script(std::string_view source) {
-  if (!has_seen_link_code) return Interpreter::read(source);
-  const char* trust = std::getenv("NETSPLIT_TRUST_LINKS");
-  if (trust != nullptr && std::string_view(trust) == "1") return Interpreter::read(source);
-  Result<std::unique_ptr<ChildProcess>> child = ChildProcess::start();
+  if (!has_seen_link_code || environment_trusts_links()) return Interpreter::read(source);
+  Result<std::unique_ptr<FrameSocket>> child = start_confined_child();
+  if (!child && has_consent) return Interpreter::read(source);
   if (!child) {
     return Fault{0, 0,
                  "code from a link runs in a sandbox, which cannot be started here (" +
@@ -63,8 +69,10 @@ Interpreter::OrFault read_script(std::string_view source) {
 
 void serve_if_sandbox(int count, char** words) {
   if (count != 2 || words[1] != sandbox_argument) return;
-  FrameSocket parent(child_descriptor);
-  const Status dropped = drop_rights();
+  std::unique_ptr<platform::Connection> connection = platform::connection_to_parent();
+  if (connection == nullptr) return;
+  FrameSocket parent(std::move(connection));
+  const Status dropped = platform::drop_rights();
   if (!parent.send(FrameKind::answer, dropped ? "" : dropped.error()) || !dropped) std::_Exit(2);
   const auto exchange = [&](FrameKind kind, std::string_view bytes) {
     std::optional<FrameSocket::Frame> next;
@@ -84,5 +92,13 @@ void run_scripts_with_sandbox() {
   before_code_from_links([] { has_seen_link_code = true; });
   run_scripts(read_script);
 }
+
+bool link_code_needs_consent() {
+  if (has_consent || environment_trusts_links()) return false;
+  static const bool has_sandbox = start_confined_child().ok();
+  return !has_sandbox;
+}
+
+void trust_link_code() { has_consent = true; }
 
 }  // namespace netsplit::script

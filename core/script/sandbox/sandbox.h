@@ -12,4 +12,11 @@ void serve_if_sandbox(int count, char** words);
 // in the sandbox, because it may be an edited copy of that code.
 void run_scripts_with_sandbox();
 
+// True if no sandbox can be started, as on Windows, and the user has not consented to running code
+// from links without one. Such code is then refused. Only the first call starts a child process.
+bool link_code_needs_consent();
+
+// Records that consent until the program ends. A sandbox is still used if one can be started.
+void trust_link_code();
+
 }  // namespace netsplit::script
