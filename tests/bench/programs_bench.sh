@@ -17,4 +17,11 @@ measure "challenge 3c, C++" 1 "${partitioned_broadcast[@]}" "${cpp[@]}" broadcas
 measure "challenge 3c, Python" 4 "${partitioned_broadcast[@]}" "${python[@]}"
 measure "challenge 3c, Node" 4 "${partitioned_broadcast[@]}" "${javascript[@]}"
 measure "challenge 3d, C++" 10 -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "${cpp[@]}" broadcast
+if command -v go >/dev/null; then
+  go build -o go-node "$root/tests/maelstrom/node.go" || exit 1
+  measure "challenge 3d, Go" 27 -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --bin go-node
+  measure "challenge 5b, Go" 16 -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 --bin go-node
+else
+  skip "the Go node, because go is not installed"
+fi
 exit "$((failures > 0))"
