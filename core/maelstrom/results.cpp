@@ -36,7 +36,7 @@ void warn_of_weak_options(Results& results, const TestOptions& options) {
   const auto clients = static_cast<std::size_t>(options.concurrency);
   if (clients < options.nodes.size() && !make_workload(options)->final_operation({}, 0)) {
     results.warn("No client sent a request to " +
-                 listed({options.nodes.begin() + options.concurrency, options.nodes.end()}) +
+                 listed(std::span(options.nodes).subspan(clients)) +
                  "; raise --concurrency to test every node.");
   }
   for (const FaultKind kind : options.nemesis) {
