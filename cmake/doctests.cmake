@@ -61,7 +61,8 @@ set(script_libraries netsplit_script_wire netsplit_script netsplit_threads)
 if(EMSCRIPTEN OR (NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}"))  # ./dev test --matrix sets the variable
   list(REMOVE_ITEM folders ui)
 else()
-  add_library(test_desktop_parts STATIC ui/desktop/followed_file.cpp ui/desktop/jobs.cpp)
+  netsplit_sources(desktop_parts ui/desktop)  # these need no window system
+  add_library(test_desktop_parts STATIC ${desktop_parts})
   target_link_libraries(test_desktop_parts PUBLIC netsplit_ui netsplit_script netsplit_threads)
   netsplit_test_options(test_desktop_parts)
   set(ui_libraries netsplit_ui netsplit_learn test_desktop_parts)

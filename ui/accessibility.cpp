@@ -482,8 +482,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   const bool toasting = workspace.toast.is_shown(workspace.now_s);
   out.key("toast").text(toasting ? workspace.toast.text : "");
   out.key("toast_tone").text(tones[static_cast<std::size_t>(workspace.toast.tone)]);
-  constexpr std::array<std::string_view, 7> overlays{"none",      "palette", "keys", "open_file",
-                                                     "save_file", "start",   "share"};
+  constexpr std::array<std::string_view, 5> overlays{"none", "palette", "keys", "start", "share"};
   out.key("overlay").text(overlays[static_cast<std::size_t>(workspace.overlay)]);
   out.key("editing").text(
       workspace.editing ? section_names[static_cast<std::size_t>(workspace.section)] : "");

@@ -303,16 +303,7 @@ Status App::open_file(std::string_view text, std::string_view name) {
   return report_opening(*workspace_, panels_->history.open_file(*workspace_, text, name));
 }
 
-Status App::reopen_file(std::string_view text, std::string_view name) {
-  // What was done to the run of a script stays, where it still fits.
-  const std::string source = code() != nullptr ? plain_text(text) : std::string();
-  if (is_javascript(source) && change_code(source, CodeChange::typed))
-    return workspace_->toast = {}, Done{};
-  const Time at_us = workspace_->open() ? workspace_->timeline->cursor_us() : 0;
-  const Status done = open_file(text, name);
-  if (done) workspace_->seek_time(std::min(at_us, workspace_->session().setup().until_us));
-  return done;
-}
+bool App::shows_history() { return panels_->history.follow(*workspace_); }
 
 Status App::change_code(const std::string& source, CodeChange change) {
   return ui::change_code(*workspace_, source, change);
@@ -373,10 +364,8 @@ void App::frame(double dt_seconds) {
     editor_drawer(workspace, panels_->editor, width, height);
   overlays(workspace, *panels_, width, height);
   workspace.refused.clear();
-  for (const Inputs* fields : {&panels_->editor.fields, &panels_->path.fields}) {
-    for (const auto& [name, refusal] : fields->refused)
-      workspace.refused.emplace_back(name, refusal.sentence);
-  }
+  for (const auto& [name, refusal] : panels_->editor.fields.refused)
+    workspace.refused.emplace_back(name, refusal.sentence);
   // Over a sequence diagram, a toast stays clear of the names and the verdict.
   Rect toast_place = workspace.places.canvas;
   if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};

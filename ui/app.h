@@ -34,8 +34,7 @@ class App {
   // A link that carries a hash is replayed and compared; the toast says what came out.
   Status open_link(std::string_view link);
   Status open_file(std::string_view text, std::string_view name);
-  // The same file, written anew: shown at the moment that is looked at.
-  Status reopen_file(std::string_view text, std::string_view name);
+  bool shows_history();  // a recorded history covers the run
   // The work that the last visit kept (Host::kept), if it is sound; a toast tells. False: none was
   // opened.
   bool restore();
@@ -97,6 +96,9 @@ class App {
 
   // Whether the light theme is on; a host paints its own background accordingly.
   bool light() const;
+
+  // For a host that manages documents, as the desktop app does.
+  Workspace& workspace() { return *workspace_; }
 
  private:
   std::unique_ptr<Workspace> workspace_;

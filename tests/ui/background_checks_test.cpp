@@ -45,7 +45,6 @@ struct Checks {
   explicit Checks(float width = 1440, float height = 900)
       : window(width, height, [this](Host& host) {
           host.jobs = jobs_in_threads([this] { bell.ring(); });
-          host.folder = "/home/ada/";
         }) {}
 
   nlohmann::json task(std::string_view kind) const {
@@ -156,14 +155,8 @@ TEST_CASE("checks: what was found is a link, a file, and a command") {
   CHECK(link.value().scenario.setup.manual);
   REQUIRE(window.press("check.save.0"));
   window.frames(2);
-  CHECK(window.seen()["overlay"] == "save_file");  // it says where, and lets that be changed
-  CHECK(window.files.empty());
-  window.key(ImGuiKey_Enter);
-  window.frames(2);
-  CHECK(window.seen()["overlay"] == "none");
-  REQUIRE(window.files.count("/home/ada/lock-fenced-no-stale-write.json") == 1);
-  const auto file =
-      parse_scenario(window.files["/home/ada/lock-fenced-no-stale-write.json"], "saved");
+  REQUIRE(window.files.count("lock-fenced-no-stale-write.json") == 1);
+  const auto file = parse_scenario(window.files["lock-fenced-no-stale-write.json"], "saved");
   REQUIRE(file.ok());
   CHECK(file.value() == link.value().scenario);
   REQUIRE(window.press("check.more.symmetry"));

@@ -107,7 +107,6 @@ TEST_CASE("challenge view: a player breaks the lock, and the link verifies itsel
       link = player.copied;
       player.act("export");
       player.frames(2);
-      player.key(ImGuiKey_Enter);
       CHECK(player.files["netsplit-progress.csv"] ==
             "name,score,par,link\r\nbreak-lock,1,1,\"" + link + "\"\r\n");
     }

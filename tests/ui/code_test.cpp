@@ -1,15 +1,9 @@
 // What the text of a protocol that is being written does to the run in the window.
 #include <doctest/doctest.h>
 
-#include <chrono>
-#include <filesystem>
-#include <fstream>
-#include <random>
-
 #include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
-#include "ui/desktop/followed_file.h"
 
 namespace netsplit::ui::code_test {
 namespace {
@@ -107,28 +101,6 @@ TEST_CASE("code: the editor gives way to what lies over the window") {
   CHECK(writer.app->code_place().w > 400);
   writer.does({"palette"});
   CHECK(writer.app->code_place().w == 0);
-}
-
-TEST_CASE("code: the desktop follows a file that is saved, at the moment looked at") {
-  namespace fs = std::filesystem;
-  const fs::path path =
-      fs::temp_directory_path() / (std::to_string(std::random_device()()) + ".js");
-  std::ofstream(path) << "a";
-  FollowedFile file;
-  file.follow(path.string());
-  CHECK_FALSE(file.was_written());
-  fs::last_write_time(path, fs::last_write_time(path) + std::chrono::seconds(1));
-  CHECK(file.was_written());
-  CHECK_FALSE(file.was_written());
-  fs::remove(path);
-
-  Writer writer;
-  writer.does({"seek:1000000"});
-  REQUIRE(writer.app->reopen_file(starter_with("waits for an answer", "is patient"), "mine.js"));
-  writer.settle();
-  CHECK(writer.node("alice")["caption"] == "is patient");
-  CHECK_FALSE(writer.app->reopen_file("export class {", "mine.js"));
-  CHECK(writer.node("alice")["caption"] == "is patient");
 }
 
 }  // namespace

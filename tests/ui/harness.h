@@ -34,17 +34,10 @@ class Harness {
     Host host;
     host.prefers_light = light;
     host.reduced_motion = still;
-    host.read_file = [this](const std::string& path) -> Result<std::string> {
-      const auto found = files.find(path);
-      if (found == files.end()) return Error{path + " cannot be read."};
-      return found->second;
+    host.save_file = [this](const std::string& name, const std::string& bytes) {
+      files[name] = bytes;
+      return Result<std::string>(name);
     };
-    host.write_file = [this](const std::string& path, const std::string& bytes) -> Status {
-      if (path.empty()) return Error{"a file needs a name"};
-      files[path] = bytes;
-      return Done{};
-    };
-    host.file_exists = [this](const std::string& path) { return files.contains(path); };
     host.language = std::move(language);
     host.touch = touch;
     host.copy_text = [this](const std::string& text) { copied = text; };
@@ -69,7 +62,7 @@ class Harness {
     for (int i = 0; i < count; ++i) {
       ImGui::GetIO().DeltaTime = static_cast<float>(dt_s);
       ImGui::NewFrame();
-      app->frame(dt_s);
+      draw_frame(dt_s);
       ImGui::Render();
       // What a graphics back end does with the fonts' picture.
       for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
@@ -166,7 +159,8 @@ class Harness {
     return {};
   }
 
-  std::unique_ptr<App> app;
+  std::shared_ptr<App> app;
+  std::function<void(double)> draw_frame = [this](double dt_s) { app->frame(dt_s); };
   std::map<std::string, std::string> files;
   std::string copied;
   std::string fragment;

@@ -177,8 +177,6 @@ TEST_CASE("picture: the window saves both kinds") {
   window.frames(2);
   window.app->command("save_picture:svg");
   window.frames(3);
-  window.key(ImGuiKey_Enter);
-  window.frames(2);
   REQUIRE(window.files.count("lock-gc-pause.svg") == 1);
   CHECK(window.files["lock-gc-pause.svg"].starts_with("<svg "));
   CHECK(window.files["lock-gc-pause.svg"].find("t = 7.400 s") != std::string::npos);

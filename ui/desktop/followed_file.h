@@ -1,26 +1,36 @@
-// A file that the window shows and somebody else writes: an editor, say.
+// A file that the window shows and an editor may change, together with the files that it imports.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
+#include <utility>
+
+#include "core/base/result.h"
 
 namespace netsplit::ui {
 
 class FollowedFile {
  public:
-  // An empty path, or one of no file, is followed nowhere.
-  void follow(const std::string& path);
-  // One that is not open yet: it counts as written.
-  void follow_new(const std::string& path);
-  bool follows() const { return !path_.empty(); }
-  const std::string& path() const { return path_; }
+  FollowedFile() = default;
+  explicit FollowedFile(const std::string& path);
 
-  // True once for each time that it was written since.
+  const std::string& path() const { return path_; }  // absolute; empty if nothing is followed
+
+  // Returns the file's text with its imports, and follows those too, even if they are missing.
+  Result<std::string> read();
+
+  // True once after any of the files was written or created.
   bool was_written();
 
  private:
+  using Stamp = std::pair<std::filesystem::file_time_type, std::uintmax_t>;  // with the size
+
+  static Stamp stamp_of(const std::string& path);
+
   std::string path_;
-  std::filesystem::file_time_type written_;
+  std::map<std::string, Stamp> stamps_;
 };
 
 }  // namespace netsplit::ui

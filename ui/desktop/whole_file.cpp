@@ -3,7 +3,10 @@
 #include <filesystem>
 #include <fstream>
 #include <random>
+#include <sstream>
 #include <system_error>
+
+#include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
@@ -15,7 +18,7 @@ bool write_in_place(const std::filesystem::path& path, const std::string& bytes)
   return file.good();
 }
 
-bool replace_whole(const std::string& path, const std::string& bytes) {
+bool replace_whole(const std::filesystem::path& path, const std::string& bytes) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::file_status before = fs::status(path, error);
@@ -36,9 +39,45 @@ bool replace_whole(const std::string& path, const std::string& bytes) {
 
 }  // namespace
 
+Result<std::string> read_file(const std::string& path) {
+  const std::ifstream file(std::filesystem::path(path), std::ios::binary);
+  if (!file.good() || !is_file(path))
+    return Error{translated(phrase("{} cannot be read.", {path}))};
+  std::ostringstream text;
+  text << file.rdbuf();
+  return std::move(text).str();
+}
+
 Status write_file(const std::string& path, const std::string& bytes) {
-  if (!replace_whole(path, bytes)) return Error{path + " cannot be written."};
-  return Done{};
+  if (replace_whole(path, bytes)) return Done{};
+  return Error{translated(phrase("{} cannot be written.", {path}))};
+}
+
+bool file_exists(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::exists(path, error);
+}
+
+bool is_file(const std::string& path) {
+  std::error_code error;
+  return file_exists(path) && !std::filesystem::is_directory(path, error);
+}
+
+std::string absolute_path(const std::string& path) {
+  std::error_code error;
+  const std::filesystem::path whole = std::filesystem::absolute(path, error);
+  if (error) return path;
+  // Only the folder is resolved, so that a symbolic link to a file keeps its own name.
+  const std::filesystem::path folder = std::filesystem::canonical(whole.parent_path(), error);
+  return (error ? whole : folder / whole.filename()).string();
+}
+
+std::string file_name(const std::string& path) {
+  return std::filesystem::path(path).filename().string();
+}
+
+std::string folder_of(const std::string& path) {
+  return (std::filesystem::path(path).parent_path() / "").string();
 }
 
 }  // namespace netsplit::ui

@@ -1,4 +1,4 @@
-// Saving: a file that stood there is replaced by a whole one, or not at all.
+// Reading and writing whole files, and taking their paths apart. Paths are UTF-8.
 #pragma once
 
 #include <string>
@@ -7,7 +7,16 @@
 
 namespace netsplit::ui {
 
-// Links are followed and rights stay; a device or a pipe is written as it is.
+Result<std::string> read_file(const std::string& path);
+
+// Replaces the file completely or not at all. Symbolic links are followed and permissions stay; a
+// device or a pipe is written as it is.
 Status write_file(const std::string& path, const std::string& bytes);
+
+bool file_exists(const std::string& path);
+bool is_file(const std::string& path);  // it exists and is not a folder
+std::string absolute_path(const std::string& path);
+std::string file_name(const std::string& path);
+std::string folder_of(const std::string& path);  // with its last separator
 
 }  // namespace netsplit::ui

@@ -79,12 +79,6 @@ Status HistoryPanel::open_file(Workspace& workspace, std::string_view bytes,
   return Done{};
 }
 
-Status HistoryPanel::open_path(Workspace& workspace, const std::string& path) {
-  const Result<std::string> bytes = workspace.host.read_file(path);
-  if (!bytes) return Error{bytes.error()};
-  return open_file(workspace, bytes.value(), path.substr(path.find_last_of('/') + 1));
-}
-
 void HistoryPanel::close(Workspace& workspace) {
   if (history_.shown()) history_.close(*workspace.host.jobs);
 }

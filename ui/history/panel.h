@@ -18,8 +18,6 @@ class HistoryPanel {
   // Opens a file as it was saved: a recorded history here, all else in the workspace. Errors: one
   // sentence; what is open stays.
   Status open_file(Workspace& workspace, std::string_view bytes, std::string_view name);
-  // The same of a path that the host can read.
-  Status open_path(Workspace& workspace, const std::string& path);
 
   // Hears from the host; false when there is none to show.
   bool follow(Workspace& workspace);

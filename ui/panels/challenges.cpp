@@ -115,7 +115,8 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
       challenge::challenge_from_run(workspace.edited(), state.kind, state.goal, state.property);
   if (!made) return translated_refusal(made.error());
   if (action == MakerAction::play) {
-    const Status started = workspace.start(made.value());
+    const auto play = [&workspace, made] { return workspace.start(made.value()); };
+    const Status started = workspace.defers_opening(play) ? Done{} : play();
     if (started) workspace.overlay = Overlay::none;
     return started ? "" : started.error();
   }

@@ -182,7 +182,7 @@ bool deeds(Workspace& workspace, Column& column, JobKind kind, const JobFinding&
                     .tip = finding.link.empty() ? t().found_too_long : t().tip_copy_link,
                     .enabled = !finding.link.empty()},
                    share_finding});
-    if (workspace.host.save_file || workspace.host.write_file)
+    if (workspace.host.save_file)
       all.push_back({"save", {.label = t().save_found, .tip = t().tip_save_found}, save_finding});
   } else if (finding.at_us >= 0) {
     all.push_back({"moment", {.icon = Icon::step, .label = t().show_found_moment}, show_finding});

@@ -148,10 +148,14 @@ void Home::frame(Workspace& workspace, const Rect& window, double dt_s) {
   const float width =
       std::min(page.w - px(narrow || is_low ? 32 : 96), px(narrow ? 560 : home_width_max_css));
   Column column(std::round(page.center().x - width / 2), page.y - ImGui::GetScrollY(), width);
+  const float top = column.y();
+  if (workspace.host.draw_slot)
+    workspace.host.draw_slot(HostSlot::first_screen, workspace.controls, column);
+  const float room = page.h - (column.y() - top);
   if (narrow)
     narrow_hero(workspace, column);
   else
-    wide_hero(workspace, column, is_low ? page.h : std::clamp(page.h - px(236), px(400), px(680)));
+    wide_hero(workspace, column, is_low ? page.h : std::clamp(room - px(236), px(400), px(680)));
   if (std::exchange(scrolls_to_cards_, false))
     ImGui::SetScrollFromPosY(column.y() - page.y - px(12), 0);
   playground_cards(workspace, column);

@@ -59,6 +59,7 @@ void HomeDemo::advance(const Workspace& window, double dt_s) {
 
 void HomeDemo::open_in_lab(Workspace& window) {
   window.overlay = Overlay::none;
+  if (window.defers_opening([&window, run = run_.edited()] { return window.start(run); })) return;
   const Status started = window.start(run_.edited());
   if (!started) return window.say_toast(started.error(), Tone::bad);
   window.seek_time(run_.timeline->cursor_us());

@@ -62,6 +62,12 @@ void contents(Workspace& workspace) {
   entry(workspace, "redo", {}, workspace.undo_stack.can_redo());
   rule();
   entry(workspace, "open_file");
+  if (workspace.host.draw_slot) {
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    Column column(at.x, at.y, px(width_css));
+    workspace.host.draw_slot(HostSlot::menu, workspace.controls, column);
+    ImGui::SetCursorScreenPos({at.x, column.y()});
+  }
   entry(workspace, "save");
   entry(workspace, "copy_scenario");
   entry(workspace, "sequence");

@@ -1,5 +1,4 @@
-// What lies over the window: the list of keys, and the field that asks a desktop for a file's path.
-// A press outside, or Escape, closes it.
+// What lies over the window, such as the list of keys. A press outside, or Escape, closes it.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -77,10 +76,8 @@ void overlays(Workspace& workspace, Panels& panels, float width, float height) {
     keys_overlay(workspace, width, height);
   else if (workspace.overlay == Overlay::share)
     share_overlay(workspace, panels.share, width, height);
-  else if (workspace.overlay == Overlay::start)
-    start_overlay(workspace, panels.start, width, height);
   else
-    path_overlay(workspace, panels, width, height);
+    start_overlay(workspace, panels.start, width, height);
   if (outside) workspace.close_overlay();
   if (workspace.overlay == Overlay::none) workspace.controls.focus.clear();
   workspace.controls.layer = 0;
@@ -130,48 +127,6 @@ void keys_overlay(Workspace& workspace, float width, float height) {
   const float bottom = top + px(52) + std::max(heights[0], heights[1]);
   ImGui::SetCursorScreenPos({card.x + px(20), bottom + px(6)});
   ImGui::Dummy({1, 1});
-  end_region();
-}
-
-void path_overlay(Workspace& workspace, Panels& panels, float width, float height) {
-  PathState& state = panels.path;
-  const bool saving = workspace.overlay == Overlay::save_file;
-  const float w = std::min(width - px(24), px(560));
-  const Rect card{std::round((width - w) / 2), std::round(height * 0.2f), w, px(156)};
-  begin_region("path", card, IM_COL32(0, 0, 0, 0), Region::floats);
-  const bool fresh = ImGui::IsWindowAppearing();
-  if (fresh) {
-    ImGui::SetWindowFocus();
-    state.fields = {};
-    state.fields.asked = "path";
-  }
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  draw::card(list, card, palette().strong_line, palette().panel, px(12));
-  Column column(card.x + px(20), card.y + px(12), w - px(40));
-  draw::text_in(list, column.take(px(30)), Type::title, palette().text,
-                saving ? t().save_file : t().open_file);
-  std::string entered;
-  const Rect field = column.take(px(36));
-  const std::string shown = saving ? workspace.saving_name : std::string();
-  const bool changed = text_field(workspace.controls, state.fields, "path", field, shown, entered,
-                                  Type::body, t().path_hint);
-  column.skip(4);
-  refusal(state.fields, "path", column);
-  if (state.fields.refused.empty())
-    column.paragraph(Type::caption, palette().muted, saving ? t().path_save : t().path_open);
-  // Key repeat is ignored, so that holding Enter does not confirm the replacement of a file.
-  const bool enter = ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
-                     ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false);
-  if (!fresh && enter) {
-    const std::string path = changed ? entered : shown;
-    const Status done =
-        saving ? workspace.save_as(path) : panels.history.open_path(workspace, path);
-    if (done)
-      workspace.overlay = Overlay::none;
-    else
-      state.fields.refuse("path", path, done.error());
-    if (!done) state.fields.asked = "path";
-  }
   end_region();
 }
 

@@ -64,10 +64,6 @@ struct PaletteState {
   std::vector<ImWchar> early;  // typed before the field had the keyboard
 };
 
-struct PathState {
-  Inputs fields;
-};
-
 struct Panels {
   Canvas canvas;
   SpaceTime space_time;
@@ -83,7 +79,6 @@ struct Panels {
   float focus_height = 0;    // of the inspector and the panels that a lesson points at
   EditorState editor;
   PaletteState palette;
-  PathState path;
   HistoryPanel history;
   StartState start;
   Home home;
@@ -107,7 +102,6 @@ void network_stops(Workspace& workspace);
 // Palette, keys and whatever else lies over the window.
 void overlays(Workspace& workspace, Panels& panels, float width, float height);
 void palette_overlay(Workspace& workspace, PaletteState& state, float width, float height);
-void path_overlay(Workspace& workspace, Panels& panels, float width, float height);
 void keys_overlay(Workspace& workspace, float width, float height);
 // The window's menu, opened by a button of the top bar.
 void main_menu(Workspace& workspace, const Rect& button_rect);

@@ -172,6 +172,8 @@ void share_overlay(Workspace& workspace, ShareState& state, float width, float h
   if (workspace.open()) {
     const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
     copied(workspace, column, "share.link", t().share_link_word, page + workspace.last_link);
+    if (workspace.host.draw_slot)
+      workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
     if (!page.empty())
       copied(workspace, column, "share.embed", t().share_embed,
              "<iframe src=\"" + page + "?embed" + workspace.last_link +

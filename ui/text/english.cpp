@@ -477,7 +477,7 @@ constexpr Strings in_english{
     .save_svg = "Save the picture as SVG",
     .save_png = "Save the picture as PNG",
     .path_hint = "File path",
-    .path_open = "Enter the path of a JSON scenario, or drop a file on the window.",
+    .path_open = "Enter the path of a scenario, a protocol or a history.",
     .path_save = "Press Enter to save.",
     .saved_as = "Saved as {}.",
     .scenario_copied = "Copied the scenario as JSON.",

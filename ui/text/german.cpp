@@ -497,8 +497,7 @@ constexpr Strings in_german{
     .save_svg = "Bild als SVG sichern",
     .save_png = "Bild als PNG sichern",
     .path_hint = "Dateipfad",
-    .path_open =
-        "Geben Sie den Pfad eines JSON-Szenarios ein oder ziehen Sie eine Datei auf das Fenster.",
+    .path_open = "Geben Sie den Pfad eines Szenarios, eines Protokolls oder einer Historie ein.",
     .path_save = "Die Eingabetaste speichert.",
     .saved_as = "Gesichert als {}.",
     .scenario_copied = "Das Szenario wurde als JSON kopiert.",

@@ -273,7 +273,7 @@ void export_progress(Workspace& workspace) {
             (solved->par < 0 ? "" : format_reading(solved->unit, solved->par)) + ",\"" + page +
             solved->link + "\"\r\n";
   }
-  workspace.save_bytes("netsplit-progress.csv", std::move(text));
+  workspace.save_bytes("netsplit-progress.csv", text);
 }
 
 Status return_to_challenge(Workspace& workspace) {

@@ -125,9 +125,8 @@ Status write_code(Workspace& workspace, std::string_view what) {
   } else if (what == "lesson" || !workspace.host.code_to_begin_with) {
     return Error{std::string(t().code.in_the_page)};
   } else {
-    const std::string name = workspace.unused_file_name("mine.js");
-    workspace.save_bytes(name,
-                         code != nullptr ? *code : workspace.host.code_to_begin_with(what, name));
+    workspace.save_bytes("mine.js",
+                         code != nullptr ? *code : workspace.host.code_to_begin_with(what));
   }
   return Done{};
 }

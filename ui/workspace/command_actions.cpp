@@ -313,6 +313,8 @@ Status play_freely(Workspace& w, std::string_view what) {
   const std::size_t comma = what.find(',');
   Result<Scenario> made = free_play_of(what.substr(0, comma));
   if (!made) return Error{made.error()};
+  if (w.defers_opening([&w, copy = std::string(what)] { return play_freely(w, copy); }))
+    return Done{};
   if (comma != what.npos) start_from_one_node(made.value(), what.substr(comma + 1));
   const Status started = w.start(made.value());
   if (!started) return started;

@@ -46,7 +46,7 @@ void Lab::add_lesson_step() {
 UndoState Lab::work() const {
   const bool at_step = timeline->cursor_us() == session().now_us();
   return {edited(), opened, timeline->branch(), timeline->cursor_us(),
-          at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1};
+          at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1, document};
 }
 
 // The branch that was just made has a scenario of its own.

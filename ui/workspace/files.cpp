@@ -11,10 +11,8 @@
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
-namespace {
 
-// "The lock that lies" becomes "the-lock-that-lies".
-std::string file_stem(const Scenario& scenario) {
+std::string Workspace::file_stem() const {
   if (!scenario.id.empty()) return scenario.id;
   std::string stem;
   for (const char c : scenario.title) {
@@ -28,59 +26,20 @@ std::string file_stem(const Scenario& scenario) {
   return stem.empty() ? "scenario" : stem;
 }
 
-}  // namespace
-
 void Workspace::ask_for_file() {
   if (host.choose_file) return host.choose_file();
-  if (!host.read_file) return say_toast(std::string(t().no_files));
-  overlay = Overlay::open_file;
+  say_toast(std::string(t().no_files));
 }
 
-Status Workspace::open_path(const std::string& path) {
-  const Result<std::string> text = host.read_file(path);
-  if (!text) return Error{text.error()};
-  return open_file(text.value(), path.substr(path.find_last_of('/') + 1));
-}
-
-std::string Workspace::unused_file_name(const std::string& name) const {
-  const std::size_t dot = std::min(name.rfind('.'), name.size());
-  std::string unused = name;
-  for (int number = 2; host.file_exists(host.folder + unused); ++number)
-    unused = name.substr(0, dot) + "-" + std::to_string(number) + name.substr(dot);
-  return unused;
-}
-
-void Workspace::save_bytes(std::string name, std::string bytes) {
-  // Who writes paths is asked for one.
-  if (host.write_file) {
-    saving_name = host.folder + unused_file_name(name);
-    may_replace_file = false;
-    saving_bytes = std::move(bytes);
-    overlay = Overlay::save_file;
-  } else if (host.save_file) {
-    const Result<std::string> place = host.save_file(name, bytes);
-    say_toast(place ? say(t().saved_as, {place.value()}) : place.error(),
-              place ? Tone::good : Tone::bad);
-  }
-}
-
-Status Workspace::save_as(const std::string& path) {
-  const bool confirmed = may_replace_file && path == saving_name;
-  saving_name = path;
-  may_replace_file = host.file_exists(path);
-  if (may_replace_file && !confirmed) {
-    return Error{translated(
-        phrase("This file already exists. Press Enter again to replace it, or change the name."))};
-  }
-  const Status done = host.write_file(path, saving_bytes);
-  if (!done) return done;
-  say_toast(say(t().saved_as, {path}), Tone::good);
-  saving_bytes.clear();
-  return Done{};
+void Workspace::save_bytes(const std::string& name, const std::string& bytes) {
+  if (!host.save_file) return;
+  const Result<std::string> place = host.save_file(name, bytes);
+  if (!place) return say_toast(place.error(), Tone::bad);
+  if (!place.value().empty()) say_toast(say(t().saved_as, {place.value()}), Tone::good);
 }
 
 void Workspace::save_scenario() {
-  save_bytes(file_stem(scenario) + ".json", write_scenario(shared_scenario()));
+  save_bytes(file_stem() + ".json", write_scenario(shared_scenario()));
 }
 
 static Result<std::string> png_of(const picture::Picture& drawn) {
@@ -90,7 +49,7 @@ static Result<std::string> png_of(const picture::Picture& drawn) {
 
 void Workspace::save_picture(bool png) {
   const picture::Picture drawn = draw_run(*this);
-  const std::string stem = file_stem(scenario);
+  const std::string stem = file_stem();
   if (!png) return save_bytes(stem + ".svg", picture::to_svg(drawn));
   const Result<std::string> bytes = png_of(drawn);
   if (!bytes) return say_toast(bytes.error(), Tone::bad);

@@ -26,21 +26,27 @@ class Jobs {
   virtual std::int64_t bytes_max() const = 0;
 };
 
+class Column;
+struct Controls;
+
+// The places where a host can draw controls of its own.
+enum class HostSlot : std::uint8_t { first_screen, menu, share };
+
 struct Host {
   std::function<void(const std::string&)> copy_text;
   std::function<void(const std::string& png)> copy_picture;
   std::function<void(const std::string&)> link_changed;  // the page writes it into its fragment
   std::function<void()> other_run;            // the next such link is of another experiment
-  std::function<std::string()> page_address;  // before a link's "#"; a desktop has none
+  std::function<std::string()> page_address;  // before a link's "#"; may return ""
   std::function<void(bool)> record;           // films the window; false: saves what was filmed
-  std::function<void(const std::string&)> open_url;  // in another tab; a desktop has none
+  std::function<void(const std::string&)> open_url;  // in another tab, or in the browser
   std::function<void()> open_in_full;  // of a page in a frame: the same run in a page of its own
-  // Keeps the bytes as a download of the page; its name. Errors: why it could not.
+  // Returns the file's name, or "" if the host asks for a path and reports the outcome itself.
   std::function<Result<std::string>(const std::string& name, const std::string& bytes)> save_file;
   // Keeps a text (ui/workspace/saved_session.h) for the next visit, which finds it in `kept`.
   std::function<void(const std::string&)> keep;
   std::function<std::string()> kept_now = {};  // another window may have kept its own since
-  // A page shows its own dialogue and hands the file to App::open_file.
+  // The host shows its own dialog and hands the file to App::open_file.
   std::function<void()> choose_file;
   // A page fetches what experiments and protocols say in German, and hands it to
   // App::take_translations; other programs carry it.
@@ -48,16 +54,15 @@ struct Host {
   // A page opens its editor: on "new", "lesson", the twin of a protocol, or ("") the open script.
   // What is written there goes to App::change_code. A desktop has the text to save as a file.
   std::function<void(const std::string& what)> edit_code;
-  std::function<std::string(std::string_view what, std::string_view file_name)> code_to_begin_with;
+  std::function<std::string(std::string_view what)> code_to_begin_with;
   // A page fetches the library's scripts, and then gives this command for the experiment. Without a
   // command: what waits for them is no longer wanted.
   void (*after_scripts)(const char* command, std::string_view id) = [](const char*,
                                                                        std::string_view) {};
-  // A desktop reads and writes paths that a person types. Errors: one sentence.
-  std::function<Result<std::string>(const std::string& path)> read_file;
-  std::function<Status(const std::string& path, const std::string& bytes)> write_file;
-  std::function<bool(const std::string& path)> file_exists;  // required with `write_file`
-  std::string folder;  // where a path is offered, with its last slash; empty for a page
+  // Called before another run replaces the open one. True: the host asks the user about unsaved
+  // work first, and calls `again` if the user wants to continue.
+  std::function<bool(std::function<void()> again)> defers_opening;
+  std::function<void(HostSlot, Controls&, Column&)> draw_slot;
   std::shared_ptr<Jobs> jobs;
   bool reduced_motion = false;
   bool prefers_light = false;

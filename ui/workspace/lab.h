@@ -16,6 +16,8 @@ enum class Apart : std::uint8_t { both_ways, not_heard, deaf, each_alone };
 
 struct Lab : Playback {
   UndoStack undo_stack;
+  // Identifies what the user has opened. Editing its code keeps the number, and undo restores it.
+  std::uint64_t document = 0;
 
   void switch_branch(BranchId id);
   void name_branch(BranchId id, std::string name);

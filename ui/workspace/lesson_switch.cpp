@@ -15,6 +15,8 @@ Status Workspace::open_lesson(std::string_view address) {
     host.after_scripts("learn", address);
     return Done{};
   }
+  const auto again = [this, copy = std::string(address)] { return open_lesson(copy); };
+  if (find_scenario(id) != nullptr && defers_opening(again)) return Done{};
   if (Status opened_now = open_scenario(id); !opened_now) return opened_now;
   const Result<std::int64_t> page =
       parse_integer(address.substr(std::min(address.size(), id.size() + 1)), 0, INT32_MAX);

@@ -26,6 +26,7 @@ void Workspace::bring_back(const UndoState& what) {
     Result<Timeline> again = open_timeline(what.scenario);
     if (!again) return say_toast(again.error(), Tone::bad);
     show_run(what.scenario, std::move(again).value());
+    document = what.document;
     leave_address();
   } else if (timeline->find_branch(what.branch) != nullptr &&
              timeline->head(what.branch).setup() == what.scenario.setup) {

@@ -73,7 +73,7 @@ struct Places {
 enum class TextSize : std::uint8_t { usual, large };
 
 // What lies over the window and takes the keyboard.
-enum class Overlay : std::uint8_t { none, palette, keys, open_file, save_file, start, share };
+enum class Overlay : std::uint8_t { none, palette, keys, start, share };
 enum class StartPage : std::uint8_t { ways, course, topics, free_play, challenges };
 inline constexpr std::array<std::string_view, 5> start_page_names{"ways", "course", "topics",
                                                                   "free_play", "challenges"};

@@ -55,6 +55,12 @@ void Workspace::leave_address() {
   if (host.other_run) host.other_run();
 }
 
+bool Workspace::defers_opening(std::function<Status()> again) {
+  return host.defers_opening && host.defers_opening([this, again = std::move(again)] {
+    if (const Status done = again(); !done) say_toast(done.error(), Tone::bad);
+  });
+}
+
 Status Workspace::start(const Scenario& what) {
   return what.challenge ? start_challenge(*this, what) : start(what, open_timeline(what));
 }
@@ -66,6 +72,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started) {
   toast = {};
   if (open()) undo_stack.push(work());
   show_run(what, std::move(started).value());
+  document = opened;
   challenge = {};
   leave_address();
   library_open = false;
@@ -142,6 +149,7 @@ Status Workspace::open_scenario(std::string_view id) {
     return Error{"There is no scenario \"" + std::string(id.substr(0, 60)) + "\"; " +
                  expected_names(id, known)};
   }
+  if (defers_opening([this, found] { return open_scenario(found->id); })) return Done{};
   if (found->challenge && open_draft(*this, found->id)) return Done{};
   const Status started = start(*found);
   if (!started) return started;

@@ -21,16 +21,16 @@ struct Workspace : Lab {
 
   std::function<picture::Picture(Scene&)> draw_run;  // what draws stands above this
 
-  SavedSession saved;                     // for the next visit
-  std::string saving_name, saving_bytes;  // what waits for a path
-  bool may_replace_file = false;          // the user was warned that `saving_name` exists
-  bool recording = false;                 // until playing stops
+  SavedSession saved;      // for the next visit
+  bool recording = false;  // until playing stops
   std::string last_link;
 
   Status open_scenario(std::string_view id);
   Status open_link(std::string_view text);
   Status open_file(std::string_view text, std::string_view name);
   Status start(const Scenario& what);
+  // Whatever calls start() for the user asks this first, and returns if it is true.
+  bool defers_opening(std::function<Status()> again);
   // In place of the open one, and looked at in the same way. Undone as UndoStack::push_typed says.
   Status replace_run(const Scenario& what, bool lost);
   // From here on this run is the one that is open; where a reader stands in it is left alone.
@@ -63,17 +63,13 @@ struct Workspace : Lab {
   void redo();
 
   void ask_for_file();
-  Status open_path(const std::string& path);
   void save_scenario();
   void copy_scenario();
   void save_picture(bool png);
   Status copy_picture();
   // Under this name, or where a person then says.
-  void save_bytes(std::string name, std::string bytes);
-  // Refuses the path of an existing file once; a second call with the same path replaces the file.
-  Status save_as(const std::string& path);
-  // Returns "mine.js", or "mine-2.js" if the host's folder already contains "mine.js", and so on.
-  std::string unused_file_name(const std::string& name) const;
+  void save_bytes(const std::string& name, const std::string& bytes);
+  std::string file_stem() const;  // "The lock that lies" becomes "the-lock-that-lies"
 
   // Simulates as much as the link needs at once; share() takes as many frames as that takes.
   Result<std::string> share_link();

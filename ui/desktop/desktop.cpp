@@ -1,0 +1,203 @@
+#include "ui/desktop/desktop.h"
+
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/platform/platform.h"
+#include "core/script/embedded_texts.h"
+#include "ui/desktop/whole_file.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+
+Desktop::Desktop(const Options& options, Host host, ShowFileDialog show_dialog)
+    : settings_(options.settings,
+                [this](std::string text) { prompts_.show_error(std::move(text)); }),
+      chooser_(prompts_, std::move(show_dialog)),
+      app_(with_session(std::move(host))),
+      documents_(app_, prompts_, chooser_, settings_),
+      page_(page_address_of(options.page.empty() ? settings_.read_page() : options.page)),
+      last_work_(app_.workspace().saved.work) {
+  connect_host(options);
+  // The command line overrides the saved choices, but does not change them.
+  Workspace& workspace = app_.workspace();
+  if (!options.theme.empty()) workspace.choose_theme(ThemeChoice::system);
+  if (!options.language.empty()) workspace.speak(language_of(options.language));
+}
+
+Host Desktop::with_session(Host host) {
+  set_language(language_of(host.language));  // for the report of a damaged file
+  host.kept = settings_.read_session();
+  return host;
+}
+
+void Desktop::connect_host(const Options& options) {
+  Host& host = app_.workspace().host;
+  host.copy_text = [this](const std::string& text) {
+    const bool is_link = text.starts_with("#v");
+    copied_bare_link_ = is_link && page_.empty();
+    ImGui::SetClipboardText((is_link ? page_ + text : text).c_str());
+  };
+  host.page_address = [this] { return page_; };
+  host.keep = [this](const std::string& text) { keep(text); };
+  host.kept_now = [this] { return settings_.read_session(); };
+  host.choose_file = [this] { documents_.choose_and_open(); };
+  host.save_file = [this](const std::string& name, const std::string& bytes) {
+    if (app_.workspace().overlay == Overlay::share) app_.workspace().close_overlay();
+    documents_.save(name, bytes);
+    return Result<std::string>("");
+  };
+  host.code_to_begin_with = [this](std::string_view what) {
+    return script::text_to_begin_with(what, documents_.unused_name("mine.js"));
+  };
+  host.draw_slot = [this](HostSlot slot, Controls& controls, Column& column) {
+    if (slot == HostSlot::first_screen) draw_file_row(controls, column);
+    if (slot == HostSlot::menu) draw_recent_entries(controls, column);
+    if (slot == HostSlot::share) draw_page_field(controls, column);
+  };
+  if (options.is_headless()) return;  // nobody could answer a question or see a browser
+  host.defers_opening = [this](const auto& again) { return documents_.defers_opening(again); };
+  host.open_url = [this](const std::string& url) {
+    if (platform::open_in_browser(url)) return;
+    ImGui::SetClipboardText(url.c_str());
+    app_.tell(t().guide.source_copied);
+  };
+}
+
+void Desktop::keep(const std::string& text) {
+  if (has_shown_run_ && !documents_.is_settled()) return settings_.write_session(text);
+  SavedSession saved = app_.workspace().saved;
+  saved.work = has_shown_run_ ? "" : last_work_;
+  settings_.write_session(write_saved_session(saved));
+}
+
+Status Desktop::start(const Options& options) {
+  if (options.what.empty()) {
+    if (options.commands.empty()) app_.start();
+    return Done{};
+  }
+  const std::string earlier_error = prompts_.error();
+  prompts_.show_error({});
+  documents_.open_argument(options.what);
+  documents_.update();
+  if (prompts_.error().empty() && prompts_.top() == nullptr) {
+    prompts_.show_error(earlier_error);
+    return Done{};
+  }
+  app_.start();
+  if (prompts_.top() == nullptr) return Error{prompts_.error()};
+  return Error{
+      "this system has no sandbox for the link's code; if you trust the link, set "
+      "NETSPLIT_TRUST_LINKS=1"};
+}
+
+void Desktop::poll() {
+  chooser_.poll();
+  const std::string dropped = std::exchange(dropped_, {});
+  if (!dropped.empty() && prompts_.top() == nullptr) documents_.open_argument(dropped);
+  documents_.reload_written_files();
+}
+
+void Desktop::frame(double dt_s) {
+  prompts_.draw();
+  const ImGuiIO& io = ImGui::GetIO();
+  if (io.KeyCtrl && !io.KeyAlt) {
+    if (ImGui::IsKeyPressed(ImGuiKey_Q, false)) request_close();
+    if (ImGui::IsKeyPressed(ImGuiKey_V, false) && !io.WantTextInput) {
+      const char* text = ImGui::GetClipboardText();
+      documents_.open_pasted(text == nullptr ? "" : text);
+    }
+  }
+  app_.frame(dt_s);
+  documents_.update();
+  if (!app_.workspace().shows_home()) has_shown_run_ = true;
+  if (std::exchange(copied_bare_link_, false)) {
+    app_.workspace().say_toast(
+        translated(phrase("Share link copied. To open it, paste it into a Netsplit window.")),
+        Tone::good);
+  }
+}
+
+bool Desktop::animating() const {
+  // Dear ImGui spreads quick input over several frames.
+  return app_.animating() || prompts_.is_settling() ||
+         !ImGui::GetCurrentContext()->InputEventsQueue.empty();
+}
+
+void Desktop::request_close() {
+  const Prompt* open = prompts_.top();
+  if (open != nullptr && !open->answers.empty() && documents_.is_unsaved()) return;  // answer first
+  if (documents_.asks_to_save([this] { request_close(); })) return;
+  app_.keep();
+  is_closed_ = true;
+}
+
+void Desktop::draw_file_row(Controls& controls, Column& column) {
+  column.skip(12);
+  Rect rest = column.take(px(controls.touch ? 44 : 34));
+  const auto offer = [&](const std::string& name, const ButtonLook& look) {
+    const float width = std::min(button_width(look), px(260));
+    if (width > rest.w) return false;
+    const bool pressed = button(controls, name, {rest.x, rest.y, width, rest.h}, look);
+    rest.x += width + px(8);
+    rest.w -= width + px(8);
+    return pressed;
+  };
+  if (offer("start.open", {.icon = Icon::folder, .label = t().open_file}))
+    documents_.choose_and_open();
+  const std::string resume = translated(phrase("Continue where you left off"));
+  if (!has_shown_run_ && !last_work_.empty() &&
+      offer("start.continue", {.icon = Icon::play, .label = resume}))
+    documents_.open_pasted(last_work_);
+  const std::vector<std::string> paths = settings_.recent_files();
+  for (std::size_t i = 0; i < paths.size(); ++i) {
+    const std::string name = file_name(paths[i]);
+    if (offer("start.recent." + std::to_string(i),
+              {.icon = Icon::clock, .label = name, .tip = paths[i], .plain = true}))
+      documents_.open_recent(paths[i]);
+  }
+}
+
+void Desktop::draw_recent_entries(Controls& controls, Column& column) {
+  const std::vector<std::string> paths = settings_.recent_files();
+  for (std::size_t i = 0; i < std::min<std::size_t>(paths.size(), 3); ++i) {
+    const std::string name = file_name(paths[i]);
+    const ButtonLook look{
+        .icon = Icon::clock, .label = name, .tip = paths[i], .plain = true, .left = true};
+    const Rect row = column.take(button_height(look, column.width(), px(controls.touch ? 44 : 30)));
+    if (!button(controls, "menu.recent." + std::to_string(i), row, look)) continue;
+    ImGui::CloseCurrentPopup();
+    documents_.open_recent(paths[i]);
+  }
+}
+
+void Desktop::draw_page_field(Controls& controls, Column& column) {
+  if (page_.empty()) {
+    column.paragraph(
+        Type::body, mix(palette().muted, palette().text, 0.6f),
+        translated(phrase("To open this link, paste it into a Netsplit window, on the desktop or "
+                          "in a browser. For a full URL, enter the address of a Netsplit site.")));
+    column.skip(10);
+  }
+  column.heading(translated(phrase("Address of the site")));
+  std::string entered;
+  if (text_field(controls, page_field_, "share.page", column.take(px(controls.touch ? 44 : 34)),
+                 page_, entered, Type::mono_small, "https://example.org/netsplit/")) {
+    if (entered.empty() || !page_address_of(entered).empty()) {
+      page_ = page_address_of(entered);
+      settings_.write_page(page_);
+      app_.workspace().share();  // the clipboard still has the link with the old address
+    } else {
+      page_field_.refuse("share.page", entered,
+                         translated(phrase("Enter a URL, such as https://example.org/netsplit/.")));
+    }
+  }
+  refusal(page_field_, "share.page", column);
+  column.skip(14);
+}
+
+}  // namespace netsplit::ui

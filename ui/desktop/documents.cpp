@@ -1,0 +1,314 @@
+#include "ui/desktop/documents.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/library/share_link.h"
+#include "core/scenario/script_file.h"
+#include "core/script/sandbox/sandbox.h"
+#include "ui/desktop/unsaved_work.h"
+#include "ui/desktop/whole_file.h"
+#include "ui/history/open_history.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+// "v1.…", alone or as the fragment of a URL, whose "#" may have been escaped.
+bool has_share_link(std::string_view text) {
+  for (std::size_t at = text.find('v'); at != text.npos; at = text.find('v', at + 1)) {
+    const std::string_view before = text.substr(0, at);
+    const std::size_t end = text.find_first_not_of("0123456789", at + 1);
+    if ((at == 0 || before.ends_with('#') || before.ends_with("%23")) && end != text.npos &&
+        end > at + 1 && text[end] == '.')
+      return true;
+  }
+  return false;
+}
+
+// Returns "ID" or "ID/PAGE" if the text is the page's address of a lesson, and otherwise "".
+std::string lesson_in_address(const std::string& text) {
+  const std::size_t mark = text.find('#');
+  if (mark == text.npos || (mark > 0 && !text.starts_with("http"))) return {};
+  const bool is_id =
+      text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-/", mark + 1) == text.npos;
+  return is_id ? text.substr(mark + 1) : "";
+}
+
+}  // namespace
+
+Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings& settings)
+    : app_(app),
+      workspace_(app.workspace()),
+      prompts_(prompts),
+      chooser_(chooser),
+      settings_(settings),
+      current_(workspace_.document) {}
+
+// Brings the open document up to date with the workspace.
+Documents::Document& Documents::document() {
+  const auto [entry, is_new] = documents_.try_emplace(workspace_.document);
+  Document& open = entry->second;
+  const std::tuple now{workspace_.generation, workspace_.link_due_s, workspace_.staged()};
+  if (std::exchange(compared_at_, now) == now && current_ == workspace_.document && !is_new)
+    return open;
+  if (std::exchange(current_, workspace_.document) != current_) {
+    broken_file_ = {};
+    prompts_.show_error({});
+    open.file.was_written();  // undo has returned here, and a reload would cancel the undo
+  }
+  std::optional<Scenario> work = work_shown(workspace_);
+  if (is_new) open.work = open.saved = work ? *work : workspace_.edited();
+  if (work) open.work = std::move(*work);
+  open.is_unsaved = has_changes(open.saved, open.work, !open.file.path().empty());
+  return open;
+}
+
+FollowedFile& Documents::shown_file() {
+  return app_.shows_history() ? history_file_ : document().file;
+}
+
+std::string Documents::document_name() {
+  if (!document().file.path().empty()) return file_name(document().file.path());
+  const Scenario& scenario = workspace_.scenario;
+  return scenario.title.empty() ? translated(phrase("Untitled"))
+                                : std::string(translated(scenario, scenario.title));
+}
+
+std::string Documents::title() {
+  const bool is_unsaved = document().is_unsaved;
+  if (workspace_.shows_home() && !is_unsaved) return "Netsplit";
+  const std::string history = app_.shows_history() ? file_name(history_file_.path()) : "";
+  if (!history.empty()) return history + " - Netsplit";
+  return (is_unsaved ? "*" : "") + document_name() + " - Netsplit";
+}
+
+bool Documents::follows_files() {
+  return !shown_file().path().empty() || !broken_file_.path().empty();
+}
+
+bool Documents::is_settled() {
+  const Document& open = document();
+  return open.is_unsaved ? may_discard_ : !open.file.path().empty();
+}
+
+void Documents::update() {
+  const bool has_switched = current_ != workspace_.document;
+  document();
+  // The workspace opens experiments by itself, and it skips a saved attempt whose code is refused.
+  if (workspace_.toast.tone == Tone::bad && asks_for_consent(workspace_.toast.text, last_opening_))
+    return;
+  const auto draft = workspace_.saved.drafts.find(workspace_.challenge.reference.id);
+  if (!has_switched || !workspace_.challenge.open || draft == workspace_.saved.drafts.end()) return;
+  if (const Result<ShareLink> link = decode_share_link(draft->second.link); !link)
+    asks_for_consent(link.error(), last_opening_);
+}
+
+bool Documents::asks_for_consent(const std::string& error, const Continuation& again) {
+  // Of all errors, only the sandbox's refusal names this variable.
+  if (error.find("NETSPLIT_TRUST_LINKS") == error.npos || !script::link_code_needs_consent())
+    return false;
+  workspace_.toast = {};
+  const auto run = [again] {
+    script::trust_link_code();
+    if (again) again();
+  };
+  prompts_.ask(
+      {translated(phrase("Run JavaScript without a sandbox?")),
+       translated(phrase(
+           "A share link or a saved attempt contains JavaScript, and this system has no sandbox "
+           "for it. Malicious code could exploit a bug in the interpreter and then do anything "
+           "that you can do on this computer. Run it only if you trust its author. Your consent "
+           "covers all links until you quit. If you cancel, other scripts ask too until then.")),
+       {cancel_answer(), {"trust", translated(phrase("Run the code")), run}}});
+  return true;
+}
+
+bool Documents::asks_to_save(const Continuation& again) {
+  compared_at_ = {};
+  if (may_discard_ || !document().is_unsaved) return false;
+  const auto proceed = [this, again] {
+    may_discard_ = true;
+    again();
+    may_discard_ = false;
+  };
+  const auto save_first = [this, proceed] {
+    save(workspace_.file_stem() + ".json", write_scenario(document().work), proceed);
+  };
+  prompts_.ask({translated(phrase("Save your changes to “{}”?", {document_name()})),
+                translated(phrase("Your edits and injected faults are not in any file yet.")),
+                {{"save", std::string(t().save_it), save_first},
+                 {"discard", translated(phrase("Discard")), proceed},
+                 cancel_answer()}});
+  return true;
+}
+
+bool Documents::defers_opening(const Continuation& again) {
+  last_opening_ = again;
+  return asks_to_save(again);
+}
+
+void Documents::report(const std::string& error, const Continuation& again) {
+  workspace_.toast = {};
+  if (!asks_for_consent(error, again)) prompts_.show_error(translated_refusal(error));
+}
+
+void Documents::open_guarded(const std::function<Status()>& open) {
+  const auto again = [this, open] { open_guarded(open); };
+  if (defers_opening(again)) return;
+  const bool showed_home = workspace_.shows_home();
+  const Status done = open();
+  if (done) return;
+  if (showed_home) app_.start();
+  report(done.error(), again);
+}
+
+void Documents::open_argument(const std::string& argument) {
+  const std::string lesson = lesson_in_address(argument);
+  const bool names_file = argument.ends_with(".js") || argument.ends_with(".json");
+  if (names_file || is_file(argument)) return open_path(argument);
+  if (!lesson.empty()) return open_guarded([this, lesson] { return app_.open_lesson(lesson); });
+  if (has_share_link(argument) || argument.find('#') != argument.npos)
+    return open_guarded([this, argument] { return app_.open_link(argument); });
+  if (argument.find('.') != argument.npos) return open_path(argument);
+  open_guarded([this, argument] { return app_.open_lesson(argument); });
+}
+
+void Documents::open_pasted(const std::string& text) {
+  const std::size_t first = std::min(text.find_first_not_of(" \t\r\n"), text.size());
+  const std::string trimmed = text.substr(first, text.find_last_not_of(" \t\r\n") + 1 - first);
+  const std::string lesson = lesson_in_address(trimmed);
+  if (trimmed.starts_with('{') || trimmed.starts_with("export ") ||
+      trimmed.find("\nexport ") != trimmed.npos) {
+    open_guarded([this, text] {
+      history_file_ = {};
+      return app_.open_file(text, translated(phrase("Pasted text")));
+    });
+  } else if (has_share_link(trimmed)) {
+    open_guarded([this, trimmed] { return app_.open_link(trimmed); });
+  } else if (!lesson.empty()) {
+    open_guarded([this, lesson] { return app_.open_lesson(lesson); });
+  } else {
+    workspace_.say_toast(
+        translated(phrase("The clipboard contains no share link, scenario or script.")), Tone::bad);
+  }
+}
+
+void Documents::open_path(const std::string& path) { load(FollowedFile(path), false); }
+
+void Documents::open_recent(const std::string& path) {
+  if (file_exists(path)) return open_path(path);
+  prompts_.show_error(
+      translated(phrase("{} no longer exists, and was removed from the recent files.", {path})));
+  settings_.set_recent(path, false);
+}
+
+void Documents::choose_and_open() {
+  chooser_.choose(FileDialogKind::open, suggested_folder(),
+                  [this](const std::string& path) { open_path(path); });
+}
+
+void Documents::reload_written_files() {
+  if (prompts_.top() != nullptr) return;
+  if (broken_file_.was_written())
+    load(broken_file_, false);
+  else if (!workspace_.shows_home() && shown_file().was_written())
+    load(shown_file(), true);
+}
+
+void Documents::load(FollowedFile file, bool keeps_place) {
+  const Result<std::string> text = file.read();
+  if (text && !keeps_place) settings_.set_recent(file.path(), true);
+  const Status done = text ? show_file(file, text.value(), keeps_place) : text.failure();
+  if (done) return;
+  (file.path() == shown_file().path() ? shown_file() : broken_file_) = file;
+  report(done.error(), [this, file, keeps_place] { load(file, keeps_place); });
+}
+
+// Replaces the open run's script, and keeps the user's faults and edits. False if they do not fit.
+bool Documents::edit_code(const std::string& source) {
+  if (app_.code() == nullptr || !is_javascript(source)) return false;
+  const bool was_unsaved = document().is_unsaved;
+  bool loses_work = false;
+  if (was_unsaved && !workspace_.challenge.open &&
+      (!with_script(document().work, source, &loses_work) || loses_work))
+    return false;
+  workspace_.toast = {};
+  if (!app_.change_code(source, CodeChange::typed)) return false;
+  Document& open = document();
+  const Result<Scenario> saved = was_unsaved ? with_script(open.saved, source) : open.work;
+  if (saved) open.saved = saved.value();
+  compared_at_ = {};
+  return true;
+}
+
+// Also succeeds if a question has postponed the opening.
+Status Documents::show_file(const FollowedFile& file, const std::string& text, bool keeps_place) {
+  const std::string name = file_name(file.path());
+  if (!keeps_place || !edit_code(text)) {
+    const FileKind kind = kind_of_file(text);
+    // A file with an error replaces nothing, so it needs no question.
+    if (kind == FileKind::scenario && document().is_unsaved) {
+      if (const Result<Scenario> parsed = parse_scenario(text, name); !parsed)
+        return parsed.failure();
+    }
+    const bool replaces_run = kind == FileKind::scenario || kind == FileKind::link;
+    if (replaces_run && asks_to_save([this, file, keeps_place] { load(file, keeps_place); }))
+      return Done{};
+    const Time at_us = workspace_.timeline->cursor_us();
+    const bool showed_home = workspace_.shows_home();
+    Status opened = app_.open_file(text, name);
+    if (!opened && showed_home) app_.start();
+    if (!opened) return opened;
+    if (keeps_place && replaces_run)
+      workspace_.seek_time(std::min(at_us, workspace_.session().setup().until_us));
+  }
+  shown_file() = file;
+  broken_file_ = {};
+  prompts_.show_error({});
+  return Done{};
+}
+
+std::string Documents::suggested_folder() {
+  const std::string& path = shown_file().path();
+  return folder_of(path.empty() ? absolute_path("any") : path);
+}
+
+std::string Documents::unused_name(const std::string& name) {
+  const std::size_t dot = std::min(name.rfind('.'), name.size());
+  std::string unused = name;
+  for (int number = 2; file_exists(suggested_folder() + unused); ++number)
+    unused = name.substr(0, dot) + "-" + std::to_string(number) + name.substr(dot);
+  return unused;
+}
+
+void Documents::save(const std::string& name, const std::string& bytes, const Continuation& then) {
+  compared_at_ = {};
+  const Scenario work = document().work;
+  const bool is_work = name.ends_with(".json") && bytes == write_scenario(work);
+  const std::string own_path = document().file.path();
+  const std::string suggestion =
+      is_work && own_path.ends_with(".json") ? own_path : suggested_folder() + unused_name(name);
+  const bool is_script = name.ends_with(".js");
+  const auto write = [=, this](const std::string& path) {
+    if (const Status written = write_file(path, bytes); !written)
+      return prompts_.show_error(written.error());
+    if (is_work || is_script) settings_.set_recent(absolute_path(path), true);
+    if (is_script) load(FollowedFile(path), true);
+    if (is_work) {
+      document().saved = work;
+      // The author of a script is still editing it, so the script stays the followed file.
+      if (!own_path.ends_with(".js")) document().file = FollowedFile(path);
+      compared_at_ = {};
+      workspace_.changed();
+    }
+    workspace_.say_toast(say(t().saved_as, {path}), Tone::good);
+    if (then) then();
+  };
+  chooser_.choose(FileDialogKind::save, suggestion, write);
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,111 @@
+#include "ui/desktop/options.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+
+#include "core/platform/platform.h"
+
+namespace netsplit::ui {
+
+// packaging/help_man.sh converts this text into the man page.
+std::string_view desktop_usage() {
+  return R"(Interactive simulator for distributed protocols
+
+Usage: netsplit-desktop [OPTIONS] [SCENARIO]
+
+The window shows a simulated run in which you can cut network links, pause or
+crash nodes, and rewind time. Press ? for the keyboard shortcuts.
+
+Arguments:
+  SCENARIO  An id from "netsplit list", a share link, or a file that contains a
+            scenario, a JavaScript protocol or a recorded history
+
+Options:
+  --theme THEME        Use dark or light colours [default: dark]
+  --language LANGUAGE  Use en or de [default: the system's language]
+  --size WIDTHxHEIGHT  Size of the window [default: 1440x900]
+  --scale FACTOR       Pixels per point [default: the monitor's scale]
+  --page URL           Prefix share links with the address of the browser lab
+                       [default: $NETSPLIT_PAGE, or as set under Share]
+  --settings FOLDER    Store progress and recent files in FOLDER [default: the
+                       user's settings; none with --screenshot or --mirror]
+  --reduced-motion     Turn off all animation except the run itself
+  --touch              Use larger controls for a touch screen
+  --screenshot FILE    Save the window to FILE as PNG and exit
+  --mirror             Print the window's contents as JSON and exit
+  --at DURATION        With --screenshot or --mirror, first go to this simulated
+                       time, such as 7.4s
+  --do COMMAND         With --screenshot or --mirror, first run a command, such
+                       as cut:alice,lock or seek:7400000; may be repeated
+  -h, --help           Print this help
+
+Examples:
+  # Open a protocol, and reload it whenever the file is saved
+  netsplit-desktop mine.js
+
+  # Save a screenshot 7.4 seconds into a run
+  netsplit-desktop lock-gc-pause --at 7.4s --screenshot lock.png
+
+Exit status:
+  0  The program ended normally
+  1  The window cannot be opened, or the screenshot cannot be written
+  2  An option is invalid, --screenshot or --mirror cannot open SCENARIO, or
+     standard output cannot be written
+)";
+}
+
+Result<Options> read_options(int argc, char** argv) {
+  Options options;
+  if (const char* page = std::getenv("NETSPLIT_PAGE")) options.page = page;
+  for (int i = 1; i < argc; ++i) {
+    const std::string_view word = argv[i];
+    const auto value = [&]() -> std::string { return i + 1 < argc ? argv[++i] : ""; };
+    if (word == "--screenshot") {
+      options.screenshot = value();
+    } else if (word == "--at") {
+      options.at = value();
+    } else if (word == "--do") {
+      options.commands.push_back(value());
+    } else if (word == "--theme") {
+      options.theme = value();
+    } else if (word == "--language") {
+      options.language = value();
+    } else if (word == "--page") {
+      options.page = value();
+    } else if (word == "--settings") {
+      options.settings = value();
+    } else if (word == "--scale") {
+      options.scale = std::strtof(value().c_str(), nullptr);
+    } else if (word == "--size") {
+      if (std::sscanf(value().c_str(), "%dx%d", &options.width, &options.height) != 2 ||
+          options.width < 200 || options.height < 200 || options.width > 8192 ||
+          options.height > 8192) {
+        return Error{"--size takes WIDTHxHEIGHT, such as 1440x900, from 200 to 8192"};
+      }
+    } else if (word == "--mirror") {
+      options.mirror = true;
+    } else if (word == "--touch") {
+      options.touch = true;
+    } else if (word == "--reduced-motion") {
+      options.reduced_motion = true;
+    } else if (word.starts_with("--")) {
+      return Error{"unknown option " + std::string(word) + "; see netsplit-desktop --help"};
+    } else {
+      options.what = word;
+    }
+  }
+  if (!options.page.empty() && page_address_of(options.page).empty())
+    return Error{"--page and NETSPLIT_PAGE take a URL, such as https://example.org/netsplit/"};
+  if (options.settings.empty() && !options.is_headless())
+    options.settings = platform::settings_folder();
+  return options;
+}
+
+std::string page_address_of(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  text = text.substr(0, text.find_first_of("#? \r\n"));
+  return text.find("://") == text.npos ? "" : std::string(text);
+}
+
+}  // namespace netsplit::ui

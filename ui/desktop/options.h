@@ -1,0 +1,39 @@
+// The desktop app's command line.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.h"
+
+namespace netsplit::ui {
+
+struct Options {
+  std::string what;
+  std::string screenshot;
+  std::string at;
+  std::string theme;
+  std::string language;
+  std::string page;
+  std::string settings;  // the folder; empty if nothing is remembered
+  std::vector<std::string> commands;
+  int width = 1440;
+  int height = 900;
+  float scale = 0;  // 0: the monitor's
+  bool mirror = false;
+  bool reduced_motion = false;
+  bool touch = false;
+
+  bool is_headless() const { return mirror || !screenshot.empty(); }
+};
+
+std::string_view desktop_usage();
+
+// Also takes the defaults from the environment.
+Result<Options> read_options(int argc, char** argv);
+
+// The part of a URL to which a share link is appended. Empty if the text is not a URL.
+std::string page_address_of(std::string_view text);
+
+}  // namespace netsplit::ui
