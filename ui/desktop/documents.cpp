@@ -122,7 +122,8 @@ bool Documents::asks_for_consent(const std::string& error, const Continuation& a
            "A share link or a saved attempt contains JavaScript, and this system has no sandbox "
            "for it. Malicious code could exploit a bug in the interpreter and then do anything "
            "that you can do on this computer. Run it only if you trust its author. Your consent "
-           "covers all links until you quit. If you cancel, other scripts ask too until then.")),
+           "covers all links until you quit. If you cancel, you will also be asked before "
+           "any other script runs.")),
        {cancel_answer(), {"trust", translated(phrase("Run the code")), run}}});
   return true;
 }
@@ -139,7 +140,8 @@ bool Documents::asks_to_save(const Continuation& again) {
     save(workspace_.file_stem() + ".json", write_scenario(document().work), proceed);
   };
   prompts_.ask({translated(phrase("Save your changes to “{}”?", {document_name()})),
-                translated(phrase("Your edits and injected faults are not in any file yet.")),
+                translated(phrase("Your edits and injected faults are not in any file yet. "
+                                  "Save writes the run to a scenario file.")),
                 {{"save", std::string(t().save_it), save_first},
                  {"discard", translated(phrase("Discard")), proceed},
                  cancel_answer()}});
@@ -290,14 +292,15 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
   const Scenario work = document().work;
   const bool is_work = name.ends_with(".json") && bytes == write_scenario(work);
   const std::string own_path = document().file.path();
-  const std::string suggestion =
-      is_work && own_path.ends_with(".json") ? own_path : suggested_folder() + unused_name(name);
+  // A file with a script may only name that script, and saving over it would put a copy inside.
+  const bool suggests_own = is_work && own_path.ends_with(".json") && app_.code() == nullptr;
+  const std::string suggestion = suggests_own ? own_path : suggested_folder() + unused_name(name);
   const bool is_script = name.ends_with(".js");
   const auto write = [=, this](const std::string& path) {
     if (const Status written = write_file(path, bytes); !written)
       return prompts_.show_error(written.error());
     if (is_work || is_script) settings_.set_recent(absolute_path(path), true);
-    if (is_script) load(FollowedFile(path), true);
+    if (is_script) load(FollowedFile(path), app_.code() != nullptr && *app_.code() == bytes);
     if (is_work) {
       document().saved = work;
       // The author of a script is still editing it, so the script stays the followed file.

@@ -2,6 +2,7 @@
 #include "core/library/library.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
 
 namespace netsplit::ui {
@@ -36,7 +37,10 @@ void new_protocol_buttons(Workspace& workspace, Column& column) {
 void carried_code_panel(Workspace& workspace, Column& column) {
   if (code_of(workspace) == nullptr || has_library_script(workspace)) return;
   column.heading(t().code.heading);
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), t().code.carried);
+  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
+                   workspace.host.edit_code  // only the page has a sandbox on every system
+                       ? std::string(t().code.carried)
+                       : translated(phrase("This run includes its author's code.")));
   column.skip(8);
   code_button(workspace, column, {}, Icon::code,
               workspace.host.edit_code ? t().code.show : t().code.save);
