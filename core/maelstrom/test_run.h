@@ -52,6 +52,7 @@ class TestRun {
     std::int64_t line_count = 0;
     std::vector<std::size_t> inbox;  // messages that have arrived and must wait
     std::string ignored_response;    // the last one that no client could use, and why
+    Time ignored_us = 0;
   };
 
   struct Client {
@@ -59,7 +60,7 @@ class TestRun {
     std::int64_t process = 0;
     std::int64_t message_id = 0;  // of the last request
     std::string request_type;     // empty unless a request is open
-    Time deadline_us = never_us;
+    Time requested_us = 0, deadline_us = never_us;
     std::size_t operation = 0;
     std::set<std::int64_t> abandoned_ids;  // of the requests that timed out
     std::int32_t final_count = 0;
@@ -102,6 +103,7 @@ class TestRun {
   void begin_fault(std::size_t fault);
   void end_fault(std::size_t fault);
   void change_cuts(const std::vector<Cut>& cuts, std::int32_t change);
+  void skew_clock(std::size_t node, Time skew_us);
   void crash(std::size_t node);
 
   // Clients, which are named by their endpoints.
@@ -109,7 +111,7 @@ class TestRun {
   void request(std::size_t client, Value content, Time timeout_us);
   void on_response(std::size_t message);
   void ignore_response(std::size_t node, const std::string& reason, std::string_view json);
-  std::string hint_for_timeout(std::size_t node) const;
+  std::string hint_for_timeout(const Client& client) const;
   void on_timeout(std::size_t client);
   void begin_setup(std::size_t node);
   void continue_setup(std::size_t node, const std::string& answered);

@@ -33,6 +33,7 @@ Value topology_request(const TestOptions& options) {
 void TestRun::request(std::size_t client, Value content, Time timeout_us) {
   Client& state = client_at(client);
   state.request_type = type_of(content);
+  state.requested_us = now_us_;
   state.deadline_us = now_us_ + timeout_us;
   add_field(content, "msg_id", integer(++state.message_id));
   if (client >= first_client_) {
@@ -89,15 +90,17 @@ void TestRun::on_response(std::size_t message) {
 }
 
 void TestRun::ignore_response(std::size_t node, const std::string& reason, std::string_view json) {
+  nodes_[node].ignored_us = now_us_;
   nodes_[node].ignored_response =
       "This response was ignored, because " + reason + ":\n    " + abbreviated(json, 300);
 }
 
 // Something that the node wrote and that may have been meant as the response; empty if there is
 // none.
-std::string TestRun::hint_for_timeout(std::size_t node) const {
-  const Node& state = nodes_[node];
-  if (!state.ignored_response.empty() || state.partial_line.empty()) return state.ignored_response;
+std::string TestRun::hint_for_timeout(const Client& client) const {
+  const Node& state = nodes_[client.node];
+  if (state.ignored_us > client.requested_us) return state.ignored_response;
+  if (state.partial_line.empty()) return {};
   return "Its last output does not end with a newline:\n    " +
          abbreviated(state.partial_line, 300);
 }
@@ -106,7 +109,7 @@ void TestRun::on_timeout(std::size_t client) {
   Client& state = client_at(client);
   if (state.request_type.empty() || state.deadline_us > now_us_) return;
   const std::string request_type = std::exchange(state.request_type, {});
-  const std::string hint = hint_for_timeout(state.node);
+  const std::string hint = hint_for_timeout(state);
   const std::string silence = "did not respond to \"" + request_type + "\"";
   state.abandoned_ids.insert(state.message_id);
   if (client >= first_client_) {

@@ -163,6 +163,13 @@ void TestRun::crash(std::size_t node) {
   client_at(first_setup_client_ + node).request_type.clear();
 }
 
+// The node runs, because the jump may have expired a timer of its wall clock.
+void TestRun::skew_clock(std::size_t node, Time skew_us) {
+  nodes_[node].skew_us = skew_us;
+  set_wall_clock(node);
+  if (nodes_[node].process && !nodes_[node].is_paused) run_node(node, {});
+}
+
 void TestRun::begin_fault(std::size_t fault) {
   const PlannedFault& planned = plan_.faults[fault];
   const auto node = static_cast<std::size_t>(planned.node);
@@ -172,10 +179,7 @@ void TestRun::begin_fault(std::size_t fault) {
   if (planned.kind == FaultKind::loss) loss_ppm_ = planned.amount;
   if (planned.kind == FaultKind::duplicate) duplicate_ppm_ = planned.amount;
   if (planned.kind == FaultKind::kill) crash(node);
-  if (planned.kind == FaultKind::clock) {
-    state.skew_us = planned.amount;
-    set_wall_clock(node);
-  }
+  if (planned.kind == FaultKind::clock) skew_clock(node, planned.amount);
   // A node that is starting is not paused, because it would miss the deadline for "init".
   if (planned.kind == FaultKind::pause && state.is_ready) {
     record(Entry::Kind::pause, node);
@@ -193,10 +197,7 @@ void TestRun::end_fault(std::size_t fault) {
   if (planned.kind == FaultKind::loss) loss_ppm_ = 0;
   if (planned.kind == FaultKind::duplicate) duplicate_ppm_ = 0;
   if (planned.kind == FaultKind::kill) start_node(node);
-  if (planned.kind == FaultKind::clock) {
-    state.skew_us = 0;
-    set_wall_clock(node);
-  }
+  if (planned.kind == FaultKind::clock) skew_clock(node, 0);
   if (planned.kind == FaultKind::pause && state.is_paused) {
     record(Entry::Kind::resume, node);
     state.is_paused = false;
