@@ -44,6 +44,53 @@ head -c 3000 "$root/tests/released/sweep.jsonl" >half.jsonl
 expect 1 "${sweep[@]}" --out half.jsonl --resume
 cmp -s half.jsonl "$root/tests/released/sweep.jsonl" || fail "it resumes a sweep of the native program"
 
+# Code from a link runs in the page's interpreter module, and gives the same run as from a file.
+package=$PWD/node_modules/netsplit
+chatty=$root/tests/cli/verdicts/chatty.js
+expect 0 run "$chatty"
+cp "$work/out" from_file
+link=$(sed -n 's/^Link  *//p' from_file)
+# shellcheck disable=SC2317  # `expect` calls it
+with_fault() { node "$root/tests/npm/faulty_interpreter.mjs" "$package" "$@"; }
+netsplit=with_fault expect 0 none run "$link"
+notes "instance 1"
+diff <(grep -v '^Link' from_file) <(grep -vE '^(Link|Replay)' "$work/out") || fail "a link's run is its file's"
+
+# After the link, the library's scripts run there too. Each has its own instance, and the native trace hash.
+expect 0 list --ids
+mapfile -t experiments <"$work/out"
+netsplit=with_fault expect 0 none run "$link" "${experiments[@]}" --json
+notes "instance 10"
+for hash in $hashes; do prints "\"$hash\""; done
+
+# An instance that crashes or sends invalid data causes an error, and never an abort.
+crashed="this needs more stack or memory than the interpreter has"
+netsplit=with_fault expect 1 trap run "$link"
+prints "$crashed"
+netsplit=with_fault expect 1 unknown_node run "$link"
+prints "the sandboxed interpreter sent invalid data"
+netsplit=with_fault expect 1 unknown_callback run "$link"
+prints "served (liveness): violated"
+netsplit=with_fault expect 0 stray_callback run "$link"
+for fault in long_list negative_size; do
+  netsplit=with_fault expect 2 "$fault" run "$link"
+  notes "$crashed"
+done
+netsplit=with_fault expect 2 overflow run "$link"
+notes "failed while it was calling the simulator"
+
+# Without the module, only trusted code runs.
+mv "$package/site/netsplit-interpreter.wasm" .
+expect 2 run "$link"
+notes "runs in a sandbox, which cannot be started"
+[ "$(wc -l <"$work/err")" = 1 ] || fail "the error is one line"
+expect 2 grade fix-lost-request "$root/scenarios/challenges/fix-lost-request.js"
+notes "runs in a sandbox, which cannot be started"
+expect 0 run "$chatty"
+NETSPLIT_TRUST_LINKS=1 expect 0 run "$link"
+mv netsplit-interpreter.wasm "$package/site"
+expect 1 grade fix-lost-request "$root/scenarios/challenges/fix-lost-request.js"
+
 expect 2 serve --port 99999
 "$netsplit" serve --port 0 >served &
 server=$!
