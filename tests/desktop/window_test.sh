@@ -1,6 +1,8 @@
 # A real window, driven through the X server: pasting, reloading, the title, and closing.
 #   window_test.sh PROGRAM
+# shellcheck disable=SC2317  # `eventually` calls the functions
 netsplit=$1
+# shellcheck source=tests/cli/prelude.sh
 . "$(dirname "$0")/../cli/prelude.sh"
 for tool in xdotool xclip; do
   command -v "$tool" >/dev/null || { skip "this test needs $tool"; exit 77; }
@@ -27,9 +29,9 @@ control() { xdotool keydown ctrl key "$1" keyup ctrl sleep 0.2; }
 protocol() { printf 'export const title = "%s";\nexport class Node {}\n' "$1"; }
 has_shared_title() {
   xdotool mousemove --window "$window" 665 24 sleep 0.3 click 1 sleep 0.5 key Escape  # Share
-  xclip -selection clipboard -o >link 2>/dev/null
-  grep -q '^https://example.org/lab/#v1\.' link &&
-    "$netsplit" "$(cat link)" --size 300x300 --mirror | grep -q "\"$1\""
+  xclip -selection clipboard -o >link.txt 2>/dev/null
+  grep -q '^https://example.org/lab/#v1\.' link.txt &&
+    "$netsplit" "$(cat link.txt)" --size 300x300 --mirror | grep -q "\"$1\""
 }
 
 expect 0 lamport --size 300x300 --do theme:light --do wait:1 --mirror
@@ -47,7 +49,7 @@ eventually "saving a fix opens the file" is_titled 'my #1.js'
 protocol Reloaded >'my #1.js'
 eventually "the file is reloaded, and Share copies a URL" has_shared_title Reloaded
 
-xclip -selection clipboard <link >/dev/null 2>&1
+xclip -selection clipboard <link.txt >/dev/null 2>&1
 control v
 eventually "a pasted URL is opened" is_titled Reloaded
 
