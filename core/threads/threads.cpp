@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <atomic>
+#include <condition_variable>
 #include <list>
 #include <memory>
+#include <mutex>
 #include <thread>
 
 #include "core/threads/thread.h"
@@ -14,6 +16,7 @@ namespace {
 using Work = std::function<void(std::int32_t)>;
 
 // Threads that sleep between pieces of work; the one that asks works along.
+// std::atomic::wait would be shorter, but without futexes GCC 12's version can miss a wake-up.
 class Crew {
  public:
   explicit Crew(int others) {
@@ -26,36 +29,40 @@ class Crew {
   Crew(const Crew&) = delete;
   Crew& operator=(const Crew&) = delete;
   ~Crew() {
-    work_ = nullptr;
-    call();
+    call(nullptr);
     threads_.clear();
   }
 
   void run(std::int32_t count, const Work& work) {
-    work_ = &work;
     count_ = count;
     next_ = 0;
-    busy_ = static_cast<int>(threads_.size());
-    call();
+    call(&work);
     take();
-    for (int busy = busy_; busy != 0; busy = busy_) busy_.wait(busy);
+    std::unique_lock lock(guard_);
+    finished_.wait(lock, [&] { return busy_ == 0; });
   }
 
  private:
-  void call() {
+  void call(const Work* work) {
+    std::unique_lock lock(guard_);
+    work_ = work;
+    busy_ = threads_.size();
     ++calls_;
-    calls_.notify_all();
+    lock.unlock();
+    called_.notify_all();
   }
   void take() {
     for (std::int32_t i = next_++; i < count_; i = next_++) (*work_)(i);
   }
   void serve() {
-    for (std::uint64_t seen = 0;;) {
-      calls_.wait(seen);
-      ++seen;
+    std::unique_lock lock(guard_);
+    for (std::uint64_t seen = 0;; ++seen) {
+      called_.wait(lock, [&] { return calls_ != seen; });
       if (work_ == nullptr) return;
+      lock.unlock();
       take();
-      if (--busy_ == 0) busy_.notify_one();
+      lock.lock();
+      if (--busy_ == 0) finished_.notify_one();
     }
   }
 
@@ -63,8 +70,11 @@ class Crew {
   const Work* work_ = nullptr;
   std::int32_t count_ = 0;
   std::atomic<std::int32_t> next_{0};
-  std::atomic<int> busy_{0};
-  std::atomic<std::uint64_t> calls_{0};
+  std::mutex guard_;  // of busy_ and calls_
+  std::size_t busy_ = 0;
+  std::uint64_t calls_ = 0;
+  std::condition_variable called_;
+  std::condition_variable finished_;
   std::list<Thread> threads_;
 };
 
