@@ -2,7 +2,11 @@
 
 #include <atomic>
 #include <cstdlib>
+#include <functional>
 #include <memory>
+#include <mutex>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "core/platform/platform.h"
@@ -24,6 +28,16 @@ std::atomic<bool> has_consent{false};
 bool environment_trusts_links() {
   const char* trust = std::getenv("NETSPLIT_TRUST_LINKS");
   return trust != nullptr && std::string_view(trust) == "1";
+}
+
+// Whether the source was first read before any code from a link. The engine reads a source again
+// for each thread, and that must succeed even if the link's code has been refused.
+bool predates_link_code(std::string_view source) {
+  static std::mutex guard;
+  static std::set<std::string, std::less<>> sources;
+  const std::lock_guard lock(guard);
+  if (!has_seen_link_code) sources.emplace(source);
+  return sources.contains(source);
 }
 
 // Returns the child's answer, or nothing when the child is gone.
@@ -53,9 +67,10 @@ Channel channel_to(std::shared_ptr<FrameSocket> child) {
 }
 
 Interpreter::OrFault read_script(std::string_view source) {
+  const bool is_trusted = predates_link_code(source);
   if (!has_seen_link_code || environment_trusts_links()) return Interpreter::read(source);
   Result<std::unique_ptr<FrameSocket>> child = start_confined_child();
-  if (!child && has_consent) return Interpreter::read(source);
+  if (!child && (is_trusted || has_consent)) return Interpreter::read(source);
   if (!child) {
     return Fault{0, 0,
                  "code from a link runs in a sandbox, which cannot be started here (" +
