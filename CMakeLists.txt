@@ -96,6 +96,7 @@ endif()
 # --- The operating system. The page does not link it. -------------------------------------------------------------
 if(WIN32)
   add_library(netsplit_platform STATIC core/platform/windows.cpp)
+  target_link_options(netsplit_platform INTERFACE -Wl,--wrap=_ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_)  # see windows.cpp
   enable_language(RC)
   set(windows_resources ${NETSPLIT_GENERATED}/netsplit.rc)
   configure_file(packaging/windows/netsplit.rc.in ${windows_resources} @ONLY)

@@ -58,7 +58,7 @@ bool looks_like_link(std::string_view text) {
 }  // namespace
 
 void note(std::string_view sentence) {
-  std::fprintf(stderr, "netsplit: %s\n", printable(sentence, false).c_str());
+  std::fputs(("netsplit: " + printable(sentence, false) + "\n").c_str(), stderr);
 }
 
 int refuse(std::string_view sentence) {

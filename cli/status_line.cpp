@@ -24,7 +24,7 @@ bool StatusLine::is_due() const {
 
 void StatusLine::show(const std::string& text) {
   shown_ = std::chrono::steady_clock::now();
-  std::fprintf(stderr, "\r%s", pad_right(text, columns_).c_str());
+  std::fputs(("\r" + pad_right(text, columns_)).c_str(), stderr);
   std::fflush(stderr);
   columns_ = std::max(columns_, columns_of(text));
 }

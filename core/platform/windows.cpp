@@ -17,10 +17,30 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <locale>
 
 // Windows shells leave a pattern such as *.json to the program. This makes the C runtime expand it.
 extern "C" {
 int _dowildcard = -1;
+}
+
+// The version in libstdc++ destroys a thread_local object after its storage has been freed. MinGW's
+// own version runs earlier, unless the thread is a pthread.
+extern "C" int __mingw_cxa_thread_atexit(void (*destructor)(void*), void* object, void* module);
+extern "C" int __cxa_thread_atexit(void (*destructor)(void*), void* object, void* module) noexcept {
+  return __mingw_cxa_thread_atexit(destructor, object, module);
+}
+
+// In GCC 12.2, std::filesystem::path writes UTF-8 but reads each byte as one character, through
+// std::codecvt<wchar_t, char>::do_in. CMakeLists.txt has the linker call this function instead.
+extern "C" std::codecvt_base::result __wrap__ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_(
+    const void*, std::mbstate_t&, const char* from, const char* from_end, const char*& from_next,
+    wchar_t* to, wchar_t* to_end, wchar_t*& to_next) {
+  const int count = MultiByteToWideChar(CP_UTF8, 0, from, static_cast<int>(from_end - from), to,
+                                        static_cast<int>(to_end - to));
+  from_next = count > 0 ? from_end : from;
+  to_next = to + count;
+  return from_next == from_end ? std::codecvt_base::ok : std::codecvt_base::error;
 }
 
 namespace netsplit::platform {
@@ -79,6 +99,9 @@ void prepare_process() {
   for (std::FILE* stream : {stdin, stdout, stderr}) {
     if (_fileno(stream) >= 0) _setmode(_fileno(stream), _O_BINARY);
   }
+  // The C runtime would write to a console byte by byte, which splits UTF-8 sequences.
+  std::setvbuf(stdout, nullptr, _IOFBF, 1 << 16);
+  std::setvbuf(stderr, nullptr, _IONBF, 0);
   code_page_before = GetConsoleOutputCP();
   SetConsoleOutputCP(CP_UTF8);
   for (std::FILE* stream : {stdout, stderr}) {
@@ -206,8 +229,7 @@ bool has_path(std::FILE* file, const std::string& path) {
   GetFileInformationByHandle(handle_of(file), &own);
   GetFileInformationByHandle(other, &named);
   CloseHandle(other);
-  return own.dwVolumeSerialNumber == named.dwVolumeSerialNumber &&
-         own.nFileIndexHigh == named.nFileIndexHigh && own.nFileIndexLow == named.nFileIndexLow;
+  return own.nFileIndexHigh == named.nFileIndexHigh && own.nFileIndexLow == named.nFileIndexLow;
 }
 
 bool sync_file(std::FILE* file) {
@@ -234,7 +256,7 @@ bool is_executable(const std::string& path) {
   return GetBinaryTypeA(path.c_str(), &type);
 }
 
-// Not a pthread: with MinGW, it frees a thread_local object before it runs the object's destructor.
+// This must not be a pthread: see __cxa_thread_atexit above.
 std::shared_ptr<void> start_thread(std::function<void()>& work) {
   const auto run = [](void* function) -> unsigned {
     (*static_cast<std::function<void()>*>(function))();
