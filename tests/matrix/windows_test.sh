@@ -119,7 +119,7 @@ prints '"toast":"Reproduced: all'
 expect 0 "$absolute\\élection.js" --language en --mirror
 prints Raft
 expect 2 "$link_with_code" --language en --mirror
-notes "runs in a sandbox"
+notes NETSPLIT_TRUST_LINKS=1
 
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"
