@@ -68,8 +68,8 @@ export async function clang_tidy(files) {
   };
   const is_page = (file) => /^(web|packaging\/npm)\//.test(file);
   const is_stand_in = (file) => /\/(none\.cpp$|unsupported\/)/.test(file);  // defines the same names as the real source
-  const is_for_windows = (file) => file.endsWith('/windows.cpp');  // needs MinGW's headers, which CI lacks
-  add(files.filter((file) => !is_page(file) && !is_stand_in(file) && !is_for_windows(file)), 'native', () => '-std=c++20');
+  const lacks_headers = (file) => /\/(windows|sdl)\.cpp$/.test(file);  // CI has neither MinGW's headers nor SDL's
+  add(files.filter((file) => !is_page(file) && !is_stand_in(file) && !lacks_headers(file)), 'native', () => '-std=c++20');
   add(files.filter(is_stand_in), 'stand-ins', () => '-std=c++20');
   add(files.filter(is_page), 'web', () => `-std=gnu++20 ${execFileSync('em++', ['--cflags'], { encoding: 'utf8' }).trim()}`);
 
