@@ -52,9 +52,11 @@ int list_stored_runs(const ServeWords& words, const std::vector<StoredRun>& runs
 
 Result<std::filesystem::path> folder_of_run(const ServeWords& words,
                                             const std::vector<StoredRun>& runs) {
-  const std::string number = words.run == "latest" ? "1" : words.run;
-  if (number.find_first_not_of("0123456789") == std::string::npos) {
-    const Result<std::uint64_t> place = number_in_range("RUN", number, 1, runs.size());
+  for (const StoredRun& run : runs) {
+    if (words.run == "latest" && run.is_finished) return run.folder;
+  }
+  if (words.run.find_first_not_of("0123456789") == std::string::npos) {
+    const Result<std::uint64_t> place = number_in_range("RUN", words.run, 1, runs.size());
     if (!place) return Error{place.error()};
     return runs[place.value() - 1].folder;
   }

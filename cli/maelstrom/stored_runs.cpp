@@ -41,6 +41,7 @@ void read_result(StoredRun& run) {
   const Result<check::Datum> results = check::EdnReader(content.value(), "results.edn").datum();
   const check::Datum* const valid = results ? results.value().find("valid?") : nullptr;
   if (valid == nullptr) return;
+  run.is_finished = true;
   if (const check::Datum* seed = results.value().find("seed")) run.seed = check::shown(*seed);
   const std::string verdict = check::written(*valid);
   run.result = verdict == "true" ? "valid" : verdict == "false" ? "invalid" : "unknown";

@@ -13,6 +13,7 @@ struct StoredRun {
   std::string time;    // "2025-03-01 12:00:05"
   std::string seed;    // empty for a run of Maelstrom
   std::string result;  // "valid", "invalid: lost", "unknown" or "no results"
+  bool is_finished = false;
 };
 
 // The runs in STORE/WORKLOAD/TIME, the newest first.

@@ -40,11 +40,13 @@ bool contradicts_invocation(const RecordedHistory& history, const RecordedOperat
 
 void check_pairing(RecordedHistory& history) {
   HistoryWarnings& warnings = history.warnings;
-  // The first invocation without a response, by function and by the kind of its process's name.
-  std::map<std::pair<std::int32_t, bool>, std::int64_t> unanswered;
+  std::map<std::int32_t, const RecordedOperation*> unanswered;  // the first of each function
+  std::map<std::int32_t, std::pair<std::int64_t, std::int64_t>> lines;  // first and last, by client
   for (const RecordedOperation& one : history.operations) {
-    if (one.answer_line == 0)
-      unanswered.try_emplace({one.function, has_numbered_process(history, one)}, one.line);
+    if (one.answer_line == 0) unanswered.try_emplace(one.function, &one);
+    auto& [first, last] = lines.try_emplace(one.client, one.line, one.line).first->second;
+    first = std::min(first, one.line);
+    last = std::max(last, one.line);
   }
   for (const RecordedOperation& one : history.operations) {
     if (one.begins_unseen) {
@@ -52,12 +54,15 @@ void check_pairing(RecordedHistory& history) {
           phrase("The response on line {} has no invocation. Its operation may have started at any "
                  "earlier time, which can hide a violation.",
                  {one.line}));
-      // A truncated log has such responses too, but does not mix names and numbers.
-      const auto other = unanswered.find({one.function, !has_numbered_process(history, one)});
-      if (other != unanswered.end() && other->second < one.line) {
+      // In a truncated log, such a response is the first of several lines of its process.
+      const auto [first, last] = lines[one.client];
+      const auto other = unanswered.find(one.function);
+      if (other == unanswered.end() || other->second->line > one.line) continue;
+      if (first < one.line || last == one.line ||
+          has_numbered_process(history, one) != has_numbered_process(history, *other->second)) {
         warnings.add_damage(
             phrase("Lines {} and {} look like one operation whose process is mistyped.",
-                   {other->second, one.line}));
+                   {other->second->line, one.line}));
       }
     } else if (one.answer_line == 0) {
       warnings.add(phrase(

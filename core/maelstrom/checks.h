@@ -17,12 +17,13 @@ Anomaly& add_anomaly(Results& results, Anomaly::Check check, std::string name,
 // Returns the names of the anomalies that only complete final reads could prove.
 std::set<std::string> check_final_reads(Results& results, const Journal& journal);
 void check_every_request_succeeds(Results& results, const Journal& journal);
+void warn_of_standstill(Results& results, const Journal& journal);
 void check_availability(Results& results, const Journal& journal, const TestOptions& options);
 
 // history_check.cpp: checks the history as `netsplit judge` does.
 void check_history(Results& results, const Journal& journal, const TestOptions& options);
 
-// committed_offsets_check.cpp: the part of the kafka workload that a history does not record.
-void check_committed_offsets(Results& results, const Journal& journal);
+// offset_checks.cpp: the offsets of the kafka workload that a history does not record.
+void check_offsets(Results& results, const Journal& journal);
 
 }  // namespace netsplit::maelstrom

@@ -95,7 +95,7 @@ std::size_t stale_response_for(const Journal& journal, const ClientOperation& op
   if (operation.response_message == SIZE_MAX) return SIZE_MAX;
   bool has_called = false;
   for (std::size_t i = operation.response_message; i-- > 0;) {
-    if (i < operation.request_message && has_called) break;
+    if (i < operation.first_message && has_called) break;
     const Message& message = journal.messages[i];
     if (message.to != operation.node || journal.endpoints[message.from].role != Role::service)
       continue;

@@ -41,6 +41,7 @@ struct ClientOperation {
   std::string result, error;  // EDN
   std::string request;        // the type of its last request; empty if it needed none
   std::size_t request_message = SIZE_MAX, response_message = SIZE_MAX;  // of that request
+  std::size_t first_message = SIZE_MAX;                                 // its first request
 };
 
 // The error of an operation that got no response.

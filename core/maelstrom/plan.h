@@ -71,6 +71,7 @@ struct Plan {
   Time time_limit_us = 0;
   std::vector<PlannedOperation> operations;  // by time
   std::vector<PlannedFault> faults;          // by start; they end by the time limit
+  bool is_replay = false;  // it comes from a run, so its operations are not adapted again
 };
 
 // Requires: the options name a known workload.

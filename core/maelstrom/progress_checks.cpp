@@ -1,6 +1,7 @@
 // The checks that the nodes did their work: they answered requests, often enough and at the end.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,19 +39,21 @@ bool may_fail_by_chance(const Journal& journal, const std::vector<std::size_t>& 
   return failures.size() <= few || (refused > 0 && failed <= few);
 }
 
-// "commit_offsets was refused 3 times, and timed out once"
+// "commit_offsets was refused 3 times, timed out once"
 std::string failures_text(const Journal& journal, const std::string& request,
                           const std::vector<std::size_t>& failures) {
-  const auto times = [](std::size_t count) {
-    return count == 1 ? "once" : with_commas(count) + " times";
-  };
-  const auto timeouts = static_cast<std::size_t>(
-      std::count_if(failures.begin(), failures.end(),
-                    [&](std::size_t index) { return timed_out(journal.operations[index]); }));
-  const std::size_t refusals = failures.size() - timeouts;
-  return request + (refusals > 0 ? " was refused " + times(refusals) : "") +
-         (refusals > 0 && timeouts > 0 ? " and" : "") +
-         (timeouts > 0 ? " timed out " + times(timeouts) : "");
+  std::map<std::string, std::size_t> counts;
+  for (const std::size_t index : failures) {
+    const ClientOperation& operation = journal.operations[index];
+    ++counts[timed_out(operation)                   ? "timed out"
+             : operation.outcome == Outcome::failed ? "was refused"
+                                                    : "got an indefinite error"];
+  }
+  std::vector<std::string> parts;
+  parts.reserve(counts.size());
+  for (const auto& [failure, count] : counts)
+    parts.push_back(failure + " " + (count == 1 ? "once" : with_commas(count) + " times"));
+  return request + " " + listed(parts);
 }
 
 enum class FinalState : std::uint8_t { silent, refusing, behind, complete };
@@ -82,10 +85,9 @@ std::set<std::string> check_final_reads(Results& results, const Journal& journal
   const std::vector<std::string>& silent = nodes[FinalState::silent];
   const std::vector<std::string>& refusing = nodes[FinalState::refusing];
   const std::vector<std::string>& behind = nodes[FinalState::behind];
-  const bool some_are_complete = !nodes[FinalState::complete].empty();
-  if (!behind.empty() && some_are_complete) {
-    results.warn("The final polls of " + listed(behind) +
-                 " never returned some acknowledged values that another node returned.");
+  if (!behind.empty()) {
+    results.why_unknown =
+        "the final polls of " + listed(behind) + " never returned some acknowledged values";
   }
   if (silent.empty() && refusing.empty()) return {};
   const std::string read = results.by_function.contains("poll") ? "polls" : "read";
@@ -93,7 +95,7 @@ std::set<std::string> check_final_reads(Results& results, const Journal& journal
       !silent.empty() ? listed(silent) + " did not respond to the final " + read
                       : listed(refusing) + " responded to the final " + read + " with an error";
   // One final read can prove a loss or a wrong sum, but any node might still return a message.
-  if (some_are_complete) return {"unseen"};
+  if (!nodes[FinalState::complete].empty()) return {"unseen"};
   return {"unseen", "lost", "wrong-sum"};
 }
 
@@ -116,6 +118,30 @@ void check_every_request_succeeds(Results& results, const Journal& journal) {
     anomaly.operations.push_back(failures.front());
     anomaly.details.push_back(operation_text(journal, failures.front()));
   }
+}
+
+// Faults excuse failures, and recovery takes a while, so only a long silence counts.
+void warn_of_standstill(Results& results, const Journal& journal) {
+  constexpr Time silence_us = seconds(5);
+  constexpr std::size_t failures_min = 10;
+  std::optional<Time> last_success_us;
+  std::size_t failures = 0;
+  for (const ClientOperation& operation : journal.operations) {
+    if (operation.outcome == Outcome::ok && !operation.request.empty()) {
+      last_success_us = operation.completed_us;
+      failures = 0;
+    }
+    const Time at_us = operation.invoked_us - journal.origin_us;
+    const auto excuses = [&](const PlannedFault& fault) {
+      return at_us >= fault.from_us && at_us < fault.until_us + silence_us;
+    };
+    if (last_success_us && operation.invoked_us > *last_success_us + silence_us &&
+        std::none_of(journal.plan.faults.begin(), journal.plan.faults.end(), excuses))
+      ++failures;
+  }
+  if (!last_success_us || failures < failures_min) return;
+  results.warn("No operation succeeded after " + format_time_for_people(*last_success_us) +
+               ", not even while no fault was active. The nodes may be deadlocked.");
 }
 
 void check_availability(Results& results, const Journal& journal, const TestOptions& options) {

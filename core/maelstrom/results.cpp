@@ -57,10 +57,15 @@ void check_operations(Results& results, const Journal& journal, const TestOption
   check_history(results, journal, options);
   std::erase_if(results.anomalies,
                 [&](const Anomaly& anomaly) { return unproven.contains(anomaly.name); });
-  if (options.workload == "kafka") check_committed_offsets(results, journal);
+  if (options.workload == "kafka") check_offsets(results, journal);
   for (Anomaly& anomaly : results.anomalies) explain_stale_response(anomaly, journal);
   check_availability(results, journal, options);
   check_every_request_succeeds(results, journal);
+  warn_of_standstill(results, journal);
+  const bool has_data = options.workload != "echo" && options.workload != "unique-ids";
+  if (has_data && options.nodes.size() > 1 && results.server_messages.sent == 0 &&
+      results.anomalies.empty())
+    results.warn(std::string(silent_nodes_warning));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/maelstrom/journal.h"
@@ -30,6 +31,10 @@ struct OperationCounts {
 struct MessageCounts {
   std::int64_t sent = 0, received = 0;
 };
+
+inline constexpr std::string_view silent_nodes_warning =
+    "The nodes sent no message to each other or to a service, so the test did not cover "
+    "replication.";
 
 struct Results {
   Validity validity = Validity::valid;

@@ -34,7 +34,7 @@ TestRun::TestRun(const TestOptions& options, const Plan& plan, NodeHost& host)
     clients_[i].process = static_cast<std::int64_t>(i) - std::ssize(nodes_);
   }
   for (std::size_t i = 0; i < endpoints.size(); ++i) endpoint_named_[endpoints[i].name] = i;
-  journal_.plan = {plan.seed, plan.time_limit_us, {}, plan.faults};
+  journal_.plan = {plan.seed, plan.time_limit_us, {}, plan.faults, true};
 }
 
 Journal TestRun::run() && {

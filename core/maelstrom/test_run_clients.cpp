@@ -38,6 +38,7 @@ void TestRun::request(std::size_t client, Value content, Time timeout_us) {
   add_field(content, "msg_id", integer(++state.message_id));
   if (client >= first_client_) {
     ClientOperation& operation = journal_.operations[state.operation];
+    if (operation.request.empty()) operation.first_message = journal_.messages.size();
     operation.request = state.request_type;
     operation.request_message = journal_.messages.size();
   }
@@ -169,7 +170,8 @@ void TestRun::invoke_planned(std::size_t) {
     }
     backlog_us_ += now_us_ - due_us;
     ++next_planned_;
-    const Invocation invocation = workload_->adapted(planned.invocation);
+    const Invocation invocation =
+        plan_.is_replay ? planned.invocation : workload_->adapted(planned.invocation);
     journal_.plan.operations.push_back(
         {now_us_ - journal_.origin_us, static_cast<std::int32_t>(chosen), invocation});
     invoke(first_client_ + chosen, invocation);
@@ -197,8 +199,8 @@ void TestRun::take_step(std::size_t client, ClientStep step) {
   operation.outcome = step.outcome;
   operation.result = check::written(step.result);
   record(Entry::Kind::complete, state.operation);
+  workload_->note_outcome(operation.invocation, step.outcome);
   if (step.outcome == Outcome::unknown) {
-    workload_->note_unknown_outcome(operation.invocation);
     state.process += static_cast<std::int64_t>(journal_.endpoints.size() - first_client_);
     if (phase_ != Phase::final) state.state = {};
   }

@@ -2,6 +2,8 @@
 #include "core/maelstrom/workload.h"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 
 namespace netsplit::maelstrom {
 namespace {
@@ -67,9 +69,10 @@ class ConvergentWorkload final : public Workload {
   std::int64_t next_element_ = 0;
 };
 
-// Values are [key value]. As in Maelstrom, a key stays in use so that it outlives changes of
-// leader. It is replaced only after several unknown outcomes, each of which makes its history
-// harder to check.
+// Values are [key value]. As in Maelstrom, a key stays in use, so that it outlives changes of
+// leader. Each unknown outcome makes its history harder to check, so after several of them the
+// writes move to a new key. That tends to happen during an outage, which is just when data gets
+// lost, so every second read goes back to an old key.
 class RegisterWorkload final : public Workload {
  public:
   explicit RegisterWorkload(const TestOptions& options)
@@ -84,15 +87,20 @@ class RegisterWorkload final : public Workload {
     if (choice == 3) return {"write", list({key, first})};
     return {"cas", list({key, list({first, second})})};
   }
-  Invocation adapted(Invocation planned) const override {
-    constexpr std::int32_t unknown_outcomes_max = 14;
+  Invocation adapted(Invocation planned) override {
     std::int64_t& key = planned.value.items[0].integer;
-    while (unknown_outcomes_.contains(key) && unknown_outcomes_.at(key) >= unknown_outcomes_max)
-      key += keys_;
+    while (is_retired(key)) key += keys_;
+    if (planned.function != "read" || ++read_count_ % 2 == 0) return planned;
+    std::vector<std::int64_t> old_keys;
+    std::copy_if(written_keys_.begin(), written_keys_.end(), std::back_inserter(old_keys),
+                 [&](std::int64_t written) { return is_retired(written); });
+    if (!old_keys.empty()) key = old_keys[read_count_ / 2 % old_keys.size()];
     return planned;
   }
-  void note_unknown_outcome(const Invocation& invocation) override {
-    ++unknown_outcomes_[invocation.value.items[0].integer];
+  void note_outcome(const Invocation& invocation, Outcome outcome) override {
+    const std::int64_t key = invocation.value.items[0].integer;
+    if (outcome == Outcome::unknown) ++unknown_outcomes_[key];
+    if (outcome == Outcome::ok && invocation.function == "write") written_keys_.insert(key);
   }
   ClientStep begin(const Invocation& invocation, ClientState&) override {
     Value request = body(invocation.function, {{"key", invocation.value.items[0]}});
@@ -110,7 +118,15 @@ class RegisterWorkload final : public Workload {
   }
 
  private:
-  std::int64_t keys_;                                      // in use at a time
+  bool is_retired(std::int64_t key) const {
+    constexpr std::int32_t unknown_outcomes_max = 14;
+    const auto count = unknown_outcomes_.find(key);
+    return count != unknown_outcomes_.end() && count->second >= unknown_outcomes_max;
+  }
+
+  std::int64_t keys_;  // written at a time
+  std::size_t read_count_ = 0;
+  std::set<std::int64_t> written_keys_;
   std::map<std::int64_t, std::int32_t> unknown_outcomes_;  // by key
 };
 

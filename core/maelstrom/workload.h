@@ -38,8 +38,8 @@ class Workload {
 
   virtual Invocation generate(Rng& rng) = 0;
   // The operation to invoke for a planned one, given the outcomes so far.
-  virtual Invocation adapted(Invocation planned) const { return planned; }
-  virtual void note_unknown_outcome(const Invocation& /*invocation*/) {}
+  virtual Invocation adapted(Invocation planned) { return planned; }
+  virtual void note_outcome(const Invocation& /*invocation*/, Outcome /*outcome*/) {}
 
   virtual ClientStep begin(const Invocation& invocation, ClientState& client) = 0;
   // Requires: check_response() accepts the response.

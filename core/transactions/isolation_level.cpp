@@ -89,14 +89,9 @@ constexpr Alias aliases[] = {
     {"forward-consistent-view", "consistent-view", false},
     {"PL-FCV", "consistent-view", false},
     {"prefix", "causal", false},
-    // Models of single objects say nothing about isolation, so they get the weakest level.
-    {"linearizable", "read-uncommitted", false},
-    {"sequential", "read-uncommitted", false},
-    {"PRAM", "read-uncommitted", false},
-    {"monotonic-reads", "read-uncommitted", false},
-    {"monotonic-writes", "read-uncommitted", false},
-    {"read-your-writes", "read-uncommitted", false},
-    {"writes-follow-reads", "read-uncommitted", false}};
+    // The whole store is the object, and a transaction is one operation on it.
+    {"linearizable", "strict-serializable"},
+    {"sequential", "strong-session-serializable"}};
 
 bool is_in(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();

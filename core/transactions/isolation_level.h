@@ -13,7 +13,7 @@ namespace netsplit::check {
 // Their names, the weakest first: "read-uncommitted", …, "strict-serializable".
 const std::vector<std::string>& isolation_levels();
 
-// The level that is checked for a consistency model, which may have any of Elle's names:
+// The level that is checked for a consistency model, which may have Elle's names:
 // "PL-2" is "read-committed". Nothing for an unknown name.
 std::optional<std::string> isolation_level_named(std::string_view name);
 

@@ -47,8 +47,16 @@ Phrase CycleJudge::reason(const DependencyEdge& edge, std::int32_t last_part, st
   };
   const auto session = [&] {
     const Transaction& later = history_.transaction(writes_.transaction_of(last_part));
+    const std::vector<Phrase> arguments{a, key(last_part), value(last_part),
+                                        phrase("line {}", {later.line})};
+    if (edge.kind == read_write_session) {
+      return phrase(
+          "One process read or wrote the value that {} read from key {}, and later the value {} "
+          "({}).",
+          arguments);
+    }
     return phrase("One process read or wrote {}'s version of key {}, and later the value {} ({}).",
-                  {a, key(last_part), value(last_part), phrase("line {}", {later.line})});
+                  arguments);
   };
   switch (edge.kind) {
     case write_write: {

@@ -123,6 +123,16 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
   const bool within = answer.integer >= least && answer.integer <= most;
   if (within && is_possible_sum(count, read, answer.integer)) return Done{};
   const bool may_be_late = has_final_ && !read.final;
+  // A stale read misses additions, but it cannot contain more than have begun.
+  const std::int64_t lowest = count.begun[1].before(read.completed);
+  const std::int64_t highest = count.begun[0].before(read.completed);
+  if (may_be_late && (answer.integer < lowest || answer.integer > highest)) {
+    add_case(judgement_.violations, "impossible-sum",
+             phrase("A read returned {}, but even a stale read must be between {} and {}.",
+                    {answer.integer, lowest, highest}),
+             {named(history_, read)}, {read.line});
+    return Done{};
+  }
   const Phrase sentence =
       within ? phrase("A read returned {}, but no combination of the increments has that sum.",
                       {answer.integer})

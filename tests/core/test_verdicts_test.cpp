@@ -71,6 +71,55 @@ TEST_CASE("test verdicts: a key outlives a change of leader, until it has many u
   CHECK(outcome_of(crashing.results) == "valid");
 }
 
+TEST_CASE("test verdicts: data that is lost during an outage is missed afterwards") {
+  TestOptions options = ten_seconds_of("lin-kv");
+  for (const bool loses_data : {true, false}) {
+    ModelStore before("lin-kv", Defect::none), after("lin-kv", Defect::none);
+    const auto store = [&](const Request& request) -> Response {
+      if (request.now_us < seconds(3)) return before(request);
+      if (request.now_us < seconds(7)) return error_with(13);
+      return loses_data ? after(request) : before(request);
+    };
+    CHECK(outcome_of(scripted::run_test(options, 1, store).results) ==
+          (loses_data ? "not-linearizable " : "valid"));
+  }
+}
+
+TEST_CASE("test verdicts: nodes that stop responding, or never communicate, get a warning") {
+  TestOptions options = ten_seconds_of("lin-kv");
+  const auto stop = [](const Request& request, Value response) -> Response {
+    return request.now_us < seconds(2) ? Response(std::move(response)) : std::nullopt;
+  };
+  const Results results = test_with(options, stop).results;
+  CHECK(warns(results, "No operation succeeded after 1.9"));
+  CHECK(warns(results, "did not cover replication"));
+}
+
+TEST_CASE("test verdicts: a read of a counter may be stale, but not impossible") {
+  for (const std::int64_t value : {0, -1, 10'000}) {
+    const auto early = [&](const Request& request, Value response) {
+      if (request.type == "read" && !is_final(request)) response.items[3] = integer(value);
+      return response;
+    };
+    CHECK(outcome_of(test_with(ten_seconds_of("g-counter"), early).results) ==
+          (value == 0 ? "valid" : "impossible-sum "));
+  }
+}
+
+TEST_CASE("test verdicts: a log must not drop the values that were polled before") {
+  const auto truncate = [](const Request& request, Value response) {
+    if (request.type != "poll" || !is_final(request)) return response;
+    for (Value& log : response.items[3].items) {
+      if (log.items.size() > 1) log.items.erase(log.items.begin());
+    }
+    return response;
+  };
+  TestOptions options = ten_seconds_of("kafka");
+  options.key_count = 1;
+  options.max_writes_per_key = 1000;
+  CHECK(outcome_of(test_with(options, truncate).results) == "poll-skip ");
+}
+
 TEST_CASE("test verdicts: an error that describes a register, or a read of null, is checked") {
   for (const Value& lie : {error_with(20), error_with(22), body("read_ok", {{"value", Value{}}})}) {
     const bool is_about_cas = json_text(lie) == json_text(error_with(22));
@@ -150,7 +199,7 @@ TEST_CASE("test verdicts: final polls continue for as long as they make progress
   CHECK(outcome_of(run.results) == "valid");
 }
 
-TEST_CASE("test verdicts: a value that final polls do not return is unseen, or a warning") {
+TEST_CASE("test verdicts: a value that final polls do not return is unseen, or undecided") {
   for (const std::int32_t hiding_nodes : {5, 1}) {
     const auto hide = [&](const Request& request, Value response) {
       if (request.type != "poll" || request.node >= hiding_nodes) return response;
@@ -159,8 +208,8 @@ TEST_CASE("test verdicts: a value that final polls do not return is unseen, or a
       return response;
     };
     const Results results = test_with(ten_seconds_of("kafka"), hide).results;
-    CHECK(outcome_of(results) == (hiding_nodes == 5 ? "unseen " : "valid"));
-    CHECK(warns(results, "The final polls of n1 never returned") == (hiding_nodes == 1));
+    CHECK(outcome_of(results) == (hiding_nodes == 5 ? "unseen " : "unknown"));
+    CHECK(results.why_unknown.starts_with("the final polls of n1"));
   }
 }
 

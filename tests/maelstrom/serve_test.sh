@@ -30,7 +30,9 @@ echo mine >store/index.html
 expect 0 serve
 [ "$(cat store/index.html)" = mine ] || fail "the user's own index.html is kept"
 
+mkdir store/echo/99990101T000000.000Z  # a test that is still running
 expect 0 serve latest
+rmdir store/echo/99990101T000000.000Z
 prints "✗ duplicated"
 prints "Result: invalid"
 prints "netsplit-desktop store/unique-ids/"

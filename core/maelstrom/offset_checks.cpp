@@ -1,5 +1,5 @@
-// A consumer resumes at the offset that list_committed_offsets returns. That offset may be old, but
-// it must not lie beyond a message that no client has committed, or the consumer would skip it.
+// A consumer must not miss a value. So a poll starts at the first value from the requested offset
+// on, and the committed offset, which may be old, never lies beyond a value that nobody committed.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -13,6 +13,7 @@ namespace netsplit::maelstrom {
 namespace {
 
 using OffsetsByKey = std::map<std::string, std::int64_t>;
+using LogOffsets = std::map<std::string, std::set<std::int64_t>>;  // all offsets, by key
 
 OffsetsByKey offsets_in(const Journal& journal, std::size_t message) {
   OffsetsByKey offsets;
@@ -24,8 +25,8 @@ OffsetsByKey offsets_in(const Journal& journal, std::size_t message) {
   return offsets;
 }
 
-std::map<std::string, std::set<std::int64_t>> acknowledged_offsets(const Journal& journal) {
-  std::map<std::string, std::set<std::int64_t>> offsets;
+LogOffsets acknowledged_offsets(const Journal& journal) {
+  LogOffsets offsets;
   for (const ClientOperation& operation : journal.operations) {
     if (operation.request != "send" || operation.outcome != Outcome::ok) continue;
     const Value response = parse_value(journal.messages[operation.response_message].body).value();
@@ -35,10 +36,35 @@ std::map<std::string, std::set<std::int64_t>> acknowledged_offsets(const Journal
   return offsets;
 }
 
+void check_start_of_poll(Results& results, const Journal& journal, std::size_t index,
+                         LogOffsets& acknowledged) {
+  const ClientOperation& poll = journal.operations[index];
+  const Result<Value> result = check::EdnReader(poll.result, "a poll").datum();
+  if (!result) return;  // the history's checker reports it
+  const Value& logs = result.value().items[0].items[1];
+  if (logs.items.empty()) return;
+  for (const auto& [key, requested] : offsets_in(journal, poll.first_message)) {
+    const Value* const log = logs.find(key);
+    if (log == nullptr || log->items.empty()) continue;
+    const std::int64_t first = log->items[0].items[0].integer;
+    const auto skipped = acknowledged[key].lower_bound(requested);
+    if (skipped == acknowledged[key].end() || *skipped >= first) continue;
+    Anomaly& anomaly = add_anomaly(
+        results, Anomaly::Check::workload, "poll-skip",
+        "A client polled key " + key + " from offset " + std::to_string(requested) + ", but " +
+            journal.endpoints[poll.node].name + " started at offset " + std::to_string(first) +
+            " and skipped the value at offset " + std::to_string(*skipped) + ".");
+    anomaly.operations = {index};
+    anomaly.details = {operation_text(journal, index),
+                       "Maelstrom checks for skips only between two polls of a client."};
+    return;
+  }
+}
+
 class CommittedOffsetsChecker {
  public:
-  CommittedOffsetsChecker(Results& results, const Journal& journal)
-      : results_(results), journal_(journal), acknowledged_(acknowledged_offsets(journal)) {}
+  CommittedOffsetsChecker(Results& results, const Journal& journal, LogOffsets& acknowledged)
+      : results_(results), journal_(journal), acknowledged_(acknowledged) {}
 
   void check() {
     // Requests and responses are numbered in the order in which they were sent.
@@ -99,7 +125,7 @@ class CommittedOffsetsChecker {
 
   Results& results_;
   const Journal& journal_;
-  std::map<std::string, std::set<std::int64_t>> acknowledged_;
+  LogOffsets& acknowledged_;
   OffsetsByKey committed_;  // the highest that a client has requested so far
   std::int64_t listings_of_committed_keys_ = 0;
   bool has_listed_a_commit_ = false;
@@ -107,8 +133,14 @@ class CommittedOffsetsChecker {
 
 }  // namespace
 
-void check_committed_offsets(Results& results, const Journal& journal) {
-  CommittedOffsetsChecker(results, journal).check();
+void check_offsets(Results& results, const Journal& journal) {
+  LogOffsets acknowledged = acknowledged_offsets(journal);
+  for (std::size_t i = 0; i < journal.operations.size() && results.anomalies.empty(); ++i) {
+    const ClientOperation& operation = journal.operations[i];
+    if (operation.invocation.function == "poll" && operation.outcome == Outcome::ok)
+      check_start_of_poll(results, journal, i, acknowledged);
+  }
+  CommittedOffsetsChecker(results, journal, acknowledged).check();
 }
 
 }  // namespace netsplit::maelstrom
