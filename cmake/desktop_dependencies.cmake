@@ -1,5 +1,8 @@
 # The libraries of the desktop app. Defines `imgui_glfw` if the app can be built, and `netsplit_sdl` if it has file dialogs.
 
+if(NETSPLIT_PORTABLE)  # every Linux desktop has libGL, but not libOpenGL
+  set(OpenGL_GL_PREFERENCE LEGACY)
+endif()
 find_package(OpenGL QUIET)
 if(NETSPLIT_PORTABLE AND TARGET OpenGL::GL)
   netsplit_fetch(glfw include/GLFW/glfw3.h)

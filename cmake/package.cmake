@@ -109,7 +109,7 @@ Every run is repeatable from its seed. Scenarios are run, searched under random
 faults, explored as a whole and drawn, without a window.")
 set(CPACK_DEBIAN_NETSPLIT-DESKTOP_PACKAGE_NAME netsplit-desktop)
 set(CPACK_DEBIAN_NETSPLIT-DESKTOP_PACKAGE_DEPENDS "libgl1, libpangocairo-1.0-0")  # found at run time
-set(CPACK_DEBIAN_NETSPLIT-DESKTOP_PACKAGE_RECOMMENDS netsplit)
+set(CPACK_DEBIAN_NETSPLIT-DESKTOP_PACKAGE_RECOMMENDS "netsplit, zenity")  # SDL's file dialogs run zenity
 set(CPACK_DEBIAN_NETSPLIT-DESKTOP_PACKAGE_REPLACES "netsplit (<= 0.1.0)")  # which had the window in it
 set(CPACK_COMPONENT_NETSPLIT-DESKTOP_DESCRIPTION
   "Simulates protocols for locks, commit and consensus, and shows where they

@@ -28,6 +28,8 @@ web      command:npm                 npm                  node                 n
 browser  browser                     chromium             google-chrome        Chromium or Chrome
 tests    command:xvfb-run            xvfb                 -                    Xvfb
 tests    command:xauth               xauth                -                    xauth
+tests    command:xdotool             xdotool              -                    xdotool
+tests    command:xclip               xclip                -                    xclip
 tests    command:curl                curl                 curl                 curl
 tests    command:parallel            parallel             parallel             GNU parallel
 tests    package                     libgl1-mesa-dri      -                    Mesa
@@ -49,6 +51,12 @@ bench    header:benchmark/benchmark.h libbenchmark-dev    google-benchmark     G
 format   command:clang-format        clang-format         clang-format         clang-format
 package  package                     dpkg-dev             -                    dpkg-shlibdeps
 package  command:file                file                 -                    file
+cross    package                     g++-mingw-w64-x86-64-posix -              MinGW-w64
+cross    package                     g++-aarch64-linux-gnu -                   GCC for arm64
+emulate  command:wine                wine                 -                    Wine
+emulate  package                     wine64               -                    Wine for 64-bit programs
+emulate  command:qemu-aarch64        qemu-user            -                    QEMU
+emulate  command:unzip               unzip                -                    unzip
 END
 }
 

@@ -8,17 +8,19 @@ jobs:
   package:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 60
+    timeout-minutes: 120
     env:
       DEBEMAIL: ${{ vars.DEBEMAIL }}  # "Name <address>"; without it the Debian packages are left out
     steps:
-      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends git ca-certificates curl
+      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends git ca-certificates curl bzip2
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - name: Check that the tag is the version in CMakeLists.txt
         run: grep -F "project(netsplit VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      - run: ./dev package
-      - name: Test the files that will be released
+      - name: Build the packages, and test the files that will be released
         run: |
+          ./dev test --matrix packages
           bash tests/packaging/static_test.sh build/release/packages/netsplit-linux-x86_64
           bash tests/npm/package_test.sh build/release/packages/netsplit-*.tgz
       - uses: actions/upload-artifact@v4
@@ -26,13 +28,32 @@ jobs:
           name: packages
           path: build/release/packages
 
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: ./dev package
+      - name: Open a share link with the bundle's command line
+        run: |
+          ditto -x -k build/release/packages/netsplit-macos-*.zip "$RUNNER_TEMP"
+          cd "$RUNNER_TEMP"/netsplit-macos-*/Netsplit.app/Contents/MacOS
+          ./netsplit run "$(./netsplit link lock-gc-pause)" | grep Reproduced
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos
+          path: build/release/packages/netsplit-macos-*.zip
+
+  # The macOS bundle is attached if it was built, but the release does not depend on it.
   release:
-    needs: package
+    needs: [package, macos]
+    if: ${{ !cancelled() && needs.package.result == 'success' }}
     runs-on: ubuntu-latest
     permissions: { contents: write }
     steps:
       - uses: actions/download-artifact@v4
-        with: { name: packages }
+        with: { merge-multiple: true }
+      - run: sha256sum netsplit* >SHA256SUMS
       - run: gh release create "$GITHUB_REF_NAME" ./* --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,7 +1,7 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(current clang node fetch sources browsers screens sanitizers)
+matrix_entries=(current clang node fetch sources browsers screens sanitizers packages)
 toolchains=$PWD/.cache/toolchains
 current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
 
@@ -105,6 +105,16 @@ matrix_sanitizers() {
   need sanitize
   NETSPLIT_REPETITIONS=1 build asan
   run_ctest asan -L '^ui$'
+}
+
+matrix_packages() {
+  local packages=build/release/packages
+  package --all
+  need emulate
+  (cd tests/web && cmake -D NPM=npm -P ../../cmake/npm_ci.cmake)
+  bash tests/matrix/packages_test.sh $packages build/release/netsplit | tee "$(log packages)"
+  note_skipped packages "$(log packages)"
+  bash tests/matrix/windows_test.sh $packages/netsplit-windows-x86_64.zip build/release/netsplit
 }
 
 # test_matrix PATTERN: runs the entries whose name matches, and continues after a failure.
