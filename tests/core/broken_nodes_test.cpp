@@ -26,22 +26,37 @@ constexpr const char* shape = "malformed-response";
 constexpr const char* order = "not-linearizable";
 constexpr const char* sum = "wrong-sum";
 constexpr const char* offset = "inconsistent-offset";
+constexpr const char* lists = "incompatible-order";
 
 // clang-format off
 constexpr Row rows[] = {
   // loses, invents, duplicates, delays, lies, reorders, stays local, forgets, misshapes
-  {"echo", "", {"unavailable", "wrong-echo", valid, valid, "unavailable", valid, valid, valid, shape}},
-  {"unique-ids", "", {"duplicated", valid, valid, "duplicated", valid, valid, "duplicated", "duplicated", shape}},
-  {"broadcast", "", {"lost", "unexpected", "duplicated", valid, "failed-addition", valid, "lost", "lost", shape}},
-  {"g-set", "", {"lost", "unexpected", "duplicated", valid, "failed-addition", valid, "lost", "lost", shape}},
-  {"g-counter", "", {sum, sum, sum, valid, sum, valid, sum, sum, shape}},
-  {"pn-counter", "", {sum, sum, sum, valid, sum, valid, sum, sum, shape}},
-  {"lin-kv", "", {order, order, order, order, order, order, order, order, shape}},
-  {"kafka", "", {offset, "unexpected", "duplicate", offset, "aborted-read", "nonmonotonic-poll", offset, offset, shape}},
-  {"txn-list-append", "strict-serializable", {"G", "garbage-read", "duplicate-elements", "G", "G1a", "incompatible-order", "incompatible-order", "incompatible-order", shape}},
-  {"txn-rw-register", "strict-serializable", {"G", "garbage-read", "G", "G", "G1a", "internal", "G", "G", shape}},
-  {"txn-rw-register", "read-committed", {valid, "garbage-read", valid, valid, "G1a", "G1b", valid, valid, shape}},
-  {"txn-rw-register", "read-uncommitted", {valid, "garbage-read", valid, valid, valid, valid, valid, valid, shape}},
+  {"echo", "",
+   {"unavailable", "wrong-echo", valid, valid, "unavailable", valid, valid, valid, shape}},
+  {"unique-ids", "",
+   {"duplicated", valid, valid, "duplicated", valid, valid, "duplicated", "duplicated", shape}},
+  {"broadcast", "",
+   {"lost", "unexpected", "duplicated", valid, "failed-addition", valid, "lost", "lost", shape}},
+  {"g-set", "",
+   {"lost", "unexpected", "duplicated", valid, "failed-addition", valid, "lost", "lost", shape}},
+  {"g-counter", "",
+   {sum, sum, sum, valid, sum, valid, sum, sum, shape}},
+  {"pn-counter", "",
+   {sum, sum, sum, valid, sum, valid, sum, sum, shape}},
+  {"lin-kv", "",
+   {order, order, order, order, order, order, order, order, shape}},
+  {"kafka", "",
+   {offset, "unexpected", "duplicate", offset, "aborted-read", "nonmonotonic-poll", offset, offset,
+    shape}},
+  {"txn-list-append", "strict-serializable",
+   {"G", "garbage-read", "duplicate-elements", "G", "G1a", lists, lists, lists, shape}},
+  {"txn-rw-register", "strict-serializable",
+   {"G", "garbage-read", "G", "G", "G1a", "internal", "G", "G", shape}},
+  // These levels allow a store to ignore writes, as long as it returns only written values.
+  {"txn-rw-register", "read-committed",
+   {valid, "garbage-read", valid, valid, "G1a", "G1b", valid, valid, shape}},
+  {"txn-rw-register", "read-uncommitted",
+   {valid, "garbage-read", valid, valid, valid, valid, valid, valid, shape}},
 };
 // clang-format on
 
