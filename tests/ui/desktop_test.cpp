@@ -333,7 +333,7 @@ TEST_CASE("desktop: unsaved work is not replaced without a question") {
   REQUIRE(window.title() == "*a.json - Netsplit");
 
   window.close();
-  CHECK(window.question() == asked);
+  CHECK(window.question().starts_with("“a.json” has changed on disk"));
   window.answer("save");
   window.submit("no/such/folder.json");
   CHECK(window.error().ends_with("cannot be written."));
@@ -418,6 +418,78 @@ TEST_CASE("desktop: progress and the last lesson outlast the window, and another
   CHECK(window.app->workspace().saved.has_read("vector"));
   REQUIRE(window.press("start.continue"));
   CHECK(window.app->workspace().scenario.id == "lamport");
+}
+
+TEST_CASE("desktop: unsaved work is saved as a copy if its file has changed on disk") {
+  const Folder folder;
+  put("mine.json", scenario_titled("First"));
+  Window window("mine.json");
+  window.does("cut:bob,storage");
+  put("mine.json", scenario_titled("Edited"));
+  window.settle();
+  CHECK(window.question().find("has changed on disk") != std::string::npos);
+  window.answer("save");
+  window.submit();
+  CHECK(text_of("mine.json") == scenario_titled("Edited"));
+  CHECK(window.shown() == "Edited");
+  CHECK(window.error().empty());
+  CHECK(text_of("first.json").find("cut") != std::string::npos);
+}
+
+TEST_CASE("desktop: a second write with the same time and size is reloaded") {
+  const Folder folder;
+  put("mine.json", scenario_titled("Aaa"));
+  Window window("mine.json");
+  const fs::file_time_type time = fs::last_write_time("mine.json");
+  put("mine.json", scenario_titled("Bbb"));
+  fs::last_write_time("mine.json", time);
+  window.settle();
+  CHECK(window.shown() == "Bbb");
+}
+
+TEST_CASE("desktop: work that a crash left behind survives other files, and is still unsaved") {
+  const Folder folder;
+  put("mine.json", scenario_titled("First"));
+  {
+    Window crashing("mine.json");
+    crashing.does("cut:bob,storage");
+    crashing.app->keep();
+  }
+  for (const char* other : {"mine.json", "lock-fenced"}) Window(other).close();
+  Window window;
+  REQUIRE(window.press("start.continue"));
+  window.settle();
+  CHECK(window.title() == "*First - Netsplit");
+  window.close();
+  window.answer("discard");
+  CHECK(read_saved_session(text_of("settings/session")).value().work.empty());
+}
+
+TEST_CASE("desktop: a window does not undo the theme that another window has chosen") {
+  const Folder folder;
+  Window window;
+  SavedSession other;
+  other.theme = "light";
+  fs::create_directory("settings");
+  put("settings/session", write_saved_session(other));
+  window.close();
+  CHECK(read_saved_session(text_of("settings/session")).value().theme == "light");
+}
+
+TEST_CASE("desktop: a challenge's script is still followed after a visit to the lab") {
+  const Folder folder;
+  Window window("fix-lamport-clock");
+  window.does("code");
+  window.submit("fix");
+  REQUIRE(window.title().starts_with("fix.js"));
+  window.does("lab");
+  window.does("challenge:attempt");
+  if (!window.question().empty()) window.answer("discard");
+  REQUIRE(window.app->workspace().challenge.open);
+  CHECK(window.title() == "fix.js - Netsplit");
+  put("fix.js", text_of("fix.js") + "\n(");
+  window.settle();
+  CHECK(!window.error().empty());
 }
 
 TEST_CASE("desktop: a damaged session is set aside") {

@@ -21,7 +21,8 @@ Desktop::Desktop(const Options& options, Host host, ShowFileDialog show_dialog)
       app_(with_session(std::move(host))),
       documents_(app_, prompts_, chooser_, settings_),
       page_(page_address_of(options.page.empty() ? settings_.read_page() : options.page)),
-      last_work_(app_.workspace().saved.work) {
+      last_work_(app_.workspace().saved.work),
+      last_kept_(app_.workspace().saved) {
   connect_host(options);
   // The command line overrides the saved choices, but does not change them.
   Workspace& workspace = app_.workspace();
@@ -43,7 +44,7 @@ void Desktop::connect_host(const Options& options) {
     ImGui::SetClipboardText((is_link ? page_ + text : text).c_str());
   };
   host.page_address = [this] { return page_; };
-  host.keep = [this](const std::string& text) { keep(text); };
+  host.keep = [this](const std::string&) { keep(); };
   host.kept_now = [this] { return settings_.read_session(); };
   host.choose_file = [this] { documents_.choose_and_open(); };
   host.save_file = [this](const std::string& name, const std::string& bytes) {
@@ -68,11 +69,37 @@ void Desktop::connect_host(const Options& options) {
   };
 }
 
-void Desktop::keep(const std::string& text) {
-  if (has_shown_run_ && !documents_.is_settled()) return settings_.write_session(text);
+// Several windows share the session, so each replaces only what it has changed itself.
+void Desktop::keep() {
+  const Result<SavedSession> on_disk = read_saved_session(settings_.read_session());
+  const SavedSession stored = on_disk ? on_disk.value() : SavedSession{};
   SavedSession saved = app_.workspace().saved;
-  saved.work = has_shown_run_ ? "" : last_work_;
+  const SavedSession before = std::exchange(last_kept_, saved);
+  for (const auto field : {&SavedSession::theme, &SavedSession::language, &SavedSession::reading}) {
+    if (saved.*field == before.*field) saved.*field = stored.*field;
+  }
+  // The work of another window or of an earlier start gives way only to work that matters as much.
+  const bool is_settled = documents_.is_settled();
+  const bool is_unsaved = documents_.is_unsaved() && !is_settled;
+  const bool stored_is_unsaved = !stored.work.empty() && stored.work == settings_.read_unsaved();
+  const bool may_replace =
+      stored.work == own_work_ || is_unsaved || (!is_settled && !stored_is_unsaved);
+  if (has_shown_run_ && may_replace) {
+    own_work_ = saved.work = is_settled ? "" : saved.work;
+    settings_.write_unsaved(is_unsaved ? saved.work : "");
+  } else {
+    saved.work = stored.work;
+  }
   settings_.write_session(write_saved_session(saved));
+}
+
+void Desktop::continue_last_work() {
+  const std::uint64_t before = app_.workspace().document;
+  const bool is_unsaved = last_work_ == settings_.read_unsaved();
+  documents_.open_pasted(last_work_);
+  if (app_.workspace().document == before) return;
+  own_work_ = last_work_;
+  if (is_unsaved) documents_.mark_as_unsaved();
 }
 
 Status Desktop::start(const Options& options) {
@@ -152,7 +179,7 @@ void Desktop::draw_file_row(Controls& controls, Column& column) {
   const std::string resume = translated(phrase("Continue where you left off"));
   if (!has_shown_run_ && !last_work_.empty() &&
       offer("start.continue", {.icon = Icon::play, .label = resume}))
-    documents_.open_pasted(last_work_);
+    continue_last_work();
   const std::vector<std::string> paths = settings_.recent_files();
   for (std::size_t i = 0; i < paths.size(); ++i) {
     const std::string name = file_name(paths[i]);

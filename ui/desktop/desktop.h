@@ -9,6 +9,7 @@
 #include "ui/desktop/options.h"
 #include "ui/desktop/prompts.h"
 #include "ui/desktop/settings.h"
+#include "ui/workspace/saved_session.h"
 
 namespace netsplit::ui {
 
@@ -38,7 +39,8 @@ class Desktop {
  private:
   Host with_session(Host host);
   void connect_host(const Options& options);
-  void keep(const std::string& text);
+  void keep();
+  void continue_last_work();
   void draw_file_row(Controls& controls, Column& column);
   void draw_recent_entries(Controls& controls, Column& column);
   void draw_page_field(Controls& controls, Column& column);
@@ -50,6 +52,8 @@ class Desktop {
   Documents documents_;
   std::string page_;       // the address that share links begin with; may be empty
   std::string last_work_;  // what the previous session left open
+  SavedSession last_kept_;
+  std::string own_work_;  // what this window has stored or continued
   std::string dropped_;
   Inputs page_field_;
   bool copied_bare_link_ = false;

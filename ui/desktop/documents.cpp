@@ -58,13 +58,25 @@ Documents::Document& Documents::document() {
   if (std::exchange(current_, workspace_.document) != current_) {
     broken_file_ = {};
     prompts_.show_error({});
-    open.file.was_written();  // undo has returned here, and a reload would cancel the undo
+    // Undo has returned here, and a reload would cancel the undo.
+    if (open.file.was_written() || open.is_outdated) report_outdated(open);
   }
   std::optional<Scenario> work = work_shown(workspace_);
   if (is_new) open.work = open.saved = work ? *work : workspace_.edited();
   if (work) open.work = std::move(*work);
   open.is_unsaved = has_changes(open.saved, open.work, !open.file.path().empty());
   return open;
+}
+
+void Documents::report_outdated(Document& open) {
+  open.is_outdated = true;
+  prompts_.show_error(translated(phrase("{} has changed on disk. Open it again to see the changes.",
+                                        {file_name(open.file.path())})));
+}
+
+void Documents::mark_as_unsaved() {
+  document().saved = {};
+  compared_at_ = {};
 }
 
 FollowedFile& Documents::shown_file() {
@@ -116,15 +128,16 @@ bool Documents::asks_for_consent(const std::string& error, const Continuation& a
     script::trust_link_code();
     if (again) again();
   };
+  Prompt::Answer decline = cancel_answer();
+  decline.act = script::decline_link_code;
   prompts_.ask(
       {translated(phrase("Run JavaScript without a sandbox?")),
        translated(phrase(
            "A share link or a saved attempt contains JavaScript, and this system has no sandbox "
            "for it. Malicious code could exploit a bug in the interpreter and then do anything "
            "that you can do on this computer. Run it only if you trust its author. Your consent "
-           "covers all links until you quit. If you cancel, you will also be asked before "
-           "any other script runs.")),
-       {cancel_answer(), {"trust", translated(phrase("Run the code")), run}}});
+           "covers all links until you quit.")),
+       {decline, {"trust", translated(phrase("Run the code")), run}}});
   return true;
 }
 
@@ -132,6 +145,8 @@ bool Documents::asks_to_save(const Continuation& again) {
   compared_at_ = {};
   if (may_discard_ || !document().is_unsaved) return false;
   const auto proceed = [this, again] {
+    document().work = document().saved;  // in case the document stays open in another view
+    compared_at_ = {};
     may_discard_ = true;
     again();
     may_discard_ = false;
@@ -139,12 +154,16 @@ bool Documents::asks_to_save(const Continuation& again) {
   const auto save_first = [this, proceed] {
     save(workspace_.file_stem() + ".json", write_scenario(document().work), proceed);
   };
-  prompts_.ask({translated(phrase("Save your changes to “{}”?", {document_name()})),
-                translated(phrase("Your edits and injected faults are not in any file yet. "
-                                  "Save writes the run to a scenario file.")),
-                {{"save", std::string(t().save_it), save_first},
-                 {"discard", translated(phrase("Discard")), proceed},
-                 cancel_answer()}});
+  const std::vector<Phrase> name{document_name()};
+  prompts_.ask(
+      {translated(document().is_outdated
+                      ? phrase("“{}” has changed on disk. Save your own changes as a copy?", name)
+                      : phrase("Save your changes to “{}”?", name)),
+       translated(phrase("Your edits and injected faults are not in any file yet. "
+                         "Save writes the run to a scenario file.")),
+       {{"save", std::string(t().save_it), save_first},
+        {"discard", translated(phrase("Discard")), proceed},
+        cancel_answer()}});
   return true;
 }
 
@@ -258,6 +277,7 @@ Status Documents::show_file(const FollowedFile& file, const std::string& text, b
         return parsed.failure();
     }
     const bool replaces_run = kind == FileKind::scenario || kind == FileKind::link;
+    if (replaces_run && keeps_place && document().is_unsaved) report_outdated(document());
     if (replaces_run && asks_to_save([this, file, keeps_place] { load(file, keeps_place); }))
       return Done{};
     const Time at_us = workspace_.timeline->cursor_us();
@@ -269,6 +289,7 @@ Status Documents::show_file(const FollowedFile& file, const std::string& text, b
       workspace_.seek_time(std::min(at_us, workspace_.session().setup().until_us));
   }
   shown_file() = file;
+  if (!app_.shows_history()) document().is_outdated = false;
   broken_file_ = {};
   prompts_.show_error({});
   return Done{};
@@ -293,7 +314,8 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
   const bool is_work = name.ends_with(".json") && bytes == write_scenario(work);
   const std::string own_path = document().file.path();
   // A file with a script may only name that script, and saving over it would put a copy inside.
-  const bool suggests_own = is_work && own_path.ends_with(".json") && app_.code() == nullptr;
+  const bool suggests_own =
+      is_work && own_path.ends_with(".json") && app_.code() == nullptr && !document().is_outdated;
   const std::string suggestion = suggests_own ? own_path : suggested_folder() + unused_name(name);
   const bool is_script = name.ends_with(".js");
   const auto write = [=, this](const std::string& path) {
@@ -304,7 +326,10 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
     if (is_work) {
       document().saved = work;
       // The author of a script is still editing it, so the script stays the followed file.
-      if (!own_path.ends_with(".js")) document().file = FollowedFile(path);
+      if (!own_path.ends_with(".js")) {
+        document().file = FollowedFile(path);
+        if (std::exchange(document().is_outdated, false)) prompts_.show_error({});
+      }
       compared_at_ = {};
       workspace_.changed();
     }

@@ -46,6 +46,7 @@ class Documents {
 
   bool follows_files();
   bool is_unsaved() { return document().is_unsaved; }
+  void mark_as_unsaved();
   // Whether the next start need not offer the open run: it is in a file, or it was discarded.
   bool is_settled();
   std::string title();
@@ -56,9 +57,11 @@ class Documents {
     Scenario saved;  // as it was opened or last saved
     Scenario work;
     bool is_unsaved = false;
+    bool is_outdated = false;  // the file has changes that the window does not show
   };
 
   Document& document();
+  void report_outdated(Document& open);
   FollowedFile& shown_file();
   std::string document_name();
   std::string suggested_folder();

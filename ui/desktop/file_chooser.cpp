@@ -1,6 +1,7 @@
 #include "ui/desktop/file_chooser.h"
 
 #include <chrono>
+#include <filesystem>
 #include <memory>
 #include <utility>
 
@@ -59,8 +60,13 @@ void FileChooser::ask_for_typed_path(const Request& request) {
                 saves ? request.suggestion : ""});
 }
 
-void FileChooser::accept(const Request& request, const std::string& path) {
-  if (path.empty()) return;
+void FileChooser::accept(const Request& request, const std::string& chosen) {
+  if (chosen.empty()) return;
+  // The extension says what a file contains, and the dialogs do not add one.
+  const bool lacks_extension = request.kind == FileDialogKind::save && !file_exists(chosen) &&
+                               file_name(chosen).find('.') == std::string::npos;
+  const std::string extension = std::filesystem::path(request.suggestion).extension().string();
+  const std::string path = lacks_extension ? chosen + extension : chosen;
   // SDL's dialog for Windows does not ask before it returns an existing file.
   if (request.kind == FileDialogKind::open || !file_exists(path)) return request.chosen(path);
   prompts_.ask({translated(phrase("Replace {}?", {file_name(path)})),

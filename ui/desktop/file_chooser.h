@@ -34,7 +34,7 @@ class FileChooser {
   };
 
   void ask_for_typed_path(const Request& request);
-  void accept(const Request& request, const std::string& path);
+  void accept(const Request& request, const std::string& chosen);
 
   Prompts& prompts_;
   ShowFileDialog show_dialog_;

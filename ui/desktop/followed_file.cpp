@@ -1,6 +1,9 @@
 #include "ui/desktop/followed_file.h"
 
+#include <chrono>
+#include <functional>
 #include <system_error>
+#include <utility>
 
 #include "core/report/judged_history.h"
 #include "core/scenario/script_file.h"
@@ -14,9 +17,15 @@ FollowedFile::FollowedFile(const std::string& path) : path_(absolute_path(path))
 
 FollowedFile::Stamp FollowedFile::stamp_of(const std::string& path) {
   std::error_code error;
-  const auto time = std::filesystem::last_write_time(path, error);
-  const std::uintmax_t size = std::filesystem::file_size(path, error);
-  return error ? Stamp{} : Stamp{time, size};
+  Stamp stamp;
+  stamp.time = std::filesystem::last_write_time(path, error);
+  stamp.size = std::filesystem::file_size(path, error);
+  stamp.exists = !error;
+  const auto recently = std::filesystem::file_time_type::clock::now() - std::chrono::seconds(3);
+  if (!stamp.exists || stamp.size > (1 << 20) || stamp.time < recently) return stamp;
+  if (const Result<std::string> text = read_file(path))
+    stamp.hash = std::hash<std::string>()(text.value());
+  return stamp;
 }
 
 Result<std::string> FollowedFile::read() {
@@ -39,7 +48,10 @@ bool FollowedFile::was_written() {
   for (auto& [path, known] : stamps_) {
     const Stamp now = stamp_of(path);
     // Some editors remove the file for a moment while they save.
-    if (now == Stamp{} || now == known) continue;
+    if (!now.exists) continue;
+    const bool has_other_text = now.hash && known.hash && now.hash != known.hash;
+    if (known.exists && now.time == known.time && now.size == known.size && !has_other_text)
+      continue;
     known = now;
     written = true;
   }

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
-#include <utility>
 
 #include "core/base/result.h"
 
@@ -25,7 +25,13 @@ class FollowedFile {
   bool was_written();
 
  private:
-  using Stamp = std::pair<std::filesystem::file_time_type, std::uintmax_t>;  // with the size
+  struct Stamp {
+    bool exists = false;
+    std::filesystem::file_time_type time;
+    std::uintmax_t size = 0;
+    // Of a small file that was just written, because Windows gives its time in whole seconds.
+    std::optional<std::size_t> hash;
+  };
 
   static Stamp stamp_of(const std::string& path);
 

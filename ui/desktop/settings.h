@@ -1,5 +1,5 @@
-// What the desktop app remembers, as three text files in one folder: `session`, `recent-files` and
-// `page`. Each file is replaced atomically, because several windows may share the folder.
+// What the desktop app remembers, as text files in one folder: `session`, `unsaved`, `recent-files`
+// and `page`. Each file is replaced atomically, because several windows may share the folder.
 #pragma once
 
 #include <functional>
@@ -18,6 +18,10 @@ class Settings {
   // is renamed, and counts as empty.
   std::string read_session();
   void write_session(const std::string& text) { write("session", text); }
+
+  // A copy of the session's work if that work is in no file, and otherwise empty.
+  std::string read_unsaved() const { return read("unsaved"); }
+  void write_unsaved(const std::string& work) { write("unsaved", work); }
 
   const std::vector<std::string>& recent_files() const { return recent_files_; }  // newest first
   // Moves the path to the front of the list, or removes it.

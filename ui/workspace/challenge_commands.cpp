@@ -278,8 +278,12 @@ void export_progress(Workspace& workspace) {
 
 Status return_to_challenge(Workspace& workspace) {
   if (!workspace.challenge.reference.challenge) return Error{std::string(t().challenge.none_open)};
+  if (workspace.defers_opening([&workspace] { return return_to_challenge(workspace); }))
+    return Done{};
   const ChallengePlay before = workspace.challenge;
+  const std::uint64_t document = workspace.document;  // a desktop keeps following its file
   Status started = start_challenge(workspace, shared_attempt(workspace), 0);
+  workspace.document = document;
   workspace.challenge.hints_shown = before.hints_shown;
   workspace.challenge.earns_credit = before.earns_credit;
   workspace.challenge.has_penalty = before.has_penalty;

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "core/library/library.h"
 #include "core/platform/platform.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
@@ -30,15 +31,26 @@ bool environment_trusts_links() {
   return trust != nullptr && std::string_view(trust) == "1";
 }
 
-// Whether the source was first read before any code from a link. The engine reads a source again
-// for each thread, and that must succeed even if the link's code has been refused.
-bool predates_link_code(std::string_view source) {
-  static std::mutex guard;
-  static std::set<std::string, std::less<>> sources;
-  const std::lock_guard lock(guard);
-  if (!has_seen_link_code) sources.emplace(source);
-  return sources.contains(source);
-}
+class SourceSet {
+ public:
+  void add(std::string_view source) {
+    const std::lock_guard lock(guard_);
+    sources_.emplace(source);
+  }
+  bool contains(std::string_view source) {
+    const std::lock_guard lock(guard_);
+    return sources_.contains(source);
+  }
+
+ private:
+  std::mutex guard_;
+  std::set<std::string, std::less<>> sources_;
+};
+
+// The sources that were read before any code from a link. The engine reads a source again for each
+// thread, and that must succeed even if the link's code has been refused.
+SourceSet trusted_sources;
+SourceSet refused_sources;
 
 // Returns the child's answer, or nothing when the child is gone.
 std::optional<std::string> call_child(FrameSocket& child, std::string_view call) {
@@ -67,11 +79,14 @@ Channel channel_to(std::shared_ptr<FrameSocket> child) {
 }
 
 Interpreter::OrFault read_script(std::string_view source) {
-  const bool is_trusted = predates_link_code(source);
+  if (refused_sources.contains(source)) has_seen_link_code = true;
+  if (!has_seen_link_code) trusted_sources.add(source);
+  const bool is_trusted = trusted_sources.contains(source);
   if (!has_seen_link_code || environment_trusts_links()) return Interpreter::read(source);
   Result<std::unique_ptr<FrameSocket>> child = start_confined_child();
   if (!child && (is_trusted || has_consent)) return Interpreter::read(source);
   if (!child) {
+    refused_sources.add(source);
     return Fault{0, 0,
                  "code from a link runs in a sandbox, which cannot be started here (" +
                      child.error() + "); if you trust the link, set NETSPLIT_TRUST_LINKS=1"};
@@ -104,7 +119,14 @@ void serve_if_sandbox(int count, char** words) {
 }
 
 void run_scripts_with_sandbox() {
-  before_code_from_links([] { has_seen_link_code = true; });
+  before_code_from_links([] {
+    // The library reads its scripts only once, so they must not be refused with the link's code.
+    if (link_code_needs_consent()) {
+      for (const Scenario& listed : catalogue()) (void)find_scenario(listed.id);
+      (void)playgrounds(), (void)closing_stages();
+    }
+    has_seen_link_code = true;
+  });
   run_scripts(read_script);
 }
 
@@ -115,5 +137,9 @@ bool link_code_needs_consent() {
 }
 
 void trust_link_code() { has_consent = true; }
+
+void decline_link_code() {
+  if (link_code_needs_consent()) has_seen_link_code = false;
+}
 
 }  // namespace netsplit::script

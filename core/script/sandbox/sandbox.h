@@ -19,4 +19,8 @@ bool link_code_needs_consent();
 // Records that consent until the program ends. A sandbox is still used if one can be started.
 void trust_link_code();
 
+// The user did not consent. The refused code has not run and stays refused, and other scripts run
+// again until the next link with code.
+void decline_link_code();
+
 }  // namespace netsplit::script
