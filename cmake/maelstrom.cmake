@@ -14,6 +14,7 @@ else()
   list(APPEND process_sources ${unsupported}/no_virtual_time.cpp)
 endif()
 add_library(netsplit_process STATIC ${process_sources})
+target_link_libraries(netsplit_process PRIVATE $<$<PLATFORM_ID:Linux>:rt>)  # timers, before glibc 2.34
 target_link_libraries(netsplit_process PUBLIC netsplit_threads)
 
 # It calls functions of the program that links it, such as those of cli/common.h.
