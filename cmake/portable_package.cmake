@@ -30,6 +30,11 @@ else()
   install(FILES web/icon.svg DESTINATION . RENAME netsplit.svg COMPONENT portable)
 endif()
 install(TARGETS netsplit netsplit-desktop RUNTIME DESTINATION ${programs} COMPONENT portable)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")  # conda-forge's compiler adds its own folder to the library search path
+  foreach(program netsplit netsplit-desktop)
+    install(CODE "file(RPATH_REMOVE FILE \"\${CMAKE_INSTALL_PREFIX}/${program}\")" COMPONENT portable)
+  endforeach()
+endif()
 install(FILES LICENSE DESTINATION . RENAME LICENSE.txt COMPONENT portable)
 install(FILES packaging/NOTICES.txt DESTINATION . COMPONENT portable)
 
