@@ -105,7 +105,7 @@ TEST_CASE("warnings: lines that were skipped or reinterpreted are named") {
       {"process,type,f,value\nn/a,invoke,write,1\n0,ok,write,1\n1,invoke,write,2\n1,ok,write,2\n"
        "2,invoke,read,\n2,ok,read,1\n",
        "unknown", "The response on line 3 has no invocation"},
-      {start + edn({"1 invoke read nil", "11 ok read 7"}), "unknown", "process is mistyped"},
+      {start + edn({"1 invoke read nil", "11 ok read 1"}), "unknown", "process is mistyped"},
       {"1 :ok :write 3\n" + log, "valid", "The response on line 1 has no invocation"},
       {start + edn({"1 invoke write 2"}), "valid", "The invocation on line 3 has no response"},
       {start + done(":c1", "read", "7"), "valid", "Line 3 was taken for a fault"},
