@@ -127,6 +127,7 @@ void warn_of_standstill(Results& results, const Journal& journal) {
   std::optional<Time> last_success_us;
   std::size_t failures = 0;
   for (const ClientOperation& operation : journal.operations) {
+    if (operation.invocation.final) break;  // check_final_reads() reports on these
     if (operation.outcome == Outcome::ok && !operation.request.empty()) {
       last_success_us = operation.completed_us;
       failures = 0;

@@ -437,6 +437,7 @@ TEST_CASE("transactions: last-writer-wins replicas are read committed, even with
 TEST_CASE("transactions: a session orders the versions of a register") {
   const auto sequential = [](const std::vector<std::pair<std::uint32_t, MicroOperation>>& steps) {
     std::vector<SmallTransaction> all;
+    all.reserve(steps.size());
     for (const auto& [process, part] : steps)
       all.push_back({process, true, all.size() * 2, all.size() * 2 + 1, {part}});
     return weakest_levels(judged(edn_of(all)).excluded);

@@ -482,11 +482,22 @@ TEST_CASE("desktop: a challenge's script is still followed after a visit to the 
   window.does("code");
   window.submit("fix");
   REQUIRE(window.title().starts_with("fix.js"));
+  const std::string starter = text_of("fix.js");
+  const auto set_clock = [&](const std::string& value) {
+    const std::string_view field = "clock = 0";
+    put("fix.js",
+        std::string(starter).replace(starter.find(field), field.size(), "clock = " + value));
+    window.settle();
+  };
+  set_clock("55");
   window.does("lab");
+  CHECK_FALSE(window.is_unsaved());
+  set_clock("77");
   window.does("challenge:attempt");
-  if (!window.question().empty()) window.answer("discard");
+  CHECK(window.question().empty());
   REQUIRE(window.app->workspace().challenge.open);
   CHECK(window.title() == "fix.js - Netsplit");
+  CHECK(window.app->code()->find("clock = 77") != std::string::npos);
   put("fix.js", text_of("fix.js") + "\n(");
   window.settle();
   CHECK(!window.error().empty());

@@ -94,12 +94,10 @@ void Desktop::keep() {
 }
 
 void Desktop::continue_last_work() {
-  const std::uint64_t before = app_.workspace().document;
-  const bool is_unsaved = last_work_ == settings_.read_unsaved();
-  documents_.open_pasted(last_work_);
-  if (app_.workspace().document == before) return;
-  own_work_ = last_work_;
-  if (is_unsaved) documents_.mark_as_unsaved();
+  documents_.open_pasted(last_work_, [this] {
+    own_work_ = last_work_;
+    if (last_work_ == settings_.read_unsaved()) documents_.mark_as_unsaved();
+  });
 }
 
 Status Desktop::start(const Options& options) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/scenario/script_file.h"
 #include "core/script/sandbox/sandbox.h"
@@ -107,9 +108,23 @@ bool Documents::is_settled() {
   return open.is_unsaved ? may_discard_ : !open.file.path().empty();
 }
 
+// A challenge and its copy in the lab are one document, but each has its own copy of the script.
+void Documents::follow_challenge(bool has_switched) {
+  const bool shows_challenge = workspace_.challenge.open;
+  if (std::exchange(showed_challenge_, shows_challenge) == shows_challenge || has_switched) return;
+  Document& open = document();
+  if (shows_challenge) {
+    if (open.file.path().ends_with(".js")) load(open.file, true);
+  } else if (find_scenario(workspace_.challenge.reference.id) != nullptr) {
+    open.saved = open.work;  // the attempt at a built-in challenge is saved automatically
+    compared_at_ = {};
+  }
+}
+
 void Documents::update() {
   const bool has_switched = current_ != workspace_.document;
   document();
+  follow_challenge(has_switched);
   // The workspace opens experiments by itself, and it skips a saved attempt whose code is refused.
   if (workspace_.toast.tone == Tone::bad && asks_for_consent(workspace_.toast.text, last_opening_))
     return;
@@ -198,20 +213,27 @@ void Documents::open_argument(const std::string& argument) {
   open_guarded([this, argument] { return app_.open_lesson(argument); });
 }
 
-void Documents::open_pasted(const std::string& text) {
+void Documents::open_pasted(const std::string& text, const Continuation& opened) {
+  const auto open_with = [&](const std::function<Status()>& open) {
+    open_guarded([open, opened] {
+      Status done = open();
+      if (done && opened) opened();
+      return done;
+    });
+  };
   const std::size_t first = std::min(text.find_first_not_of(" \t\r\n"), text.size());
   const std::string trimmed = text.substr(first, text.find_last_not_of(" \t\r\n") + 1 - first);
   const std::string lesson = lesson_in_address(trimmed);
   if (trimmed.starts_with('{') || trimmed.starts_with("export ") ||
       trimmed.find("\nexport ") != trimmed.npos) {
-    open_guarded([this, text] {
+    open_with([this, text] {
       history_file_ = {};
       return app_.open_file(text, translated(phrase("Pasted text")));
     });
   } else if (has_share_link(trimmed)) {
-    open_guarded([this, trimmed] { return app_.open_link(trimmed); });
+    open_with([this, trimmed] { return app_.open_link(trimmed); });
   } else if (!lesson.empty()) {
-    open_guarded([this, lesson] { return app_.open_lesson(lesson); });
+    open_with([this, lesson] { return app_.open_lesson(lesson); });
   } else {
     workspace_.say_toast(
         translated(phrase("The clipboard contains no share link, scenario or script.")), Tone::bad);

@@ -28,7 +28,8 @@ class Documents {
   void open_path(const std::string& path);
   void open_recent(const std::string& path);
   // Takes a share link, the address of a lesson, a scenario or a script.
-  void open_pasted(const std::string& text);
+  // `opened` runs once the text is open, which a question may postpone.
+  void open_pasted(const std::string& text, const Continuation& opened = {});
   void choose_and_open();
 
   // Asks for a path and writes the bytes there. A script is then opened.
@@ -61,6 +62,7 @@ class Documents {
   };
 
   Document& document();
+  void follow_challenge(bool has_switched);
   void report_outdated(Document& open);
   FollowedFile& shown_file();
   std::string document_name();
@@ -83,6 +85,7 @@ class Documents {
   FollowedFile history_file_;
   FollowedFile broken_file_;  // could not be opened; saving a fix opens it
   Continuation last_opening_;
+  bool showed_challenge_ = false;
   bool may_discard_ = false;  // while the continuation of Save or Discard runs
 };
 

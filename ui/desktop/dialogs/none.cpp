@@ -2,6 +2,7 @@
 
 namespace netsplit::ui {
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the other implementation keeps `done`
 void show_file_dialog(FileDialogKind, const std::string&, FileDialogResult done) {
   done(Error{"this build has no file dialogs"});
 }
