@@ -168,7 +168,7 @@ void RegisterSweep::expand(const Configuration& from, std::int32_t response,
     if (((one.is_certain ? from.unused : from.spare) & one.bit) == 0) continue;
     const std::int64_t value = object_.step(from.value, step(one.operation));
     if (value == does_not_fit || (value == from.value && !one.is_certain)) continue;
-    // Of updates that do the same, the one that must return first is enough.
+    // Among equal updates, it is enough to try the one that must return first.
     const bool writes = step(one.operation).kind == StepKind::write;
     std::uint32_t& values = made[writes ? 1 : 0];
     if ((values >> value & 1) != 0) continue;

@@ -135,7 +135,7 @@ void Documents::update() {
 }
 
 bool Documents::asks_for_consent(const std::string& error, const Continuation& again) {
-  // Of all errors, only the sandbox's refusal names this variable.
+  // The sandbox's refusal is the only error that names this variable.
   if (error.find("NETSPLIT_TRUST_LINKS") == error.npos || !script::link_code_needs_consent())
     return false;
   workspace_.toast = {};

@@ -29,7 +29,7 @@ class FollowedFile {
     bool exists = false;
     std::filesystem::file_time_type time;
     std::uintmax_t size = 0;
-    // Of a small file that was just written, because Windows gives its time in whole seconds.
+    // Set for a small file that was just written, because Windows gives times in whole seconds.
     std::optional<std::size_t> hash;
   };
 
