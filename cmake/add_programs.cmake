@@ -1,6 +1,6 @@
 # netsplit_add_programs(NAME header...): the command line as NAME and, where there is one, the window as NAME-desktop, with
 # the protocols of these headers beside Netsplit's. They are compiled once, by the target NAME-protocols.
-# For other projects (docs/own-repository.md): this file is installed, and knows only the targets netsplit::*.
+# For other projects (docs/protocols-cpp.md): this file is installed, and knows only the targets netsplit::*.
 function(netsplit_add_programs program)
   if(NOT ARGN)
     message(FATAL_ERROR "netsplit_add_programs(${program}) names no header: netsplit_add_programs(my-netsplit echo.h)")

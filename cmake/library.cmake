@@ -1,4 +1,4 @@
-# Netsplit as a library, for protocols in other repositories (docs/own-repository.md): the same targets and function by
+# Netsplit as a library, for protocols in other repositories (docs/protocols-cpp.md): the same targets and function by
 # FetchContent as by find_package, after `cmake --install BUILD --component netsplit-dev`.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)

@@ -1,4 +1,4 @@
-# The first protocol of docs/protocols-cpp.md, in a project of its own as docs/own-repository.md has it, runs the
+# The first protocol of docs/protocols-cpp.md, in a project of its own as that page describes, runs the
 # page's scenario. It is built against the build that PROGRAM is of, installed and then moved.
 #   first_protocol_test.sh PROGRAM
 ours=$1
@@ -29,6 +29,11 @@ mv "$work/installed" "$work/moved here"
 must cmake -S "$work" -B "$work/build" -G "$(cached CMAKE_GENERATOR)" -DCMAKE_PREFIX_PATH="$work/moved here" \
   -DCMAKE_CXX_COMPILER="$(cached CMAKE_CXX_COMPILER)" -DCMAKE_CXX_FLAGS="-Wall -Wextra -Werror"
 must cmake --build "$work/build"
+mkdir "$work/earlier"
+for version in 0.1 0.2; do
+  printf 'cmake_minimum_required(VERSION 3.25)\nproject(earlier C CXX)\nfind_package(netsplit %s REQUIRED)\n' "$version" >"$work/earlier/CMakeLists.txt"
+  must cmake -S "$work/earlier" -B "$work/earlier/build" -G "$(cached CMAKE_GENERATOR)" -DCMAKE_PREFIX_PATH="$work/moved here"
+done
 [ -x "$build/netsplit-desktop" ] && must grep -q "the server calls back" "$work/build/my-netsplit-desktop"
 
 netsplit=$work/build/my-netsplit

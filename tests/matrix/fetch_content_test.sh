@@ -1,4 +1,4 @@
-# The FetchContent recipe of docs/own-repository.md builds and runs the first protocol of docs/protocols-cpp.md.
+# The FetchContent recipe of docs/protocols-cpp.md builds and runs the first protocol of that page.
 #   fetch_content_test.sh GIT_URL COMMIT PROJECT_FOLDER
 # shellcheck source=tests/cli/prelude.sh
 . tests/cli/prelude.sh
@@ -8,7 +8,7 @@ project=$3
 mkdir -p "$project"
 write_own_project "$project"
 
-recipe=$(block cmake <(sed -n '/^## With FetchContent/,$p' docs/own-repository.md))
+recipe=$(block cmake <(sed -n '/^### With FetchContent/,$p' docs/protocols-cpp.md))
 recipe=${recipe/<repository URL>/\"$1\"}
 recipe=${recipe/<commit>/$2}
 installed=$(<"$project/CMakeLists.txt")
