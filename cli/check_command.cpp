@@ -83,13 +83,13 @@ Result<Request> request_of(const CheckWords& words, Scenario scenario) {
   options.limits.bytes_max = std::int64_t{2} << 30;
   if (!words.memory.empty()) {
     const Result<std::int64_t> bytes = bytes_of_text(words.memory);
-    if (!bytes) return Error{bytes.error()};
+    if (!bytes) return bytes.failure();
     options.limits.bytes_max = bytes.value();
   }
   Clock::duration every = std::chrono::minutes(1);
   for (const Status& status : {take_duration("--time", words.time, request.time_max),
                                take_duration("--save-every", words.save_every, every)}) {
-    if (!status) return Error{status.error()};
+    if (!status) return status.failure();
   }
   if (words.save.empty()) {
     if (words.resume) return Error{"--resume requires --save FILE"};
@@ -98,7 +98,7 @@ Result<Request> request_of(const CheckWords& words, Scenario scenario) {
   }
   request.kept = std::make_unique<CheckpointFile>(words.save, every, !words.save_every.empty());
   const Status opened = request.kept->open(words.resume, options.resume);
-  if (!opened) return Error{opened.error()};
+  if (!opened) return opened.failure();
   options.keeper = request.kept.get();
   return request;
 }

@@ -30,7 +30,7 @@ Status CheckpointFile::open(bool resume, bool& begun) {
   // A folder that is not there is found now, not after an hour.
   Result<FileLock> lock =
       FileLock::take(where(), path_, resume ? FileLock::Second::waits : FileLock::Second::refused);
-  if (!lock) return Error{lock.error()};
+  if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
   begun = std::filesystem::file_size(path_, fault) > 0 && !fault;
   if (begun && !resume) {
@@ -75,9 +75,9 @@ Status CheckpointFile::begin_anew(std::string_view why) {
   std::fclose(before_);
   before_ = nullptr;
   const Result<std::string> name = set_aside("--save", path_);
-  if (!name) return Error{name.error()};
+  if (!name) return name.failure();
   Result<FileLock> lock = FileLock::take(where(), path_, FileLock::Second::refused);
-  if (!lock) return Error{lock.error()};
+  if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
   note(where() + ": " + std::string(why) + "; the file was renamed to " + name.value() +
        ", and the check starts again");

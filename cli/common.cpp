@@ -98,19 +98,19 @@ Result<Source> find_source(const std::string& what) {
   if (const Scenario* known = find_scenario(what)) return Source{*known, std::nullopt};
   if (what == "-" || is_file(what)) {
     const Result<std::string> read = read_file(what);
-    if (!read) return Error{read.error()};
+    if (!read) return read.failure();
     const std::string where = what == "-" ? "standard input" : what;
     const Result<std::string> text =
         with_script_beside(read.value(), where, [&](const std::string& name) {
           return read_file((std::filesystem::path(what).parent_path() / name).string());
         });
-    if (!text) return Error{text.error()};
+    if (!text) return text.failure();
     Result<Scenario> scenario = parse_scenario(text.value(), where);
-    if (!scenario) return Error{scenario.error()};
+    if (!scenario) return scenario.failure();
     return Source{std::move(scenario).value(), std::nullopt};
   }
   if (Result<ShareLink> link = decode_share_link(what); link || looks_like_link(what)) {
-    if (!link) return Error{link.error()};
+    if (!link) return link.failure();
     note_dropped_parts(link.value());
     return Source{link.value().scenario, link.value()};
   }
@@ -130,7 +130,7 @@ std::string link_mismatch(const ShareLink& link) {
   constexpr std::uint64_t replayed_steps_max = 2'000'000;
   const std::optional<Comparison> compared = replay_link(link, replayed_steps_max);
   if (!compared || compared->outcome != Reproduction::differs) return {};
-  return "the share link no longer reproduces its run. " + compared->sentence;
+  return "the share link no longer reproduces its run. " + compared->sentence.english();
 }
 
 Result<Source> open_source(const std::string& what, const std::vector<std::string>& set) {
@@ -145,7 +145,7 @@ Result<Source> open_source_to_search(const std::string& what, const std::vector<
   Result<Source> source = open_source(what, set);
   if (!source) return source;
   const Status listed = list_generated_inputs(source.value().scenario);
-  return listed ? source : Error{listed.error()};
+  return listed ? source : listed.failure();
 }
 
 Result<Source> open_source_unverified(const std::string& what,
@@ -176,7 +176,7 @@ Result<std::int64_t> bytes_of_text(const std::string& text) {
 Status write_whole_file(const std::string& option, const std::string& path,
                         const std::string& text) {
   Result<OutputFile> file = OutputFile::open(option, path);
-  return file ? file.value().write_or_print(text) : Status(Error{file.error()});
+  return file ? file.value().write_or_print(text) : Status(file.failure());
 }
 
 Result<std::uint64_t> number_in_range(const std::string& option, const std::string& text,
@@ -203,7 +203,7 @@ Status take_duration(const std::string& option, const std::string& text,
 Status limit_steps_to(const std::string& text) {
   if (text.empty()) return Done{};
   const Result<std::uint64_t> steps = number_in_range("--steps", text, 1, 1'000'000'000'000);
-  if (!steps) return Error{steps.error()};
+  if (!steps) return steps.failure();
   limit_steps(steps.value());
   return Done{};
 }

@@ -68,7 +68,7 @@ Status take_number(const char* option, const std::string& text, std::uint64_t lo
                    std::uint64_t high, Number& value) {
   if (text.empty()) return Done{};
   const Result<std::uint64_t> number = number_in_range(std::string("--") + option, text, low, high);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   value = static_cast<Number>(number.value());
   return Done{};
 }

@@ -38,13 +38,13 @@ Result<std::vector<Variant>> variants_of(const CompareWords& words) {
   std::vector<std::string> all = words.what;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const Result<Source> source = open_source(all[i]);
-    if (!source) return Error{source.error()};
+    if (!source) return source.failure();
     const Scenario& scenario = source.value().scenario;
     if (i == 0) {
       first = scenario.setup;
       if (!words.seed.empty()) {
         const auto seed = number_in_range("--seed", words.seed, 0, UINT64_MAX);
-        if (!seed) return Error{seed.error()};
+        if (!seed) return seed.failure();
         set_seed(first, seed.value());
       }
       // On its own it is compared with what it names.

@@ -6,6 +6,7 @@
 #include "cli/common.h"
 #include "cli/output_file.h"
 #include "cli/story.h"
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/picture/system_fonts.h"
 #include "core/report/explanation_text.h"
@@ -66,7 +67,7 @@ Result<Plan> plan_of(const DrawWords& words) {
   }
   if (!words.size.empty()) {
     const auto size = size_of(words.size);
-    if (!size) return Error{size.error()};
+    if (!size) return size.failure();
     plan.width = size.value().first;
     plan.height = size.value().second;
   }
@@ -98,7 +99,7 @@ Result<Plan> plan_of(const DrawWords& words) {
 Result<std::string> bytes_of(const picture::Picture& drawn, const Plan& plan) {
   if (!plan.png) return picture::to_svg(drawn);
   const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, plan.scale));
-  if (!pixels) return Error{pixels.error()};
+  if (!pixels) return pixels.failure();
   return picture::to_png(pixels.value());
 }
 

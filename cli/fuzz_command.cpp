@@ -37,10 +37,10 @@ Result<FuzzSettings> fuzz_settings(const FuzzWords& words) {
         take_number("runs", words.runs, 1, UINT64_MAX, settings.request.runs_max),
         take_number("seed", words.seed, 0, UINT64_MAX, settings.request.seed),
         take_number("threads", words.threads, 1, 256, settings.threads)}) {
-    if (!status) return Error{status.error()};
+    if (!status) return status.failure();
   }
   const Result<Shard> shard = shard_of(words.shard);
-  if (!shard) return Error{shard.error()};
+  if (!shard) return shard.failure();
   settings.request.seed += shard.value().index - 1;
   return settings;
 }

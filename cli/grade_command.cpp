@@ -240,7 +240,7 @@ Status check_outputs(const GradeOptions& options) {
 Status open_if_named(const char* option, const std::string& path, std::optional<OutputFile>& file) {
   if (path.empty() || path == "-") return Done{};
   Result<OutputFile> opened = OutputFile::open(option, path);
-  if (!opened) return Error{opened.error()};
+  if (!opened) return opened.failure();
   file.emplace(std::move(opened).value());
   return Done{};
 }

@@ -78,7 +78,7 @@ Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t byt
   if (found.empty()) found = history_of_last_test(given);
   if (!found.empty()) {
     Result<std::string> text = read_file(found, bytes_max);
-    if (!text) return Error{text.error()};
+    if (!text) return text.failure();
     return HistoryFile{fs::path(found).lexically_normal().string(), std::move(text).value()};
   }
   // Each client of etcd's tests has a file of its own.
@@ -87,7 +87,7 @@ Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t byt
     const std::string path = (client / "operations.json").string();
     if (!fs::is_regular_file(path, fault)) continue;
     const Result<std::string> text = read_file(path, bytes_max);
-    if (!text) return Error{text.error()};
+    if (!text) return text.failure();
     all.text += text.value() + "\n";
   }
   if (!all.text.empty()) return all;

@@ -32,16 +32,16 @@ Result<JudgeQuestion> question_of(const JudgeWords& words) {
   question.trust_failed_cas = words.trust_failed_cas;
   question.starts_empty = words.starts_empty;
   question.limits.bytes_max = std::int64_t{2} << 30;
-  if (const Status known = check_model(words.model); !known) return Error{known.error()};
+  if (const Status known = check_model(words.model); !known) return known.failure();
   if (!words.states.empty()) {
     const Result<std::uint64_t> states =
         number_in_range("--states", words.states, 1, 1'000'000'000'000);
-    if (!states) return Error{states.error()};
+    if (!states) return states.failure();
     question.limits.configurations_max = states.value();
   }
   if (!words.memory.empty()) {
     const Result<std::int64_t> bytes = bytes_of_text(words.memory);
-    if (!bytes) return Error{bytes.error()};
+    if (!bytes) return bytes.failure();
     question.limits.bytes_max = bytes.value();
     keep_to_memory(bytes.value(), true, std::int64_t{150} << 20);
   }
@@ -76,7 +76,7 @@ Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& q
   }
   if (question.model == "mutex") model = ObjectKind::lock;
   const Result<HeadlessRun> run = run_headless(scenario);
-  if (!run) return Error{run.error()};
+  if (!run) return run.failure();
   const Session& session = *run.value().session;
   std::vector<std::string> names;
   for (std::int32_t i = 0; i < session.node_count(); ++i)
@@ -107,23 +107,23 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
   if (find_scenario(what) == nullptr && (what == "-" || is_file(what))) {
     if (std::filesystem::is_directory(what, fault)) {
       Result<HistoryFile> file = history_in_folder(what, history_bytes_max);
-      if (!file) return Error{file.error()};
+      if (!file) return file.failure();
       return judge_saved(std::move(file.value().text), file.value().name, question);
     }
     Result<std::string> text = read_file(what, history_bytes_max);
-    if (!text) return Error{text.error()};
+    if (!text) return text.failure();
     const std::string where = what == "-" ? "standard input" : what;
     if (text.value().size() > history_bytes_max)
       return Error{where + ": the history exceeds the limit of 256 MiB"};
     if (!looks_like_scenario(text.value()))
       return judge_saved(std::move(text).value(), where, question);
     const Result<Scenario> scenario = parse_scenario(text.value(), where);
-    if (!scenario) return Error{scenario.error()};
+    if (!scenario) return scenario.failure();
     return judge_run(scenario.value(), question);
   }
   const Result<Source> source = open_source(what);
   if (!source && looks_like_path(what)) return Error{what + ": there is no such file or folder"};
-  if (!source) return Error{source.error()};
+  if (!source) return source.failure();
   return judge_run(source.value().scenario, question);
 }
 

@@ -10,6 +10,7 @@
 #include "cli/help.h"
 #include "cli/memory.h"
 #include "cli/options.h"
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/platform/platform.h"
@@ -33,7 +34,8 @@ std::vector<std::string> command_names(const CLI::App& app) {
 }
 
 std::string unknown_command(const CLI::App& app, const std::string& word) {
-  return "there is no command \"" + word + "\"; " + expected_names(word, command_names(app));
+  return "there is no command \"" + word + "\"; " +
+         expected_names(word, command_names(app)).english();
 }
 
 // One sentence for whatever the parser did not like.
@@ -51,11 +53,12 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   for (const std::string& extra : extras.empty() && command == nullptr ? words : extras) {
     const std::string name = extra.substr(0, extra.find('='));
     if (!name.starts_with("-") || name == "-") continue;
-    return owner + " has no option \"" + name + "\"; " + expected_names(name, flags);
+    return owner + " has no option \"" + name + "\"; " + expected_names(name, flags).english();
   }
   if (command == nullptr) {
     if (words.empty())
-      return "a command is missing; " + expected_names("", command_names(app)) + ", or --help";
+      return "a command is missing; " + expected_names("", command_names(app)).english() +
+             ", or --help";
     return unknown_command(app, words.front());
   }
   if (!extras.empty()) {

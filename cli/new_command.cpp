@@ -4,6 +4,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/output_file.h"
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/script/embedded_texts.h"
 
@@ -12,7 +13,7 @@ namespace {
 
 Status write_text(const std::string& path, std::string_view text) {
   Result<OutputFile> file = OutputFile::open("new", path);
-  if (!file) return Error{file.error()};
+  if (!file) return file.failure();
   const Status written = file.value().write(text);
   return written ? file.value().finish() : written;
 }
@@ -28,7 +29,8 @@ int new_protocol(const std::string& path, const std::string& from) {
   if (!from.empty() && script::template_text(from).empty()) {
     std::vector<std::string> names(script::designs.begin(), script::designs.end());
     names.insert(names.end(), script::twins.begin(), script::twins.end());
-    return refuse("--from: there is no template \"" + from + "\"; " + expected_names(from, names));
+    return refuse("--from: there is no template \"" + from + "\"; " +
+                  expected_names(from, names).english());
   }
   const std::string text = script::text_to_begin_with(from, path);
   const auto types = std::filesystem::path(path).parent_path() / "netsplit.d.ts";

@@ -75,7 +75,7 @@ Result<OutputFile> OutputFile::open(const std::string& option, const std::string
   }
   const std::string part = output.path_ + ".part";
   Result<FileLock> lock = FileLock::take(output.where_, part, FileLock::Second::refused);
-  if (!lock) return Error{lock.error()};
+  if (!lock) return lock.failure();
   output.part_ = std::move(lock).value();
   remove_on_signal(part);
   // Whoever was killed has left the beginning of another.

@@ -17,7 +17,7 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
       "name that file with --code"};
   if (!is_file(what)) return no_file;
   const Result<std::string> text = read_file(what);
-  if (!text) return Error{text.error()};
+  if (!text) return text.failure();
   fs::path code;
   if (is_javascript(plain_text(text.value()))) {
     code = what;

@@ -31,7 +31,7 @@ class TraceFile {
     is_printed_ = path == "-";
     if (path.empty() || is_printed_) return Done{};
     Result<OutputFile> file = OutputFile::open("--trace", path);
-    if (!file) return Error{file.error()};
+    if (!file) return file.failure();
     file_ = std::move(file).value();
     return Done{};
   }
@@ -170,7 +170,7 @@ int run(const RunOptions& options) {
     if (flaws && !(flaws->empty() && is_built_in))
       print(lesson_report(*flaws, style), style.colour);
     print("Trace  " + format_hash(session.trace_hash()) + "\n");
-    if (compared) print("Replay " + compared->sentence + "\n");
+    if (compared) print("Replay " + compared->sentence.english() + "\n");
     print(text ? "Link   " + text.value() + "\n" : "Link   none: " + text.error() + "\n");
   }
   const int status =

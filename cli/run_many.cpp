@@ -61,7 +61,7 @@ Result<std::vector<Case>> cases_of(const RunOptions& options) {
       continue;
     }
     Result<std::vector<std::string>> files = scenarios_in(what);
-    if (!files) return Error{files.error()};
+    if (!files) return files.failure();
     whats.insert(whats.end(), files.value().begin(), files.value().end());
   }
   std::vector<std::string> scripts = options.scripts;
@@ -162,15 +162,15 @@ Line line_of(const Case& one, const RunOptions& options) {
   const bool differs = compared && compared->outcome == Reproduction::differs;
   const bool is_links_run = is_unchanged(options);
   if (differs && !is_links_run)
-    note("the share link no longer reproduces its run. " + compared->sentence);
+    note("the share link no longer reproduces its run. " + compared->sentence.english());
   if (!is_links_run) compared.reset();
   if (options.json) line.json = report_json(scenario, run, "", compared);
   RunVerdict verdict = verdict_on(run.properties);
   if (differs && is_links_run) {
     verdict = RunVerdict::not_as_expected;
     line.cells[verdicts_column] += "; the share link no longer reproduces its run";
-    line.test.message = compared->sentence;
-    line.test.details = compared->sentence + "\n";
+    line.test.message = compared->sentence.english();
+    line.test.details = compared->sentence.english() + "\n";
   }
   if (verdict == RunVerdict::as_expected) return line;
   line.status = exit_status_of(verdict);

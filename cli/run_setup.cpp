@@ -37,10 +37,10 @@ Status change_setup(const RunOptions& options, const std::string& script, Setup&
   }
   if (!script.empty()) {
     const Result<std::string> text = read_file(script);
-    if (!text) return Error{text.error()};
+    if (!text) return text.failure();
     const std::string where = script == "-" ? "standard input" : script;
     Result<std::vector<Input>> inputs = parse_script(text.value(), where, setup);
-    if (!inputs) return Error{inputs.error()};
+    if (!inputs) return inputs.failure();
     set_schedule(setup, std::move(inputs).value());
   }
   return Done{};

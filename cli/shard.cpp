@@ -23,10 +23,10 @@ Result<Shard> shard_of_environment() {
           "JOB_COMPLETION_INDEX is set but JOB_COMPLETIONS is not; set both, or use --shard i/n"};
     }
     const auto count = number("JOB_COMPLETIONS", 1);
-    if (!count) return Error{count.error()};
+    if (!count) return count.failure();
     const auto index = number_in_range("JOB_COMPLETION_INDEX", environment("JOB_COMPLETION_INDEX"),
                                        0, count.value() - 1);
-    if (!index) return Error{index.error()};
+    if (!index) return index.failure();
     return Shard{static_cast<std::uint32_t>(index.value() + 1),
                  static_cast<std::uint32_t>(count.value())};
   }

@@ -160,7 +160,7 @@ Solved solve_fix_it(const Scenario& reference) {
 
 Result<Scenario> open_challenge(const std::string& what) {
   const Result<Source> source = open_source_unverified(what);
-  if (!source) return Error{source.error()};
+  if (!source) return source.failure();
   const Scenario& opened = source.value().scenario;
   const Scenario reference = opened.challenge ? challenge::as_it_was_set(opened) : opened;
   if (const Status valid = challenge::validate(reference); !valid) {

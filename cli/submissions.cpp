@@ -85,7 +85,7 @@ Result<Scenario> linked_attempt(const std::string& text, const Scenario& referen
   }
   if (attempts.empty()) attempts.push_back(text);
   const Result<ShareLink> first = decode_share_link(attempts.front());
-  if (!first) return Error{first.error()};
+  if (!first) return first.failure();
   for (std::size_t i = 1; i < attempts.size(); ++i) {
     const Result<ShareLink> other = decode_share_link(attempts[i]);
     if (!other || other.value().scenario != first.value().scenario)

@@ -37,7 +37,7 @@ Result<check::SeedRange> seeds_of(const SweepWords& words) {
     return Error{"--seeds and --count cannot be used together"};
   if (!words.count.empty()) {
     const auto count = number_in_range("--count", words.count, 1, UINT64_MAX);
-    if (!count) return Error{count.error()};
+    if (!count) return count.failure();
     seeds.last = count.value();
   }
   if (words.seeds.empty()) return seeds;
@@ -217,7 +217,7 @@ Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepWords& words,
   for (std::string& name : judged) name = snake_case(name);
   if (judged.empty()) {
     Result<std::vector<std::string>> usual = judged_properties(scenario);
-    if (!usual) return Error{usual.error()};
+    if (!usual) return usual.failure();
     judged = std::move(usual).value();
   }
   return check::Sweep::make(scenario.setup, judged, faults, make_session, words.vary_script,
@@ -247,7 +247,7 @@ int sweep(SweepWords words) {
   SweepHeader header;
   const auto plan = [&](const Scenario& swept) -> Status {
     Result<check::Sweep> made = sweep_of(swept, words, faults.value());
-    if (!made) return Error{made.error()};
+    if (!made) return made.failure();
     sweep = std::move(made).value();
     header = sweep_header(swept, sweep, seeds.value(), shard.value());
     if (!words.out.empty()) header.behaviour = sweep.behaviour();

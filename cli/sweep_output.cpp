@@ -65,7 +65,7 @@ bool is_torn_header(const std::string& text) {
 
 Result<SweepFile> open_sweep_file(const std::string& path) {
   const Result<std::string> text = read_long_file(path);
-  if (!text) return Error{text.error()};
+  if (!text) return text.failure();
   return parse_sweep_file(text.value(), path);
 }
 
@@ -78,11 +78,11 @@ Status SweepOutput::cut(std::uint64_t bytes) {
 
 Result<bool> SweepOutput::begin_anew() {
   const Result<std::string> name = set_aside("--out", path_);
-  if (!name) return Error{name.error()};
+  if (!name) return name.failure();
   note("--out " + path_ + ": the protocol has changed since this file was written; " +
        "the file was renamed to " + name.value() + ", and the sweep starts over");
   Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
-  if (!anew) return Error{anew.error()};
+  if (!anew) return anew.failure();
   lock_ = std::move(anew).value();
   restarted_ = true;
   return false;
@@ -91,11 +91,11 @@ Result<bool> SweepOutput::begin_anew() {
 Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
                                 std::vector<check::SweptBlock>& done) {
   const Result<std::string> text = read_long_file(path_);
-  if (!text) return Error{text.error()};
+  if (!text) return text.failure();
   // Killed before even the header was whole: there is nothing to lose.
   if (is_torn_header(text.value())) return false;
   Result<SweepFile> before = parse_sweep_file(text.value(), path_);
-  if (!before) return Error{before.error()};
+  if (!before) return before.failure();
   const SweepHeader& then = before.value().header;
   const bool is_other_run = then.scenario == header.scenario && then.run_hash != header.run_hash;
   if (is_other_run && was_corrected(sweep.setup_of(1).code)) return begin_anew();
@@ -113,10 +113,10 @@ Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
   if (is_outdated(before.value(), own, older ? *older : sweep)) return begin_anew();
   done = std::move(before.value().blocks);
   const Status cut_off = cut(before.value().sound_bytes);
-  if (!cut_off) return Error{cut_off.error()};
+  if (!cut_off) return cut_off.failure();
   // Who moved the file about may have left out its last line's end.
   const Status ended = before.value().ends_in_line ? Status(Done{}) : write("\n");
-  if (!ended) return Error{ended.error()};
+  if (!ended) return ended.failure();
   header = own;
   if (older) sweep = *older;
   return true;
@@ -143,7 +143,7 @@ Status SweepOutput::open(const SweepWords& words, SweepHeader& header, check::Sw
   }
   const auto second = words.resume ? FileLock::Second::waits : FileLock::Second::refused;
   Result<FileLock> lock = FileLock::take("--out " + words.out, words.out, second);
-  if (!lock) return Error{lock.error()};
+  if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
   const bool begun = std::filesystem::file_size(words.out, fault) > 0;
   if (begun && !words.resume) {
@@ -152,7 +152,7 @@ Status SweepOutput::open(const SweepWords& words, SweepHeader& header, check::Sw
   }
   if (begun) {
     const Result<bool> goes_on = go_on(header, sweep, done);
-    if (!goes_on) return Error{goes_on.error()};
+    if (!goes_on) return goes_on.failure();
     if (goes_on.value()) return Done{};
   }
   return start(header);

@@ -272,7 +272,7 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   out.key("frontier").number(static_cast<std::int64_t>(task.progress.frontier));
   out.key("depth").number(static_cast<std::int64_t>(task.progress.depth));
   out.key("failing").number(static_cast<std::int64_t>(task.progress.failing));
-  out.key("error").text(error_text(task));
+  out.key("error").text(translated(task.error));
   out.key("headline").text(task.result ? translated(task.result->headline) : "");
   out.key("coverage").open('[');
   if (task.result) {
@@ -437,8 +437,8 @@ void write_live_state(JsonBuilder& out, Workspace& workspace) {
     write_button(action_word(generator), enumerator_name_of(generator), {},
                  rate_at_cursor(workspace, generator).is_on());
   }
-  write_button(t().sequence_diagram, "sequence", {}, workspace.sequence.is_open);
-  out.close(']').key("feed_title").text(translated(phrase("What just happened")));
+  write_button(t("Sequence diagram"), "sequence", {}, workspace.sequence.is_open);
+  out.close(']').key("feed_title").text(t("What just happened"));
   out.key("feed").open('[');
   for (const FeedLine& line : feed_lines(workspace, 8)) out.text(line.time + " " + line.text);
   out.close(']').close('}');
@@ -480,7 +480,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   }
   constexpr std::array<std::string_view, 3> tones{"plain", "good", "bad"};
   const bool toasting = workspace.toast.is_shown(workspace.now_s);
-  out.key("toast").text(toasting ? workspace.toast.text : "");
+  out.key("toast").text(toasting ? workspace.toast.text() : "");
   out.key("toast_tone").text(tones[static_cast<std::size_t>(workspace.toast.tone)]);
   constexpr std::array<std::string_view, 5> overlays{"none", "palette", "keys", "start", "share"};
   out.key("overlay").text(overlays[static_cast<std::size_t>(workspace.overlay)]);

@@ -85,11 +85,11 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   begin_region("tabs", tabs, palette().panel);
   constexpr std::array<std::string_view, 5> names{"tab.time", "tab.lesson", "tab.inspect",
                                                   "tab.check", "tab.data"};
-  const std::string first_label = shows_code(workspace)           ? std::string(t().code.heading)
-                                  : workspace.scenario.playground ? translated(phrase("Try"))
-                                                                  : std::string(t().network_tab);
-  const std::array<std::string_view, 5> labels{t().time_tab, first_label, t().run_tab,
-                                               t().check_tab, t().views.tab};
+  const std::string_view first_label = shows_code(workspace)           ? t("Code")
+                                       : workspace.scenario.playground ? t("Try")
+                                                                       : t("Lesson");
+  const std::array<std::string_view, 5> labels{t("Time"), first_label, t("Inspect"), t("Verify"),
+                                               t("Data")};
   std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect};
   if (is_available(workspace, "checks")) sheets.push_back(Sheet::check);
   if (!workspace.views.empty())
@@ -187,7 +187,7 @@ void wide_frame(Workspace& workspace, Panels& panels) {
 
 // Shows an error in a toast and keeps frames coming. Returns `done`.
 Status report_opening(Workspace& workspace, Status done) {
-  if (!done) workspace.say_toast(done.error(), Tone::bad);
+  if (!done) workspace.say_toast(done.error_phrase(), Tone::bad);
   workspace.touched_s = workspace.now_s;
   return done;
 }
@@ -247,7 +247,7 @@ bool App::restore() {
   Workspace& workspace = *workspace_;
   if (workspace.host.kept.empty()) return false;
   if (const auto kept = read_saved_session(workspace.host.kept); !kept) {
-    workspace.say_toast(kept.error());
+    workspace.say_toast(kept.error_phrase());
     return false;
   }
   const std::string work = workspace.saved.work;
@@ -256,8 +256,10 @@ bool App::restore() {
   const Status done = work.front() == '{' ? workspace.open_file(work, "")
                       : of_lesson         ? workspace.open_lesson(work.substr(1))
                                           : workspace.open_link(work);
-  if (!done) workspace.say_toast(say(t().work_refused, {done.error()}), Tone::bad);
-  if (done && !workspace.toast.stays) workspace.say_toast(std::string(t().work_restored));
+  if (!done)
+    workspace.say_toast(
+        phrase("Your last session could not be restored: {}", {done.error_phrase()}), Tone::bad);
+  if (done && !workspace.toast.stays) workspace.say_toast(phrase("Restored your last session."));
   if (done) workspace.changed();  // the host learns its link
   return done.ok();
 }
@@ -269,7 +271,9 @@ void App::take_translations(std::string text) {
   if (arrived)
     workspace_->speak(language());
   else
-    workspace_->say_toast(std::string(t().no_translations), Tone::bad);
+    workspace_->say_toast(
+        phrase("The translated lessons could not be loaded, so they are shown in English."),
+        Tone::bad);
   workspace_->touched_s = workspace_->now_s;
 }
 
@@ -313,7 +317,7 @@ const std::string* App::code() const { return code_of(*workspace_); }
 
 Rect App::code_place() const { return workspace_->places.code; }
 
-void App::tell(std::string_view sentence) { workspace_->say_toast(std::string(sentence)); }
+void App::tell(const Phrase& sentence) { workspace_->say_toast(sentence); }
 
 void App::frame(double dt_seconds) {
   Workspace& workspace = *workspace_;
@@ -389,7 +393,7 @@ bool App::animating() const {
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
   if (panels_->compare.moving() || panels_->home.moving()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;
-  if (!workspace.toast.text.empty() && workspace.now_s - workspace.toast.born_s <= toast_life_s)
+  if (!workspace.toast.message.empty() && workspace.now_s - workspace.toast.born_s <= toast_life_s)
     return true;
   return std::any_of(
       workspace.moment.nodes.begin(), workspace.moment.nodes.end(),

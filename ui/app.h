@@ -44,7 +44,7 @@ class App {
   const std::string* code() const;
   Rect code_place() const;
   // In a toast.
-  void tell(std::string_view sentence);
+  void tell(const Phrase& sentence);
 
   // What the host fetched (Host::fetch_translations); empty: it did not arrive, and a toast says
   // so.

@@ -63,10 +63,9 @@ void describe_message(Workspace& workspace, const std::string& name, MessageId i
   const Session& session = workspace.session();
   for (const MessageView& message : workspace.moment.messages) {
     if (message.id != id) continue;
-    workspace.controls.describe(
-        name, message_name(session.protocol().messages[message.kind].name),
-        translated(phrase("Message from {} to {}",
-                          {session.node_name(message.from), session.node_name(message.to)})));
+    workspace.controls.describe(name, message_name(session.protocol().messages[message.kind].name),
+                                t("Message from {} to {}", {session.node_name(message.from),
+                                                            session.node_name(message.to)}));
   }
 }
 

@@ -29,9 +29,8 @@ void write_challenge_list(JsonBuilder& out, const Workspace& workspace) {
     write_outline_item(out, {OutlineRole::heading, {}, title, {}});
     for (const Scenario* one : group.challenges) {
       std::string label(translated(*one, one->title));
-      if (workspace.saved.solution_of(one->id) != nullptr)
-        label = translated(phrase("{} (solved)", {label}));
-      const std::string kind(is_fix_it(one->id) ? t().challenge.fix_it : t().challenge.break_it);
+      if (workspace.saved.solution_of(one->id) != nullptr) label = t("{} (solved)", {label});
+      const std::string kind(is_fix_it(one->id) ? t("Fix it") : t("Break it"));
       write_outline_item(out, {OutlineRole::button, "start.challenge." + one->id, label, kind},
                          "learn:" + one->id);
     }
@@ -45,14 +44,14 @@ bool surrounds_challenge_list(const OutlineItem& item) {
 
 // The ways out of the lab.
 void write_navigation(JsonBuilder& out, const Workspace& workspace) {
-  const auto add = [&](const std::string& label, const std::string& command) {
-    write_outline_item(out, {OutlineRole::button, command, label, {}}, command);
+  const auto add = [&](std::string_view label, const std::string& command) {
+    write_outline_item(out, {OutlineRole::button, command, std::string(label), {}}, command);
   };
   out.key("navigation").open('[');
   if (!workspace.embedded) {
-    add(translated(phrase("First screen")), "start");
-    add(translated(phrase("Course")), "start:course");
-    add(std::string(t().challenge.title), "start:challenges");
+    add(t("First screen"), "start");
+    add(t("Course"), "start:course");
+    add(std::string(t("Challenges")), "start:challenges");
   }
   out.close(']');
 }
@@ -73,7 +72,7 @@ void write_outline(JsonBuilder& out, const Workspace& workspace) {
   out.close(']');
   if (const std::optional<OutlineItem> focused = controls.focused_item())
     write_outline_item(out.key("focused"), *focused);
-  out.key("selected_word").text(translated(phrase("selected")));
+  out.key("selected_word").text(t("selected"));
   write_navigation(out, workspace);
 }
 

@@ -33,7 +33,7 @@ void draw_title(const Scene& scene, const Rect& rect, Surface surface) {
   const Palette& p = palette();
   const float baseline = rect.y + px(28);
   const std::string about = "t = " + clock_text(scene.timeline->cursor_us()) + " \xC2\xB7 " +
-                            std::string(t().seed) + " " +
+                            std::string(t("seed")) + " " +
                             std::to_string(scene.session().setup().seed);
   const float right = rect.right() - px(16);
   surface.text(right, baseline, Type::mono, p.muted, about, Align::right);
@@ -72,9 +72,9 @@ float draw_violation(const Scene& scene, const Rect& rect, Surface surface) {
       shown_violation(scene.scenario, *scene.timeline, scene.withheld, ViolationAge::any);
   if (violated == nullptr) return 0;
   const std::string when =
-      judged_at_end(*violated) ? std::string(t().views.the_end) : clock_text(violated->first_us);
+      judged_at_end(*violated) ? std::string(t("the end")) : clock_text(violated->first_us);
   const std::string sentence =
-      say(t().views.violated, {when, translated(violated->witness.why_phrase())});
+      t("Violated at {}: {}", {when, translated(violated->witness.why_phrase())});
   draw_icon(surface, Icon::cross, {rect.x + px(22), rect.y + px(7)}, px(12), palette().vermilion);
   return px(6) + draw::paragraph(surface, rect.x + px(34), rect.y - px(2), rect.w - px(50),
                                  Type::strong, palette().vermilion, sentence);
@@ -133,13 +133,13 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
       draw_compared_networks(scene, variants, room, surface);
     rest = {0, room.bottom(), whole.w, whole.h - room.bottom()};
     surface.line({0, rest.y}, {whole.w, rest.y}, palette().line, px(1));
-    picture.description = std::string(t().network) + ", ";
+    picture.description = std::string(t("Network")) + ", ";
   }
   if (part != PicturePart::network) {
     SpaceTimeDrawing drawing;
     drawing.arrange(scene, rest);
     drawing.draw(scene, surface);
-    picture.description += std::string(t().space_time) + ", ";
+    picture.description += std::string(t("Space-time")) + ", ";
   }
   picture.description += "t = " + clock_text(scene.timeline->cursor_us()) + ".";
   draw_title(scene, whole, surface);

@@ -268,7 +268,7 @@ bool open_or_wait(std::function<bool()> open) {
   wake();
   if (!interpreter_was_missed()) return opened;
   page.waiting = std::move(open);
-  page.app->tell(ui::t().code.loading);
+  page.app->tell(phrase("This run includes code. Loading the JavaScript interpreter."));
   js_fetch_interpreter();
   return true;
 }

@@ -57,7 +57,7 @@ Result<std::filesystem::path> folder_of_run(const ServeWords& words,
   }
   if (words.run.find_first_not_of("0123456789") == std::string::npos) {
     const Result<std::uint64_t> place = number_in_range("RUN", words.run, 1, runs.size());
-    if (!place) return Error{place.error()};
+    if (!place) return place.failure();
     return runs[place.value() - 1].folder;
   }
   if (is_file(words.run + "/results.edn")) return std::filesystem::path(words.run);

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "cli/common.h"
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/maelstrom/results.h"
 #include "core/maelstrom/services.h"
@@ -65,7 +66,7 @@ class OptionReader {
     if (found != choices.end()) return static_cast<std::size_t>(found - choices.begin());
     const bool is_near = !nearest_name(text, choices).empty();
     fail(option, text,
-         is_near ? expected_names(text, choices) : "expected one of " + listed(choices));
+         is_near ? expected_names(text, choices).english() : "expected one of " + listed(choices));
     return std::nullopt;
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/base/error_text.h"
 #include "core/base/packed.h"
 
 namespace netsplit {
@@ -154,8 +155,6 @@ std::optional<std::int64_t> number_of(const Schema& schema, const void* value) {
 
 std::string_view packed_in(const void* value) { return static_cast<const Packed*>(value)->bytes; }
 
-std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
-
 const Member* member_named(const Schema& group, std::string_view name) {
   const auto found = std::find_if(group.members.begin(), group.members.end(),
                                   [&](const Member& member) { return member.name == name; });
@@ -167,7 +166,8 @@ Status assign_choice(std::string_view field, const Schema& schema, void* value,
   const auto found = std::find(schema.choices.begin(), schema.choices.end(), text);
   if (found == schema.choices.end()) {
     const std::vector<std::string> known(schema.choices.begin(), schema.choices.end());
-    return Error{quoted(field) + " cannot be " + quoted(text) + "; " + expected_names(text, known)};
+    return Error{phrase("{} cannot be {}; {}",
+                        {quoted_phrase(field), quoted_phrase(text), expected_names(text, known)})};
   }
   set_integer(schema, value, found - schema.choices.begin());
   return Done{};
@@ -178,8 +178,7 @@ Status assign_node(std::string_view field, const Schema& schema, void* value, st
   const auto found = std::find(names.begin(), names.end(), text);
   if (found == names.end()) {
     const std::vector<std::string> known(names.begin(), names.end());
-    return Error{quoted(field) + ": there is no node " + quoted(text) + "; " +
-                 expected_names(text, known)};
+    return Error{quoted_phrase(field) + ": " + unknown_name(phrase("node"), text, known)};
   }
   set_integer(schema, value, found - names.begin());
   return Done{};
@@ -190,8 +189,9 @@ Status assign_integer(std::string_view field, const Schema& schema, void* value,
   const bool time = is_time(schema, field);
   if (time && (text.empty() || text.back() < '0' || text.back() > '9')) {
     const Result<Time> duration = parse_duration(text);
-    if (!duration) return Error{quoted(field) + ": " + duration.error()};
-    if (duration.value() == never_us) return Error{quoted(field) + " is a duration, not \"never\""};
+    if (!duration) return Error{quoted_phrase(field) + ": " + duration.error_phrase()};
+    if (duration.value() == never_us)
+      return Error{phrase("{} is a duration, not \"never\"", {quoted_phrase(field)})};
     set_integer(schema, value, duration.value());
     return Done{};
   }
@@ -201,7 +201,7 @@ Status assign_integer(std::string_view field, const Schema& schema, void* value,
   const std::int64_t high = time ? std::min(widest, time_max_us) : widest;
   const std::int64_t low = !schema.is_signed ? 0 : time ? -high : -widest - 1;
   const Result<std::int64_t> number = parse_integer(text, low, high);
-  if (!number) return Error{quoted(field) + ": " + number.error()};
+  if (!number) return Error{quoted_phrase(field) + ": " + number.error_phrase()};
   set_integer(schema, value, number.value());
   return Done{};
 }
@@ -209,8 +209,7 @@ Status assign_integer(std::string_view field, const Schema& schema, void* value,
 }  // namespace
 
 Error no_such_field(std::string_view field, const std::vector<std::string>& known) {
-  return Error{"there is no field " + quoted(field.substr(0, 40)) + "; " +
-               expected_names(field, known)};
+  return Error{unknown_name(phrase("field"), field, known)};
 }
 
 Status assign_value(std::string_view field, const Schema& schema, void* value,
@@ -218,7 +217,8 @@ Status assign_value(std::string_view field, const Schema& schema, void* value,
   switch (schema.kind) {
     case Kind::flag:
       if (text != "true" && text != "false")
-        return Error{quoted(field) + " is true or false, not " + quoted(text)};
+        return Error{
+            phrase("{} is true or false, not {}", {quoted_phrase(field), quoted_phrase(text)})};
       set_integer(schema, value, text == "true" ? 1 : 0);
       return Done{};
     case Kind::choice:
@@ -230,7 +230,7 @@ Status assign_value(std::string_view field, const Schema& schema, void* value,
       *static_cast<std::string*>(value) = text;
       return Done{};
     default:
-      return Error{quoted(field) + " is a list and cannot be set as one value"};
+      return Error{phrase("{} is a list and cannot be set as one value", {quoted_phrase(field)})};
   }
 }
 
@@ -238,11 +238,10 @@ Result<std::int64_t> parse_integer(std::string_view text, std::int64_t low, std:
   std::int64_t value = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (fault != std::errc() || end != text.data() + text.size()) {
-    return Error{"expected a whole number, found \"" + std::string(text.substr(0, 40)) + "\""};
+    return Error{phrase("expected a whole number, found {}", {quoted_phrase(text)})};
   }
   if (value < low || value > high) {
-    return Error{"expected a number from " + std::to_string(low) + " to " + std::to_string(high) +
-                 ", found " + std::to_string(value)};
+    return Error{phrase("expected a number from {} to {}, found {}", {low, high, value})};
   }
   return value;
 }
@@ -276,8 +275,11 @@ Row inspect(std::string_view name, const Schema& schema, const void* value, Node
     case Kind::integer:
       return row_of_integer(name, schema, value, names);
     case Kind::text:
-      return {
-          std::string(name), Hint::text, quoted(*static_cast<const std::string*>(value)), 0, {}};
+      return {std::string(name),
+              Hint::text,
+              '"' + *static_cast<const std::string*>(value) + '"',
+              0,
+              {}};
     case Kind::hidden:
       return inspect(name, *schema.element, value, names, items_max);
     case Kind::optional:
@@ -346,7 +348,7 @@ Status assign(const Schema& schema, void* group, std::string_view path, std::str
   if (member->schema->kind != Kind::group)
     return assign_value(head, *member->schema, value, text, names);
   if (dot == std::string_view::npos)
-    return Error{quoted(path) + " is a group; name one of its fields"};
+    return Error{phrase("{} is a group; name one of its fields", {quoted_phrase(path)})};
   return assign(*member->schema, value, path.substr(dot + 1), text, names);
 }
 

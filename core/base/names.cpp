@@ -39,17 +39,4 @@ std::string nearest_name(std::string_view name, std::span<const std::string> can
   return best;
 }
 
-std::string expected_names(std::string_view name, std::span<const std::string> candidates) {
-  const std::string near = nearest_name(name, candidates);
-  if (!near.empty()) return "did you mean \"" + near + "\"?";
-  if (candidates.empty()) return "expected nothing here";
-  std::string text = candidates.size() == 1 ? "expected" : "expected one of";
-  constexpr std::size_t listed_max = 12;
-  for (std::size_t i = 0; i < candidates.size() && i < listed_max; ++i) {
-    text += (i == 0 ? " \"" : ", \"") + candidates[i] + "\"";
-  }
-  if (candidates.size() > listed_max) text += ", …";
-  return text;
-}
-
 }  // namespace netsplit

@@ -143,7 +143,4 @@ std::string capitalized(std::string text);
 // The candidate nearest to a misspelt name, or "" when none is near (at most a third differs).
 std::string nearest_name(std::string_view name, std::span<const std::string> candidates);
 
-// `expected one of "a", "b"`, or `did you mean "a"?` when one is near.
-std::string expected_names(std::string_view name, std::span<const std::string> candidates);
-
 }  // namespace netsplit

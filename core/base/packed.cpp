@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/encode.h"
+#include "core/base/error_text.h"
 
 namespace netsplit {
 namespace {
@@ -239,7 +240,7 @@ Status assign_part(std::string_view name, PackedTree& tree, std::string_view tex
     case PackedKind::log_index:
       return assign_as(std::int64_t{}, name, text, names, tree);
     default:
-      return Error{"\"" + std::string(name) + "\" is a list and cannot be set as one value"};
+      return Error{phrase("{} is a list and cannot be set as one value", {quoted_phrase(name)})};
   }
 }
 
@@ -316,7 +317,7 @@ Status assign_packed(Packed& value, std::string_view path, std::string_view text
       return set;
     }
     if (dot == std::string_view::npos)
-      return Error{"\"" + std::string(path) + "\" is a group; name one of its fields"};
+      return Error{phrase("{} is a group; name one of its fields", {quoted_phrase(path)})};
     rest.remove_prefix(dot + 1);
   }
 }

@@ -125,10 +125,10 @@ std::string encode_phrase(const Phrase& whole) {
   return text;
 }
 
-Result<Phrase> decode_phrase(std::string_view text) {
+std::optional<Phrase> decode_phrase(std::string_view text) {
   std::optional<Phrase> whole = take_phrase(text, 0);
-  if (!whole || !text.empty()) return Error{"expected an encoded phrase"};
-  return std::move(*whole);
+  if (!text.empty()) whole.reset();
+  return whole;
 }
 
 }  // namespace netsplit

@@ -4,12 +4,11 @@
 
 #include <concepts>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
-
-#include "core/base/result.h"
 
 namespace netsplit {
 
@@ -79,10 +78,7 @@ Phrase joined(std::span<const Phrase> parts, std::string_view separator);
 
 // Serializes a phrase, so that a Worker can send it to the window.
 std::string encode_phrase(const Phrase& whole);
-// Errors: the text is not the result of encode_phrase.
-Result<Phrase> decode_phrase(std::string_view text);
-
-// An error whose message the window translates by its format string.
-inline Error error_of(const Phrase& message) { return {message.english(), encode_phrase(message)}; }
+// Empty if the text is not the result of encode_phrase.
+std::optional<Phrase> decode_phrase(std::string_view text);
 
 }  // namespace netsplit

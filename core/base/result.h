@@ -7,12 +7,16 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/base/phrase.h"
 
 namespace netsplit {
 
 struct Error {
-  std::string message;
-  std::string encoded_phrase = {};  // set by error_of (phrase.h), so the window can translate it
+  Error() = default;
+  explicit Error(Phrase what) : message(what.english()), text(std::move(what)) {}
+
+  std::string message;  // in English
+  Phrase text;          // the same message, which the window translates
 };
 
 template <class T>
@@ -40,15 +44,15 @@ class [[nodiscard]] Result {
 
   // Requires: !ok().
   const std::string& error() const { return failure().message; }
-  // The same with its phrase, for passing on to the caller.
+  const Phrase& error_phrase() const { return failure().text; }
   const Error& failure() const {
     NETSPLIT_ASSERT(!ok());
-    return error_;
+    return *error_;
   }
 
  private:
   std::optional<T> value_;
-  Error error_;
+  std::optional<Error> error_;
 };
 
 // Work that yields nothing but may fail.

@@ -3,6 +3,8 @@
 #include <array>
 #include <cstdlib>
 
+#include "core/base/error_text.h"
+
 namespace netsplit {
 namespace {
 
@@ -43,9 +45,10 @@ constexpr Time magnitude_of(Time time_us) {
 }
 
 Error not_a_duration(std::string_view text) {
-  return Error{"\"" + std::string(text.substr(0, 40)) +
-               "\" is not a duration; expected a number with a unit, such as \"120ms\", \"1.5s\", "
-               "\"40us\", \"2min\" or \"25h\""};
+  return Error{
+      phrase("{} is not a duration; expected a number with a unit, such as \"120ms\", \"1.5s\", "
+             "\"40us\", \"2min\" or \"25h\"",
+             {quoted_phrase(text)})};
 }
 
 }  // namespace
@@ -126,8 +129,8 @@ Result<Time> parse_duration(std::string_view text) {
     if (rest != unit.name) continue;
     const std::int64_t whole = mantissa / scale;
     if (whole > time_max_us / unit.size_us) {
-      return Error{"\"" + std::string(text.substr(0, 40)) + "\" is longer than the longest run, " +
-                   format_duration(time_max_us)};
+      return Error{phrase("{} is longer than the longest run, {}",
+                          {quoted_phrase(text), format_duration(time_max_us)})};
     }
     std::int64_t fraction_us = mantissa % scale;
     std::int64_t divisor = scale;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/assert.h"
 #include "core/base/names.h"
 
 namespace netsplit::challenge {

@@ -16,7 +16,7 @@ Result<std::unique_ptr<Session>> finished_run(const Setup& setup) {
   Result<std::unique_ptr<Session>> session = make_session(setup);
   while (session && session.value()->step(nullptr)) {
     if (session.value()->steps() >= run_steps_max)
-      return Error{"The run is too long for a challenge."};
+      return Error{phrase("The run is too long for a challenge.")};
   }
   return session;
 }
@@ -91,7 +91,7 @@ Status fill_break_it(Scenario& scenario, const Session& run, const std::string& 
       allow_as_move(on_message(action, 0, 0), challenge.moves);
   }
   const Result<std::unique_ptr<Session>> calm = finished_run(scenario.setup);
-  if (!calm) return Error{calm.error()};
+  if (!calm) return calm.failure();
   const PropertyState* goal = nullptr;
   for (std::size_t i = 0; i < run.properties().size(); ++i) {
     const PropertyState& state = run.properties()[i];
@@ -106,8 +106,8 @@ Status fill_break_it(Scenario& scenario, const Session& run, const std::string& 
   }
   if (goal == nullptr) {
     return Error{property.empty()
-                     ? "The faults of this run violate no property. Choose one as the goal."
-                     : "That property is violated even without faults. Choose another."};
+                     ? phrase("The faults of this run violate no property. Choose one as the goal.")
+                     : phrase("That property is violated even without faults. Choose another.")};
   }
   challenge.properties = {std::string(goal->name)};
   shorten_liveness_challenge(scenario.setup, played, challenge.properties.front());
@@ -157,9 +157,9 @@ Result<Scenario> challenge_from_run(const Scenario& run, ChallengeKind kind, std
     made.claims = run.claims;
   }
   // The requests of Traffic become part of the schedule, and the faults of Chaos become moves.
-  if (const Status listed = list_generated_inputs(made); !listed) return Error{listed.error()};
+  if (const Status listed = list_generated_inputs(made); !listed) return listed.failure();
   const Result<std::unique_ptr<Session>> finished = finished_run(made.setup);
-  if (!finished) return Error{finished.error()};
+  if (!finished) return finished.failure();
   for (Input& input : made.setup.script) {
     input.by_hand = false;
     if (kind == ChallengeKind::break_it) input.after_step = -1;
@@ -170,9 +170,9 @@ Result<Scenario> challenge_from_run(const Scenario& run, ChallengeKind kind, std
   const Status filled = kind == ChallengeKind::break_it
                             ? fill_break_it(made, *finished.value(), property, challenge)
                             : fill_fix_it(made, *finished.value(), challenge);
-  if (!filled) return Error{filled.error()};
+  if (!filled) return filled.failure();
   made.challenge = share_challenge(challenge);
-  if (const Status valid = validate(made); !valid) return Error{valid.error()};
+  if (const Status valid = validate(made); !valid) return valid.failure();
   if (kind == ChallengeKind::fix_it) return made;
   challenge.solution = search_moves(made, solver_steps_max).solution;
   made.challenge = share_challenge(std::move(challenge));

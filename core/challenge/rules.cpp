@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/error_text.h"
 #include "core/challenge/editable_code.h"
 #include "core/challenge/moves.h"
 #include "core/library/library.h"
@@ -22,8 +23,8 @@ const Named* find_named(const std::vector<Named>& all, std::string_view name) {
   return at == all.end() ? nullptr : &*at;
 }
 
-Error unknown_name(const char* key, const std::string& name,
-                   const std::vector<std::string>& known) {
+Error unknown_at_key(const char* key, const std::string& name,
+                     const std::vector<std::string>& known) {
   return Error{std::string("challenge.") + key + ": " + in_quotes(name) + " is unknown; " +
                expected_names(name, known)};
 }
@@ -37,7 +38,8 @@ Status validate_workloads(const Scenario& scenario) {
       return Error{place + "expected at most " + std::to_string(challenge_nodes_max) + " nodes"};
     if (!setup.script.empty() && setup.script.back().at_us > setup.until_us)
       return Error{place + "the schedule goes beyond \"until\"; raise it for this workload"};
-    if (const auto session = make_session(setup); !session) return Error{place + session.error()};
+    if (const auto session = make_session(setup); !session)
+      return Error{place + session.error_phrase()};
   }
   return Done{};
 }
@@ -56,7 +58,7 @@ Status validate_fix(const Scenario& scenario, const Session& session) {
   std::vector<std::string> measures = meter_names(session);
   for (const ParameterInfo& info : session.protocol().parameters) measures.emplace_back(info.name);
   if (std::find(measures.begin(), measures.end(), challenge.cost->measure) == measures.end())
-    return unknown_name("cost.measure", challenge.cost->measure, measures);
+    return unknown_at_key("cost.measure", challenge.cost->measure, measures);
   const std::string code = scenario.setup.code.text ? *scenario.setup.code.text : "";
   const std::size_t regions = count_editable_regions(code);
   if (regions == 0 && challenge.parameters.empty()) {
@@ -175,12 +177,12 @@ Status validate(const Scenario& scenario) {
                  " nodes"};
   }
   const Result<std::unique_ptr<Session>> session = make_session(scenario.setup);
-  if (!session) return Error{session.error()};
+  if (!session) return session.failure();
   const bool breaks = scenario.challenge->kind == ChallengeKind::break_it;
   const std::vector<PropertyState>& properties = session.value()->properties();
   for (const std::string& name : scenario.challenge->properties) {
     if (find_named(properties, name) == nullptr)
-      return unknown_name(breaks ? "property" : "properties", name, names_of(properties));
+      return unknown_at_key(breaks ? "property" : "properties", name, names_of(properties));
   }
   return breaks ? Status(Done{}) : validate_fix(scenario, *session.value());
 }

@@ -88,7 +88,7 @@ class Check {
   Result<CheckReport> run() {
     if (options_.keeper != nullptr && options_.resume) {
       const Status gone_on = go_on(explorer_, options_);
-      if (!gone_on) return Error{gone_on.error()};
+      if (!gone_on) return gone_on.failure();
     }
     const bool widening = options_.widening && !setup_.manual;
     if (widening) look_at_own_run();
@@ -559,16 +559,16 @@ Result<CheckReport> check_world(const CheckedProtocol& protocol, const Setup& se
                                 const CheckOptions& options, const Executor& execute,
                                 const OnProgress& on_progress) {
   const auto session = protocol.session(setup);
-  if (!session) return Error{session.error()};
+  if (!session) return session.failure();
   if (options.timed) {
     const Status fits = fits_checker(protocol, session.value()->node_count());
-    if (!fits) return Error{fits.error()};
+    if (!fits) return fits.failure();
     return check_timed(protocol, setup, *topology_of(*protocol.info, setup), options, execute,
                        on_progress);
   }
   const auto made = WorldModel::make(setup, topology_of(*protocol.info, setup),
                                      handlers_of(protocol, setup, options), options);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   return Check(protocol, setup, options, made.value(), execute, on_progress).run();
 }
 

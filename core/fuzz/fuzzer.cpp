@@ -451,8 +451,8 @@ Result<std::unique_ptr<Search>> Search::make(const Setup& setup, const Options& 
   if (is_recording(setup)) return recording_is_fixed();
   if (setup.manual) {
     return Error{
-        "a scenario in manual mode cannot be fuzzed, because only its schedule delivers messages "
-        "and fires timers"};
+        phrase("a scenario in manual mode cannot be fuzzed, because only its schedule delivers "
+               "messages and fires timers")};
   }
   Result<std::unique_ptr<Session>> initial = make_session(setup);
   if (!initial) return initial.failure();

@@ -1,4 +1,4 @@
-// The fuzzer: a coverage-guided search for a run that violates a property. docs/fuzzing.md
+// The fuzzer: a coverage-guided search for a run that violates a property. docs/searching.md
 // describes the strategies.
 //
 // Runs are planned in rounds from what the earlier rounds found, and merged in order. The result

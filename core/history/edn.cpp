@@ -93,6 +93,10 @@ Error fault_at(std::string_view where, std::int64_t line, std::string what) {
   return Error{std::string(where) + ":" + std::to_string(line) + ": " + what};
 }
 
+Error no_operations(std::string_view where) {
+  return Error{std::string(where) + ":1: " + phrase("there is no operation in this file")};
+}
+
 char EdnReader::take() {
   const char c = rest_.front();
   rest_.remove_prefix(1);

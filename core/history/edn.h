@@ -53,6 +53,7 @@ std::string shown(const Datum& datum);
 // A sentence about a place in a file. What is quoted from the file may hold anything, at any
 // length.
 Error fault_at(std::string_view where, std::int64_t line, std::string what);
+Error no_operations(std::string_view where);
 
 // `text` must outlive it; `where` is the name of the file, for messages, and `line` where the text
 // begins in it.

@@ -69,7 +69,7 @@ Status EtcdTranslator::read(EdnReader& reader) {
       continue;
     }
     Result<Datum> operation = reader.datum();
-    if (!operation) return Error{operation.error()};
+    if (!operation) return operation.failure();
     const Datum& one = operation.value();
     const Datum* client = one.find("ClientId");
     if (client == nullptr) client = one.find("ClientID");

@@ -98,8 +98,7 @@ std::string neighbour_of_history(std::string_view text) {
 
 Error unknown_kind(std::string_view text, std::string_view where) {
   const std::size_t first = text.find_first_not_of(" \t\r\n,");
-  if (first == std::string_view::npos)
-    return fault_at(where, 1, "there is no operation in this file");
+  if (first == std::string_view::npos) return no_operations(where);
   const std::int64_t line =
       1 + std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(first), '\n');
   if (text.starts_with("JEPSEN")) {

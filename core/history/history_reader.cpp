@@ -251,11 +251,11 @@ Status Recorder::read_map(EdnReader& reader) {
     if (!reader.more()) return broken(fault(event.line, "\"{\" is never closed; expected \"}\""));
     if (reader.peek() == '}') break;
     const Result<std::string_view> key = reader.datum_text();
-    if (!key) return broken(Error{key.error()});
+    if (!key) return broken(key.failure());
     reader.take_colon();
     const std::int64_t value_line = reader.line();
     const Result<std::string_view> value = reader.datum_text();
-    if (!value) return broken(Error{value.error()});
+    if (!value) return broken(value.failure());
     const std::string_view name = name_in(key.value());
     if (name == "process") event.process = value.value();
     if (name == "type") event.type = name_in(value.value());
@@ -322,7 +322,7 @@ Status Recorder::read_maps(EdnReader& reader) {
     } else {
       const std::int64_t line = reader.line();
       const Result<Datum> found = reader.datum();
-      if (!found) return Error{found.error()};
+      if (!found) return found.failure();
       return fault(line, "expected a map {…}, found " + shown(found.value()));
     }
   }
@@ -425,7 +425,7 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
     const std::vector<std::string> columns = csv_header(rest.substr(0, end), separator);
     Result<std::string> edn =
         edn_of_csv(rest.substr(end), columns, separator, history.where, begins->line);
-    if (!edn) return Error{edn.error()};
+    if (!edn) return edn.failure();
     history.text = std::move(edn).value();
     begins->at = 0;
   }
@@ -443,8 +443,8 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
     read = recorder.read_maps(reader);
     if (read) recorder.apply_times();
   }
-  if (!read) return Error{read.error()};
-  if (history.operations.empty()) return history.fault(1, "there is no operation in this file");
+  if (!read) return read.failure();
+  if (history.operations.empty()) return no_operations(history.where);
   if (const RecordedOperation* bare = first_lacking_values(history)) {
     return history.fault(bare->line, "this :" + history.function_of(*bare) +
                                          " has no value, and neither does any other operation; "

@@ -7,7 +7,7 @@ namespace netsplit::jobs {
 Result<JobResult> grade_attempt(const JobRequest& request, Teller& teller) {
   const Scenario& attempt = request.scenario;
   const Scenario reference = attempt.challenge ? challenge::reference_of(attempt) : attempt;
-  if (const Status valid = challenge::validate(reference); !valid) return Error{valid.error()};
+  if (const Status valid = challenge::validate(reference); !valid) return valid.failure();
   challenge::Grade grade =
       challenge::grade(reference, attempt.setup, attempt.challenge->answered_impossible,
                        [&] { return !teller.go_on({}); });

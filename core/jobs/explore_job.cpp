@@ -120,7 +120,7 @@ Result<JobResult> explore(const JobRequest& request, const JobHelp& help, Teller
         at.depth = progress.depth;
         return teller.go_on(at);
       });
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   const check::CheckReport& report = made.value();
   std::string stop(enumerator_name_of(report.exploration.stop));
   if (report.exploration.stop == check::Stop::cancelled) stop = "time";

@@ -56,10 +56,13 @@ template <class Value>
 void read_fields_json(const JsonCursor& at, Value& value) {
   const auto take = [&](Result<Value> read) {
     if (read) value = std::move(read).value();
-    if (!read && !at.failed()) at.fail(read.error());
+    if (!read && !at.failed()) at.fail(read.error_phrase());
   };
   if constexpr (std::is_same_v<Value, Phrase>) {
-    take(decode_phrase(at.text(text_bytes_max, true)));
+    if (std::optional<Phrase> read = decode_phrase(at.text(text_bytes_max, true)))
+      take(std::move(*read));
+    else
+      at.fail("expected an encoded phrase");
   } else if constexpr (std::is_same_v<Value, Scenario>) {
     take(parse_scenario(at.text(text_bytes_max, true), "scenario"));
   } else if constexpr (std::is_same_v<Value, std::string>) {

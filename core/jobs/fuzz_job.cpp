@@ -49,7 +49,7 @@ Result<JobResult> find_bug(const JobRequest& request, const JobHelp& help, Telle
         at.left = smallest.script.size();
         return teller.go_on(at);
       });
-  if (!outcome) return Error{outcome.error()};
+  if (!outcome) return outcome.failure();
   JobResult result;
   result.headline = fuzz_headline(outcome.value());
   result.coverage = fuzz_coverage(outcome.value(), teller.elapsed_ms());

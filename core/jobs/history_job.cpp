@@ -184,7 +184,7 @@ Result<HistoryView> answer_about(HistoryRequest request) {
   const Error beyond{"the history has no such operation"};
   Result<HistoryInFile> read =
       read_history_file(std::move(request.text), request.source, request.question);
-  if (!read) return Error{read.error()};
+  if (!read) return read.failure();
   if (const auto& object = read.value().object) {
     if (number >= object->operations.size()) return beyond;
     view.model = check::name_of_object(object->object);
@@ -194,7 +194,7 @@ Result<HistoryView> answer_about(HistoryRequest request) {
   }
   const Result<JudgedHistory> judged =
       judge_read(std::move(read).value(), request.source, request.question);
-  if (!judged) return Error{judged.error()};
+  if (!judged) return judged.failure();
   if (number >= judged.value().recorded.operations.size()) return beyond;
   view.model = judged.value().model;
   view.text = recorded_answer(judged.value(), number);
@@ -204,7 +204,7 @@ Result<HistoryView> answer_about(HistoryRequest request) {
 Result<HistoryView> whole_view(HistoryRequest request) {
   const Result<JudgedHistory> judged =
       judge_file(std::move(request.text), request.source, request.question);
-  if (!judged) return Error{judged.error()};
+  if (!judged) return judged.failure();
   HistoryView view;
   view.model = judged.value().model;
   view.ruling = judged.value().ruling;
@@ -310,6 +310,7 @@ std::string run_history_job(std::string_view request) {
       made.operation < 0 ? whole_view(std::move(made)) : answer_about(std::move(made));
   if (!view) {
     answer["error"] = safe(view.error());
+    answer["error_phrase"] = safe(encode_phrase(view.error_phrase()));
     return answer.dump();
   }
   answer["history"] = json_of(view.value());
@@ -322,8 +323,12 @@ Result<HistoryView> parse_history_view(std::string_view answer) {
   const Json json = Json::parse(answer, nullptr, false);
   const Error broken{"malformed result of a history check"};
   if (!json.is_object()) return broken;
-  if (json.contains("error") && json["error"].is_string())
-    return Error{json["error"].get<std::string>()};
+  if (json.contains("error") && json["error"].is_string()) {
+    const auto encoded = json.find("error_phrase");
+    const bool has_phrase = encoded != json.end() && encoded->is_string();
+    return Error{decode_phrase(has_phrase ? encoded->get<std::string>() : "")
+                     .value_or(json["error"].get<std::string>())};
+  }
   // The one who wrote it is of the same version: what is missing stays empty, and no field of
   // another type is taken.
   if (!json.contains("history") || !json["history"].is_object()) return broken;
@@ -343,9 +348,9 @@ Result<HistoryView> parse_history_view(std::string_view answer) {
       !from["phrase"].is_string())
     return broken;
   view.model = from["model"].get<std::string>();
-  Result<Phrase> text = decode_phrase(from["phrase"].get<std::string>());
+  std::optional<Phrase> text = decode_phrase(from["phrase"].get<std::string>());
   if (!text) return broken;
-  view.text = std::move(text).value();
+  view.text = std::move(*text);
   const auto names = enumerator_names<check::Ruling>();
   const auto ruling =
       std::find(names.begin(), names.end(),

@@ -44,8 +44,7 @@ std::string run_job(std::string_view text, const JobHelp& help) {
   Result<JobResult> result = carry_out(request.value(), help, teller);
   if (!result) {
     news.error = result.error();
-    if (Result<Phrase> message = decode_phrase(result.failure().encoded_phrase))
-      news.error_phrase = std::move(message).value();
+    news.error_phrase = result.error_phrase();
   } else {
     news.result = std::move(result).value();
     news.result->kind = request.value().kind;

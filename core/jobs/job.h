@@ -1,6 +1,6 @@
 // Long work about one scenario, in a form that fits between a window and a thread, or a Worker that
 // is an instance of its own: a request as text, news as text on the way, and a result as text.
-// The texts are JSON with the fields of these structs; see docs/jobs.md.
+// The texts are JSON with the fields of these structs; see docs/design.md.
 #pragma once
 
 #include <cstdint>
@@ -89,7 +89,7 @@ struct JobNews {
   JobProgress progress;
   std::optional<JobResult> result;
   std::string error;
-  Phrase error_phrase;   // the same message, if it has a format string
+  Phrase error_phrase;   // the same message; empty if the host wrote the error
   bool goes_on = false;  // the result is not the last word
   bool over() const { return !error.empty() || (result.has_value() && !goes_on); }
   FIELDS(progress, result, error, error_phrase, goes_on)

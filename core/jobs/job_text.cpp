@@ -18,7 +18,7 @@ namespace {
 template <class Value>
 Result<Value> parse_fields(std::string_view text, const char* what) {
   const Result<Json> json = parse_json(text, what);
-  if (!json) return Error{json.error()};
+  if (!json) return json.failure();
   Fault fault{what, {}};
   const JsonCursor root(json.value(), "", fault);
   Value value;
@@ -88,7 +88,7 @@ Result<JobRequest> parse_job(std::string_view text) {
   if (request.value().seeds.first > request.value().seeds.last)
     return Error{"job: expected a first seed that is no larger than the last"};
   if (Status listed = list_generated_inputs(request.value().scenario); !listed)
-    return Error{listed.error()};
+    return listed.failure();
   return request;
 }
 

@@ -70,7 +70,7 @@ JobFinding finding_of_part(const check::History& history, const check::PartRulin
 
 Result<JobResult> judge(const JobRequest& request, Teller& teller) {
   const auto made = make_session(request.scenario.setup);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   Session& session = *made.value();
   JobProgress at;
   while (teller.go_on(at) && at.done == session.steps()) {

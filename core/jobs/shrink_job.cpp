@@ -15,7 +15,7 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
   std::string property = request.property;
   if (property.empty()) {
     Result<std::string> first = first_violated(request.scenario);
-    if (!first) return Error{first.error()};
+    if (!first) return first.failure();
     property = std::move(first).value();
   }
   const Result<check::Shrunk> made =
@@ -31,7 +31,7 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
   const auto found =
       found_scenario(request.scenario, shrunk.setup, shrunk_title(request.scenario, property),
                      shrunk.setup.until_us < request.scenario.setup.until_us);
-  if (!found) return Error{found.error()};
+  if (!found) return found.failure();
   JobResult result;
   result.standing = PropertyStatus::violated;
   result.headline =

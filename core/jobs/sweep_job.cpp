@@ -28,7 +28,7 @@ struct SweptNames {
 
 Result<SweptNames> swept_names(const Scenario& scenario) {
   Result<std::vector<std::string>> judged = judged_properties(scenario);
-  if (!judged) return Error{judged.error()};
+  if (!judged) return judged.failure();
   SweptNames names{std::move(judged).value(), {}};
   const auto session = make_session(scenario.setup);
   for (const PropertyState& state : session.value()->properties()) {
@@ -123,7 +123,7 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
 
 Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& teller) {
   const Result<SweptNames> names = swept_names(request.scenario);
-  if (!names) return Error{names.error()};
+  if (!names) return names.failure();
   const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
                                        make_session, false, request.scenario.fault_model);
   if (!made) return made.failure();
@@ -143,7 +143,7 @@ Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& 
     // A complete sweep must not report that it reached the time limit.
     return driver.is_complete() || teller.go_on(at);
   };
-  if (const Status swept = driver.run(control); !swept) return Error{swept.error()};
+  if (const Status swept = driver.run(control); !swept) return swept.failure();
   JobResult result;
   const bool expected = driver.unexpected_failures().count == 0;
   const SweepFailures& shown = expected ? driver.expected_failures() : driver.unexpected_failures();

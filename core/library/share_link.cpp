@@ -8,6 +8,7 @@
 
 #include <array>
 
+#include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/library/library.h"
 #include "core/library/mangled_link.h"
@@ -23,10 +24,10 @@ constexpr std::string_view alphabet =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 constexpr std::size_t checksum_bytes = 4;
 
-Error damaged(const char* how) {
-  return Error{"the link is damaged: " + std::string(how) + "; ask for it again"};
+Error damaged(const Phrase& how) {
+  return Error{phrase("the link is damaged: {}; ask for it again", {how})};
 }
-Error cut_off() { return Error{"the link is truncated; copy the whole link"}; }
+Error cut_off() { return Error{phrase("the link is truncated; copy the whole link")}; }
 
 std::string to_base64url(std::string_view bytes) {
   std::string text;
@@ -46,7 +47,7 @@ Result<std::string> from_base64url(std::string_view text) {
   int count = 0;
   for (const char c : text) {
     const std::size_t value = alphabet.find(c);
-    if (value == std::string_view::npos) return damaged("it contains an invalid character");
+    if (value == std::string_view::npos) return damaged(phrase("it contains an invalid character"));
     bits = bits << 6 | static_cast<std::uint32_t>(value);
     count += 6;
     if (count >= 8) {
@@ -56,7 +57,7 @@ Result<std::string> from_base64url(std::string_view text) {
   }
   // One character left over is no byte; bits left over would be a second spelling of the same.
   if (count == 6) return cut_off();
-  if ((bits & ((1u << count) - 1)) != 0) return damaged("its last character is invalid");
+  if ((bits & ((1u << count) - 1)) != 0) return damaged(phrase("its last character is invalid"));
   return bytes;
 }
 
@@ -125,21 +126,22 @@ Result<std::string> unpack(std::string_view text) {
   std::string json;
   const Unpacked outcome = inflate_raw(packed, json);
   if (!as_made) {
-    return outcome == Unpacked::cut_off ? cut_off() : damaged("its checksum does not match");
+    return outcome == Unpacked::cut_off ? cut_off()
+                                        : damaged(phrase("its checksum does not match"));
   }
   switch (outcome) {
     case Unpacked::whole:
       return json;
     case Unpacked::too_long:
-      return Error{"the link is too long: unpacked it is more than " +
-                   std::to_string(share_link_decoded_max >> 10) + " KiB"};
+      return Error{phrase("the link is too long: unpacked it is more than {} KiB",
+                          {share_link_decoded_max >> 10})};
     case Unpacked::more_after:
-      return damaged("it has extra data at the end");
+      return damaged(phrase("it has extra data at the end"));
     case Unpacked::cut_off:
     case Unpacked::damaged:
       break;
   }
-  return damaged("it cannot be decompressed");
+  return damaged(phrase("it cannot be decompressed"));
 }
 
 // A patch that replaces the lesson does not inherit the keys that belong to that lesson, and one
@@ -249,7 +251,8 @@ Result<Scenario> read_link_scenario(const JsonCursor& root, std::string& dropped
   const std::string name = id->text(64);
   const Scenario* original = find_scenario(name);
   if (original == nullptr) {
-    return Error{"link: this build of Netsplit has no scenario " + in_quotes(name)};
+    return Error{"link: " +
+                 phrase("this build of Netsplit has no scenario {}", {quoted_phrase(name)})};
   }
   const auto changes = root.find("changes");
   const Json patch = changes ? changes->json() : Json::object();
@@ -267,7 +270,7 @@ Result<ShareLink> read_link(const Json& json) {
   if (root.failed()) return Error{fault.message};
   ShareLink link;
   Result<Scenario> scenario = read_link_scenario(root, link.dropped);
-  if (!scenario) return Error{scenario.error()};
+  if (!scenario) return scenario.failure();
   link.scenario = std::move(scenario).value();
   if (const auto at = root.find("cursor")) link.cursor_us = at->duration(0, time_max_us);
   if (const auto at = root.find("step")) link.cursor_step = at->integer(0, INT64_MAX);
@@ -301,8 +304,10 @@ Result<std::string_view> payload_of(std::string_view text) {
   }
   if (version == 0 || text[1] == '0') return no_link;
   if (version > 1) {
-    return Error{"the link was made by a later version of Netsplit: it is version " +
-                 std::to_string(version) + ", and this program reads up to 1"};
+    return Error{
+        phrase("the link was made by a later version of Netsplit: it is version {}, and this "
+               "program reads up to 1",
+               {version})};
   }
   return text.substr(dot + 1);
 }
@@ -315,11 +320,11 @@ bool holds_code(const Json& json) {
 
 Result<std::string> unpack_link(std::string_view text) {
   const Result<std::string_view> payload = payload_of(text);
-  if (!payload) return Error{payload.error()};
+  if (!payload) return payload.failure();
   if (payload.value().empty()) return cut_off();
   if (payload.value().size() > static_cast<std::size_t>(share_link_encoded_max)) {
-    return Error{"the link is too long: " + std::to_string(payload.value().size()) +
-                 " characters, at most " + std::to_string(share_link_encoded_max)};
+    return Error{phrase("the link is too long: {} characters, at most {}",
+                        {payload.value().size(), share_link_encoded_max})};
   }
   return unpack(payload.value());
 }
@@ -336,14 +341,14 @@ Result<std::string> encode_share_link(const ShareLink& link) {
     if (text.back() != '_') break;
   }
   if (json.size() > static_cast<std::size_t>(share_link_decoded_max)) {
-    return Error{"the scenario is too long for a link: " + std::to_string(json.size()) +
-                 " bytes, at most " + std::to_string(share_link_decoded_max) +
-                 "; save it as a file"};
+    return Error{
+        phrase("the scenario is too long for a link: {} bytes, at most {}; save it as a file",
+               {json.size(), share_link_decoded_max})};
   }
   if (text.size() > static_cast<std::size_t>(share_link_encoded_max)) {
-    return Error{"the scenario is too long for a link: " + std::to_string(text.size()) +
-                 " characters, at most " + std::to_string(share_link_encoded_max) +
-                 "; save it as a file"};
+    return Error{
+        phrase("the scenario is too long for a link: {} characters, at most {}; save it as a file",
+               {text.size(), share_link_encoded_max})};
   }
   return "#v1." + text;
 }
@@ -358,9 +363,9 @@ Result<ShareLink> decode_share_link(std::string_view text) {
       break;
     }
   }
-  if (!bytes) return Error{bytes.error()};
+  if (!bytes) return bytes.failure();
   const Result<Json> json = parse_json(bytes.value(), "link");
-  if (!json) return Error{json.error()};
+  if (!json) return json.failure();
   if (holds_code(json.value())) announce_code_from_link();
   return read_link(json.value());
 }

@@ -67,28 +67,28 @@ Comparison difference(const ShareLink& link, const Session& session, const Agree
   Comparison found;
   found.outcome = Reproduction::differs;
   enclose(found, link, session, agreed);
-  std::string& text = found.sentence;
-  text = "Differs";
+  Phrase where;
   if (found.not_after != no_event && found.not_before == found.not_after) {
-    text += " at event " + number(found.not_after);
+    where = phrase(" at event {}", {number(found.not_after)});
   } else if (found.not_after != no_event) {
-    text += " at or before event " + number(found.not_after);
-    if (found.not_before > 0) text += ", after event " + number(found.not_before - 1);
+    where = phrase(" at or before event {}", {number(found.not_after)});
+    if (found.not_before > 0) where += phrase(", after event {}", {number(found.not_before - 1)});
   }
-  text += ": this run does not match the run recorded in the share link";
+  Phrase& text = found.sentence;
+  text = phrase("Differs{}: this run does not match the run recorded in the share link", {where});
   const std::int64_t events = session.events();
   if (static_cast<std::int64_t>(session.steps()) < link.hash_steps) {
     if (session.next_due_us() == never_us) {
-      text += "; it ends after " + std::to_string(session.steps()) +
-              " steps, but the recorded run had " + std::to_string(link.hash_steps);
+      text += phrase("; it ends after {} steps, but the recorded run had {}",
+                     {session.steps(), link.hash_steps});
     }
   } else if (!agreed.next_differs && session.trace_hash() == *link.hash) {
-    text += "; after " + std::to_string(events) + " events, ";
-    text += link.unfinished ? "it ends but the recorded run continues"
-                            : "it continues but the recorded run ends";
+    text += link.unfinished
+                ? phrase("; after {} events, it ends but the recorded run continues", {events})
+                : phrase("; after {} events, it continues but the recorded run ends", {events});
   } else if (link.hash_events != 0 && link.hash_events != events) {
-    text += "; by step " + std::to_string(session.steps()) + " it has " + std::to_string(events) +
-            " events, but the recorded run had " + std::to_string(link.hash_events);
+    text += phrase("; by step {} it has {} events, but the recorded run had {}",
+                   {session.steps(), events, link.hash_events});
   }
   text += ".";
   return found;
@@ -119,16 +119,15 @@ Comparison compare_with_link(const ShareLink& link, const Session& session) {
   Comparison same;
   if (!stopped) {
     same.outcome = Reproduction::reproduced;
-    same.sentence =
-        "Reproduced: all " + std::to_string(session.events()) + " events match the share link.";
+    same.sentence = phrase("Reproduced: all {} events match the share link.", {session.events()});
     return same;
   }
   same.outcome = Reproduction::so_far;
-  same.sentence = "The run is long: ";
-  same.sentence += agreed.events == 0
-                       ? "it is not compared with the link."
-                       : "its first " + std::to_string(agreed.events) +
-                             " events match the share link, and the rest is not compared.";
+  same.sentence = agreed.events == 0 ? phrase("The run is long: it is not compared with the link.")
+                                     : phrase(
+                                           "The run is long: its first {} events match the share "
+                                           "link, and the rest is not compared.",
+                                           {agreed.events});
   return same;
 }
 

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/phrase.h"
 #include "core/library/share_link.h"
 #include "core/run/session.h"
 
@@ -22,7 +23,7 @@ struct Comparison {
   // two are too late.
   EventIndex not_before = no_event;
   EventIndex not_after = no_event;
-  std::string sentence;  // for the reader, the same wherever links are opened
+  Phrase sentence;  // for the reader, the same wherever links are opened
 };
 
 // Requires: the link has a hash; the session has made link.hash_steps steps, or fewer when its run

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/history/plain_text.h"
 #include "core/history/workload.h"
@@ -110,7 +111,7 @@ Result<Verb> Interpreter::verb_of(const RecordedOperation& operation) const {
     known.push_back(name);
   }
   return recorded_.fault(operation.line, "there is no function \":" + function + "\"; " +
-                                             expected_names(function, known));
+                                             expected_names(function, known).english());
 }
 
 Status Interpreter::choose_object() {
@@ -133,7 +134,7 @@ Status Interpreter::choose_object() {
                                                    "\" in a transaction; expected r, w or append");
       }
       if (!value.ok() || !is_transaction(unwrapped_transaction(value.value())) || meaning_.object)
-        return Error{verb.error()};
+        return verb.failure();
       history_.object = ObjectKind::registers;
       return Done{};
     }
@@ -158,11 +159,11 @@ Status Interpreter::choose_object() {
 
 Result<Interpreter::Asked> Interpreter::asked(const RecordedOperation& operation) {
   Result<Datum> read = recorded_.value(operation.asked, operation.line);
-  if (!read) return Error{read.error()};
+  if (!read) return read.failure();
   Asked made{std::move(read).value(), 0};
   if (!operation.key.empty()) {
     const Result<Datum> key = recorded_.value(operation.key, operation.line);
-    if (!key) return Error{key.error()};
+    if (!key) return key.failure();
     made.key = key_number(key.value());
     return made;
   }
@@ -201,7 +202,7 @@ Result<std::int64_t> Interpreter::answer_to_read(const RecordedOperation& operat
     if (std::from_chars(text.data(), end, number).ptr == end) return number;
   }
   const Result<Datum> answer = answered(operation);
-  if (!answer) return Error{answer.error()};
+  if (!answer) return answer.failure();
   if (answer.value().kind == Datum::Kind::nil && !nil_is_nothing_) return unsaid;
   return value(answer.value(), operation.answer_line);
 }
@@ -215,10 +216,10 @@ Status Interpreter::add_drained(const RecordedOperation& operation, HistoryOpera
     return Done{};
   }
   const Result<Datum> answer = answered(operation);
-  if (!answer) return Error{answer.error()};
+  if (!answer) return answer.failure();
   for (const Datum& element : answer.value().items) {
     const Result<std::int64_t> taken = value(element, operation.answer_line);
-    if (!taken) return Error{taken.error()};
+    if (!taken) return taken.failure();
     made.result = taken.value();
     history_.operations.push_back(made);
   }
@@ -238,7 +239,7 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
   Datum transaction = unwrapped_transaction(asked);
   if (operation.outcome == Outcome::ok) {
     const Result<Datum> answer = recorded_.value(operation.answered, operation.answer_line);
-    if (!answer) return Error{answer.error()};
+    if (!answer) return answer.failure();
     Datum answered = unwrapped_transaction(answer.value());
     if (is_transaction(answered)) transaction = std::move(answered);
   }
@@ -261,7 +262,7 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
     const bool says_nothing = written_or_read.kind == Datum::Kind::nil && !step.writes &&
                               !nil_is_nothing_ && !meaning_.starts_empty;
     const Result<std::int64_t> number = value(written_or_read, operation.line);
-    if (!number) return Error{number.error()};
+    if (!number) return number.failure();
     step.value = says_nothing || (!step.writes && operation.outcome != Outcome::ok)
                      ? unsaid
                      : number.value();
@@ -293,12 +294,12 @@ void Interpreter::observe_error(const RecordedOperation& operation, HistoryOpera
 Status Interpreter::add(const RecordedOperation& operation) {
   if (history_.object == ObjectKind::registers) {
     const Result<Datum> value = recorded_.value(operation.asked, operation.line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     return add_transaction(operation, value.value());
   }
   HistoryOperation made;
   const Result<Verb> verb = verb_of(operation);
-  if (!verb) return Error{verb.error()};
+  if (!verb) return verb.failure();
   made.verb = verb.value();
   made.client = operation.client;
   made.outcome = operation.outcome;
@@ -306,7 +307,7 @@ Status Interpreter::add(const RecordedOperation& operation) {
   made.completed = operation.completed;
   made.line = operation.line;
   const Result<Asked> asked = this->asked(operation);
-  if (!asked) return Error{asked.error()};
+  if (!asked) return asked.failure();
   made.key = asked.value().key;
   const Datum nil;
   const bool deletes = made.verb == Verb::remove && is_register(history_.object);
@@ -319,7 +320,7 @@ Status Interpreter::add(const RecordedOperation& operation) {
       if (recorded_.function_of(operation) == "drain") return add_drained(operation, made);
       if (!known) break;
       const Result<std::int64_t> result = answer_to_read(operation);
-      if (!result) return Error{result.error()};
+      if (!result) return result.failure();
       // Who takes nothing from a queue found it empty.
       const bool empty = made.verb == Verb::dequeue && result.value() == unsaid;
       made.result = empty ? nothing : result.value();
@@ -336,8 +337,8 @@ Status Interpreter::add(const RecordedOperation& operation) {
       }
       const Result<std::int64_t> from = value(argument.items[0], operation.line);
       const Result<std::int64_t> to = value(argument.items[1], operation.line);
-      if (!from) return Error{from.error()};
-      if (!to) return Error{to.error()};
+      if (!from) return from.failure();
+      if (!to) return to.failure();
       made.expected = from.value();
       made.argument = to.value();
       break;
@@ -352,13 +353,13 @@ Status Interpreter::add(const RecordedOperation& operation) {
           of_one_set ? value(argument, operation.line)
                      : text_number("[" + history_.keys[static_cast<std::size_t>(made.key)] + " " +
                                    written(argument) + "]");
-      if (!number) return Error{number.error()};
+      if (!number) return number.failure();
       made.argument = number.value();
     }
   }
   if (made.verb == Verb::cas || made.verb == Verb::contains) {
     const Result<Datum> answer = answered(operation);
-    if (!answer) return Error{answer.error()};
+    if (!answer) return answer.failure();
     const Datum& said = answer.value();
     made.result = said.kind == Datum::Kind::boolean ? said.integer : 1;
     // Answers in words, such as :timed-out, are about something else.
@@ -390,7 +391,7 @@ Status Interpreter::set_initial() {
   }
   if (!by_key) {
     const Result<std::int64_t> first = value(given, 1);
-    if (!first) return Error{first.error()};
+    if (!first) return first.failure();
     history_.initial = first.value();
     return Done{};
   }
@@ -400,7 +401,7 @@ Status Interpreter::set_initial() {
     if (key == keys_.end())
       return Error{"--initial: the history has no key " + shown(given.items[i])};
     const Result<std::int64_t> first = value(given.items[i + 1], 1);
-    if (!first) return Error{first.error()};
+    if (!first) return first.failure();
     history_.initial_by_key[static_cast<std::size_t>(key->second)] = first.value();
   }
   return Done{};
@@ -412,17 +413,17 @@ Result<History> Interpreter::interpret() {
   history_.clients = recorded_.clients;
   history_.starts_empty = meaning_.starts_empty;
   const Status chosen = choose_object();
-  if (!chosen) return Error{chosen.error()};
+  if (!chosen) return chosen.failure();
   history_.named = values_ == Values::named;
   history_.operations.reserve(recorded_.operations.size());
   for (const RecordedOperation& operation : recorded_.operations) {
     const Status added = add(operation);
-    if (!added) return Error{added.error()};
+    if (!added) return added.failure();
   }
   if (const HistoryOperation* foreign = first_foreign(history_))
     return recorded_.fault(foreign->line, foreign_sentence(history_, *foreign));
   const Status initial = set_initial();
-  if (!initial) return Error{initial.error()};
+  if (!initial) return initial.failure();
   return std::move(history_);
 }
 
@@ -440,7 +441,7 @@ Result<History> read_history(std::string_view text, std::string_view where,
                              const FileMeaning& meaning) {
   const Result<RecordedHistory> recorded =
       read_recorded(plain_text(std::string(text)), std::string(where));
-  if (!recorded) return Error{recorded.error()};
+  if (!recorded) return recorded.failure();
   return history_of_file(recorded.value(), meaning);
 }
 

@@ -35,7 +35,7 @@ void name_numbers(History& history) {
 Result<History> history_of_run(const std::vector<OperationRecord>& records,
                                const std::vector<std::string>& names,
                                std::optional<ObjectKind> object) {
-  if (records.empty()) return Error{"no client has invoked an operation in this run"};
+  if (records.empty()) return Error{phrase("no client has invoked an operation in this run")};
   History history;
   history.clients = names;
   history.of_run = true;
@@ -52,10 +52,10 @@ Result<History> history_of_run(const std::vector<OperationRecord>& records,
       }
     }
     if (!found) {
-      return error_of(
+      return Error{
           phrase("the run's operation \"{}\" is not supported by any model; the supported "
                  "operations are {}",
-                 {record.operation.name, listed(known)}));
+                 {record.operation.name, listed(known)})};
     }
     made.client = record.client.value;
     made.key = record.operation.key;

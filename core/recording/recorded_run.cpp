@@ -257,7 +257,7 @@ const ProtocolInfo& recording_info() {
 }
 
 Error recording_is_fixed() {
-  return Error{"a recording contains no program, so its run cannot be changed or searched"};
+  return Error{phrase("a recording contains no program, so its run cannot be changed or searched")};
 }
 
 Result<std::unique_ptr<Session>> replay_recording(const Setup& setup) {
@@ -265,7 +265,7 @@ Result<std::unique_ptr<Session>> replay_recording(const Setup& setup) {
       setup.manual)
     return recording_is_fixed();
   Result<Recording> recording = recording::read_recording(setup);
-  if (!recording) return Error{recording.error()};
+  if (!recording) return recording.failure();
   return std::unique_ptr<Session>(std::make_unique<ReplaySession>(
       std::make_shared<const Recording>(std::move(recording).value()),
       std::make_shared<const Setup>(setup)));

@@ -301,7 +301,7 @@ bool RecordingReader::read(const Datum& event) {
 
 Result<Recording> read_recording(const Setup& setup) {
   Result<Topology> topology = Topology::make(setup.nodes, recording_info().role_names());
-  if (!topology) return Error{topology.error()};
+  if (!topology) return topology.failure();
   if (topology.value().node_count() < 1 || topology.value().node_count() > recorded_nodes_max)
     return Error{"nodes: a recording has from 1 to 1000 nodes"};
   Recording recording{std::move(topology).value(), recording_info(), {}, {}, {}, {}, {}};

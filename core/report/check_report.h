@@ -25,8 +25,8 @@ struct CoverageLine {
   FIELDS(label, text)
 };
 
-// The whole report as one JSON document. docs/json-reports.md. `stop` says why it ended, since only
-// the caller knows why it cancelled.
+// The whole report as one JSON document. docs/output-formats.md. `stop` says why it ended, since
+// only the caller knows why it cancelled.
 std::string check_json(const Scenario& scenario, const check::CheckOptions& options,
                        const check::CheckReport& report, const std::string& stop);
 

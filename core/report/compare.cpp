@@ -43,12 +43,12 @@ Status assign(Setup& setup, std::string_view assignment) {
     known.emplace_back(info.name);
     if (info.name != name) continue;
     const Result<std::int64_t> value = parse_parameter(info, assignment.substr(equals + 1));
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     std::erase_if(setup.parameters, [&](const auto& one) { return one.first == name; });
     if (value.value() != info.usual) setup.parameters.emplace_back(name, value.value());
     return Done{};
   }
-  return Error{"there is no parameter " + in_quotes(name) + "; " + expected_names(name, known)};
+  return Error{unknown_name(phrase("parameter"), name, known)};
 }
 
 template <class Row>
@@ -107,7 +107,7 @@ Result<Setup> with_parameters(const Setup& setup, std::string_view assignments) 
   while (true) {
     const std::size_t comma = assignments.find(',');
     const Status done = assign(changed, assignments.substr(0, comma));
-    if (!done) return Error{done.error()};
+    if (!done) return done.failure();
     if (comma == std::string_view::npos) return changed;
     assignments.remove_prefix(comma + 1);
   }

@@ -60,7 +60,7 @@ ComparisonTable compare_runs(const std::vector<Compared>& runs);
 // "holds", "violated", "violated at 7.651 s" or "undecided".
 std::string verdict_text(const PropertyState& state);
 
-// The table as one JSON document. docs/json-reports.md.
+// The table as one JSON document. docs/output-formats.md.
 std::string comparison_json(const ComparisonTable& table, const std::vector<Compared>& runs);
 
 }  // namespace netsplit

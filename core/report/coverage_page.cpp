@@ -107,7 +107,7 @@ std::string prices(const HeadlessRun& run) {
 
 Result<std::string> row(std::string_view claim, const Scenario& scenario) {
   const Result<HeadlessRun> run = run_headless(scenario);
-  if (!run) return Error{scenario.id + ": " + run.error()};
+  if (!run) return Error{scenario.id + ": " + run.error_phrase()};
   return "| " + std::string(claim) + " | [" + scenario.title + "](" +
          scenario_file_path(scenario.id) + ") | " +
          judged_as(run.value().properties, PropertyStatus::violated) + " | " +
@@ -135,7 +135,7 @@ Result<std::string> coverage_page() {
       const Scenario* whole = find_scenario(scenario.id);
       if (whole == nullptr) return Error{scenario.id + ": its script cannot be read"};
       const Result<std::string> made = row(sentence, *whole);
-      if (!made) return Error{made.error()};
+      if (!made) return made.failure();
       page += made.value();
       sentence = "";
     }
@@ -144,11 +144,11 @@ Result<std::string> coverage_page() {
   for (const Claim& claim : claims) {
     head(claim.chapter);
     const std::size_t before = page.size();
-    if (const Status made = rows(&claim, claim.sentence); !made) return Error{made.error()};
+    if (const Status made = rows(&claim, claim.sentence); !made) return made.failure();
     if (page.size() == before)
       page += "| " + std::string(claim.sentence) + " | none yet | | | | | | |\n";
   }
-  if (const Status made = rows(nullptr, "–"); !made) return Error{made.error()};
+  if (const Status made = rows(nullptr, "–"); !made) return made.failure();
   return page;
 }
 

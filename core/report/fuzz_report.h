@@ -17,7 +17,7 @@ Phrase handlers_phrase(const std::vector<fuzz::Handler>& handlers);
 Phrase fuzz_headline(const FuzzOutcome& outcome);
 std::vector<CoverageLine> fuzz_coverage(const FuzzOutcome& outcome, std::int64_t elapsed_ms);
 
-// One JSON document, described in docs/json-reports.md.
+// One JSON document, described in docs/output-formats.md.
 std::string fuzz_json(const FuzzOutcome& outcome);
 
 }  // namespace netsplit

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/history/plain_text.h"
 #include "core/history/workload.h"
@@ -62,7 +63,7 @@ bool has_levels(Workload workload) {
 // Like expected_names, but the list is complete however long it is.
 std::string expected_choices(const std::string& given, const std::vector<std::string>& choices) {
   if (choices.size() < 2 || !nearest_name(given, choices).empty())
-    return expected_names(given, choices);
+    return expected_names(given, choices).english();
   return "expected one of " + listed(choices);
 }
 
@@ -100,7 +101,7 @@ Result<check::TransactionHistory> transactions_after(const std::string& initial,
                                                      const check::RecordedHistory& recorded) {
   if (initial.empty()) return check::transactions_of(recorded);
   const Result<std::string> appends = initial_appends(initial);
-  if (!appends) return Error{appends.error()};
+  if (!appends) return appends.failure();
   check::RecordedHistory extended = recorded;
   check::RecordedOperation first;
   first.client = static_cast<std::int32_t>(extended.clients.size());
@@ -138,11 +139,11 @@ void add_file_warnings(JudgedHistory& judged, const check::HistoryWarnings& warn
 Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorded,
                     const JudgeQuestion& question) {
   Result<check::TransactionHistory> history = transactions_after(question.initial, recorded);
-  if (!history) return Error{history.error()};
+  if (!history) return history.failure();
   history.value().starts_empty = question.starts_empty;
   Result<check::TransactionJudgement> result =
       check::judge_transactions(history.value(), recorded.where);
-  if (!result) return Error{result.error()};
+  if (!result) return result.failure();
   check::TransactionJudgement& judgement = result.value();
   judged.model = history.value().lists ? "list-append" : "rw-register";
   judged.consistency =
@@ -169,7 +170,7 @@ Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorde
 Status judge_by_findings(JudgedHistory& judged, const check::RecordedHistory& recorded,
                          Workload workload) {
   Result<check::WorkloadJudgement> judgement = check::judge_workload(recorded, workload);
-  if (!judgement) return Error{judgement.error()};
+  if (!judgement) return judgement.failure();
   judged.findings = std::move(judgement.value().violations);
   judged.delays = std::move(judgement.value().delays);
   judged.notes = std::move(judgement.value().facts);
@@ -238,13 +239,13 @@ Result<std::string> text_of_file(std::string bytes, const std::string& source) {
 Result<HistoryInFile> read_history_file(std::string bytes, const std::string& source,
                                         const JudgeQuestion& question) {
   const std::string model = question.model == "auto" ? "" : question.model;
-  if (const Status known = check_model(model); !known) return Error{known.error()};
+  if (const Status known = check_model(model); !known) return known.failure();
   if (question.starts_empty && !question.initial.empty())
     return Error{"--starts-empty and --initial contradict each other; use only one of them"};
   Result<std::string> text = text_of_file(std::move(bytes), source);
-  if (!text) return Error{text.error()};
+  if (!text) return text.failure();
   Result<check::RecordedHistory> read = check::read_recorded(std::move(text).value(), source);
-  if (!read) return Error{read.error()};
+  if (!read) return read.failure();
   HistoryInFile file;
   file.recorded = std::move(read).value();
   const std::optional<Workload> named = check::workload_named(model);
@@ -255,7 +256,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
                          file.workload == Workload::broadcast || file.workload == Workload::counter;
   const Status level =
       check_consistency(question.consistency, has_levels(file.workload), may_delay);
-  if (!level) return Error{level.error()};
+  if (!level) return level.failure();
   if (file.workload != Workload::object) {
     if (question.initial.empty() || file.workload == Workload::list_append) return file;
     return Error{"--initial applies only to registers and lists; this history's model is " +
@@ -271,7 +272,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
   }
   if (model == "mutex") meaning.object = ObjectKind::lock;
   Result<check::History> history = check::history_of_file(file.recorded, meaning);
-  if (!history) return Error{history.error()};
+  if (!history) return history.failure();
   history.value().ownerless = model == "mutex";
   file.object = std::move(history).value();
   // The text is large, and everything that is needed of it has been taken.
@@ -285,7 +286,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
 Result<JudgedHistory> judge_file(std::string bytes, const std::string& source,
                                  const JudgeQuestion& question) {
   Result<HistoryInFile> read = read_history_file(std::move(bytes), source, question);
-  if (!read) return Error{read.error()};
+  if (!read) return read.failure();
   return judge_read(std::move(read).value(), source, question);
 }
 
@@ -307,7 +308,7 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
   const Status done = has_levels(file.workload)
                           ? judge_levels(judged, file.recorded, question)
                           : judge_by_findings(judged, file.recorded, file.workload);
-  if (!done) return Error{done.error()};
+  if (!done) return done.failure();
   if (nothing_succeeded(file.recorded.operations))
     judged.untested = phrase("no operation succeeded");
   if (!judged.untested.empty()) judged.ruling = Ruling::unknown;

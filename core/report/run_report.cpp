@@ -207,7 +207,7 @@ std::string report_json(const Scenario& scenario, const HeadlessRun& run, const 
   if (!link.empty()) json["link"] = link;
   if (compared) {
     json["reproduced"] = compared->outcome == Reproduction::reproduced;
-    json["comparison"] = compared->sentence;
+    json["comparison"] = compared->sentence.english();
   }
   return pretty_json(json);
 }

@@ -28,11 +28,11 @@ std::string description_line(std::string_view name, std::string_view description
 std::string lines_by_kind(const std::string& label,
                           const std::vector<const PropertyState*>& properties);
 
-// One event with all its stamps as one line of JSON, without a line break. docs/traces.md.
+// One event with all its stamps as one line of JSON, without a line break. docs/output-formats.md.
 // Requires: the trace keeps the event.
 std::string event_json(const Session& session, const Trace& trace, EventIndex index);
 
-// The whole judgement as one JSON document. docs/json-reports.md.
+// The whole judgement as one JSON document. docs/output-formats.md.
 std::string report_json(const Scenario& scenario, const HeadlessRun& run, const std::string& link,
                         const std::optional<Comparison>& compared = std::nullopt);
 

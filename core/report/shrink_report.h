@@ -24,7 +24,7 @@ std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after
 std::string shrink_text(const Scenario& original, const std::string& property,
                         const check::Shrunk& shrunk, const FoundScenario& found);
 
-// One JSON document. docs/json-reports.md.
+// One JSON document. docs/output-formats.md.
 std::string shrink_json(const Scenario& original, const std::string& property,
                         const check::Shrunk& shrunk, const FoundScenario& found);
 

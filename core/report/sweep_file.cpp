@@ -37,8 +37,7 @@ std::uint64_t read_natural(const JsonCursor& root, const char* key) {
 std::size_t property_of(const JsonCursor& at, const std::string& name, const SweepHeader& header) {
   const auto found = std::find(header.properties.begin(), header.properties.end(), name);
   if (found == header.properties.end()) {
-    at.fail("there is no property " + in_quotes(name) + "; " +
-            expected_names(name, header.properties));
+    at.fail(unknown_name(phrase("property"), name, header.properties));
     return 0;
   }
   return static_cast<std::size_t>(found - header.properties.begin());
@@ -308,7 +307,7 @@ Result<SweepFile> parse_sweep_file(std::string_view text, std::string_view where
     const std::string place = file.where + ":" + std::to_string(line);
     const Result<Json> json = parse_json(text.substr(begin, end - begin), place);
     if (!json && !has_end) break;  // an object is whole at its last brace, and not before
-    if (!json) return Error{json.error()};
+    if (!json) return json.failure();
     Fault fault{place, {}};
     const JsonCursor root(json.value(), "", fault);
     begin = has_end ? end + 1 : end;

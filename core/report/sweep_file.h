@@ -1,7 +1,7 @@
-// What a sweep writes down, as JSON lines (docs/sweep-files.md): a header, then block by block the
-// seeds that fail and the block itself. A block's line is the last of it, so that a file that ends
-// anywhere holds whole blocks and a rest to be done again. The files of all shards merge into the
-// one that a single whole run writes, byte for byte.
+// What a sweep writes down, as JSON lines (docs/output-formats.md): a header, then block by block
+// the seeds that fail and the block itself. A block's line is the last of it, so that a file that
+// ends anywhere holds whole blocks and a rest to be done again. The files of all shards merge into
+// the one that a single whole run writes, byte for byte.
 #pragma once
 
 #include <cstdint>

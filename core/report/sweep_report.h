@@ -69,7 +69,7 @@ std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& tot
 std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals);
 std::string failing_seeds_text(const SweepFile& file);  // the first ones
 
-// One JSON document. docs/json-reports.md.
+// One JSON document. docs/output-formats.md.
 std::string sweep_json(const SweepHeader& header, const SweepTotals& totals,
                        const std::vector<FoundSeed>& first);
 

@@ -27,7 +27,7 @@ std::string violation_text(const VerifiedProperty& property);
 // All properties. Those with the same verdict share a line.
 std::string verified_properties_text(const VerifyReport& report);
 
-// One JSON document, described in docs/json-reports.md.
+// One JSON document, described in docs/output-formats.md.
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
                         const VerifyReport& report);
 

@@ -1,5 +1,5 @@
 // The schedule entries that switch the two generators, Traffic and Chaos, and set their rates.
-// The generators themselves are in core/sim. docs/playgrounds.md describes their behaviour.
+// The generators themselves are in core/sim. docs/formats.md describes their behaviour.
 #pragma once
 
 #include <cstdint>

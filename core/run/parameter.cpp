@@ -1,5 +1,6 @@
 #include "core/run/parameter.h"
 
+#include "core/base/error_text.h"
 #include "core/base/inspect.h"
 
 namespace netsplit {
@@ -23,26 +24,24 @@ std::string format_parameter(const ParameterInfo& info, std::int64_t value) {
 
 Status check_parameter(const ParameterInfo& info, std::int64_t value) {
   if (value >= info.low && value <= info.high) return Done{};
-  return Error{"parameter \"" + std::string(info.name) + "\" is " + format_parameter(info, value) +
-               "; expected " + format_parameter(info, info.low) + " to " +
-               format_parameter(info, info.high)};
+  return Error{phrase("parameter \"{}\" is {}; expected {} to {}",
+                      {info.name, format_parameter(info, value), format_parameter(info, info.low),
+                       format_parameter(info, info.high)})};
 }
 
 Result<std::int64_t> parse_parameter(const ParameterInfo& info, std::string_view text) {
-  const std::string parameter = "parameter \"" + std::string(info.name) + "\": ";
+  const Phrase parameter = phrase("parameter \"{}\"", {info.name}) + ": ";
   Result<std::int64_t> value = Error{};
   switch (info.unit) {
     case Unit::flag:
       if (text == "on" || text == "true" || text == "1") return std::int64_t{1};
       if (text == "off" || text == "false" || text == "0") return std::int64_t{0};
-      return Error{parameter + "expected on or off, found \"" + std::string(text.substr(0, 40)) +
-                   "\""};
+      return Error{parameter + phrase("expected on or off, found {}", {quoted_phrase(text)})};
     case Unit::choice:
       for (std::size_t i = 0; i < info.choices.size(); ++i) {
         if (info.choices[i] == text) return static_cast<std::int64_t>(i);
       }
-      return Error{parameter + "there is no choice \"" + std::string(text.substr(0, 40)) + "\"; " +
-                   expected_names(text, info.choices)};
+      return Error{parameter + unknown_name(phrase("choice"), text, info.choices)};
     case Unit::time:
       value = parse_duration(text);
       break;
@@ -51,9 +50,9 @@ Result<std::int64_t> parse_parameter(const ParameterInfo& info, std::string_view
       value = parse_integer(text, INT64_MIN, INT64_MAX);
       break;
   }
-  if (!value) return Error{parameter + value.error()};
+  if (!value) return Error{parameter + value.error_phrase()};
   const Status in_range = check_parameter(info, value.value());
-  if (!in_range) return Error{in_range.error()};
+  if (!in_range) return in_range.failure();
   return value;
 }
 
@@ -63,12 +62,11 @@ Result<std::size_t> find_parameter(const std::vector<ParameterInfo>& all, std::s
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (all[i].name == name) {
       const Status in_range = check_parameter(all[i], value);
-      return in_range.ok() ? Result<std::size_t>(i) : Error{in_range.error()};
+      return in_range.ok() ? Result<std::size_t>(i) : in_range.failure();
     }
     known.emplace_back(all[i].name);
   }
-  return Error{"there is no parameter \"" + std::string(name) + "\"; " +
-               expected_names(name, known)};
+  return Error{unknown_name(phrase("parameter"), name, known)};
 }
 
 }  // namespace netsplit

@@ -93,7 +93,7 @@ Result<std::string> with_imported_files(
     if (!path.ends_with(".js") && !path.ends_with(".mjs"))
       return Error{place + "cannot import \"" + path + "\": expected a name that ends in .js"};
     const Result<std::string> text = read(path);
-    if (!text) return Error{place + text.error()};
+    if (!text) return Error{place + text.error_phrase()};
     paths.push_back(path);
     script.append(file_marker).append(path).append("\n").append(plain_text(text.value()));
   }

@@ -12,7 +12,7 @@ namespace netsplit {
 
 Result<Timeline> Timeline::open(const Setup& setup, MakeSession make, TimelineLimits limits) {
   Result<std::unique_ptr<Session>> session = make(setup);
-  if (!session) return Error{session.error()};
+  if (!session) return session.failure();
   Timeline timeline;
   timeline.make_ = std::move(make);
   timeline.limits_ = limits;
@@ -428,7 +428,7 @@ void Timeline::fork() {
 
 Status Timeline::restart(const Setup& setup) {
   Result<std::unique_ptr<Session>> session = make_(setup);
-  if (!session) return Error{session.error()};
+  if (!session) return session.failure();
   add_branch(std::move(session).value(), branch_, "run " + std::to_string(next_id_ + 1));
   return Done{};
 }
@@ -468,8 +468,8 @@ bool Timeline::run_branch_ahead_to(BranchId id, Time time_us, std::uint64_t step
 
 Status Timeline::delete_branch(BranchId id) {
   const BranchInfo* found = find_branch(id);
-  if (found == nullptr) return Error{"there is no branch " + std::to_string(id) + "."};
-  if (infos_.size() == 1) return Error{"the only run cannot be deleted."};
+  if (found == nullptr) return Error{phrase("there is no branch {}.", {id})};
+  if (infos_.size() == 1) return Error{phrase("the only run cannot be deleted.")};
   const BranchInfo gone = *found;
   // Who takes its place: where it came from, or else whoever shared most of it.
   BranchId heir = gone.parent;

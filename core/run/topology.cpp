@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/error_text.h"
+
 namespace netsplit {
 namespace {
 constexpr std::size_t named_max = 4096;
@@ -18,24 +20,24 @@ bool names_clash(const Topology::Range& many, const Topology::Range& other) {
 Result<Topology> Topology::make(const std::vector<NodeGroup>& groups,
                                 const std::vector<std::string>& role_names) {
   Topology topology;
-  if (groups.empty()) return Error{"nodes: expected at least one node"};
+  if (groups.empty()) return Error{"nodes: " + phrase("expected at least one node")};
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const NodeGroup& group = groups[i];
     const std::string path = "nodes[" + std::to_string(i) + "]";
     const auto role = std::find(role_names.begin(), role_names.end(), group.role);
     if (role == role_names.end()) {
-      return Error{path + ".role: there is no role \"" + group.role + "\"; " +
-                   expected_names(group.role, role_names)};
+      return Error{path + ".role: " + unknown_name(phrase("role"), group.role, role_names)};
     }
     if (group.count < 1 || group.count > nodes_max - topology.node_count_) {
-      return Error{path + ".count: " + std::to_string(group.count) + " nodes; expected 1 to " +
-                   std::to_string(nodes_max) + " in all"};
+      return Error{path + ".count: " +
+                   phrase("{} nodes; expected 1 to {} in all", {group.count, nodes_max})};
     }
     const Range range{group.name, static_cast<std::int32_t>(role - role_names.begin()),
                       topology.node_count_, group.count};
     for (const Range& other : topology.ranges_) {
       if (names_clash(other, range) || names_clash(range, other)) {
-        return Error{path + ".name: \"" + group.name + "\" is used twice; names must differ"};
+        return Error{path +
+                     ".name: " + phrase("\"{}\" is used twice; names must differ", {group.name})};
       }
     }
     topology.ranges_.push_back(range);

@@ -1,5 +1,6 @@
 #include "core/run/validate_setup.h"
 
+#include "core/base/error_text.h"
 #include "core/run/input_options.h"
 
 namespace netsplit {
@@ -7,14 +8,15 @@ namespace {
 
 Status in_range(const std::string& path, std::int64_t value, std::int64_t low, std::int64_t high) {
   if (value >= low && value <= high) return Done{};
-  return Error{path + ": " + std::to_string(value) + " is out of range; expected " +
-               std::to_string(low) + " to " + std::to_string(high)};
+  return Error{path + ": " + phrase("{} is out of range; expected {} to {}", {value, low, high})};
 }
 
 Status time_in_range(const std::string& path, Time value_us, Time low_us, Time high_us) {
   if (value_us >= low_us && value_us <= high_us) return Done{};
-  return Error{path + ": " + format_duration(value_us) + " is out of range; expected " +
-               format_duration(low_us) + " to " + format_duration(high_us)};
+  return Error{
+      path + ": " +
+      phrase("{} is out of range; expected {} to {}",
+             {format_duration(value_us), format_duration(low_us), format_duration(high_us)})};
 }
 
 // The first fault of several checks.
@@ -55,13 +57,13 @@ std::pair<std::size_t, std::size_t> groups_needed(Action action) {
 }
 
 template <class Infos>
-Status known_name(const std::string& what, const std::string& name, const Infos& infos) {
+Status known_name(const Phrase& what, const std::string& name, const Infos& infos) {
   std::vector<std::string> known;
   for (const auto& info : infos) {
     if (info.name == name) return Done{};
     known.push_back(info.name);
   }
-  return Error{"there is no " + what + " \"" + name + "\"; " + expected_names(name, known)};
+  return Error{unknown_name(what, name, known)};
 }
 
 Status check_groups(const Input& input, const Topology& topology) {
@@ -69,19 +71,25 @@ Status check_groups(const Input& input, const Topology& topology) {
   const std::string name(enumerator_name_of(input.action));
   if (input.groups.size() < least || input.groups.size() > most ||
       (least == 0 && most == 2 && input.groups.size() == 1)) {
-    return Error{name + ": " + std::to_string(input.groups.size()) + " groups of nodes; expected " +
-                 std::to_string(most == 31 ? least : most) + (most == 31 ? " or more" : "")};
+    return Error{
+        name + ": " +
+        (most == 31
+             ? phrase("{} groups of nodes; expected {} or more", {input.groups.size(), least})
+             : phrase("{} groups of nodes; expected {}", {input.groups.size(), most}))};
   }
   std::vector<bool> seen(static_cast<std::size_t>(topology.node_count()));
   for (const auto& group : input.groups) {
-    if (group.empty()) return Error{name + ": a group of nodes is empty; expected at least one"};
+    if (group.empty())
+      return Error{name + ": " + phrase("a group of nodes is empty; expected at least one")};
     for (const NodeId id : group) {
       if (id.value < 0 || id.value >= topology.node_count()) {
-        return Error{name + ": there is no node " + std::to_string(id.value) + "; this run has " +
-                     std::to_string(topology.node_count())};
+        return Error{
+            name + ": " +
+            phrase("there is no node {}; this run has {}", {id.value, topology.node_count()})};
       }
       if (seen[static_cast<std::size_t>(id.value)]) {
-        return Error{name + ": \"" + topology.name(id) + "\" is named twice; expected it once"};
+        return Error{name + ": " +
+                     phrase("\"{}\" is named twice; expected it once", {topology.name(id)})};
       }
       seen[static_cast<std::size_t>(id.value)] = true;
     }
@@ -123,11 +131,11 @@ Status validate_input_shape(const Input& input, const Topology& topology,
   } else {
     for (const NodeId id : {input.message.from, input.message.to}) {
       if (id.value >= topology.node_count())
-        return Error{name + ": there is no node " + std::to_string(id.value)};
+        return Error{name + ": " + phrase("there is no node {}", {id.value})};
     }
     if (!input.message.label.empty()) {
-      status = known_name("message", input.message.label, protocol.messages);
-      if (!status) return Error{name + ".label: " + status.error()};
+      status = known_name(phrase("message"), input.message.label, protocol.messages);
+      if (!status) return Error{name + ".label: " + status.error_phrase()};
     }
   }
   switch (input.action) {
@@ -142,17 +150,17 @@ Status validate_input_shape(const Input& input, const Topology& topology,
     case Action::link:
       return validate_link(input.link, name);
     case Action::fire:
-      status = known_name("timer", input.name, protocol.timers);
+      status = known_name(phrase("timer"), input.name, protocol.timers);
       if (status && reschedules_timer(input))
         return time_in_range(name + ".after", input.duration_us, 1, time_max_us / 1000);
       break;
     case Action::request:
-      status = known_name("request", input.name, protocol.requests);
+      status = known_name(phrase("request"), input.name, protocol.requests);
       break;
     default:
       break;
   }
-  return status.ok() ? status : Error{name + ": " + status.error()};
+  return status.ok() ? status : Error{name + ": " + status.error_phrase()};
 }
 
 Status validate_setup(const Setup& setup, const Topology& topology) {
@@ -168,18 +176,19 @@ Status validate_setup(const Setup& setup, const Topology& topology) {
     const std::string path = "links[" + std::to_string(i) + "]";
     for (const NodeId id : {link.from, link.to}) {
       if (id.value < 0 || id.value >= topology.node_count()) {
-        return Error{path + ": there is no node " + std::to_string(id.value)};
+        return Error{path + ": " + phrase("there is no node {}", {id.value})};
       }
     }
-    if (link.from == link.to) return Error{path + ": a link needs two different nodes"};
+    if (link.from == link.to)
+      return Error{path + ": " + phrase("a link needs two different nodes")};
     status = validate_link(link.link, path);
     if (!status) return status;
   }
   for (std::size_t i = 1; i < setup.script.size(); ++i) {
     if (setup.script[i].at_us < setup.script[i - 1].at_us) {
-      return Error{"script[" + std::to_string(i) +
-                   "].at: " + format_duration(setup.script[i].at_us) +
-                   " is before the input above it; expected them in order of time"};
+      return Error{"script[" + std::to_string(i) + "].at: " +
+                   phrase("{} is before the input above it; expected them in order of time",
+                          {format_duration(setup.script[i].at_us)})};
     }
   }
   return Done{};

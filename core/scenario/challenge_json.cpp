@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/error_text.h"
 #include "core/scenario/lesson_json.h"
 
 namespace netsplit {
@@ -28,7 +29,7 @@ KeyList read_message_types(const JsonCursor& at, const SetupNames& names) {
   for (const JsonCursor& item : at.items(64)) {
     const std::string& type = types.emplace_back(item.text(80));
     if (std::find(known.begin(), known.end(), type) == known.end())
-      item.fail("there is no message " + in_quotes(type) + "; " + expected_names(type, known));
+      item.fail(unknown_name(phrase("message"), type, known));
   }
   return types;
 }

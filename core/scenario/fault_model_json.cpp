@@ -98,7 +98,7 @@ std::vector<std::string> read_node_selection(const JsonCursor& at, const SetupNa
   const bool is_one = at.json().is_string();
   for (const JsonCursor& item : is_one ? std::vector{at} : at.items(listed_names_max)) {
     nodes.push_back(item.text(80));
-    if (!names_nodes(nodes.back(), names)) item.fail(names.nodes.unknown(nodes.back()).message);
+    if (!names_nodes(nodes.back(), names)) item.fail(names.nodes.unknown(nodes.back()).text);
   }
   if (nodes.empty()) at.fail("expected at least one node, group or role");
   return nodes;

@@ -5,37 +5,23 @@
 namespace netsplit {
 namespace {
 
-bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
-
-// Control characters (C0, DEL, C1) would let a file or a link give orders to a terminal.
-bool has_control_characters(std::string_view text, bool lines) {
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if ((byte == '\n' || byte == '\t') && lines) continue;
-    if (byte < 0x20 || byte == 0x7f) return true;
-    const bool is_c1 =
-        byte == 0xc2 && i + 1 < text.size() && static_cast<unsigned char>(text[i + 1]) < 0xa0;
-    if (is_c1) return true;
-  }
-  return false;
-}
-
-std::string shown(const Json& json) {
-  if (json.is_string()) return in_quotes(*json.get_ptr<const std::string*>());
-  if (json.is_object()) return "an object";
-  if (json.is_array()) return "a list";
+Phrase shown(const Json& json) {
+  if (json.is_string()) return quoted_phrase(*json.get_ptr<const std::string*>());
+  if (json.is_object()) return phrase("an object");
+  if (json.is_array()) return phrase("a list");
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 // What a word processor or a habit from JavaScript has put at the start of `rest`; else empty.
-std::string_view common_mistake(std::string_view rest) {
-  if (rest.starts_with("//") || rest.starts_with("/*")) return "this is a comment; JSON has none";
+Phrase common_mistake(std::string_view rest) {
+  if (rest.starts_with("//") || rest.starts_with("/*"))
+    return phrase("this is a comment; JSON has none");
   if (rest.starts_with("\u201C") || rest.starts_with("\u201D") || rest.starts_with("\u201E"))
-    return "this is a curly quotation mark; expected a straight one (\")";
+    return phrase("this is a curly quotation mark; expected a straight one (\")");
   if (rest.starts_with("'") || rest.starts_with("\u2018"))
-    return "this is a single quotation mark; expected a double one (\")";
+    return phrase("this is a single quotation mark; expected a double one (\")");
   if (rest.starts_with("\u00A0") || rest.starts_with("\u202F"))
-    return "this is a no-break space; expected an ordinary space";
+    return phrase("this is a no-break space; expected an ordinary space");
   return {};
 }
 
@@ -44,7 +30,7 @@ class Gate : public nlohmann::json_sax<Json> {
  public:
   explicit Gate(std::string_view text) : text_(text) {}
 
-  std::string fault;
+  Phrase fault;
 
   bool null() override { return begin_value(); }
   bool boolean(bool) override { return begin_value(); }
@@ -82,21 +68,22 @@ class Gate : public nlohmann::json_sax<Json> {
     std::string_view text = e.what();
     text.remove_prefix(std::min(text.find("] ") + 2, text.size()));
     const std::size_t line = text.find("line ");
-    if (text.starts_with("parse error") && line != std::string_view::npos) {
-      fault = std::string(text.substr(line, text.find(": ") - line)) + ": ";
+    const std::size_t column = text.find(", column ");
+    if (text.starts_with("parse error") && line < column && column != std::string_view::npos) {
+      const auto digits = [&](std::size_t at) {
+        return text.substr(at, text.find_first_not_of("0123456789", at) - at);
+      };
+      fault = phrase("line {}, column {}", {digits(line + 5), digits(column + 9)}) + ": ";
       if (const std::size_t dash = text.find(" - "); dash != text.npos)
         text.remove_prefix(dash + 3);
     }
     // Since 3.11.3, the library words this error for programmers.
     if (text_.empty()) text = "unexpected end of input; expected '[', '{', or a literal";
     text = text.substr(0, text.find("; last read"));
-    fault += "not JSON: ";
-    const std::string_view mistake = common_mistake(text_.substr(std::min(read - 1, text_.size())));
-    if (!mistake.empty()) {
-      fault += mistake;
-      return false;
-    }
-    for (const char c : text) fault += c >= ' ' && c <= '~' ? c : '?';
+    std::string printable;
+    for (const char c : text) printable += c >= ' ' && c <= '~' ? c : '?';
+    const Phrase mistake = common_mistake(text_.substr(std::min(read - 1, text_.size())));
+    fault += phrase("not JSON") + ": " + (mistake.empty() ? printable : mistake);
     return false;
   }
 
@@ -188,31 +175,15 @@ void write_pretty(const Json& json, std::size_t indent, std::size_t column, std:
 
 }  // namespace
 
-std::string in_quotes(std::string_view text) {
-  constexpr std::size_t shown_max = 40;
-  std::size_t end = std::min(text.size(), shown_max);
-  while (end < text.size() && end > 0 && is_continuation(text[end])) --end;
-  std::string clean;
-  for (const char c : text.substr(0, end)) {
-    clean += static_cast<unsigned char>(c) < 0x20 || c == 0x7f ? '?' : c;
-  }
-  // The two bytes of a C1 control become one sign.
-  for (std::size_t at = clean.find('\xc2'); at != std::string::npos;
-       at = clean.find('\xc2', at + 1)) {
-    if (has_control_characters(clean.substr(at, 2), false)) clean.replace(at, 2, "?");
-  }
-  return "\"" + clean + (end < text.size() ? "…\"" : "\"");
-}
-
 Result<Json> parse_json(std::string_view text, std::string_view where) {
   const std::string prefix = std::string(where) + ": ";
   if (text.size() > json_bytes_max) {
-    return Error{prefix + "longer than " + std::to_string(json_bytes_max >> 10) + " KiB"};
+    return Error{prefix + phrase("longer than {} KiB", {json_bytes_max >> 10})};
   }
   Gate gate(text);
   if (!Json::sax_parse(text.begin(), text.end(), &gate)) return Error{prefix + gate.fault};
   Json json = Json::parse(text.begin(), text.end(), nullptr, false);
-  if (json.is_discarded()) return Error{prefix + "not JSON"};
+  if (json.is_discarded()) return Error{prefix + phrase("not JSON")};
   return json;
 }
 
@@ -226,14 +197,14 @@ std::string pretty_json(const Json& json) {
   return text + "\n";
 }
 
-void JsonCursor::fail(std::string_view sentence) const {
+void JsonCursor::fail(const Phrase& sentence) const {
   if (failed()) return;
   fault_->message = fault_->where + ": " + (path_.empty() ? "" : path_ + ": ");
   fault_->message += sentence;
 }
 
-void JsonCursor::expected(std::string_view what) const {
-  fail("expected " + std::string(what) + ", found " + shown(*json_));
+void JsonCursor::expected(const Phrase& what) const {
+  fail(phrase("expected {}, found {}", {what, shown(*json_)}));
 }
 
 JsonCursor JsonCursor::member(const char* key, const Json& json) const {
@@ -241,11 +212,10 @@ JsonCursor JsonCursor::member(const char* key, const Json& json) const {
 }
 
 void JsonCursor::only_keys(std::span<const std::string> known) const {
-  if (!json_->is_object()) return expected("an object");
+  if (!json_->is_object()) return expected(phrase("an object"));
   for (auto entry = json_->begin(); entry != json_->end(); ++entry) {
     if (std::find(known.begin(), known.end(), entry.key()) == known.end()) {
-      return fail("there is no key " + in_quotes(entry.key()) + "; " +
-                  expected_names(entry.key(), known));
+      return fail(unknown_name(phrase("key"), entry.key(), known));
     }
   }
 }
@@ -259,14 +229,14 @@ std::optional<JsonCursor> JsonCursor::find(const char* key) const {
 
 std::optional<JsonCursor> JsonCursor::require(const char* key) const {
   std::optional<JsonCursor> found = find(key);
-  if (!found) fail("the key \"" + std::string(key) + "\" is missing");
+  if (!found) fail(phrase("the key \"{}\" is missing", {key}));
   return found;
 }
 
 std::vector<JsonCursor> JsonCursor::items(std::size_t count_max) const {
   std::vector<JsonCursor> cursors;
   if (!json_->is_array()) {
-    expected("a list");
+    expected(phrase("a list"));
   } else if (json_->size() > count_max) {
     fail("expected at most " + std::to_string(count_max) + " entries, found " +
          std::to_string(json_->size()));
@@ -282,7 +252,7 @@ std::vector<JsonCursor> JsonCursor::items(std::size_t count_max) const {
 std::vector<std::pair<std::string, JsonCursor>> JsonCursor::members() const {
   std::vector<std::pair<std::string, JsonCursor>> entries;
   if (!json_->is_object()) {
-    expected("an object");
+    expected(phrase("an object"));
     return entries;
   }
   for (auto entry = json_->begin(); entry != json_->end(); ++entry) {
@@ -298,12 +268,12 @@ std::vector<std::pair<std::string, JsonCursor>> JsonCursor::members() const {
 std::string JsonCursor::text(std::size_t bytes_max, bool lines) const {
   const auto* value = json_->get_ptr<const std::string*>();
   if (value == nullptr) {
-    expected("text in quotes");
+    expected(phrase("text in quotes"));
   } else if (value->size() > bytes_max) {
     fail("expected at most " + std::to_string(bytes_max) + " bytes of text, found " +
          std::to_string(value->size()));
   } else if (has_control_characters(*value, lines)) {
-    fail("the text " + in_quotes(*value) + " holds control characters");
+    fail(phrase("the text {} holds control characters", {quoted_phrase(*value)}));
   } else {
     return *value;
   }
@@ -315,7 +285,7 @@ std::int64_t JsonCursor::integer(std::int64_t low, std::int64_t high) const {
                     (!json_->is_number_unsigned() || json_->get<std::uint64_t>() <= INT64_MAX);
   const std::int64_t value = fits ? json_->get<std::int64_t>() : 0;
   if (!fits || value < low || value > high) {
-    expected("a whole number from " + std::to_string(low) + " to " + std::to_string(high));
+    expected(phrase("a whole number from {} to {}", {low, high}));
     return std::max(low, std::int64_t{0});
   }
   return value;
@@ -327,13 +297,13 @@ std::uint64_t JsonCursor::natural() const {
   if (json_->is_number_integer() && json_->get<std::int64_t>() >= 0) {
     return static_cast<std::uint64_t>(json_->get<std::int64_t>());
   }
-  expected("a whole number from 0 to 18446744073709551615");
+  expected(phrase("a whole number from {} to {}", {0, UINT64_MAX}));
   return 0;
 }
 
 bool JsonCursor::flag() const {
   if (!json_->is_boolean()) {
-    expected("true or false");
+    expected(phrase("true or false"));
     return false;
   }
   return json_->get<bool>();
@@ -342,15 +312,15 @@ bool JsonCursor::flag() const {
 Time JsonCursor::duration(Time low_us, Time high_us) const {
   const bool is_zero = json_->is_number_integer() && *json_ == 0;
   if (!is_zero && !json_->is_string()) {
-    expected("a duration in quotes, such as \"120ms\" or \"1.5s\"");
+    expected(phrase("a duration in quotes, such as \"120ms\" or \"1.5s\""));
     return std::max(low_us, Time{0});
   }
   const Result<Time> time = is_zero ? Result<Time>(Time{0}) : parse_duration(text(80));
   if (!time) {
-    fail(time.error());
+    fail(time.error_phrase());
   } else if (time.value() < low_us || time.value() > high_us) {
-    expected("a duration from \"" + format_duration(low_us) + "\" to \"" +
-             format_duration(high_us) + "\"");
+    expected(phrase("a duration from \"{}\" to \"{}\"",
+                    {format_duration(low_us), format_duration(high_us)}));
   } else {
     return time.value();
   }
@@ -361,7 +331,7 @@ std::size_t JsonCursor::choice_among(std::span<const std::string> known) const {
   const std::string value = text(80);
   const auto found = std::find(known.begin(), known.end(), value);
   if (found != known.end()) return static_cast<std::size_t>(found - known.begin());
-  fail("there is no choice " + in_quotes(value) + "; " + expected_names(value, known));
+  fail(unknown_name(phrase("choice"), value, known));
   return 0;
 }
 

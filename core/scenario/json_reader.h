@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
@@ -25,9 +26,6 @@ inline constexpr int json_depth_max = 16;
 // Keys of one object. The library looks keys up one by one, so this also bounds the time.
 inline constexpr std::size_t json_keys_max = 2048;
 
-// Text from outside for use in a sentence: in quotes, shortened, nothing a terminal would obey.
-std::string in_quotes(std::string_view text);
-
 // Errors: `where`, then line and column of a syntax error, or the path of anything else.
 Result<Json> parse_json(std::string_view text, std::string_view where);
 
@@ -38,8 +36,8 @@ std::string compact_json(const Json& json);
 
 // What is being read, and the first thing that was wrong with it.
 struct Fault {
-  std::string where;    // a file's name, "link", …
-  std::string message;  // empty while all is well
+  std::string where;  // a file's name, "link", …
+  Phrase message;     // empty while all is well
 };
 
 // A value with its path. Reading the wrong thing notes a fault and yields an empty value, so that a
@@ -51,7 +49,7 @@ class JsonCursor {
 
   const Json& json() const { return *json_; }
   // Notes "where: path: sentence", unless something was wrong before.
-  void fail(std::string_view sentence) const;
+  void fail(const Phrase& sentence) const;
   bool failed() const { return !fault_->message.empty(); }
 
   // An object with no other keys than these.
@@ -80,7 +78,7 @@ class JsonCursor {
  private:
   std::size_t choice_among(std::span<const std::string> known) const;
   JsonCursor member(const char* key, const Json& json) const;
-  void expected(std::string_view what) const;
+  void expected(const Phrase& what) const;
 
   const Json* json_;
   std::string path_;

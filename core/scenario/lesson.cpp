@@ -204,17 +204,16 @@ Status check_lesson(const Scenario& scenario, const Session& session) {
   for (const PropertyState& state : session.properties()) properties.emplace_back(state.name);
   const std::vector<std::string> meters = meter_names(session);
   Status status = Done{};
-  const auto check = [&](const std::string& path, const char* kind, const std::string& name,
+  const auto check = [&](const std::string& path, const Phrase& kind, const std::string& name,
                          const std::vector<std::string>& known) {
     if (!status || name.empty() || std::find(known.begin(), known.end(), name) != known.end())
       return;
-    status = Error{path + ": there is no " + kind + " " + in_quotes(name) + "; " +
-                   expected_names(name, known)};
+    status = Error{path + ": " + unknown_name(kind, name, known)};
   };
   const auto check_highlights = [&](const std::string& path, const LessonStep& step) {
     for (std::size_t h = 0; h < step.highlight.size(); ++h) {
       if (step.highlight[h].kind == Highlight::Kind::property)
-        check(path + ".highlight[" + std::to_string(h) + "].property", "property",
+        check(path + ".highlight[" + std::to_string(h) + "].property", phrase("property"),
               step.highlight[h].name, properties);
     }
   };
@@ -223,19 +222,20 @@ Status check_lesson(const Scenario& scenario, const Session& session) {
   for (std::size_t i = 0; i < scenario.lesson.size(); ++i) {
     const LessonStep& step = scenario.lesson[i];
     const std::string path = "lesson[" + std::to_string(i) + "]";
-    if (step.when) check(path + ".when.property", "property", step.when->property, properties);
+    if (step.when)
+      check(path + ".when.property", phrase("property"), step.when->property, properties);
     check_highlights(path, step);
     if (step.reveal.kind == Reveal::Kind::property)
-      check(path + ".reveal.property", "property", step.reveal.name, properties);
+      check(path + ".reveal.property", phrase("property"), step.reveal.name, properties);
     if (const Status spelt = check_flag(step, path, session); status && !spelt) status = spelt;
     if (step.reveal.kind == Reveal::Kind::meter)
-      check(path + ".reveal.meter", "meter", step.reveal.name, meters);
+      check(path + ".reveal.meter", phrase("meter"), step.reveal.name, meters);
   }
   for (std::size_t i = 0; i < scenario.stagings.size(); ++i) {
     const Staging& staging = scenario.stagings[i];
     if (staging.when)
-      check("stagings[" + std::to_string(i) + "].when.property", "property", staging.when->property,
-            properties);
+      check("stagings[" + std::to_string(i) + "].when.property", phrase("property"),
+            staging.when->property, properties);
   }
   return status;
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/error_text.h"
 #include "core/scenario/highlights.h"
 
 namespace netsplit {
@@ -17,20 +18,19 @@ std::string read_node_name(const JsonCursor& at, const SetupNames& names) {
   return names.nodes.name(read_node(at, names));
 }
 
-std::string read_known(const JsonCursor& at, const char* kind,
+std::string read_known(const JsonCursor& at, const Phrase& kind,
                        const std::vector<std::string>& known) {
   const std::string name = at.text(name_bytes_max);
   if (!at.failed() && std::find(known.begin(), known.end(), name) == known.end()) {
-    at.fail("there is no " + std::string(kind) + " " + in_quotes(name) + "; " +
-            expected_names(name, known));
+    at.fail(unknown_name(kind, name, known));
   }
   return name;
 }
 
 PropertyStatus read_standing(const JsonCursor& at) {
   static const std::vector<std::string> known = {"holds", "violated"};
-  return read_known(at, "standing", known) == "holds" ? PropertyStatus::holds
-                                                      : PropertyStatus::violated;
+  return read_known(at, phrase("standing"), known) == "holds" ? PropertyStatus::holds
+                                                              : PropertyStatus::violated;
 }
 
 // What an event of the kind may be labelled with; empty: it has no label.
@@ -77,7 +77,7 @@ void read_event(const JsonCursor& at, const JsonCursor& kind, const SetupNames& 
   if (!label || at.failed()) return;
   const std::vector<std::string> known = labels_of(occurrence.event, names.protocol);
   if (known.empty()) return label->fail("events of this kind have no label");
-  occurrence.label = read_known(*label, "label", known);
+  occurrence.label = read_known(*label, phrase("label"), known);
 }
 
 Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
@@ -122,7 +122,7 @@ Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
   static const std::vector<std::string> keys = {"message", "from", "to"};
   at.only_keys(keys);
   Highlight highlight{Highlight::Kind::message, {}, {}, {}};
-  highlight.name = read_known(type, "message", names_of(names.protocol.messages));
+  highlight.name = read_known(type, phrase("message"), names_of(names.protocol.messages));
   if (const auto from = at.find("from")) highlight.node = read_node_name(*from, names);
   if (const auto to = at.find("to")) highlight.other = read_node_name(*to, names);
   return highlight;
@@ -132,7 +132,8 @@ Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
 Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
   static const std::vector<std::string> keys = {"panel", "since"};
   at.only_keys(keys);
-  Highlight highlight{Highlight::Kind::panel, {}, {}, read_known(panel, "panel", panel_names())};
+  Highlight highlight{
+      Highlight::Kind::panel, {}, {}, read_known(panel, phrase("panel"), panel_names())};
   if (const auto since = at.find("since")) {
     if (highlight.name != "space_time") since->fail("applies only to the panel \"space_time\"");
     highlight.other = format_duration(since->duration(0, until_max_us));
@@ -243,7 +244,7 @@ void read_messages(const JsonCursor& at, const SetupNames& names, Reveal& reveal
   if (const auto from = at.find("from")) reveal.node = read_node_name(*from, names);
   if (const auto to = at.find("to")) reveal.peer = read_node_name(*to, names);
   if (const auto label = at.find("label"))
-    reveal.name = read_known(*label, "message", names_of(names.protocol.messages));
+    reveal.name = read_known(*label, phrase("message"), names_of(names.protocol.messages));
 }
 
 void read_reveal_value(const JsonCursor& at, const JsonCursor& value, const SetupNames& names,
@@ -354,7 +355,7 @@ Task read_task(const JsonCursor& at, SetupNames& names) {
   static const std::vector<std::string> keys = {"parameter", "value"};
   at.only_keys(keys);
   const auto& infos = names.protocol.parameters;
-  task.parameter = read_known(*parameter, "parameter", names_of(infos));
+  task.parameter = read_known(*parameter, phrase("parameter"), names_of(infos));
   const auto value = at.require("value");
   if (at.failed()) return task;
   const auto info = std::find_if(infos.begin(), infos.end(), [&](const ParameterInfo& one) {

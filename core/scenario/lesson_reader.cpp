@@ -32,7 +32,7 @@ std::string no_field(const Session& session, const std::string& node, const std:
   std::vector<std::string> paths;
   add_paths(session.node(session.find_node(node)).state, "", paths);
   return node + " has no field " + in_quotes(field) + " at " + format_duration(session.now_us()) +
-         "; " + expected_names(field, paths);
+         "; " + expected_names(field, paths).english();
 }
 
 class LessonReader {
@@ -90,7 +90,8 @@ class LessonReader {
                            const std::vector<std::string>& known) {
       for (const std::string& name : listed) {
         if (std::find(known.begin(), known.end(), name) == known.end())
-          add(key, "the protocol has no " + in_quotes(name) + "; " + expected_names(name, known));
+          add(key, "the protocol has no " + in_quotes(name) + "; " +
+                       expected_names(name, known).english());
       }
     };
     const auto names_of = [](const auto& infos) {
@@ -180,8 +181,7 @@ class LessonReader {
       std::vector<std::string> titles;
       for (const viz::DataView& view : views.all) titles.push_back(view.title);
       if (std::find(titles.begin(), titles.end(), highlight.other) == titles.end())
-        add(where + ".view", "there is no view " + in_quotes(highlight.other) + "; " +
-                                 expected_names(highlight.other, titles));
+        add(where + ".view", unknown_name(phrase("view"), highlight.other, titles).english());
     } else if (is_directed(highlight) && find_panel(step, "space_time") != nullptr) {
       // The diagram also shows the messages that have arrived.
       const Trace& trace = timeline_.trace();
@@ -321,7 +321,7 @@ Result<std::vector<std::string>> lesson_flaws(const Scenario& scenario) {
   std::vector<std::string> flaws;
   for (std::size_t run = 0; run <= scenario.stagings.size(); ++run) {
     Result<Timeline> timeline = Timeline::open(scenario.setup, make_session);
-    if (!timeline) return Error{timeline.error()};
+    if (!timeline) return timeline.failure();
     LessonReader reader(scenario, std::move(timeline).value());
     for (std::string& flaw : run == 0 ? reader.read() : reader.stage(run - 1))
       flaws.push_back(std::move(flaw));

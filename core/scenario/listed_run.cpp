@@ -15,7 +15,7 @@ Status list_generated_inputs(Scenario& scenario) {
   Setup& setup = scenario.setup;
   if (!has_switch(setup)) return Done{};
   const Result<std::unique_ptr<Session>> made = make_session(setup);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   Session& session = *made.value();
   std::vector<Input> listed;
   std::int64_t steps_removed = 0;

@@ -33,10 +33,10 @@ Status NodeIndex::check(const std::vector<NodeGroup>& groups) {
   for (const NodeGroup& group : groups) {
     total += group.count;
     if (total > nodes_max) {
-      return Error{"expected at most " + std::to_string(nodes_max) + " nodes in all"};
+      return Error{phrase("expected at most {} nodes in all", {nodes_max})};
     }
     if (!counts.emplace(group.name, group.count).second) {
-      return Error{"there are two nodes or groups named " + in_quotes(group.name)};
+      return Error{phrase("there are two nodes or groups named {}", {quoted_phrase(group.name)})};
     }
   }
   // A group's members are numbered from 1: if any of them is called as a member of a group with a
@@ -48,11 +48,11 @@ Status NodeIndex::check(const std::vector<NodeGroup>& groups) {
       if (other == counts.end() || other->second == 1) continue;
       const std::int32_t own = number_of(std::string_view(group.name).substr(split));
       if (own >= 1 && own <= other->second) {
-        return Error{"there are two nodes or groups named " + in_quotes(group.name)};
+        return Error{phrase("there are two nodes or groups named {}", {quoted_phrase(group.name)})};
       }
       const std::int32_t number = number_of(std::string_view(first).substr(split));
       if (group.count > 1 && number >= 1 && number <= other->second) {
-        return Error{"there are two nodes named " + in_quotes(first)};
+        return Error{phrase("there are two nodes named {}", {quoted_phrase(first)})};
       }
     }
   }
@@ -103,7 +103,8 @@ Result<std::pair<NodeId, NodeId>> NodeIndex::span_of(std::string_view text) cons
   if (first == nobody) return unknown(text.substr(0, dots));
   if (last == nobody) return unknown(text.substr(dots + 2));
   if (group_of(first) != group_of(last) || first > last) {
-    return Error{"the range " + in_quotes(text) + " does not go upwards within one group"};
+    return Error{
+        phrase("the range {} does not go upwards within one group", {quoted_phrase(text)})};
   }
   return std::pair{first, last};
 }
@@ -141,7 +142,7 @@ Error NodeIndex::unknown(std::string_view name) const {
     known.push_back(group.count == 1 ? group.name : group.name + "1");
     if (group.count > 1) known.push_back(group.name + std::to_string(group.count));
   }
-  return Error{"there is no node " + in_quotes(name) + "; " + expected_names(name, known)};
+  return Error{unknown_name(phrase("node"), name, known)};
 }
 
 }  // namespace netsplit

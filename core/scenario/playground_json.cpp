@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/scenario/lesson_json.h"
 
 namespace netsplit {
@@ -24,8 +25,7 @@ Knob read_knob(const JsonCursor& at, const SetupNames& names) {
   if (info == nullptr) {
     std::vector<std::string> known = names_of(names.protocol.parameters);
     known.insert(known.end(), {"network.latency", "network.loss"});
-    name->fail("there is no parameter " + in_quotes(knob.name) + "; " +
-               expected_names(knob.name, known));
+    name->fail(unknown_name(phrase("parameter"), knob.name, known));
     return knob;
   }
   if (const auto label = at.find("label")) knob.label = label->text(80);

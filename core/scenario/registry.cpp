@@ -4,6 +4,7 @@
 #include <array>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/check/run_check.h"
 #include "core/recording/recorded_run.h"
@@ -17,7 +18,7 @@ namespace {
 Error no_such_protocol(const std::string& name) {
   std::vector<std::string> names;
   for (const ProtocolEntry& known : protocols()) names.push_back(known.info->name);
-  return Error{"there is no protocol \"" + name + "\"; " + expected_names(name, names)};
+  return Error{unknown_name(phrase("protocol"), name, names)};
 }
 
 // All that an exploration depends on; not its limits, which only say where it stops.
@@ -141,14 +142,14 @@ Result<ProtocolEntry> protocol_of(const Setup& setup) {
 Result<std::unique_ptr<Session>> make_session(const Setup& setup) {
   const Result<ProtocolEntry> known = protocol_of(setup);
   if (known && is_recording(setup)) return replay_recording(setup);
-  return known ? known.value().checked->session(setup) : Error{known.error()};
+  return known ? known.value().checked->session(setup) : known.failure();
 }
 
 Result<check::CheckReport> explore_setup(const Setup& setup, const check::CheckOptions& options,
                                          const check::Executor& execute,
                                          const check::OnProgress& on_progress) {
   const Result<ProtocolEntry> known = protocol_of(setup);
-  if (!known) return Error{known.error()};
+  if (!known) return known.failure();
   if (is_recording(setup)) return recording_is_fixed();
   check::CheckOptions own = options;
   if (options.keeper != nullptr) own.identity = identity_of(setup, options);

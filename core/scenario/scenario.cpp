@@ -40,23 +40,23 @@ std::string read_id(const JsonCursor& at) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
   });
   if (!plain || id.empty())
-    at.fail("an id may contain only lower-case letters, digits and hyphens");
+    at.fail(phrase("an id may contain only lower-case letters, digits and hyphens"));
   return id;
 }
 
 // "0.25x" is a quarter of real time.
 std::int64_t read_speed(const JsonCursor& at) {
   std::string text = at.text(40);
-  const Error wrong{"expected a speed from \"0.000001x\" to \"1000000x\", found " +
-                    in_quotes(text)};
+  const std::string wrong =
+      "expected a speed from \"0.000001x\" to \"1000000x\", found " + in_quotes(text);
   if (text.empty() || text.back() != 'x') {
-    at.fail(wrong.message);
+    at.fail(wrong);
     return 1'000'000;
   }
   text.back() = 's';  // a speed in millionths is written as a duration in microseconds is
   const Result<Time> ppm = parse_duration(text);
   if (!ppm || ppm.value() < 1 || ppm.value() > speed_max_ppm) {
-    at.fail(wrong.message);
+    at.fail(wrong);
     return 1'000'000;
   }
   return ppm.value();
@@ -88,7 +88,7 @@ std::vector<Expectation> read_expect(const JsonCursor& at) {
 std::vector<Position> read_positions(const JsonCursor& at, const SetupNames& names) {
   std::vector<Position> positions;
   for (const auto& [node, value] : at.members()) {
-    if (names.nodes.find(node) == nobody) at.fail(names.nodes.unknown(node).message);
+    if (names.nodes.find(node) == nobody) at.fail(names.nodes.unknown(node).text);
     const auto ends = value.items(2);
     if (ends.size() != 2) value.fail("expected two numbers from 0 to 1000, such as [500, 250]");
     if (at.failed()) break;
@@ -157,7 +157,7 @@ const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
   if (root.failed()) return nullptr;
   const Result<ProtocolEntry> entry = protocol_of(setup);
   if (entry) return entry.value().info;
-  (code ? root : *at).fail(entry.error());
+  (code ? root : *at).fail(entry.error_phrase());
   return nullptr;
 }
 
@@ -167,8 +167,9 @@ std::int64_t read_version(const JsonCursor& root, std::int64_t otherwise) {
   if (!version) return otherwise;
   const std::int64_t format = version->integer(1, INT64_MAX);
   if (format > format_version && !version->failed()) {
-    version->fail("this file was made by a later version of Netsplit; this one reads format " +
-                  std::to_string(format_version));
+    version->fail(
+        phrase("this file was made by a later version of Netsplit; this one reads format {}",
+               {format_version}));
   }
   return format;
 }
@@ -319,7 +320,7 @@ Result<Scenario> parse_scenario(std::string_view json, std::string_view where, i
   const std::string text = plain_text(json);
   if (is_javascript(text)) return scenario_of_script(text, where);
   const Result<Json> parsed = parse_json(text, where);
-  if (!parsed) return Error{parsed.error()};
+  if (!parsed) return parsed.failure();
   return scenario_of_json(parsed.value(), where, format);
 }
 
@@ -328,7 +329,7 @@ Result<std::vector<Input>> parse_script(std::string_view json, std::string_view 
   const Result<ProtocolEntry> entry = protocol_of(setup);
   NETSPLIT_ASSERT(entry);
   const Result<Json> parsed = parse_json(plain_text(json), where);
-  if (!parsed) return Error{parsed.error()};
+  if (!parsed) return parsed.failure();
   Fault fault{std::string(where), {}};
   SetupNames names(setup, *entry.value().info);
   std::vector<Input> script = read_script(JsonCursor(parsed.value(), "script", fault), names);

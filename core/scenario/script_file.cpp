@@ -20,7 +20,7 @@ Result<ProtocolEntry> protocol_in(std::string_view source) {
 
 // "line 9, column 5: ": where the first word that a refusal quotes stands in the script's scenario,
 // or else where that begins.
-std::string place_of_refusal(std::string_view source, std::string_view refusal) {
+Phrase place_of_refusal(std::string_view source, std::string_view refusal) {
   std::size_t at = source.rfind("const scenario");
   if (at == source.npos) return {};
   if (const std::size_t quote = refusal.find('"'); quote != refusal.npos) {
@@ -29,8 +29,9 @@ std::string place_of_refusal(std::string_view source, std::string_view refusal) 
     if (found != source.npos) at = found;
   }
   const std::string_view before = source.substr(0, at);
-  return "line " + std::to_string(std::count(before.begin(), before.end(), '\n') + 1) +
-         ", column " + std::to_string(at - before.rfind('\n')) + ": ";
+  return phrase("line {}, column {}",
+                {std::count(before.begin(), before.end(), '\n') + 1, at - before.rfind('\n')}) +
+         ": ";
 }
 
 // Two changes of one scenario. Of a key that both have changed the written one counts, but lines
@@ -64,7 +65,7 @@ bool is_javascript(std::string_view text) {
 Result<Scenario> scenario_of_script(std::string_view source, std::string_view where) {
   const std::string in = where.empty() ? "" : std::string(where) + ": ";
   const Result<ProtocolEntry> entry = protocol_in(source);
-  if (!entry) return Error{in + entry.error()};
+  if (!entry) return Error{in + entry.error_phrase()};
   const ProtocolInfo& info = *entry.value().info;
   Json json = info.scenario.empty() ? Json::object() : Json::parse(std::string_view(info.scenario));
   json.erase("small");  // core/search/checking_setup.h reads it
@@ -79,12 +80,13 @@ Result<Scenario> scenario_of_script(std::string_view source, std::string_view wh
   }
   Result<Scenario> scenario = scenario_of_json(json, "scenario", format_version);
   if (scenario) return scenario;
-  return Error{in + "code: " + place_of_refusal(source, scenario.error()) + scenario.error()};
+  return Error{in + "code: " + place_of_refusal(source, scenario.error()) +
+               scenario.error_phrase()};
 }
 
 Result<Scenario> with_script(const Scenario& scenario, std::string_view source, bool* lost) {
   const Result<ProtocolEntry> entry = protocol_in(source);
-  if (!entry) return Error{entry.error()};
+  if (!entry) return entry.failure();
   const ProtocolInfo& after = *entry.value().info;
   const ProtocolInfo& before = *protocol_of(scenario.setup).value().info;
   if (const std::string* was = scenario.setup.code.text.get()) {
@@ -121,7 +123,7 @@ Result<std::string> with_script_beside(std::string text, std::string_view where,
   text = plain_text(text);
   if (is_javascript(text)) {
     Result<std::string> bundle = with_imported_files(std::move(text), read);
-    return bundle ? bundle : Error{std::string(where) + ": " + bundle.error()};
+    return bundle ? bundle : Error{std::string(where) + ": " + bundle.error_phrase()};
   }
   if (text.find("\"code\"") == std::string::npos) return text;
   Result<Json> json = parse_json(text, where);
@@ -138,7 +140,7 @@ Result<std::string> with_script_beside(std::string text, std::string_view where,
     source = with_imported_files(plain_text(source.value()),
                                  [&](const std::string& path) { return read(folder + path); });
   }
-  if (!source) return Error{std::string(where) + ": code.file: " + source.error()};
+  if (!source) return Error{std::string(where) + ": code.file: " + source.error_phrase()};
   *code = source.value();
   return compact_json(scenario);
 }

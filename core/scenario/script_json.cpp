@@ -5,6 +5,7 @@
 #include <charconv>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/run/input_options.h"
 #include "core/scenario/setup_json.h"
 #include "core/scenario/switch_json.h"
@@ -89,20 +90,19 @@ std::vector<std::string> action_names() {
 }
 
 template <class Info>
-void check_name(const JsonCursor& at, const char* kind, const std::string& name,
+void check_name(const JsonCursor& at, const Phrase& kind, const std::string& name,
                 const std::vector<Info>& infos) {
   std::vector<std::string> known;
   for (const Info& info : infos) {
     if (info.name == name) return;
     known.emplace_back(info.name);
   }
-  at.fail("there is no " + std::string(kind) + " " + in_quotes(name) + "; " +
-          expected_names(name, known));
+  at.fail(unknown_name(kind, name, known));
 }
 
 void append_nodes(const JsonCursor& at, SetupNames& names, std::vector<NodeId>& nodes) {
   const auto span = names.nodes.span_of(at.text(100));
-  if (!span) return at.fail(span.error());
+  if (!span) return at.fail(span.error_phrase());
   const auto [first, last] = span.value();
   names.mentions_left -= last.value - first.value + 1;
   if (names.mentions_left < 0) return at.fail("the schedule refers to too many nodes in total");
@@ -128,7 +128,8 @@ void check_distinct(const JsonCursor& at, const SetupNames& names, const Input& 
   }
   std::sort(named.begin(), named.end());
   if (const auto twice = std::adjacent_find(named.begin(), named.end()); twice != named.end())
-    at.fail("the node " + in_quotes(names.nodes.name(NodeId{*twice})) + " is named twice");
+    at.fail(
+        phrase("the node {} is named twice", {quoted_phrase(names.nodes.name(NodeId{*twice}))}));
 }
 
 MessageChoice read_message(const JsonCursor& at, const SetupNames& names) {
@@ -146,7 +147,7 @@ MessageChoice read_message(const JsonCursor& at, const SetupNames& names) {
   if (const auto to = at.find("to")) choice.to = read_node(*to, names);
   if (const auto label = at.find("label")) {
     choice.label = label->text(80);
-    check_name(*label, "message", choice.label, names.protocol.messages);
+    check_name(*label, phrase("message"), choice.label, names.protocol.messages);
   }
   return choice;
 }
@@ -174,7 +175,7 @@ void read_named(const JsonCursor& line, const JsonCursor& at, SetupNames& names,
     if (info != nullptr) read_arguments(line, &info->arguments, input);
     return;
   }
-  check_name(at, "timer", input.name, names.protocol.timers);
+  check_name(at, phrase("timer"), input.name, names.protocol.timers);
   if (at.failed()) return;
   // A script's timer holds whatever it was set with.
   if (names.protocol.name == script_protocol) return read_arguments(line, nullptr, input);
@@ -278,7 +279,7 @@ const ActionForm* find_action(const JsonCursor& line) {
     const std::string near = nearest_name(key, actions);
     if (near.empty() || std::find(line_keys.begin(), line_keys.end(), key) != line_keys.end())
       continue;
-    line.fail("there is no action " + in_quotes(key) + "; did you mean \"" + near + "\"?");
+    line.fail(phrase("there is no action {}; did you mean \"{}\"?", {quoted_phrase(key), near}));
     return nullptr;
   }
   line.fail("the line has no action, such as \"pause\", \"cut\", \"partition\" or \"request\"");
@@ -412,7 +413,7 @@ std::vector<NodeId> read_node_list(const JsonCursor& at, SetupNames& names) {
   } else {
     append_nodes(at, names, nodes);
   }
-  if (nodes.empty()) at.fail("expected at least one node");
+  if (nodes.empty()) at.fail(phrase("expected at least one node"));
   return nodes;
 }
 
@@ -440,7 +441,7 @@ Json plain_json(const std::string& text) {
 const RequestInfo* find_request(const JsonCursor& line, const JsonCursor& at,
                                 const std::vector<NodeId>& nodes, const SetupNames& names) {
   const std::string name = at.text(80);
-  check_name(at, "request", name, names.protocol.requests);
+  check_name(at, phrase("request"), name, names.protocol.requests);
   if (at.failed()) return nullptr;
   const auto& requests = names.protocol.requests;
   const RequestInfo& info = *std::find_if(requests.begin(), requests.end(),

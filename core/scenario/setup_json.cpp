@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/error_text.h"
+
 namespace netsplit {
 namespace {
 
@@ -79,7 +81,7 @@ std::string read_node_name(const JsonCursor& at) {
   const bool readable = !name.empty() && name.front() != ' ' && name.back() != ' ' &&
                         name.find("..") == std::string::npos;
   if (!readable)
-    at.fail("a node name must not be empty, contain \"..\", or begin or end with a space");
+    at.fail(phrase("a node name must not be empty, contain \"..\", or begin or end with a space"));
   return name;
 }
 
@@ -91,8 +93,7 @@ NodeGroup read_node_group(const JsonCursor& at, const std::vector<std::string>& 
   if (const auto role = at.require("role")) {
     group.role = role->text(80);
     if (std::find(roles.begin(), roles.end(), group.role) == roles.end()) {
-      role->fail("there is no role " + in_quotes(group.role) + "; " +
-                 expected_names(group.role, roles));
+      role->fail(unknown_name(phrase("role"), group.role, roles));
     }
   }
   if (const auto count = at.find("count")) {
@@ -111,7 +112,7 @@ std::int64_t read_parameter(const JsonCursor& at, const ParameterInfo& info) {
   if (is_number && !at.json().is_string()) return at.integer(info.low, info.high);
   const Result<std::int64_t> value = parse_parameter(info, at.text(80));
   if (value) return value.value();
-  at.fail(value.error());
+  at.fail(value.error_phrase());
   return info.usual;
 }
 
@@ -128,7 +129,7 @@ std::vector<std::pair<std::string, std::int64_t>> read_parameters(const JsonCurs
   for (const auto& [name, value] : at.members()) {
     const auto found = std::find(known.begin(), known.end(), name);
     if (found == known.end()) {
-      at.fail("there is no parameter " + in_quotes(name) + "; " + expected_names(name, known));
+      at.fail(unknown_name(phrase("parameter"), name, known));
       break;
     }
     const auto index = static_cast<std::size_t>(found - known.begin());
@@ -169,9 +170,9 @@ std::vector<NodeGroup> read_nodes(const JsonCursor& at, const ProtocolInfo& prot
     groups.push_back(read_node_group(item, roles));
     if (at.failed()) return groups;
   }
-  if (groups.empty()) at.fail("expected at least one node");
+  if (groups.empty()) at.fail(phrase("expected at least one node"));
   const Status distinct = NodeIndex::check(groups);
-  if (!distinct) at.fail(distinct.error());
+  if (!distinct) at.fail(distinct.error_phrase());
   return groups;
 }
 
@@ -249,7 +250,7 @@ Json network_json(const NetworkSpec& network) {
 NodeId read_node(const JsonCursor& at, const SetupNames& names) {
   const std::string name = at.text(80);
   const NodeId id = names.nodes.find(name);
-  if (id == nobody) at.fail(names.nodes.unknown(name).message);
+  if (id == nobody) at.fail(names.nodes.unknown(name).text);
   return id;
 }
 
@@ -285,7 +286,7 @@ std::vector<LinkException> read_links(const JsonCursor& at, const SetupNames& na
       if (const auto from = item.require("from")) link.from = read_node(*from, names);
       if (const auto to = item.require("to")) link.to = read_node(*to, names);
     }
-    if (link.from == link.to) item.fail("a link needs two different nodes");
+    if (link.from == link.to) item.fail(phrase("a link needs two different nodes"));
     link.link = read_link_spec(item, names.setup.network.link);
     links.push_back(std::move(link));
   }

@@ -68,7 +68,7 @@ Rate read_rate(const JsonCursor& at) {
   const Result<Rate> rate =
       parse_rate(at.json().is_string() ? at.text(40) : compact_json(at.json()));
   if (rate) return rate.value();
-  at.fail(rate.error());
+  at.fail(rate.error_phrase());
   return {1, seconds(1)};
 }
 

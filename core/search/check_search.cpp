@@ -142,7 +142,7 @@ Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request) {
   CheckRequest::Bound small_repeats;
   if (request.small) {
     Result<CheckingSetup> small = checking_setup_of(scenario);
-    if (!small) return Error{"--small: " + small.error()};
+    if (!small) return Error{"--small: " + small.error_phrase()};
     plan.small_setup = small.value().description();
     plan.overridden = std::move(small.value().overridden);
     scenario = std::move(small.value().scenario);

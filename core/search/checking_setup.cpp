@@ -45,7 +45,7 @@ Result<Json> small_setup_declaration(const Setup& setup, const ProtocolEntry& pr
   const bool is_script = setup.code.text != nullptr;
   const std::string& name = is_script ? info.title : setup.protocol;
   Result<Json> all = parse_json(checking_setups_text(), "checking_setups.json");
-  if (!all) return Error{all.error()};
+  if (!all) return all.failure();
   if (all.value().contains(name)) return std::move(all.value()[name]);
   const char* remedy = is_script ? "; declare one as \"small\" in the script's scenario"
                        : protocol.checked->needs_trace
@@ -75,9 +75,9 @@ Phrase CheckingSetup::description() const {
 
 Result<CheckingSetup> checking_setup_of(const Scenario& scenario) {
   const Result<ProtocolEntry> protocol = protocol_of(scenario.setup);
-  if (!protocol) return Error{protocol.error()};
+  if (!protocol) return protocol.failure();
   Result<Json> declaration = small_setup_declaration(scenario.setup, protocol.value());
-  if (!declaration) return Error{declaration.error()};
+  if (!declaration) return declaration.failure();
   Json& declared = declaration.value();
   Json own = scenario_json(scenario);
   Json json = std::move(declared["scenario"]);
@@ -91,7 +91,7 @@ Result<CheckingSetup> checking_setup_of(const Scenario& scenario) {
   }
   json["title"] = protocol.value().info->title + " (small setup)";
   Result<Scenario> small = scenario_of_json(json, "the small setup", format_version);
-  if (!small) return Error{small.error()};
+  if (!small) return small.failure();
   CheckingSetup setup{std::move(small).value(), declared.value("timed", false),
                       declared.value("repeats", 0u), std::move(overridden)};
   // An untimed check may violate a property that relies on timing.

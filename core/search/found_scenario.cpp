@@ -10,9 +10,9 @@ namespace netsplit {
 
 Result<std::vector<std::string>> judged_properties(const Scenario& scenario) {
   const Result<std::unique_ptr<Session>> session = make_session(scenario.setup);
-  if (!session) return Error{session.error()};
+  if (!session) return session.failure();
   const Result<std::vector<JudgedProperty>> known = judge(scenario, *session.value());
-  if (!known) return Error{known.error()};
+  if (!known) return known.failure();
   std::vector<std::string> names;
   for (const JudgedProperty& property : known.value()) {
     const bool may_be_violated =
@@ -32,18 +32,18 @@ Scenario without_model(Scenario scenario) {
 
 Result<std::string> first_violated(const Scenario& scenario) {
   const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
-  if (!ran) return Error{ran.error()};
+  if (!ran) return ran.failure();
   for (const JudgedProperty& property : ran.value().properties) {
     if (property.state.standing == PropertyStatus::violated &&
         property.state.kind != PropertyKind::sometimes)
       return std::string(property.state.name);
   }
-  return Error{"this run violates no property, so there is nothing to shrink"};
+  return Error{phrase("this run violates no property, so there is nothing to shrink")};
 }
 
 Result<std::string> link_to(const Scenario& scenario) {
   const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
-  if (!ran) return Error{ran.error()};
+  if (!ran) return ran.failure();
   ShareLink link;
   link.scenario = scenario;
   add_run_hash(link, *ran.value().session);
@@ -64,7 +64,7 @@ Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setu
   found.scenario.title = title;
   found.scenario.setup = setup;
   const Result<HeadlessRun> ran = run_headless(found.scenario, {}, 1);
-  if (!ran) return Error{ran.error()};
+  if (!ran) return ran.failure();
   const Session& session = *ran.value().session;
   for (const Position& position : original.positions) {
     if (session.find_node(position.node) != nobody) found.scenario.positions.push_back(position);

@@ -13,7 +13,7 @@ namespace {
 // declares to be of no interest.
 Status choose_properties(const Scenario& scenario, const Session& own_run, FuzzOutcome& outcome) {
   const Result<std::vector<JudgedProperty>> properties = judge(scenario, own_run);
-  if (!properties) return Error{properties.error()};
+  if (!properties) return properties.failure();
   for (const JudgedProperty& property : properties.value()) {
     const PropertyState& state = property.state;
     if (state.kind == PropertyKind::sometimes || property.expected == PropertyStatus::open ||
@@ -38,11 +38,11 @@ Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
     rules.emplace(*scenario.fault_model, scenario.setup);
   const Result<check::Shrunk> shrunk = fuzz::shrink_finding(
       scenario.setup, rules ? &*rules : nullptr, finding, make_session, on_shrink);
-  if (!shrunk) return Error{shrunk.error()};
+  if (!shrunk) return shrunk.failure();
   Result<FoundScenario> found =
       found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, finding.property),
                      finding.kind == PropertyKind::always);
-  if (!found) return Error{found.error()};
+  if (!found) return found.failure();
   const std::vector<PropertyState>& states = found.value().properties;
   PropertyState violation = *std::find_if(states.begin(), states.end(), [&](const auto& state) {
     return state.name == finding.property;
@@ -75,13 +75,13 @@ Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& r
   FuzzOutcome outcome;
   outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
   const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);
-  if (!own_run) return Error{own_run.error()};
+  if (!own_run) return own_run.failure();
   bool stopped = false;
   while (!stopped && own_run.value()->step_unrecorded())
     stopped = control.should_stop && control.should_stop();
   if (request.properties.empty() && !scenario.setup.manual) {
     const Status chosen = choose_properties(scenario, *own_run.value(), outcome);
-    if (!chosen) return Error{chosen.error()};
+    if (!chosen) return chosen.failure();
   }
   if (stopped) {  // the search would begin by repeating that run
     find_gap(scenario, outcome);
@@ -89,12 +89,12 @@ Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& r
   }
   Result<fuzz::Report> report =
       fuzz::search(scenario.setup, outcome.options, make_session, control);
-  if (!report) return Error{report.error()};
+  if (!report) return report.failure();
   outcome.report = std::move(report).value();
   find_gap(scenario, outcome);
   if (!outcome.report.finding) return outcome;
   Result<FuzzCounterexample> counterexample = shrunk_counterexample(scenario, outcome, on_shrink);
-  if (!counterexample) return Error{counterexample.error()};
+  if (!counterexample) return counterexample.failure();
   outcome.counterexample = std::move(counterexample).value();
   return outcome;
 }

@@ -14,7 +14,7 @@
 namespace netsplit {
 
 struct FuzzRequest {
-  std::vector<std::string> properties;  // empty for the default; see docs/fuzzing.md
+  std::vector<std::string> properties;  // empty for the default; see docs/searching.md
   std::uint64_t seed = 1;
   std::uint64_t runs_max = UINT64_MAX;
 };

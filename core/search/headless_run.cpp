@@ -37,8 +37,7 @@ Status check_property_names(const Scenario& scenario, const std::vector<std::str
     return std::find(known.begin(), known.end(), one.second) == known.end();
   });
   if (unknown == named.end()) return Done{};
-  return Error{unknown->first + ": there is no property " + in_quotes(unknown->second) + "; " +
-               expected_names(unknown->second, known)};
+  return Error{unknown->first + ": " + unknown_name(phrase("property"), unknown->second, known)};
 }
 
 }  // namespace
@@ -71,9 +70,9 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
     known.emplace_back(state.name);
   }
   const Status named = check_property_names(scenario, known);
-  if (!named) return Error{named.error()};
+  if (!named) return named.failure();
   const Status told = check_lesson(scenario, session);
-  if (!told) return Error{told.error()};
+  if (!told) return told.failure();
   return judged;
 }
 
@@ -95,10 +94,10 @@ RunVerdict verdict_on(const std::vector<JudgedProperty>& properties) {
 Result<HeadlessRun> run_headless(const Scenario& scenario, const OnEvents& on_events,
                                  std::int64_t events_max) {
   Result<std::unique_ptr<Session>> made = make_session(scenario.setup);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   HeadlessRun run{std::move(made).value(), Trace(), {}, std::nullopt};
   const Result<std::vector<JudgedProperty>> before = judge(scenario, *run.session);
-  if (!before) return Error{before.error()};
+  if (!before) return before.failure();
   run.trace = Trace(run.session->node_count(), events_max);
   EventIndex seen = 0;
   while (run.session->step(&run.trace)) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/faults/fault_entries.h"
 #include "core/recording/recorded_run.h"
@@ -58,11 +59,10 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
     property.is_violation_expected = expected_of(scenario, state.name) == PropertyStatus::violated;
   }
   for (const std::string& name : request.properties) {
-    if (!is_listed(known, name))
-      return Error{"there is no property \"" + name + "\"; " + expected_names(name, known)};
+    if (!is_listed(known, name)) return Error{unknown_name(phrase("property"), name, known)};
   }
   if (!properties.empty()) return properties;
-  return error_of(phrase("the scenario claims no property, so there is nothing to verify"));
+  return Error{phrase("the scenario claims no property, so there is nothing to verify")};
 }
 
 class Verifier {
@@ -350,9 +350,9 @@ Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyReque
   NETSPLIT_ASSERT(control.time_ms_max == 0 || control.now_ms);
   if (is_recording(scenario.setup)) return recording_is_fixed();
   if (scenario.setup.manual) {
-    return error_of(phrase(
+    return Error{phrase(
         "a scenario in manual mode cannot be verified, because only its schedule delivers messages "
-        "and fires timers"));
+        "and fires timers")};
   }
   Result<std::vector<VerifiedProperty>> properties = properties_to_verify(scenario, request);
   if (!properties) return properties.failure();

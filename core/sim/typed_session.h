@@ -83,7 +83,7 @@ Result<typename P::Params> params_of(const Setup& setup) {
   typename P::Params params{};
   for (const auto& [name, value] : setup.parameters) {
     const Result<std::size_t> found = find_parameter(protocol_info<P>().parameters, name, value);
-    if (!found) return Error{found.error()};
+    if (!found) return found.failure();
     parameters[found.value()].set(params, value);
   }
   return params;
@@ -97,13 +97,13 @@ class TypedSession final : public WorldSession {
   static Result<std::unique_ptr<Session>> make(
       const Setup& setup, const std::vector<Property<P>>& properties = own_properties()) {
     auto topology = topology_of(protocol_info<P>(), setup, nodes_max());
-    if (!topology) return Error{topology.error()};
+    if (!topology) return topology.failure();
     const auto params = params_of<P>(setup);
-    if (!params) return Error{params.error()};
+    if (!params) return params.failure();
     std::unique_ptr<TypedSession> session(
         new TypedSession(std::move(topology).value(), params.value(), setup, properties));
     const Status known = session->check_script();
-    if (!known) return Error{known.error()};
+    if (!known) return known.failure();
     return std::unique_ptr<Session>(std::move(session));
   }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/base/encode.h"
+#include "core/base/error_text.h"
 #include "core/base/inspect.h"
 #include "core/base/names.h"
 #include "core/run/steps_limit.h"
@@ -30,9 +31,9 @@ Result<std::shared_ptr<const Topology>> WorldSession::topology_of(const Protocol
                                                                   const Setup& setup,
                                                                   std::int32_t nodes_max) {
   Result<Topology> topology = Topology::make(setup.nodes, info.role_names());
-  if (!topology) return Error{topology.error()};
+  if (!topology) return topology.failure();
   const Status fits = validate_setup(setup, topology.value());
-  if (!fits) return Error{fits.error()};
+  if (!fits) return fits.failure();
   if (topology.value().node_count() > nodes_max) {
     return Error{"nodes: " + std::to_string(topology.value().node_count()) +
                  " nodes; this protocol takes at most " + std::to_string(nodes_max)};
@@ -43,7 +44,7 @@ Result<std::shared_ptr<const Topology>> WorldSession::topology_of(const Protocol
 Status WorldSession::check_script() const {
   for (std::size_t i = 0; i < setup_->script.size(); ++i) {
     const Status known = check_input(setup_->script[i]);
-    if (!known) return Error{"script[" + std::to_string(i) + "]: " + known.error()};
+    if (!known) return Error{"script[" + std::to_string(i) + "]: " + known.error_phrase()};
   }
   return Done{};
 }
@@ -319,7 +320,7 @@ Status WorldSession::check_input(const Input& input) const {
   const Status made = make_named(*type.schema, make_value(type).get(), input.name, input.arguments,
                                  topology.names());
   const std::string action = is_fire ? "fire." : "request.";
-  return made.ok() ? made : Error{action + input.name + ": " + made.error()};
+  return made.ok() ? made : Error{action + input.name + ": " + made.error_phrase()};
 }
 
 // Tries each listed value of each argument, and both ends of each range.
@@ -351,7 +352,7 @@ Status WorldSession::check_alter(const Input& input) const {
     status = assign_all(*types.message.schema, copy_value(types.message, content).get(),
                         {{input.name, input.arguments[0].second}}, world().topology().names());
   });
-  return status.ok() ? status : Error{"alter: " + status.error()};
+  return status.ok() ? status : Error{"alter: " + status.error_phrase()};
 }
 
 // Looking.
@@ -490,7 +491,7 @@ viz::Views WorldSession::views(const Trace* trace, std::span<const std::string> 
     if (std::find(views.offered.begin(), views.offered.end(), name) != views.offered.end())
       continue;
     views.table("Error in the views")
-        .say("views: there is no view \"" + name + "\"; " + expected_names(name, views.offered),
+        .say("views: " + unknown_name(phrase("view"), name, views.offered).english(),
              viz::Status::bad);
   }
   for (viz::DataView& view : views.all) {

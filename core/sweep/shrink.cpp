@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/run/faulty_property.h"
 
@@ -111,25 +112,25 @@ class Shrinker {
 
 Status Shrinker::begin(const Setup& setup) {
   Result<std::unique_ptr<Session>> made = make_(setup);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   original_ = std::move(made).value();
   std::vector<std::string> known;
   for (const PropertyState& state : original_->properties()) known.emplace_back(state.name);
   if (find_property(*original_, property_) == nullptr) {
-    return Error{"there is no property \"" + property_ + "\"; " + expected_names(property_, known)};
+    return Error{unknown_name(phrase("property"), property_, known)};
   }
   kind_ = find_property(*original_, property_)->kind;
   if (kind_ == PropertyKind::sometimes) {
-    return error_of(
+    return Error{
         phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
                "safety, liveness or budget property",
-               {supplied(property_)}));
+               {supplied(property_)})};
   }
   original_->run_unrecorded(std::make_shared<const Setup>(setup));
   best_ = setup;
   if (!violates(setup)) {
-    return error_of(phrase("\"{}\" is not violated in this run, so there is nothing to shrink",
-                           {supplied(property_)}));
+    return Error{phrase("\"{}\" is not violated in this run, so there is nothing to shrink",
+                        {supplied(property_)})};
   }
   return Done{};
 }

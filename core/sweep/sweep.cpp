@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/activity/recovery.h"
+#include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/recording/recorded_run.h"
@@ -40,10 +41,10 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
   for (const PropertyState& state : states) {
     const bool named = std::find(judged.begin(), judged.end(), state.name) != judged.end();
     if (named && !is_judged_in_each_run(state.kind)) {
-      return error_of(
+      return Error{
           phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
                  "safety, liveness or budget property",
-                 {supplied(state.name)}));
+                 {supplied(state.name)})};
     }
     properties.push_back(
         {state.name, state.kind, named, properties.size(), model && model->covers(state.name)});
@@ -51,7 +52,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
   }
   for (const std::string& name : judged) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    return Error{"there is no property \"" + name + "\"; " + expected_names(name, known)};
+    return Error{unknown_name(phrase("property"), name, known)};
   }
   return properties;
 }
@@ -62,11 +63,11 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   if (is_recording(setup)) return recording_is_fixed();
   if (setup.manual) {
     return Error{
-        "a scenario in manual mode cannot be swept, because only its schedule delivers messages "
-        "and fires timers"};
+        phrase("a scenario in manual mode cannot be swept, because only its schedule delivers "
+               "messages and fires timers")};
   }
   Result<std::unique_ptr<Session>> made = make_session(setup);
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   Sweep sweep;
   Result<std::vector<SweptProperty>> properties =
       swept_properties(made.value()->properties(), judged, model);

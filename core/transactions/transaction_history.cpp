@@ -51,7 +51,7 @@ Result<ValueCode> TransactionReader::value(EdnReader& reader) {
     text = std::to_string(number);
   } else {
     const Result<Datum> datum = reader.datum();
-    if (!datum) return Error{datum.error()};
+    if (!datum) return datum.failure();
     if (datum.value().kind == Datum::Kind::nil) return nothing;
     text = written(datum.value());
   }
@@ -75,7 +75,7 @@ Result<std::int32_t> TransactionReader::key(EdnReader& reader) {
     return at->second;
   }
   const Result<Datum> datum = reader.datum();
-  if (!datum) return Error{datum.error()};
+  if (!datum) return datum.failure();
   const auto [at, fresh] = named_keys_.try_emplace(written(datum.value()), next);
   if (fresh) history_.keys.push_back(at->first);
   return at->second;
@@ -86,7 +86,7 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   if (reader.peek() != '[' && reader.peek() != '(') return broken(reader);
   reader.take_one();
   const Result<std::string_view> function = reader.datum_text();
-  if (!function) return Error{function.error()};
+  if (!function) return function.failure();
   std::string_view name = function.value();
   if (name.starts_with(':')) name.remove_prefix(1);
   if (name.size() > 2 && name.front() == '"') name = name.substr(1, name.size() - 2);
@@ -99,7 +99,7 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   history_.lists = history_.lists || name == "append";
   sets_ = sets_ || (part.writes && name != "append");
   const Result<std::int32_t> key = this->key(reader);
-  if (!key) return Error{key.error()};
+  if (!key) return key.failure();
   part.key = key.value();
   if (!reader.more()) return broken(reader);
   if (!part.writes && (reader.peek() == ']' || reader.peek() == ')')) {
@@ -111,7 +111,7 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
     part.from = static_cast<std::uint32_t>(history_.elements.size());
     while (reader.more() && reader.peek() != ']' && reader.peek() != ')') {
       const Result<ValueCode> element = value(reader);
-      if (!element) return Error{element.error()};
+      if (!element) return element.failure();
       history_.elements.push_back(element.value());
     }
     if (!reader.more()) return broken(reader);
@@ -119,7 +119,7 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
     part.count = static_cast<std::uint32_t>(history_.elements.size()) - part.from;
   } else {
     const Result<ValueCode> found = value(reader);
-    if (!found) return Error{found.error()};
+    if (!found) return found.failure();
     part.value = found.value();
   }
   if (!reader.more() || (reader.peek() != ']' && reader.peek() != ')')) return broken(reader);
@@ -134,7 +134,7 @@ Status TransactionReader::add_parts(Span value, std::int64_t line, bool known) {
   const std::size_t first_item = text.find_first_not_of(" \t\r\n,", 1);
   if (first_item != text.npos && std::string_view("[(])").find(text[first_item]) == text.npos) {
     const Result<Datum> keyed = recorded_.value(value, line);
-    if (!keyed) return Error{keyed.error()};
+    if (!keyed) return keyed.failure();
     text = unwrapped = written(unwrapped_transaction(keyed.value()));
   }
   EdnReader reader(text, recorded_.where, line);
@@ -192,7 +192,7 @@ Result<TransactionHistory> TransactionReader::translate() {
   history_.clients = recorded_.clients;
   for (const RecordedOperation& operation : recorded_.operations) {
     const Status added = add(operation);
-    if (!added) return Error{added.error()};
+    if (!added) return added.failure();
     if (history_.lists && sets_) {
       return recorded_.fault(operation.line,
                              "the history mixes appends and writes; expected only one of the two");

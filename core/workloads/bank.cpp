@@ -14,7 +14,7 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
   for (const RecordedOperation& one : history.operations) {
     if (history.function_of(one) != "read" || one.outcome != Outcome::ok) continue;
     const Result<Datum> value = history.value(one.answered, one.answer_line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     const Datum& accounts = value.value();
     if (accounts.kind == Datum::Kind::nil) {
       warn_of_empty_read(judgement.warnings, one);

@@ -62,7 +62,7 @@ class CounterJudge {
 
 Status CounterJudge::take_change(const RecordedOperation& one, int direction) {
   const Result<KeyedValue> value = keyed_value(history_, one, one.asked, one.line, keyed_);
-  if (!value) return Error{value.error()};
+  if (!value) return value.failure();
   const Datum& asked = value.value().value;
   constexpr std::int64_t largest = std::int64_t{1} << 40;
   // Who increments says by how much, or means one.
@@ -104,7 +104,7 @@ bool CounterJudge::is_possible_sum(const Count& count, const RecordedOperation& 
 Status CounterJudge::look_at_read(const RecordedOperation& read) {
   const Result<KeyedValue> value =
       keyed_value(history_, read, read.answered, read.answer_line, keyed_);
-  if (!value) return Error{value.error()};
+  if (!value) return value.failure();
   const Datum& answer = value.value().value;
   if (answer.kind == Datum::Kind::nil) {
     warn_of_empty_read(judgement_.warnings, read);
@@ -151,7 +151,7 @@ Result<WorkloadJudgement> CounterJudge::run() {
     const int direction = direction_of_count(history_.function_of(one));
     if (direction == 0 || one.outcome == Outcome::failed) continue;
     const Status taken = take_change(one, direction);
-    if (!taken) return Error{taken.error()};
+    if (!taken) return taken.failure();
   }
   for (auto& [key, count] : counts_) {
     for (Sums* sums : {&count.begun[0], &count.begun[1], &count.over[0], &count.over[1]})
@@ -162,7 +162,7 @@ Result<WorkloadJudgement> CounterJudge::run() {
   for (const RecordedOperation& one : history_.operations) {
     if (history_.function_of(one) != "read" || one.outcome != Outcome::ok) continue;
     const Status looked = look_at_read(one);
-    if (!looked) return Error{looked.error()};
+    if (!looked) return looked.failure();
   }
   if (!has_final_ && !judgement_.violations.empty()) {
     judgement_.facts.push_back(

@@ -10,9 +10,9 @@ Result<WorkloadJudgement> judge_echo(const RecordedHistory& history) {
     if (history.function_of(one) != "echo" || one.outcome != Outcome::ok) continue;
     ++answered;
     const Result<Datum> asked = history.value(one.asked, one.line);
-    if (!asked) return Error{asked.error()};
+    if (!asked) return asked.failure();
     const Result<Datum> answer = history.value(one.answered, one.answer_line);
-    if (!answer) return Error{answer.error()};
+    if (!answer) return answer.failure();
     const Datum* const inner = answer.value().find("echo");  // Maelstrom shows the whole message
     const std::string echo = written(inner != nullptr ? *inner : answer.value());
     if (one.begins_unseen || echo == written(asked.value())) continue;

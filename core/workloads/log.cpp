@@ -295,7 +295,7 @@ WorkloadJudgement LogJudge::run() {
 
 Result<WorkloadJudgement> judge_log(const RecordedHistory& history) {
   Result<std::vector<LogOperation>> operations = log_operations(history);
-  if (!operations) return Error{operations.error()};
+  if (!operations) return operations.failure();
   return LogJudge(history, std::move(operations).value()).run();
 }
 

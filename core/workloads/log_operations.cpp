@@ -38,7 +38,7 @@ Result<std::vector<LogOperation>> log_operations(const RecordedHistory& history)
     Result<Datum> value = history.value(recorded.answered, recorded.answer_line);
     if (recorded.outcome != Outcome::ok && (!value || value.value().kind != Datum::Kind::list))
       value = history.value(recorded.asked, recorded.line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     const std::string& function = history.function_of(recorded);
     LogOperation& operation = operations.emplace_back();
     operation.recorded = &recorded;

@@ -69,7 +69,7 @@ Status SetJudge::take_changes() {
     // Some are only told by the answer what it was that they added.
     const Span span = one.asked.empty() ? one.answered : one.asked;
     const Result<KeyedValue> element = keyed_value(history_, one, span, one.line, keyed_);
-    if (!element) return Error{element.error()};
+    if (!element) return element.failure();
     Element& known = sets_[element.value().key][written(element.value().value)];
     if (one.outcome != Outcome::failed) (adds ? known.additions : known.removals).push_back(i);
     if (removes) continue;
@@ -85,7 +85,7 @@ Status SetJudge::look_at_read(std::int32_t reader) {
   const RecordedOperation& read = operation(reader);
   const Result<KeyedValue> answer =
       keyed_value(history_, read, read.answered, read.answer_line, keyed_);
-  if (!answer) return Error{answer.error()};
+  if (!answer) return answer.failure();
   const Datum& seen = answer.value().value;
   if (seen.kind != Datum::Kind::list && seen.kind != Datum::Kind::set &&
       seen.kind != Datum::Kind::nil) {
@@ -224,7 +224,7 @@ void SetJudge::judge(const Phrase& name, const Element& element) {
 
 Result<WorkloadJudgement> SetJudge::run() {
   const Status taken = take_changes();
-  if (!taken) return Error{taken.error()};
+  if (!taken) return taken.failure();
   // By their answers, so that what an earlier read has shown is known to the later one.
   std::vector<std::int32_t> reads;
   for (std::int32_t i = 0; i < static_cast<std::int32_t>(history_.operations.size()); ++i) {
@@ -236,7 +236,7 @@ Result<WorkloadJudgement> SetJudge::run() {
   });
   for (const std::int32_t i : reads) {
     const Status looked = look_at_read(i);
-    if (!looked) return Error{looked.error()};
+    if (!looked) return looked.failure();
   }
   judgement_.untested = phrase("no read returned any element");
   for (const auto& [key, elements] : sets_) {

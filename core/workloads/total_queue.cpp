@@ -22,7 +22,7 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
   for (const RecordedOperation& one : history.operations) {
     if (history.function_of(one) != "enqueue") continue;
     const Result<Datum> value = history.value(one.asked, one.line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     Entry& element = elements[written(value.value())];
     if (element.attempts++ == 0) element.enqueued = &one;
     element.additions += one.outcome == Outcome::ok ? 1 : 0;
@@ -41,7 +41,7 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
     const std::string& function = history.function_of(one);
     if (one.outcome != Outcome::ok || (function != "dequeue" && function != "drain")) continue;
     const Result<Datum> value = history.value(one.answered, one.answer_line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     if (function == "drain") {
       drained = true;
       for (const Datum& each : value.value().items) take(each, one);

@@ -12,7 +12,7 @@ Result<WorkloadJudgement> judge_unique_ids(const RecordedHistory& history) {
   for (const RecordedOperation& one : history.operations) {
     if (history.function_of(one) != "generate" || one.outcome != Outcome::ok) continue;
     const Result<Datum> value = history.value(one.answered, one.answer_line);
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     const auto [at, fresh] = given.try_emplace(written(value.value()), &one);
     if (fresh) continue;
     add_case(judgement.violations, "duplicated",

@@ -42,7 +42,7 @@ WorkloadChecker checker_of(Workload workload) {
 Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOperation& operation,
                                Span span, std::int64_t line, bool keyed) {
   Result<Datum> read = history.value(span, line);
-  if (!read) return Error{read.error()};
+  if (!read) return read.failure();
   KeyedValue made{std::string(history.text_of(operation.key)), std::move(read).value()};
   if (!keyed || !made.value.is_list_of(2)) return made;
   made.key = written(made.value.items[0]);

@@ -164,7 +164,7 @@ sed "$other_behaviour" "$work/shard-2" >"$work/other-2"
 refuses "$work/other-2 and $work/shard-1 were written with different versions of the protocol; repeat the older sweep" \
   merge "$work/shard-1" "$work/other-2" "$work/shard-3"
 
-# Two shards through GNU parallel, as docs/long-sweeps.md shows it.
+# Two shards through GNU parallel, as docs/searching.md shows it.
 if parallel --version 2>/dev/null | grep -q "GNU parallel"; then
   (cd "$work" && parallel --will-cite -j 2 \
     "'$netsplit' ${unfenced[*]} --shard {}/2 --threads 1 --resume --out part-{}.jsonl || [ \$? = 1 ]" \

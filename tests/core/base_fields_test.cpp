@@ -1,6 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "core/base/encode.h"
+#include "core/base/error_text.h"
 #include "core/base/inspect.h"
 
 namespace netsplit::test::base_fields_test {
@@ -452,11 +453,12 @@ TEST_CASE("names: the nearest known name is offered, a far one is not") {
   CHECK(nearest_name("Storage", known) == "storage");
   CHECK(nearest_name("xyz", known).empty());
   CHECK(nearest_name(std::string(1000, 'a'), known).empty());
-  CHECK(expected_names("xyz", known) == "expected one of \"alice\", \"bob\", \"storage\"");
-  CHECK(expected_names("x", std::vector<std::string>{"only"}) == "expected \"only\"");
-  CHECK(expected_names("x", std::vector<std::string>{}) == "expected nothing here");
+  CHECK(expected_names("xyz", known).english() ==
+        "expected one of \"alice\", \"bob\", \"storage\"");
+  CHECK(expected_names("x", std::vector<std::string>{"only"}).english() == "expected \"only\"");
+  CHECK(expected_names("x", std::vector<std::string>{}).english() == "expected nothing here");
   const std::vector<std::string> many(20, "n");
-  CHECK(expected_names("xyzzy", many).ends_with("…"));
+  CHECK(expected_names("xyzzy", many).english().ends_with("…"));
 }
 
 }  // namespace netsplit::test::base_fields_test

@@ -27,7 +27,7 @@ TEST_CASE("phrase: braces in an argument stay text, and only counts get separato
 TEST_CASE("phrase: encoding keeps the structure, and damaged input is refused") {
   const Phrase whole = phrase("{}: {}", {supplied("a:1"), plural(2000, "{} a", "{} b")}) + " v0:1:";
   const std::string text = encode_phrase(whole);
-  const Result<Phrase> decoded = decode_phrase(text);
+  const std::optional<Phrase> decoded = decode_phrase(text);
   REQUIRE(decoded);
   CHECK(decoded.value().english() == "a:1: 2,000 b v0:1:");
   CHECK(encode_phrase(decoded.value()) == text);

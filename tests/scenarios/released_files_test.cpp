@@ -37,7 +37,8 @@ HeadlessRun run_of(const Scenario& scenario) {
   return std::move(run).value();
 }
 
-// A witness is prose and may be reworded (docs/json-reports.md). These have been since the release.
+// A witness is prose and may be reworded (docs/output-formats.md). These have been since the
+// release.
 std::string current_wording(const std::string& why) {
   const std::map<std::string, std::string> reworded{
       {"alice and bob both think they hold the lock.",
@@ -120,7 +121,7 @@ TEST_CASE("released files: links open, and their runs are the same") {
     links[name] = link.value();
     if (!link.value().hash) continue;
     const Comparison told = compare_with_link(link.value(), *run_of(link.value().scenario).session);
-    CHECK_MESSAGE(told.outcome == Reproduction::reproduced, told.sentence);
+    CHECK_MESSAGE(told.outcome == Reproduction::reproduced, told.sentence.english());
   }
   CHECK(links.size() == 9);
 

@@ -67,7 +67,7 @@ TEST_CASE("reproduction: every scenario of the library is reproduced from its ow
     const test::Run run = finished(scenario.setup);
     const Comparison found = compared(link_to(run), scenario.setup);
     CHECK(found.outcome == Reproduction::reproduced);
-    CHECK(found.sentence ==
+    CHECK(found.sentence.english() ==
           "Reproduced: all " + std::to_string(run.trace.size()) + " events match the share link.");
   }
 }
@@ -95,7 +95,7 @@ TEST_CASE("reproduction: the sentence names one event, or two it lies between") 
   REQUIRE(link.hash_events <= 64);
   REQUIRE(link.marks.size() > 6);
   link.marks[5] = static_cast<char>(link.marks[5] ^ 128);
-  CHECK(compared(link, setup).sentence ==
+  CHECK(compared(link, setup).sentence.english() ==
         "Differs at event #5: this run does not match the run recorded in the share link.");
 
   const Setup longer = library_setup("vector");
@@ -103,12 +103,12 @@ TEST_CASE("reproduction: the sentence names one event, or two it lies between") 
   const std::int64_t stride = PrefixHashes::stride_of(thinned.hash_events);
   REQUIRE(stride > 1);
   thinned.marks[2] = static_cast<char>(thinned.marks[2] ^ 128);
-  CHECK(compared(thinned, longer).sentence ==
+  CHECK(compared(thinned, longer).sentence.english() ==
         "Differs at or before event #" + std::to_string(3 * stride - 1) + ", after event #" +
             std::to_string(2 * stride - 1) +
             ": this run does not match the run recorded in the share link.");
   thinned.marks[0] = static_cast<char>(thinned.marks[0] ^ 128);
-  CHECK(compared(thinned, longer).sentence ==
+  CHECK(compared(thinned, longer).sentence.english() ==
         "Differs at or before event #" + std::to_string(stride - 1) +
             ": this run does not match the run recorded in the share link.");
 }
@@ -152,7 +152,7 @@ TEST_CASE("reproduction: a parameter a little different: the first other event l
         continue;
       }
       ++differ;
-      CAPTURE(found.sentence);
+      CAPTURE(found.sentence.english());
       REQUIRE(found.outcome == Reproduction::differs);
       late += found.not_before > first ? 1 : 0;
       CHECK(first <= found.not_after);
@@ -177,7 +177,7 @@ TEST_CASE("reproduction: a run that ends early says how long it and the link's w
   REQUIRE(run.trace.size() < link.hash_events);
   const Comparison found = compared(link, early);
   CHECK(found.not_after == run.trace.size());
-  CHECK(found.sentence.ends_with(
+  CHECK(found.sentence.english().ends_with(
       ": this run does not match the run recorded in the share link; it ends after " +
       std::to_string(run.session->steps()) + " steps, but the recorded run had " +
       std::to_string(link.hash_steps) + "."));
@@ -191,7 +191,7 @@ TEST_CASE("reproduction: another number of events after as many steps is told") 
   *link.hash ^= 1;
   const std::int64_t events = link.hash_events - 1;
   REQUIRE(static_cast<std::int64_t>(link.marks.size()) == PrefixHashes::count_of(link.hash_events));
-  CHECK(compared(link, setup).sentence ==
+  CHECK(compared(link, setup).sentence.english() ==
         "Differs at event #" + std::to_string(events) +
             ": this run does not match the run recorded in the share link; by step " +
             std::to_string(link.hash_steps) + " it has " + std::to_string(events) +
@@ -218,9 +218,9 @@ TEST_CASE("reproduction: one of the two goes on where the other ends: it differs
   ShareLink unfinished;
   add_run_hash(unfinished, *session);
   CHECK(unfinished.unfinished);
-  CHECK(compared(unfinished, setup).sentence ==
+  CHECK(compared(unfinished, setup).sentence.english() ==
         "Reproduced: all " + events + " events match the share link.");
-  CHECK(compared(unfinished, early).sentence ==
+  CHECK(compared(unfinished, early).sentence.english() ==
         "Differs at event #" + events +
             ": this run does not match the run recorded in the share link; after " + events +
             " events, it ends but the recorded run continues.");
@@ -235,10 +235,11 @@ TEST_CASE("reproduction: a comparison that stops early says how far it came") {
   const std::int64_t covered = session->events() / stride * stride;
   const Comparison found = compare_with_link(link, *session);
   CHECK(found.outcome == Reproduction::so_far);
-  CHECK(found.sentence == "The run is long: its first " + std::to_string(covered) +
-                              " events match the share link, and the rest is not compared.");
+  CHECK(found.sentence.english() ==
+        "The run is long: its first " + std::to_string(covered) +
+            " events match the share link, and the rest is not compared.");
   link.marks[1] = static_cast<char>(link.marks[1] ^ 1);
-  CHECK(compare_with_link(link, *session).sentence ==
+  CHECK(compare_with_link(link, *session).sentence.english() ==
         "Differs at or before event #" + std::to_string(2 * stride - 1) + ", after event #" +
             std::to_string(stride - 1) +
             ": this run does not match the run recorded in the share link.");
@@ -254,7 +255,8 @@ TEST_CASE("reproduction: a link without marks is compared by its hash") {
   const Comparison found = compared(link, setup);
   CHECK(found.outcome == Reproduction::differs);
   CHECK(found.not_after == no_event);
-  CHECK(found.sentence == "Differs: this run does not match the run recorded in the share link.");
+  CHECK(found.sentence.english() ==
+        "Differs: this run does not match the run recorded in the share link.");
 }
 
 }  // namespace netsplit::test::reproduction_test

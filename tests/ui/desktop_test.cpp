@@ -202,7 +202,7 @@ TEST_CASE("desktop: pasting opens links, addresses, scenarios and scripts, and n
   for (const char* other : {"", " \n", "a shopping list"}) {
     window.app->tell("");
     window.paste(other);
-    CHECK(window.app->workspace().toast.text.starts_with("The clipboard contains no"));
+    CHECK(window.app->workspace().toast.text().starts_with("The clipboard contains no"));
   }
   window.does("palette");
   window.paste(scenario_titled("Typed"));
@@ -221,7 +221,7 @@ TEST_CASE("desktop: an argument is a file even if its name looks like a link") {
   CHECK(Window("https://example.org/" + link).title() == "Numbered - Netsplit");
   const Window wrong("no-such-experiment");
   CHECK(wrong.app->workspace().shows_home());
-  CHECK(wrong.error().starts_with("There is no scenario"));
+  CHECK(wrong.error().starts_with("there is no scenario"));
 }
 
 TEST_CASE("desktop: Share copies a URL once the site's address is known, and remembers it") {
@@ -231,7 +231,7 @@ TEST_CASE("desktop: Share copies a URL once the site's address is known, and rem
     window.does("lab");
     window.does("share");
     CHECK(std::string(ImGui::GetClipboardText()).starts_with("#v1."));
-    CHECK(window.app->workspace().toast.text.find("paste it") != std::string::npos);
+    CHECK(window.app->workspace().toast.text().find("paste it") != std::string::npos);
     REQUIRE(window.press("share"));
     window.settle();
     REQUIRE(window.enter("share.page", "https://example.org/lab/#old"));

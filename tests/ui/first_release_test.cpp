@@ -38,7 +38,7 @@ TEST_CASE("first release: the work that a browser has kept is there again") {
     CHECK(window->link("bob", "lock")["state"] == "cut");
     CHECK(seen["theme"] == "light");
     CHECK(seen["language"] == "de");
-    CHECK(seen["toast"] == t().work_restored);
+    CHECK(seen["toast"] == t("Restored your last session."));
   }
   set_language(Language::english);
   {
@@ -48,12 +48,12 @@ TEST_CASE("first release: the work that a browser has kept is there again") {
     CHECK(seen["time_us"] == 2'000'000);
     CHECK(window->node("storage")["condition"] == "down");
     CHECK(seen["theme"] == "dark");
-    CHECK(seen["toast"] == t().work_restored);
+    CHECK(seen["toast"] == t("Restored your last session."));
   }
   // No link holds this one: the file was kept, which does not say where one looked.
   const auto window = visit("saved_long_run.txt");
   CHECK(window->seen()["scenario"]["id"] == "long-night");
-  CHECK(window->seen()["toast"] == t().work_restored);
+  CHECK(window->seen()["toast"] == t("Restored your last session."));
   window->app->command("seek:2000000");
   window->frames(3);
   CHECK(window->link("bob", "storage")["state"] == "cut");
@@ -87,7 +87,7 @@ TEST_CASE("first release: every command is known") {
     return window.seen()["toast"].get<std::string>();
   };
   const auto unknown = [](const std::string& command) {
-    return say(t().unknown_command, {command.substr(0, command.find(':'))});
+    return t("There is no command \"{}\".", {command.substr(0, command.find(':'))});
   };
   REQUIRE(answer("dance:tango") == unknown("dance"));
   std::istringstream lines(released("commands.txt"));

@@ -29,9 +29,7 @@ void collect(std::string_view text, std::set<unsigned>& letters) {
 
 TEST_CASE("fonts: every embedded font loads and has what the window and the scenarios write") {
   std::set<unsigned> letters{'A', 'z', '0'};
-  for (std::size_t l = 0; l < languages.size(); ++l) {
-    for (const std::string_view text : catalogue(static_cast<Language>(l))) collect(text, letters);
-  }
+  collect(embedded_german(), letters);  // its keys are the English
   for (const EmbeddedFile& file : embedded_scenarios()) collect(file.text, letters);
   collect(embedded_scripted(), letters);
   CHECK(letters.contains(u'ü'));

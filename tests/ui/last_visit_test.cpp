@@ -56,8 +56,10 @@ TEST_CASE("last visit: a text of a newer version is told from a damaged one") {
   std::string text = write_saved_session({"light", "", "", {}, ""});
   text.replace(text.find(" 2 "), 3, " 3 ");
   REQUIRE(!read_saved_session(text));
-  CHECK(read_saved_session(text).error() == t().kept_newer);
-  CHECK(read_saved_session("what somebody typed").error() == t().kept_damaged);
+  CHECK(read_saved_session(text).error() ==
+        t("Your saved session is from a newer version of Netsplit and was ignored."));
+  CHECK(read_saved_session("what somebody typed").error() ==
+        t("Your saved session is damaged and was ignored."));
 }
 
 TEST_CASE("last visit: the work is there again, with theme and language") {

@@ -56,12 +56,13 @@ TEST_CASE("legend: leaders, violations, walls, losses, tokens and vectors are ex
     window.frames(3);
     return lists(window.seen(), text);
   };
-  for (const auto text : {t().legend_leader, t().legend_region, t().legend_lost})
+  for (const auto text : {t("leader (filled)"), t("partition wall around isolated nodes"),
+                          t("a message was lost here")})
     CHECK(explains("raft-partition", "3000000", text));
-  CHECK(explains("lock-gc-pause", "7600000", t().legend_carried_token));
-  CHECK(explains("lock-gc-pause", "9000000", t().legend_violating_node));
-  CHECK(explains("vector", "1510000", t().legend_carried_vector));
-  CHECK_FALSE(explains("vector", "1510000", t().legend_leader));
+  CHECK(explains("lock-gc-pause", "7600000", t("message with a token")));
+  CHECK(explains("lock-gc-pause", "9000000", t("involved in a violation")));
+  CHECK(explains("vector", "1510000", t("vector clock, one colour per node")));
+  CHECK_FALSE(explains("vector", "1510000", t("leader (filled)")));
 }
 
 TEST_CASE("legend: what a person does to the run comes to be listed") {

@@ -1,7 +1,9 @@
-// The German catalogues hold exactly the format strings that the sources pass to phrase() and
-// plural(), so rewording a sentence cannot silently lose its translation.
+// The German catalogues hold exactly the format strings that the sources pass to t(),
+// translatable(), phrase() and plural(), so rewording a sentence cannot silently lose its
+// translation.
 #include <doctest/doctest.h>
 
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -38,10 +40,29 @@ std::string read_literals(const std::string& code, std::size_t& at) {
   return text;
 }
 
+bool ends_name(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
+
+// The first argument of such a call is a literal, or a conditional that chooses between literals.
+void add_labels(const std::string& code, const std::string& call, std::set<std::string>& formats) {
+  for (std::size_t at = code.find(call); at != std::string::npos; at = code.find(call, at)) {
+    const bool is_other_name = ends_name(code[at - 1]) || code[at - 1] == '.';
+    at += call.size();
+    for (int depth = 0; !is_other_name && depth >= 0 && (depth > 0 || code[at] != ',');) {
+      if (code[at] == '"') {
+        const std::string text = read_literals(code, at);
+        if (depth == 0) formats.insert(text);
+      } else {
+        depth += code[at] == '(' ? 1 : code[at] == ')' ? -1 : 0;
+        ++at;
+      }
+    }
+  }
+}
+
 void add_formats(const std::string& code, const std::string& call, int literals,
                  std::set<std::string>& formats) {
   for (std::size_t at = code.find(call); at != std::string::npos; at = code.find(call, at)) {
-    const bool is_suffix = code[at - 1] == '_';
+    const bool is_suffix = ends_name(code[at - 1]);
     at += call.size();
     if (is_suffix || code.compare(at, 6, "Phrase") == 0) continue;
     for (int i = 0; i < literals; ++i) {
@@ -54,7 +75,7 @@ void add_formats(const std::string& code, const std::string& call, int literals,
 std::vector<std::string> sources() {
   std::vector<std::string> all;
   const std::filesystem::path top = NETSPLIT_SOURCE_DIR;
-  for (const char* folder : {"core", "ui", "cli"}) {
+  for (const char* folder : {"core", "ui", "cli", "web"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(top / folder)) {
       const std::filesystem::path& file = entry.path();
       if ((file.extension() == ".cpp" || file.extension() == ".h") && file.stem() != "phrase")
@@ -69,24 +90,20 @@ std::set<std::string> formats_in_sources() {
   for (const std::string& code : sources()) {
     add_formats(code, "phrase(", 1, formats);
     add_formats(code, "plural(", 2, formats);
+    add_labels(code, "translatable(", formats);
+    if (code.find("netsplit::ui") != std::string::npos) add_labels(code, "t(", formats);
   }
   return formats;
 }
 
-// Makes text comparable however its string literal is split and escaped.
-std::string without_spaces_or_quotes(std::string text) {
-  std::erase_if(text, [](char c) { return c == ' ' || c == '"' || c == '\\'; });
-  return text;
-}
-
-std::map<std::string, std::string> german_texts(std::string_view file_suffix) {
+std::map<std::string, std::string> german_phrases() {
   std::map<std::string, std::string> catalogue;
   bool in_catalogue = false;
   std::istringstream lines{std::string(embedded_german())};
   for (std::string line; std::getline(lines, line);) {
     const std::size_t tab = line.find('\t');
     if (line.starts_with('\x1e')) {
-      in_catalogue = line.ends_with(file_suffix);
+      in_catalogue = line.ends_with("phrases");
     } else if (in_catalogue && tab != std::string::npos) {
       CHECK_MESSAGE(catalogue.emplace(line.substr(0, tab), line.substr(tab + 1)).second,
                     "translated twice: ", line);
@@ -99,9 +116,11 @@ std::map<std::string, std::string> german_texts(std::string_view file_suffix) {
 
 TEST_CASE("phrases: every format string has German with the same arguments, and none is stale") {
   const std::set<std::string> formats = formats_in_sources();
-  const std::map<std::string, std::string> catalogue = german_texts("phrases");
+  const std::map<std::string, std::string> catalogue = german_phrases();
   REQUIRE(formats.contains("{} sends {} to {}"));
   REQUIRE(formats.contains("{} states"));
+  REQUIRE(formats.contains("Step back one event"));
+  REQUIRE(formats.contains("runs {} slow"));  // the second branch of a conditional
   for (const std::string& format : formats)
     CHECK_MESSAGE(catalogue.contains(format), "ui/text/german/phrases.json lacks: ", format);
   for (const auto& entry : catalogue) {
@@ -114,23 +133,6 @@ TEST_CASE("phrases: every format string has German with the same arguments, and 
                     format);
     CHECK_MESSAGE(entry.second.find("{" + std::to_string(count + 1) + "}") == std::string::npos,
                   format);
-  }
-}
-
-TEST_CASE("phrases: the sources still contain the words of every translated error message") {
-  std::string code;
-  for (const std::string& source : sources()) code += without_spaces_or_quotes(source);
-  const std::map<std::string, std::string> patterns = german_texts("refusals");
-  REQUIRE(patterns.size() > 50);
-  for (const auto& entry : patterns) {
-    const std::string pattern = without_spaces_or_quotes(entry.first);
-    // A message is assembled at its arguments and at its colons.
-    for (std::size_t begin = 0; begin < pattern.size();) {
-      const std::size_t end = std::min(pattern.find_first_of("{}:", begin), pattern.size());
-      const bool is_used = code.find(pattern.substr(begin, end - begin)) != std::string::npos;
-      CHECK_MESSAGE(is_used, "no source builds this message of refusals.json: ", entry.first);
-      begin = end + 1;
-    }
   }
 }
 

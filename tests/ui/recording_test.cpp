@@ -122,7 +122,9 @@ TEST_CASE("recording: a command that needs a simulation is refused with the reas
     open_recording(window);
     window.app->command(call);
     window.frames(2);
-    CHECK(window.seen()["toast"] == std::string(t().recording_is_fixed));
+    CHECK(window.seen()["toast"] ==
+          std::string(t("This is a recording of real programs. You can replay it, but you cannot "
+                        "inject faults, change its setup or run checks.")));
     CHECK(window.seen()["branches"].size() == 1);
   }
 }

@@ -1,4 +1,4 @@
-// The catalogues of the interface's texts.
+// The window's language.
 #include "ui/text/strings.h"
 
 #include <doctest/doctest.h>
@@ -10,50 +10,11 @@
 namespace netsplit::ui::strings_test {
 namespace {
 
-std::size_t count_of(std::string_view text, std::string_view part) {
-  std::size_t count = 0;
-  for (std::size_t at = text.find(part); at != text.npos; at = text.find(part, at + part.size()))
-    ++count;
-  return count;
-}
-
 // Texts of other languages are written in UTF-8, which a font without their letters cannot show.
 struct WithLanguage {
   explicit WithLanguage(Language language) { set_language(language); }
   ~WithLanguage() { set_language(Language::english); }
 };
-
-TEST_CASE("strings: every text of the interface is translated") {
-  const auto english = catalogue(Language::english);
-  REQUIRE(english.size() > 100);
-  for (std::size_t i = 0; i < english.size(); ++i) {
-    const std::string before = i == 0 ? "the beginning" : std::string(english[i - 1]);
-    CHECK_MESSAGE(!english[i].empty(), "no English text after \"" << before << "\"");
-  }
-  for (std::size_t l = 1; l < languages.size(); ++l) {
-    const auto other = catalogue(static_cast<Language>(l));
-    REQUIRE(other.size() == english.size());
-    for (std::size_t i = 0; i < english.size(); ++i) {
-      const std::string where =
-          std::string(languages[l].name) + " for \"" + std::string(english[i]) + "\"";
-      CHECK_MESSAGE(!other[i].empty(), "no " << where);
-      if (other[i].empty()) continue;
-      CHECK_MESSAGE(count_of(other[i], "{}") == count_of(english[i], "{}"),
-                    "other {} in the " << where);
-      CHECK_MESSAGE(count_of(other[i], "\n") == count_of(english[i], "\n"),
-                    "other lines in the " << where);
-    }
-  }
-}
-
-TEST_CASE("strings: German says Sie, and quotes in one way") {
-  for (const std::string_view text : catalogue(Language::german)) {
-    CAPTURE(text);
-    const std::string spaced = " " + std::string(text) + " ";
-    for (const char* familiar : {" du ", " Du ", " dir ", " dich ", " dein", " Dein", "\xC2\xBB"})
-      CHECK(count_of(spaced, familiar) == 0);
-  }
-}
 
 TEST_CASE("strings: what the engine calls its meters and branches is translated") {
   const WithLanguage german(Language::german);
@@ -73,11 +34,12 @@ TEST_CASE("strings: what the engine calls its meters and branches is translated"
 
 TEST_CASE("strings: where a translation is missing, English stands in") {
   const WithLanguage german(Language::german);
-  CHECK(t().library == "Bibliothek");
-  const auto english = catalogue(Language::english);
-  CHECK(!t().event_line.empty());
+  CHECK(t("Library") == "Bibliothek");
+  CHECK(t("Delay by {}", {"1.5 s"}) == "Um 1,5 s verzögern");
+  CHECK(t("No such label") == "No such label");
+  CHECK(t("No label for {}", {3}) == "No label for 3");
   set_language(Language::english);
-  CHECK(t().library == english.front());
+  CHECK(t("Library") == "Library");
 }
 
 TEST_CASE("strings: a system's tag names a language") {

@@ -280,7 +280,6 @@ TEST_CASE("translation: every pattern of reasons.json is still used by a library
 TEST_CASE("translation: what a check says of its outcome is said in German") {
   set_language(Language::german);
   // What each kind of job says of a few runs of the library, as it comes from there.
-  std::set<std::string> errors;
   std::vector<Phrase> said;
   JobHelp help;
   std::int64_t now_ms = 0;
@@ -299,11 +298,8 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
       request.seeds = {1, 100};
       const Result<JobNews> news = parse_news(run_job(write_job(request), help));
       REQUIRE(news);
-      if (news.value().error_phrase.empty()) {
-        errors.insert(news.value().error);
-      } else {
-        said.push_back(news.value().error_phrase);
-      }
+      CHECK(news.value().error_phrase.english() == news.value().error);
+      said.push_back(news.value().error_phrase);
       if (!news.value().result) continue;
       const JobResult& result = *news.value().result;
       said.push_back(result.headline);
@@ -322,9 +318,6 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
   for (const Phrase& text : said) {
     const bool has_words = text.english().find_first_of("aeiou") != std::string::npos;
     if (has_words && translated(text) == text.english()) lacking += "\n  " + text.english();
-  }
-  for (const std::string& error : errors) {
-    if (!error.empty() && translated_refusal(error) == error) lacking += "\n  " + error;
   }
   CHECK_MESSAGE(lacking.empty(), "ui/text/german lacks:", lacking);
   CHECK(translated(phrase("Violated") + plural(11, " in {} step", " in {} steps") + ": " +
@@ -363,19 +356,20 @@ TEST_CASE("translation: what is refused is refused in German") {
   nobody_there.nodes.clear();
   Setup other = scenario->setup;
   other.protocol = "lease_lok";
-  const std::array refusals{parse_integer("x", 0, 9).error(),
-                            parse_integer("10", 0, 9).error(),
-                            parse_duration("soon").error(),
-                            session.value()->check_input(unknown).error(),
-                            session.value()->check_input(request).error(),
-                            make_session(nobody_there).error(),
-                            make_session(other).error(),
-                            parse_scenario("{", "mine.json").error(),
-                            parse_scenario("{\"nam\": 1}", "mine.json").error()};
-  for (const std::string& refusal : refusals)
-    CHECK_MESSAGE(translated_refusal(refusal) != refusal, refusal);
-  CHECK(translated_refusal("alter: \"term\": expected a number from 0 to 9, found 12") ==
-        "alter: \"term\": erlaubt ist eine Zahl von 0 bis 9, da steht 12");
+  const std::array refusals{parse_integer("x", 0, 9).error_phrase(),
+                            parse_integer("10", 0, 9).error_phrase(),
+                            parse_duration("soon").error_phrase(),
+                            session.value()->check_input(unknown).error_phrase(),
+                            session.value()->check_input(request).error_phrase(),
+                            make_session(nobody_there).error_phrase(),
+                            make_session(other).error_phrase(),
+                            parse_scenario("{", "mine.json").error_phrase(),
+                            parse_scenario("{\"nam\": 1}", "mine.json").error_phrase()};
+  for (const Phrase& refusal : refusals)
+    CHECK_MESSAGE(translated(refusal) != refusal.english(), refusal.english());
+  CHECK(translated(refusals[1]) == "erlaubt ist eine Zahl von 0 bis 9, da steht 10");
+  CHECK(translated(refusals[6]) ==
+        "„lease_lok“ gibt es nicht (Protokoll); meinten Sie „lease_lock“?");
   set_language(Language::english);
 }
 
@@ -387,9 +381,6 @@ TEST_CASE("translation: no pattern stands in the way of a whole phrase") {
   }
   for (const auto& [phrase, german] : files.at("operations")) {
     if (phrase.find("{}") == phrase.npos) CHECK(translated_operation(phrase) == german);
-  }
-  for (const auto& [phrase, german] : files.at("refusals")) {
-    if (phrase.find("{}") == phrase.npos) CHECK(translated_refusal(phrase) == german);
   }
   set_language(Language::english);
 }

@@ -78,8 +78,8 @@ std::vector<FaultSpan> fault_spans(std::span<const AppliedInput> inputs) {
 }
 
 std::string fault_span_label(const Session& session, const FaultSpan& span) {
-  const std::array names{t().views.paused, t().views.down, t().views.partition, t().views.link_cut,
-                         t().views.network_changed};
+  const std::array names{t("pause"), t("crash"), t("partition"), t("link cut"),
+                         t("network changed")};
   const std::string name(names[static_cast<std::size_t>(span.kind)]);
   const bool names_node = span.kind <= FaultSpan::Kind::crash && span.nodes.size() == 1;
   return names_node ? session.node_name(span.nodes[0]) + " " + name : name;

@@ -26,7 +26,7 @@ std::string input_text(const Session& session, const Input& input) {
       text += (i != 0 ? ", " : "") + session.node_name(input.groups[g][i]);
     }
   }
-  if (input.message.id != 0) text += say(t().message_number, {std::to_string(input.message.id)});
+  if (input.message.id != 0) text += t("message {}", {input.message.id});
   while (text.ends_with(' ') || text.ends_with(':')) text.pop_back();
   return text;
 }

@@ -14,10 +14,10 @@ std::size_t at(NodeId id) { return static_cast<std::size_t>(id.value); }
 
 std::string listed(const Session& session, const Group& ids) {
   constexpr std::size_t named_max = 3;
-  if (ids.size() > named_max + 1) return say(t().nodes_many, {std::to_string(ids.size())});
+  if (ids.size() > named_max + 1) return t("{} nodes", {ids.size()});
   std::string text;
   for (std::size_t i = 0; i < ids.size(); ++i) {
-    if (i != 0) text += i + 1 == ids.size() ? std::string(t().list_and) : ", ";
+    if (i != 0) text += i + 1 == ids.size() ? std::string(t(" and ")) : ", ";
     text += session.node_name(ids[i]);
   }
   return text;
@@ -64,11 +64,11 @@ Island described(const Session& session, const Group& nodes, const Group& unreac
   Island island{nodes, {}, unreached != unreaching, unreached};
   const std::string own = listed(session, nodes);
   if (!unreached.empty() && unreaching.empty()) {
-    island.caption = say(t().not_heard, {own, listed(session, unreached)});
+    island.caption = t("{} cannot send to {} (one way)", {own, listed(session, unreached)});
   } else if (unreached.empty()) {
-    island.caption = say(t().deaf, {own, listed(session, unreaching)});
+    island.caption = t("{} cannot receive from {} (one way)", {own, listed(session, unreaching)});
   } else {
-    island.caption = say(t().unreachable, {own, listed(session, unreached)});
+    island.caption = t("{} cannot reach {}", {own, listed(session, unreached)});
   }
   return island;
 }
@@ -179,10 +179,12 @@ std::vector<Island> islands_of_script(const Session& session) {
     } else if (input.action == Action::partition || input.action == Action::isolate) {
       for (const Group& group : input.groups) {
         const std::string own = listed(session, group);
-        const std::string others = say(t().nodes_many, {std::to_string(count - group.size())});
-        islands.push_back({group,
-                           say(input.one_way ? t().not_heard : t().unreachable, {own, others}),
-                           input.one_way});
+        const std::string others = t("{} nodes", {count - group.size()});
+        islands.push_back(
+            {group,
+             t(input.one_way ? "{} cannot send to {} (one way)" : "{} cannot reach {}",
+               {own, others}),
+             input.one_way});
       }
     }
   }

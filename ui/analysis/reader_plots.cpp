@@ -59,13 +59,14 @@ Result<PlottedValue> parse_plotted_value(const Session& session, std::string_vie
   if (comma == std::string_view::npos) {
     const std::vector<std::string> meters = meter_names(session);
     if (std::find(meters.begin(), meters.end(), text) == meters.end())
-      return Error{say(t().views.no_meter, {text.substr(0, 60)})};
+      return Error{phrase("This run has no meter \"{}\".", {text.substr(0, 60)})};
     return PlottedValue{{}, std::string(text)};
   }
   PlottedValue value{std::string(text.substr(0, comma)), std::string(text.substr(comma + 1))};
   const std::optional<Row> field = find_field(session, value.node, value.name);
   if (!field || !is_plottable(*field))
-    return Error{say(t().views.no_field, {value.name.substr(0, 60), value.node.substr(0, 60)})};
+    return Error{phrase("There is no numeric field \"{}\" at \"{}\".",
+                        {value.name.substr(0, 60), value.node.substr(0, 60)})};
   return value;
 }
 

@@ -30,8 +30,7 @@ std::string signed_duration(Time duration_us) {
 }
 
 std::string with_status_word(const std::string& text, viz::Status status) {
-  const std::array<std::string_view, 5> words{"", "", t().views.good, t().views.warning,
-                                              t().views.bad};
+  const std::array<std::string_view, 5> words{"", "", t("ok"), t("warning"), t("wrong")};
   const std::string_view word = words[static_cast<std::size_t>(status)];
   return word.empty() ? text : text + " (" + std::string(word) + ")";
 }
@@ -174,7 +173,7 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
     case Kind::token:
       return std::to_string(value);
     case Kind::countdown:
-      if (value == 0) return std::string(t().views.expired);
+      if (value == 0) return std::string(t("expired"));
       if (value >= hours(2)) return std::to_string((value + minutes(30)) / hours(1)) + " h";
       // More digits would flicker while the run plays.
       return without_zeros(duration_text(value >= seconds(1) ? (value + 50'000) / 100'000 * 100'000
@@ -199,13 +198,16 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
 }
 
 std::string vector_order_text(const viz::Cell& a, const viz::Cell& b) {
-  if (a.counts == b.counts) return say(t().views.same_vector, {cell_text(a, 0)});
+  if (a.counts == b.counts) return t("Both events have the vector {}.", {cell_text(a, 0)});
   const auto at_most = [](const viz::Cell& low, const viz::Cell& high) {
     return std::equal(low.counts.begin(), low.counts.end(), high.counts.begin(), std::less_equal());
   };
-  if (at_most(b, a)) return say(t().views.happens_before, {cell_text(b, 0), cell_text(a, 0)});
-  return say(at_most(a, b) ? t().views.happens_before : t().views.concurrent,
-             {cell_text(a, 0), cell_text(b, 0)});
+  if (at_most(b, a))
+    return t("{} happens before {}: none of its entries is larger.",
+             {cell_text(b, 0), cell_text(a, 0)});
+  return t(at_most(a, b) ? "{} happens before {}: none of its entries is larger."
+                         : "{} and {} are concurrent: each is larger in some entry.",
+           {cell_text(a, 0), cell_text(b, 0)});
 }
 
 std::string plot_value_text(MeterUnit unit, double value, bool per_second) {
@@ -236,12 +238,12 @@ std::vector<std::string> view_lines(const viz::DataView& view, Time elapsed_us) 
       std::string text = cell_text(cell, elapsed_us);
       if (view.kind == viz::Kind::plot) {
         text = plot_value_text(view.unit, static_cast<double>(cell.value_after(elapsed_us)), false);
-        if (row.per_second) text = say(t().views.in_total, {text});
+        if (row.per_second) text = t("{} in total", {text});
       } else if (cell.kind == viz::Cell::Kind::bar && text.empty()) {
         text = std::to_string(cell.value) + "/" + std::to_string(cell.total);
       } else if (view.kind == viz::Kind::log && cell.kind == viz::Cell::Kind::entry &&
                  cell.total == 0) {
-        text += " (" + std::string(t().views.uncommitted) + ")";
+        text += " (" + std::string(t("not committed")) + ")";
       }
       if (!text.empty()) append(heading_of(view, row, i) + with_status_word(text, cell.status));
     }

@@ -55,7 +55,7 @@ std::vector<Row> node_states(const Session& session) {
 void add_state_tables(viz::Views& views, const Session& session, const std::vector<Row>& initial) {
   if (initial.empty()) return;
   const std::vector<Row> states = node_states(session);
-  viz::DataView& changed = views.table(translated(phrase("Changed fields")));
+  viz::DataView& changed = views.table(std::string(t("Changed fields")));
   std::size_t record_tables = 0;
   std::size_t left_out = 0;
   for (std::size_t node = 0; node < states.size(); ++node) {

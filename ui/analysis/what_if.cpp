@@ -87,15 +87,14 @@ void WhatIf::start(const Session& run, std::size_t property, std::uint64_t gener
     // What comes after so many steps of one run comes by time alone in another.
     for (Input& input : setup.script) input.after_step = -1;
     changes_.push_back({Change::Kind::input,
-                        say(t().without_input, {input_text(run, asked_of_.script[i])}),
+                        t("without: {}", {input_text(run, asked_of_.script[i])}),
                         std::move(setup)});
   }
   for (std::uint64_t seed = 1; seed <= seeds_tried; ++seed) {
     if (seed == asked_of_.seed) continue;
     Setup setup = asked_of_;
     set_seed(setup, seed);
-    changes_.push_back(
-        {Change::Kind::seed, say(t().with_seed, {std::to_string(seed)}), std::move(setup)});
+    changes_.push_back({Change::Kind::seed, t("seed {}", {seed}), std::move(setup)});
   }
   trials_ = changes_.size();
 }

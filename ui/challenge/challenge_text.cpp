@@ -15,7 +15,6 @@ class ChallengeColumn {
       : controls_(controls), column_(column), compact_(compact) {}
 
   std::string draw(const ChallengePage& page, bool lists_steps) {
-    const ChallengeStrings& s = t().challenge;
     // A phone has room for a result, the steps or the tools' targets only if the task follows them.
     const bool goal_follows = compact_ && (page.result || lists_steps);
     const bool summary_follows =
@@ -36,7 +35,7 @@ class ChallengeColumn {
       gap();
     }
     if (lists_steps) list(page.pane_title, page.pane_lines, "", 1);
-    if (!page.tools.empty() && !compact_) label(s.moves_left);
+    if (!page.tools.empty() && !compact_) label(t("Moves left"));
     row(page.tools);
     text(page.prompt, mix(palette().muted, palette().text, 0.5f));
     targets(page.targets);
@@ -48,8 +47,7 @@ class ChallengeColumn {
     if (!page.requirements_heading.empty())
       list(page.requirements_heading, page.requirements, "•  ");
     for (std::size_t i = 0; i < page.hints.size(); ++i) {
-      draw_lesson_card(column_, Icon::none, palette().sky,
-                       say(s.hint_number, {std::to_string(i + 1)}), page.hints[i]);
+      draw_lesson_card(column_, Icon::none, palette().sky, t("Hint {}", {i + 1}), page.hints[i]);
     }
     if (!page.is_solved) options(page.options);
     if (page.requirements_heading.empty()) remarks(page.requirements);
@@ -114,7 +112,7 @@ class ChallengeColumn {
     sentences.reserve(parameters.size());
     for (const ChallengeParameter& one : parameters)
       sentences.push_back(one.label + ": " + one.sentence);
-    list(translated(phrase("Parameters")), sentences, "•  ");
+    list(t("Parameters"), sentences, "•  ");
   }
 
   void options(std::vector<ChallengeButton> buttons) {

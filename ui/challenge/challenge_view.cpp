@@ -130,10 +130,10 @@ std::string draw_transport(const Scene& scene, Controls& controls, const Rect& r
     place.x += place.w;
   };
   add("toggle_play", play.keeps_playing ? Icon::pause : Icon::play,
-      play.keeps_playing ? t().pause : t().play);
+      play.keeps_playing ? t("Pause") : t("Play"));
   if (!play.breaks() || play.is_of_solution) {  // otherwise these are the main buttons
-    add("back", Icon::step_back, t().back);
-    add("step", Icon::step, t().challenge.step);
+    add("back", Icon::step_back, t("Back"));
+    add("step", Icon::step, t("Step"));
   }
   const Time until_us = scene.session().setup().until_us;
   const Rect track = Rect::between({place.x + px(8), rect.y}, rect.max());
@@ -198,7 +198,7 @@ std::string draw_pane_bar(const Scene& scene, Controls& controls, const Challeng
   const bool is_title = scene.challenge.pane != ChallengePlay::Pane::network;
   std::string text = is_title ? page.pane_title : page.last_event;
   if (!is_title && scene.challenge.shown == ChallengePlay::Shown::counterexample)
-    text = say(t().challenge.counterexample, {text});
+    text = t("Counterexample: {}", {text});
   const Zoom zoom(is_narrow ? 1 : large_type);
   const Type type = is_title ? Type::strong : Type::body;
   // The second line takes the rest of the text, and is shortened if necessary.
@@ -324,9 +324,9 @@ std::string ChallengeView::frame(Workspace& workspace, const Rect& window) {
   else
     take(std::move(pressed));
   if (at.pane.h > 0) take(draw_pane(workspace, page, at.pane));
-  take(
-      draw_lesson_header(workspace, workspace.controls, at,
-                         {t().challenge.all, "start:challenges", at.compact ? "" : page.position}));
+  take(draw_lesson_header(
+      workspace, workspace.controls, at,
+      {t("All challenges"), "start:challenges", at.compact ? "" : page.position}));
   return command;
 }
 

@@ -65,7 +65,7 @@ void Desktop::connect_host(const Options& options) {
   host.open_url = [this](const std::string& url) {
     if (platform::open_in_browser(url)) return;
     ImGui::SetClipboardText(url.c_str());
-    app_.tell(t().guide.source_copied);
+    app_.tell(phrase("The address was copied."));
   };
 }
 
@@ -142,8 +142,7 @@ void Desktop::frame(double dt_s) {
   if (!app_.workspace().shows_home()) has_shown_run_ = true;
   if (std::exchange(copied_bare_link_, false)) {
     app_.workspace().say_toast(
-        translated(phrase("Share link copied. To open it, paste it into a Netsplit window.")),
-        Tone::good);
+        phrase("Share link copied. To open it, paste it into a Netsplit window."), Tone::good);
   }
 }
 
@@ -172,9 +171,9 @@ void Desktop::draw_file_row(Controls& controls, Column& column) {
     rest.w -= width + px(8);
     return pressed;
   };
-  if (offer("start.open", {.icon = Icon::folder, .label = t().open_file}))
+  if (offer("start.open", {.icon = Icon::folder, .label = t("Open a file")}))
     documents_.choose_and_open();
-  const std::string resume = translated(phrase("Continue where you left off"));
+  const std::string_view resume = t("Continue where you left off");
   if (!has_shown_run_ && !last_work_.empty() &&
       offer("start.continue", {.icon = Icon::play, .label = resume}))
     continue_last_work();
@@ -202,13 +201,12 @@ void Desktop::draw_recent_entries(Controls& controls, Column& column) {
 
 void Desktop::draw_page_field(Controls& controls, Column& column) {
   if (page_.empty()) {
-    column.paragraph(
-        Type::body, mix(palette().muted, palette().text, 0.6f),
-        translated(phrase("To open this link, paste it into a Netsplit window, on the desktop or "
-                          "in a browser. For a full URL, enter the address of a Netsplit site.")));
+    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
+                     t("To open this link, paste it into a Netsplit window, on the desktop or "
+                       "in a browser. For a full URL, enter the address of a Netsplit site."));
     column.skip(10);
   }
-  column.heading(translated(phrase("Address of the site")));
+  column.heading(t("Address of the site"));
   std::string entered;
   if (text_field(controls, page_field_, "share.page", column.take(px(controls.touch ? 44 : 34)),
                  page_, entered, Type::mono_small, "https://example.org/netsplit/")) {
@@ -218,7 +216,7 @@ void Desktop::draw_page_field(Controls& controls, Column& column) {
       app_.workspace().share();  // the clipboard still has the link with the old address
     } else {
       page_field_.refuse("share.page", entered,
-                         translated(phrase("Enter a URL, such as https://example.org/netsplit/.")));
+                         phrase("Enter a URL, such as https://example.org/netsplit/."));
     }
   }
   refusal(page_field_, "share.page", column);

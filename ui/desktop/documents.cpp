@@ -71,8 +71,8 @@ Documents::Document& Documents::document() {
 
 void Documents::report_outdated(Document& open) {
   open.is_outdated = true;
-  prompts_.show_error(translated(phrase("{} has changed on disk. Open it again to see the changes.",
-                                        {file_name(open.file.path())})));
+  prompts_.show_error(t("{} has changed on disk. Open it again to see the changes.",
+                        {file_name(open.file.path())}));
 }
 
 void Documents::mark_as_unsaved() {
@@ -87,8 +87,7 @@ FollowedFile& Documents::shown_file() {
 std::string Documents::document_name() {
   if (!document().file.path().empty()) return file_name(document().file.path());
   const Scenario& scenario = workspace_.scenario;
-  return scenario.title.empty() ? translated(phrase("Untitled"))
-                                : std::string(translated(scenario, scenario.title));
+  return std::string(scenario.title.empty() ? t("Untitled") : translated(scenario, scenario.title));
 }
 
 std::string Documents::title() {
@@ -126,7 +125,8 @@ void Documents::update() {
   document();
   follow_challenge(has_switched);
   // The workspace opens experiments by itself, and it skips a saved attempt whose code is refused.
-  if (workspace_.toast.tone == Tone::bad && asks_for_consent(workspace_.toast.text, last_opening_))
+  if (workspace_.toast.tone == Tone::bad &&
+      asks_for_consent(workspace_.toast.text(), last_opening_))
     return;
   const auto draft = workspace_.saved.drafts.find(workspace_.challenge.reference.id);
   if (!has_switched || !workspace_.challenge.open || draft == workspace_.saved.drafts.end()) return;
@@ -146,13 +146,13 @@ bool Documents::asks_for_consent(const std::string& error, const Continuation& a
   Prompt::Answer decline = cancel_answer();
   decline.act = script::decline_link_code;
   prompts_.ask(
-      {translated(phrase("Run JavaScript without a sandbox?")),
-       translated(phrase(
-           "A share link or a saved attempt contains JavaScript, and this system has no sandbox "
-           "for it. Malicious code could exploit a bug in the interpreter and then do anything "
-           "that you can do on this computer. Run it only if you trust its author. Your consent "
-           "covers all links until you quit.")),
-       {decline, {"trust", translated(phrase("Run the code")), run}}});
+      {std::string(t("Run JavaScript without a sandbox?")),
+       std::string(
+           t("A share link or a saved attempt contains JavaScript, and this system has no sandbox "
+             "for it. Malicious code could exploit a bug in the interpreter and then do anything "
+             "that you can do on this computer. Run it only if you trust its author. Your consent "
+             "covers all links until you quit.")),
+       {decline, {"trust", t("Run the code"), run}}});
   return true;
 }
 
@@ -174,11 +174,9 @@ bool Documents::asks_to_save(const Continuation& again) {
       {translated(document().is_outdated
                       ? phrase("“{}” has changed on disk. Save your own changes as a copy?", name)
                       : phrase("Save your changes to “{}”?", name)),
-       translated(phrase("Your edits and injected faults are not in any file yet. "
-                         "Save writes the run to a scenario file.")),
-       {{"save", std::string(t().save_it), save_first},
-        {"discard", translated(phrase("Discard")), proceed},
-        cancel_answer()}});
+       std::string(t("Your edits and injected faults are not in any file yet. "
+                     "Save writes the run to a scenario file.")),
+       {{"save", t("Save"), save_first}, {"discard", t("Discard"), proceed}, cancel_answer()}});
   return true;
 }
 
@@ -187,9 +185,9 @@ bool Documents::defers_opening(const Continuation& again) {
   return asks_to_save(again);
 }
 
-void Documents::report(const std::string& error, const Continuation& again) {
+void Documents::report(const Phrase& error, const Continuation& again) {
   workspace_.toast = {};
-  if (!asks_for_consent(error, again)) prompts_.show_error(translated_refusal(error));
+  if (!asks_for_consent(error.english(), again)) prompts_.show_error(translated(error));
 }
 
 void Documents::open_guarded(const std::function<Status()>& open) {
@@ -199,7 +197,7 @@ void Documents::open_guarded(const std::function<Status()>& open) {
   const Status done = open();
   if (done) return;
   if (showed_home) app_.start();
-  report(done.error(), again);
+  report(done.error_phrase(), again);
 }
 
 void Documents::open_argument(const std::string& argument) {
@@ -228,15 +226,15 @@ void Documents::open_pasted(const std::string& text, const Continuation& opened)
       trimmed.find("\nexport ") != trimmed.npos) {
     open_with([this, text] {
       history_file_ = {};
-      return app_.open_file(text, translated(phrase("Pasted text")));
+      return app_.open_file(text, t("Pasted text"));
     });
   } else if (has_share_link(trimmed)) {
     open_with([this, trimmed] { return app_.open_link(trimmed); });
   } else if (!lesson.empty()) {
     open_with([this, lesson] { return app_.open_lesson(lesson); });
   } else {
-    workspace_.say_toast(
-        translated(phrase("The clipboard contains no share link, scenario or script.")), Tone::bad);
+    workspace_.say_toast(phrase("The clipboard contains no share link, scenario or script."),
+                         Tone::bad);
   }
 }
 
@@ -244,8 +242,7 @@ void Documents::open_path(const std::string& path) { load(FollowedFile(path), fa
 
 void Documents::open_recent(const std::string& path) {
   if (file_exists(path)) return open_path(path);
-  prompts_.show_error(
-      translated(phrase("{} no longer exists, and was removed from the recent files.", {path})));
+  prompts_.show_error(t("{} no longer exists, and was removed from the recent files.", {path}));
   settings_.set_recent(path, false);
 }
 
@@ -268,7 +265,7 @@ void Documents::load(FollowedFile file, bool keeps_place) {
   const Status done = text ? show_file(file, text.value(), keeps_place) : text.failure();
   if (done) return;
   (file.path() == shown_file().path() ? shown_file() : broken_file_) = file;
-  report(done.error(), [this, file, keeps_place] { load(file, keeps_place); });
+  report(done.error_phrase(), [this, file, keeps_place] { load(file, keeps_place); });
 }
 
 // Replaces the open run's script, and keeps the user's faults and edits. False if they do not fit.
@@ -342,7 +339,7 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
   const bool is_script = name.ends_with(".js");
   const auto write = [=, this](const std::string& path) {
     if (const Status written = write_file(path, bytes); !written)
-      return prompts_.show_error(written.error());
+      return prompts_.show_error(translated(written.error_phrase()));
     if (is_work || is_script) settings_.set_recent(absolute_path(path), true);
     if (is_script) load(FollowedFile(path), app_.code() != nullptr && *app_.code() == bytes);
     if (is_work) {
@@ -355,7 +352,7 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
       compared_at_ = {};
       workspace_.changed();
     }
-    workspace_.say_toast(say(t().saved_as, {path}), Tone::good);
+    workspace_.say_toast(phrase("Saved as {}.", {path}), Tone::good);
     if (then) then();
   };
   chooser_.choose(FileDialogKind::save, suggestion, write);

@@ -71,7 +71,7 @@ class Documents {
   Status show_file(const FollowedFile& file, const std::string& text, bool keeps_place);
   bool edit_code(const std::string& source);
   void open_guarded(const std::function<Status()>& open);
-  void report(const std::string& error, const Continuation& again);
+  void report(const Phrase& error, const Continuation& again);
   bool asks_for_consent(const std::string& error, const Continuation& again);
 
   App& app_;

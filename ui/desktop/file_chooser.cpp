@@ -13,7 +13,7 @@ namespace netsplit::ui {
 namespace {
 
 std::string dialog_title(FileDialogKind kind) {
-  return std::string(kind == FileDialogKind::save ? t().save_file : t().open_file);
+  return std::string(kind == FileDialogKind::save ? t("Save as a file") : t("Open a file"));
 }
 
 }  // namespace
@@ -26,7 +26,7 @@ void FileChooser::choose(FileDialogKind kind, const std::string& suggestion, Cho
   // A second request can only come from closing the window while the dialog is open.
   if (!show_dialog_ || request_.chosen) return ask_for_typed_path(request);
   request_ = std::move(request);
-  prompts_.ask({dialog_title(kind), translated(phrase("Continue in the file dialog."))});
+  prompts_.ask({dialog_title(kind), std::string(t("Continue in the file dialog."))});
 }
 
 void FileChooser::poll() {
@@ -51,11 +51,11 @@ void FileChooser::poll() {
 
 void FileChooser::ask_for_typed_path(const Request& request) {
   const bool saves = request.kind == FileDialogKind::save;
-  const Prompt::Answer enter{"accept",
-                             saves ? std::string(t().save_it) : translated(phrase("Open")),
+  const Prompt::Answer enter{"accept", saves ? t("Save") : t("Open"),
                              [this, request] { accept(request, std::string(prompts_.typed())); }};
   prompts_.ask({dialog_title(request.kind),
-                std::string(saves ? t().path_save : t().path_open),
+                std::string(saves ? t("Press Enter to save.")
+                                  : t("Enter the path of a scenario, a protocol or a history.")),
                 {enter, cancel_answer()},
                 saves ? request.suggestion : ""});
 }
@@ -69,11 +69,10 @@ void FileChooser::accept(const Request& request, const std::string& chosen) {
   const std::string path = lacks_extension ? chosen + extension : chosen;
   // SDL's dialog for Windows does not ask before it returns an existing file.
   if (request.kind == FileDialogKind::open || !file_exists(path)) return request.chosen(path);
-  prompts_.ask({translated(phrase("Replace {}?", {file_name(path)})),
-                translated(phrase("{} already exists. Its contents will be lost.", {path})),
-                {cancel_answer(), {"replace", translated(phrase("Replace")), [request, path] {
-                                     request.chosen(path);
-                                   }}}});
+  prompts_.ask(
+      {t("Replace {}?", {file_name(path)}),
+       t("{} already exists. Its contents will be lost.", {path}),
+       {cancel_answer(), {"replace", t("Replace"), [request, path] { request.chosen(path); }}}});
 }
 
 }  // namespace netsplit::ui

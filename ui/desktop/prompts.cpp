@@ -28,7 +28,7 @@ void hide_keys_from_rest_of_frame(bool until_release) {
 
 }  // namespace
 
-Prompt::Answer cancel_answer() { return {"cancel", std::string(t().cancel)}; }
+Prompt::Answer cancel_answer() { return {"cancel", t("Cancel")}; }
 
 void Prompts::ask(Prompt prompt) {
   open_.push_back(std::move(prompt));
@@ -72,7 +72,7 @@ void Prompts::draw_banner() {
                   error_);
   const bool closes =
       button(controls_, "dismiss", {card.right() - px(40), card.y + px(6), px(32), px(32)},
-             {.icon = Icon::close, .tip = t().close, .plain = true});
+             {.icon = Icon::close, .tip = t("Close"), .plain = true});
   end_region();
   if (closes || is_struck(ImGuiKey_Escape)) show_error({});
 }
@@ -98,7 +98,7 @@ std::optional<Prompt::Answer> Prompts::draw_prompt(const Prompt& prompt) {
     column.skip(10);
     const std::string shown = typed_;
     text_field(controls_, fields_, "path", column.take(px(36)), shown, typed_, Type::body,
-               t().path_hint);
+               t("File path"));
   }
   column.skip(18);
 

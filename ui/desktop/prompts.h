@@ -14,7 +14,7 @@ namespace netsplit::ui {
 struct Prompt {
   struct Answer {
     std::string name;  // of the control
-    std::string label;
+    std::string_view label;
     std::function<void()> act = {};
   };
   std::string title;

@@ -31,7 +31,7 @@ void Settings::write(std::string_view name, const std::string& text) {
   std::error_code error;
   std::filesystem::create_directories(folder_, error);
   const Status written = write_file(path_of(name), text);
-  if (!written && !std::exchange(has_failed_, true)) report_(written.error());
+  if (!written && !std::exchange(has_failed_, true)) report_(translated(written.error_phrase()));
 }
 
 std::string Settings::read_session() {
@@ -43,12 +43,11 @@ std::string Settings::read_session() {
   std::error_code error;
   std::filesystem::rename(path_of("session"), aside, error);
   if (error) {
-    report_(translated(phrase("{} cannot be written.", {aside})));
+    report_(t("{} cannot be written.", {aside}));
     folder_.clear();  // so that the file is not overwritten
   } else {
-    report_(translated(
-        phrase("Your saved progress is damaged or comes from a newer version. It was moved to {}.",
-               {aside})));
+    report_(t("Your saved progress is damaged or comes from a newer version. It was moved to {}.",
+              {aside}));
   }
   return {};
 }

@@ -41,8 +41,7 @@ bool replace_whole(const std::filesystem::path& path, const std::string& bytes) 
 
 Result<std::string> read_file(const std::string& path) {
   const std::ifstream file(std::filesystem::path(path), std::ios::binary);
-  if (!file.good() || !is_file(path))
-    return Error{translated(phrase("{} cannot be read.", {path}))};
+  if (!file.good() || !is_file(path)) return Error{phrase("{} cannot be read.", {path})};
   std::ostringstream text;
   text << file.rdbuf();
   return std::move(text).str();
@@ -50,7 +49,7 @@ Result<std::string> read_file(const std::string& path) {
 
 Status write_file(const std::string& path, const std::string& bytes) {
   if (replace_whole(path, bytes)) return Done{};
-  return Error{translated(phrase("{} cannot be written.", {path}))};
+  return Error{phrase("{} cannot be written.", {path})};
 }
 
 bool file_exists(const std::string& path) {

@@ -25,23 +25,23 @@ void header(Workspace& workspace, const Rect& rect, float top) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const float side = px(workspace.touch ? 44 : 32);
   draw::text_in(list, {rect.x + px(18), top, rect.w - px(120), px(48)}, Type::title, palette().text,
-                t().edit_title);
+                t("Edit"));
   float x = rect.right() - px(10) - side;
   const float y = std::round(top + px(24) - side / 2);
   if (button(workspace.controls, "edit.close", {x, y, side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true}))
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
     workspace.editing = false;
   x -= side;
   if (button(workspace.controls, "edit.redo", {x, y, side, side},
              {.icon = Icon::redo,
-              .tip = t().redo,
+              .tip = t("Redo"),
               .plain = true,
               .enabled = workspace.undo_stack.can_redo()}))
     workspace.redo();
   x -= side;
   if (button(workspace.controls, "edit.undo", {x, y, side, side},
              {.icon = Icon::undo,
-              .tip = t().undo,
+              .tip = t("Undo"),
               .plain = true,
               .enabled = workspace.undo_stack.can_undo()}))
     workspace.undo();
@@ -94,7 +94,7 @@ void make_change(Editing& edit) {
   if (!edit.changed) return;
   const Status done = edit.workspace.edit(std::move(*edit.changed));
   if (done) return;
-  const std::string sentence = as_sentence(translated_refusal(done.error()));
+  const std::string sentence = as_sentence(translated(done.error_phrase()));
   if (edit.by.empty())
     edit.workspace.say_toast(sentence, Tone::bad);
   else
@@ -111,8 +111,8 @@ Scenario& Editing::change(std::string_view field, std::string_view text) {
 }
 
 std::string_view section_title(Section section) {
-  const std::array<std::string_view, 6> titles{t().parameters, t().network, t().nodes,
-                                               t().script,     t().lesson,  t().run_word};
+  const std::array<std::string_view, 6> titles{t("Parameters"), t("Network"), t("Nodes"),
+                                               t("Schedule"),   t("Lesson"),  t("Run")};
   return titles[static_cast<std::size_t>(section)];
 }
 
@@ -206,7 +206,7 @@ std::optional<std::int64_t> value_row(Editing& edit, const ValueRow& row) {
       if (value && value.value() != row.value)
         result = value.value();
       else if (!value)
-        edit.fields.refuse(row.name, entered, value.error());
+        edit.fields.refuse(row.name, entered, value.error_phrase());
     }
     refusal(edit.fields, row.name, edit.column);
   }
@@ -216,9 +216,9 @@ std::optional<std::int64_t> value_row(Editing& edit, const ValueRow& row) {
   const bool ranged = info.unit != Unit::flag && info.unit != Unit::choice;
   if (ranged) {
     about += (about.empty() ? "" : " ") +
-             say(t().range_line, {told_text(info, info.low), told_text(info, info.high)});
+             t("Range: {} to {}.", {told_text(info, info.low), told_text(info, info.high)});
   }
-  if (row.value != info.usual) about += " " + say(t().usual_line, {told_text(info, info.usual)});
+  if (row.value != info.usual) about += " " + t("Default: {}.", {told_text(info, info.usual)});
   edit.column.paragraph(Type::caption, palette().muted, about);
   edit.column.skip(10);
   return result;
@@ -233,7 +233,9 @@ bool wide_button(Editing& edit, const std::string& name, Icon icon, std::string_
 
 void edit_parameters(Editing& edit) {
   const auto& infos = edit.protocol.parameters;
-  if (infos.empty()) return edit.column.paragraph(Type::body, palette().muted, t().no_parameters);
+  if (infos.empty())
+    return edit.column.paragraph(Type::body, palette().muted,
+                                 t("This protocol has no parameters."));
   for (std::size_t i = 0; i < infos.size(); ++i) {
     const ParameterInfo& info = infos[i];
     const std::int64_t value = edit.workspace.session().parameter(static_cast<std::int64_t>(i));
@@ -249,28 +251,37 @@ void edit_parameters(Editing& edit) {
 void edit_run(Editing& edit) {
   const Setup& setup = edit.setup();
   std::string entered;
-  if (text_row(edit, "run.title", t().title_word, edit.workspace.scenario.title, entered))
+  if (text_row(edit, "run.title", t("Title"), edit.workspace.scenario.title, entered))
     edit.change("run.title", entered).title = entered;
   edit.column.skip(6);
-  if (text_row(edit, "run.seed", t().seed_word, std::to_string(setup.seed), entered)) {
+  if (text_row(edit, "run.seed", t("Seed"), std::to_string(setup.seed), entered)) {
     std::uint64_t seed = 0;
     const char* end = entered.data() + entered.size();
     const auto read = std::from_chars(entered.data(), end, seed);
     if (read.ec == std::errc() && read.ptr == end)
       set_seed(edit.change("run.seed", entered).setup, seed);
     else
-      edit.fields.refuse("run.seed", entered, std::string(t().expected_seed));
+      edit.fields.refuse("run.seed", entered,
+                         phrase("Expected a whole number from 0 to 18446744073709551615."));
   }
-  edit.column.paragraph(Type::caption, palette().muted, as_sentence(std::string(t().tip_seed)));
+  edit.column.paragraph(
+      Type::caption, palette().muted,
+      as_sentence(
+          std::string(t("The seed determines all random latencies, message losses and choices"))));
   edit.column.skip(10);
   const ParameterInfo until{
-      "until", t().about_until, Unit::time, 1, time_max_us / 1000, setup.until_us, {}};
+      "until", t("The run ends at this time."), Unit::time, 1, time_max_us / 1000, setup.until_us,
+      {}};
   if (const auto value =
-          value_row(edit, {"run.until", std::string(t().until_word), until, setup.until_us}))
+          value_row(edit, {"run.until", std::string(t("Ends at")), until, setup.until_us}))
     edit.change("run.until", field_text(until, *value)).setup.until_us = *value;
-  const ParameterInfo manual{"manual", t().about_manual, Unit::flag, 0, 1, setup.manual, {}};
+  const ParameterInfo manual{
+      "manual",   t("Messages are delivered and timers fire only when the schedule says so."),
+      Unit::flag, 0,
+      1,          setup.manual,
+      {}};
   if (const auto value = value_row(
-          edit, {"run.manual", std::string(t().manual_word), manual, setup.manual ? 1 : 0}))
+          edit, {"run.manual", std::string(t("Manual mode")), manual, setup.manual ? 1 : 0}))
     edit.change("run.manual").setup.manual = *value != 0;
 }
 

@@ -41,7 +41,7 @@ bool line_of_text(Editing& edit, const std::string& name, const std::string& sho
   }
   const bool fits = entered.size() <= bytes_max;
   if (changed && !fits) {
-    edit.fields.refuse(name, entered, say(t().own_lesson.too_long, {std::to_string(bytes_max)}));
+    edit.fields.refuse(name, entered, phrase("Expected at most {} characters.", {bytes_max}));
   }
   refusal(edit.fields, name, edit.column);
   edit.column.skip(6);
@@ -53,16 +53,16 @@ void words_of_step(Editing& edit, std::size_t at, const Steps& lesson) {
   std::string entered;
   const std::string title = field_of_step(at, "title");
   const std::string text = field_of_step(at, "text");
-  if (line_of_text(edit, title, lesson[at].title, entered, t().own_lesson.title_hint, title_most)) {
+  if (line_of_text(edit, title, lesson[at].title, entered, t("What happens"), title_most)) {
     if (entered.empty())
-      return edit.fields.refuse(title, entered, std::string(t().own_lesson.needs_title));
+      return edit.fields.refuse(title, entered, phrase("The step needs a title."));
     changed[at].title = entered;
     if (edit.fields.by_enter) edit.fields.asked = text;  // one goes on writing
     return take(edit, title, entered, std::move(changed));
   }
   std::string shown = lesson[at].text;
   std::replace(shown.begin(), shown.end(), '\n', ' ');
-  if (line_of_text(edit, text, shown, entered, t().own_lesson.text_hint, text_most)) {
+  if (line_of_text(edit, text, shown, entered, t("Why, in a sentence or two"), text_most)) {
     changed[at].text = entered;
     take(edit, text, entered, std::move(changed));
   }
@@ -76,15 +76,13 @@ void points_at_row(Editing& edit, std::size_t at, const Steps& lesson) {
   }
   const std::string name = field_of_step(at, "nodes");
   std::string entered;
-  if (!text_row(edit, name, t().own_lesson.points_at, shown, entered,
-                t().own_lesson.points_at_hint))
-    return;
+  if (!text_row(edit, name, t("Highlights"), shown, entered, t("nodes: a, b"))) return;
   Steps changed = lesson;
   std::vector<Highlight>& all = changed[at].highlight;
   std::erase_if(all, [](const Highlight& one) { return one.kind == Highlight::Kind::node; });
   if (!entered.empty()) {
     const auto nodes = parse_nodes(entered, index);
-    if (!nodes) return edit.fields.refuse(name, entered, nodes.error());
+    if (!nodes) return edit.fields.refuse(name, entered, nodes.error_phrase());
     for (const NodeId node : nodes.value())
       all.push_back({Highlight::Kind::node, index.name(node), {}, {}});
   }
@@ -122,9 +120,9 @@ void ask(Editing& edit, std::size_t at, Steps lesson) {
   step.reveal.at_us = change_after(*edit.workspace.timeline, step,
                                    std::min(step.at_us + usual_wait_us, session.setup().until_us));
   const Status found = find_answers(*edit.workspace.timeline, step);
-  if (!found) return edit.workspace.say_toast(found.error(), Tone::bad);
-  step.question =
-      say(t().own_lesson.usual_question, {step.reveal.node, path_words(step.reveal.name)});
+  if (!found) return edit.workspace.say_toast(found.error_phrase(), Tone::bad);
+  step.question = t("What value will {} have in its field \"{}\"?",
+                    {step.reveal.node, path_words(step.reveal.name)});
   edit.fields.asked = field_of_step(at, "question");
   take(edit, "", "", std::move(lesson));
 }
@@ -144,7 +142,7 @@ void reveal_rows(Editing& edit, std::size_t at, const Steps& lesson) {
   std::string field = field_of_step(at, "node");
   const std::size_t node = place(nodes, reveal.node);
   const std::size_t other =
-      dropdown(controls, field, labelled(edit, t().own_lesson.node), nodes, node);
+      dropdown(controls, field, labelled(edit, t("Answer node")), nodes, node);
   refusal(edit.fields, field, edit.column);
   edit.column.skip(4);
   const std::vector<std::string> paths = field_paths(session, reveal.node);
@@ -154,13 +152,13 @@ void reveal_rows(Editing& edit, std::size_t at, const Steps& lesson) {
   fields.reserve(paths.size());
   for (const std::string& each : paths) fields.push_back(path_words(each));
   const std::size_t other_path =
-      dropdown(controls, path_field, labelled(edit, t().own_lesson.field), fields, path);
+      dropdown(controls, path_field, labelled(edit, t("Answer field")), fields, path);
   refusal(edit.fields, path_field, edit.column);
   edit.column.skip(4);
   const ParameterInfo when{"at", "", Unit::time, lesson[at].at_us, edit.setup().until_us, 0, {}};
   const std::string time_field = field_of_step(at, "told_at");
   const auto time =
-      value_row(edit, {time_field, std::string(t().own_lesson.told_at), when, reveal.at_us, false});
+      value_row(edit, {time_field, std::string(t("Revealed at")), when, reveal.at_us, false});
   if (other != node) {
     reveal.node = nodes[other];
     const std::vector<std::string> known = field_paths(session, reveal.node);
@@ -178,7 +176,7 @@ void reveal_rows(Editing& edit, std::size_t at, const Steps& lesson) {
   const Result<std::string> truth = ask_run(*edit.workspace.timeline, changed[at]);
   const bool still = time && truth && right_answer(changed[at], truth.value());
   const Status found = still ? Status(Done{}) : find_answers(*edit.workspace.timeline, changed[at]);
-  if (!found) return edit.fields.refuse(field, typed, found.error());
+  if (!found) return edit.fields.refuse(field, typed, found.error_phrase());
   take(edit, field, typed, std::move(changed));
 }
 
@@ -226,29 +224,30 @@ void answer_rows(Editing& edit, std::size_t at, const Steps& lesson) {
     const bool there = i < step.answers.size();
     const std::string field = field_of_step(at, "answer") + std::to_string(i);
     const std::string_view label = !there       ? std::string_view()
-                                   : right == i ? t().own_lesson.right_answer
-                                                : t().own_lesson.answer;
+                                   : right == i ? t("Correct")
+                                                : t("Wrong");
     std::string entered;
     if (!text_row(edit, field, label, there ? step.answers[i] : std::string(), entered,
-                  there ? std::string_view() : t().own_lesson.another_answer))
+                  there ? std::string_view() : t("another answer")))
       continue;
     if (entered.empty() && step.answers.size() <= 2)
-      return edit.fields.refuse(field, entered, std::string(t().own_lesson.two_answers));
+      return edit.fields.refuse(field, entered, phrase("A question needs at least two answers."));
     if (entered.size() > title_most) {
       return edit.fields.refuse(field, entered,
-                                say(t().own_lesson.too_long, {std::to_string(title_most)}));
+                                phrase("Expected at most {} characters.", {title_most}));
     }
     if (std::find(step.answers.begin(), step.answers.end(), entered) != step.answers.end())
-      return edit.fields.refuse(field, entered, std::string(t().own_lesson.same_answer));
+      return edit.fields.refuse(field, entered, phrase("This answer is already in the list."));
     Steps changed = lesson;
     reword(changed[at], i, entered);
     return take(edit, field, entered, std::move(changed));
   }
   if (right || truth.empty()) return;
-  edit.column.paragraph(Type::caption, palette().orange, say(t().own_lesson.none_right, {truth}));
+  edit.column.paragraph(Type::caption, palette().orange,
+                        t("No answer is correct: the value in the run is {}.", {truth}));
   edit.column.skip(6);
   if (step.answers.size() < answers_most &&
-      wide_button(edit, field_of_step(at, "take"), Icon::check, t().own_lesson.take_it)) {
+      wide_button(edit, field_of_step(at, "take"), Icon::check, t("Add it as an answer"))) {
     Steps changed = lesson;
     reword(changed[at], step.answers.size(), truth);
     take(edit, "", "", std::move(changed));
@@ -261,7 +260,7 @@ void explanation_rows(Editing& edit, std::size_t at, const Steps& lesson) {
     const std::string field = field_of_step(at, "explanation") + std::to_string(i);
     std::string entered;
     if (!line_of_text(edit, field, i < step.explanations.size() ? step.explanations[i] : "",
-                      entered, say(t().guide.explanation_hint, {step.answers[i]}), text_most))
+                      entered, t("Why \"{}\" is right or wrong", {step.answers[i]}), text_most))
       continue;
     Steps changed = lesson;
     changed[at].explanations.resize(step.answers.size());
@@ -272,9 +271,9 @@ void explanation_rows(Editing& edit, std::size_t at, const Steps& lesson) {
 
 void takeaway_rows(Editing& edit, const Steps& lesson) {
   const std::array<std::tuple<const char*, std::string Takeaway::*, std::string_view>, 3> rows{
-      {{"lesson.takeaway", &Takeaway::text, t().guide.takeaway},
-       {"lesson.used_in", &Takeaway::used_in, t().guide.used_in},
-       {"lesson.source", &Takeaway::source, t().guide.source}}};
+      {{"lesson.takeaway", &Takeaway::text, t("Takeaway")},
+       {"lesson.used_in", &Takeaway::used_in, t("In real systems")},
+       {"lesson.source", &Takeaway::source, t("Read more")}}};
   for (const auto& [field, part, hint] : rows) {
     std::string shown = edit.workspace.scenario.takeaway.*part;
     std::replace(shown.begin(), shown.end(), '\n', ' ');
@@ -292,13 +291,13 @@ void question_rows(Editing& edit, std::size_t at, const Steps& lesson) {
   const LessonStep& step = lesson[at];
   edit.column.skip(4);
   if (step.question.empty()) {
-    if (wide_button(edit, field_of_step(at, "ask"), Icon::plus, t().own_lesson.ask))
+    if (wide_button(edit, field_of_step(at, "ask"), Icon::plus, t("Ask a question")))
       ask(edit, at, lesson);
     return;
   }
   std::string entered;
   const std::string field = field_of_step(at, "question");
-  if (line_of_text(edit, field, step.question, entered, t().own_lesson.question_hint, text_most) &&
+  if (line_of_text(edit, field, step.question, entered, t("Who will lead next?"), text_most) &&
       !entered.empty()) {
     Steps changed = lesson;
     changed[at].question = entered;
@@ -308,7 +307,7 @@ void question_rows(Editing& edit, std::size_t at, const Steps& lesson) {
   if (!edit.changed) answer_rows(edit, at, lesson);
   if (!edit.changed) explanation_rows(edit, at, lesson);
   if (edit.changed ||
-      !wide_button(edit, field_of_step(at, "stop_asking"), Icon::trash, t().own_lesson.stop_asking))
+      !wide_button(edit, field_of_step(at, "stop_asking"), Icon::trash, t("Remove the question")))
     return;
   Steps changed = lesson;
   changed[at].question.clear();
@@ -341,13 +340,12 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
       edit.state.step = insert_step(changed, std::move(moved));
       take(edit, time_field, entered, changed);
     } else {
-      edit.fields.refuse(time_field, entered, time.error());
+      edit.fields.refuse(time_field, entered, time.error_phrase());
     }
   }
   const bool open = edit.state.step == at;
   const Rect body{r.x + time_w + px(6), r.y, r.w - time_w - px(10) - 3 * side, r.h};
-  const std::string title =
-      step.title.empty() ? std::string(t().own_lesson.title_hint) : step.title;
+  const std::string title = step.title.empty() ? std::string(t("What happens")) : step.title;
   if (button(controls, field_of_step(at, "open"), body,
              {.label = title, .plain = !open, .on = open, .left = true})) {
     edit.state.step = open ? none_open : at;
@@ -357,7 +355,7 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
   for (const bool up : {true, false}) {
     if (button(controls, field_of_step(at, up ? "up" : "down"), {x, r.y, side, r.h},
                {.icon = up ? Icon::up : Icon::down,
-                .tip = up ? t().move_up : t().move_down,
+                .tip = up ? t("Move up") : t("Move down"),
                 .plain = true,
                 .enabled = up ? at > 0 : at + 1 < lesson.size()})) {
       const std::size_t now = move_step(changed, at, up);
@@ -367,7 +365,7 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
     x += side;
   }
   if (button(controls, field_of_step(at, "remove"), {x, r.y, side, r.h},
-             {.icon = Icon::trash, .tip = t().remove, .plain = true})) {
+             {.icon = Icon::trash, .tip = t("Remove"), .plain = true})) {
     changed.erase(changed.begin() + static_cast<std::ptrdiff_t>(at));
     edit.state.step = none_open;
     take(edit, "", "", changed);
@@ -375,7 +373,10 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
   refusal(edit.fields, time_field, edit.column);
   const bool hidden = at + 1 < lesson.size() && lesson[at + 1].at_us == step.at_us &&
                       !lesson[at + 1].when && step.question.empty() && !step.wait;
-  if (hidden) edit.column.paragraph(Type::caption, palette().orange, t().own_lesson.same_moment);
+  if (hidden)
+    edit.column.paragraph(
+        Type::caption, palette().orange,
+        t("This step is never shown, because the next step starts at the same time."));
   edit.column.skip(4);
 }
 
@@ -396,12 +397,15 @@ void edit_lesson(Editing& edit) {
   Workspace& workspace = edit.workspace;
   open_asked(edit);
   const Steps lesson = workspace.scenario.lesson;
-  edit.column.paragraph(Type::caption, palette().muted, t().own_lesson.about);
+  edit.column.paragraph(Type::caption, palette().muted,
+                        t("Write your own lesson: pause the run and add a step that explains what "
+                          "happens there. The lesson is included in share links and saved files."));
   edit.column.skip(10);
   if (workspace.lesson.left) {
-    edit.column.paragraph(Type::caption, palette().orange, t().own_lesson.other_run);
+    edit.column.paragraph(Type::caption, palette().orange,
+                          t("The run has changed since this lesson was written."));
     edit.column.skip(6);
-    if (wide_button(edit, "lesson.keep", Icon::check, t().own_lesson.keep))
+    if (wide_button(edit, "lesson.keep", Icon::check, t("The lesson still applies")))
       take(edit, "", "", lesson);
   }
   for (std::size_t i = 0; i < lesson.size() && !edit.changed; ++i) {
@@ -416,12 +420,13 @@ void edit_lesson(Editing& edit) {
   edit.column.skip(6);
   const std::string now = clock_text(workspace.timeline->cursor_us());
   if (!edit.changed &&
-      wide_button(edit, "lesson.add", Icon::plus, say(t().own_lesson.add_step, {now})))
+      wide_button(edit, "lesson.add", Icon::plus, t("Add a step here, at {}", {now})))
     return workspace.add_lesson_step();
   edit.column.skip(10);
   if (!edit.changed && !lesson.empty()) takeaway_rows(edit, lesson);
   if (!edit.changed && workspace.scenario.lesson_view != LessonDetail{} &&
-      wide_button(edit, "lesson.draw_everything", Icon::plus, t().guide.draw_everything)) {
+      wide_button(edit, "lesson.draw_everything", Icon::plus,
+                  t("Show all details in the lesson view"))) {
     take(edit, "", "", lesson);
     if (edit.changed) edit.changed->lesson_view = {};
   }

@@ -6,8 +6,8 @@ namespace netsplit::ui {
 namespace {
 
 std::vector<std::string> latency_words() {
-  return {std::string(t().latency_fixed), std::string(t().latency_uniform),
-          std::string(t().latency_exponential), std::string(t().latency_long_tail)};
+  return {std::string(t("fixed")), std::string(t("uniform")), std::string(t("exponential")),
+          std::string(t("long tail"))};
 }
 
 // A link's number, with how the editor offers it.
@@ -23,7 +23,7 @@ void exception_details(Editing& edit, std::size_t at) {
   const LinkException& shown = edit.setup().links[at];
   const std::string prefix = "link." + std::to_string(at);
   if (const bool both = toggle(edit.workspace.controls, prefix + ".both",
-                               labelled(edit, t().both_ways), shown.both_ways);
+                               labelled(edit, t("Both ways")), shown.both_ways);
       both != shown.both_ways)
     edit.change("").setup.links[at].both_ways = both;
   edit.column.skip(4);
@@ -34,7 +34,7 @@ void exception_details(Editing& edit, std::size_t at) {
 
 void exceptions(Editing& edit) {
   const NodeIndex index(edit.setup().nodes);
-  edit.column.heading(t().link_exceptions);
+  edit.column.heading(t("Per-link settings"));
   const auto& links = edit.setup().links;
   for (std::size_t i = 0; i < links.size(); ++i) {
     const std::string arrow = links[i].both_ways ? " \xE2\x80\x93 " : " \xE2\x86\x92 ";
@@ -48,7 +48,7 @@ void exceptions(Editing& edit) {
                 .left = true}))
       edit.state.link = open ? none_open : i;
     if (button(edit.workspace.controls, name + ".remove", {r.right() - r.h, r.y, r.h, r.h},
-               {.icon = Icon::trash, .tip = t().remove, .plain = true})) {
+               {.icon = Icon::trash, .tip = t("Remove"), .plain = true})) {
       auto& all = edit.change("").setup.links;
       all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
       edit.state.link = none_open;
@@ -58,11 +58,12 @@ void exceptions(Editing& edit) {
     if (open) exception_details(edit, i);
   }
   std::string entered;
-  if (!text_row(edit, "link.new", t().add_link, "", entered, t().add_link_hint)) return;
+  if (!text_row(edit, "link.new", t("Add a link"), "", entered, t("two nodes: a, b"))) return;
   const auto nodes = parse_nodes(entered, index);
   if (!nodes || nodes.value().size() != 2) {
-    edit.fields.refuse("link.new", entered,
-                       std::string(nodes ? std::string(t().two_nodes) : nodes.error()));
+    edit.fields.refuse(
+        "link.new", entered,
+        nodes ? phrase("Expected two different nodes, such as a, b.") : nodes.error_phrase());
     return;
   }
   Setup& setup = edit.change("link.new", entered).setup;
@@ -86,22 +87,26 @@ bool link_rows(Editing& edit, const std::string& prefix, LinkSpec& link, bool ex
     const auto wanted = value_row(edit, {name, std::string(label), info, value, explained});
     return wanted ? take(name, info, *wanted) : value;
   };
-  const ParameterInfo model{"latency", t().about_latency, Unit::choice, 0, 3, 0, latency_words()};
+  const ParameterInfo model{
+      "latency", t("How long a message is in flight."), Unit::choice, 0, 3, 0, latency_words()};
   link.latency.model = static_cast<LatencyModel>(
-      row("latency", t().latency_word, model, static_cast<std::int64_t>(link.latency.model)));
+      row("latency", t("Latency"), model, static_cast<std::int64_t>(link.latency.model)));
   const bool fixed = link.latency.model == LatencyModel::fixed;
-  const ParameterInfo base{"base",
-                           fixed ? t().about_fixed : t().about_base,
-                           Unit::time,
-                           0,
-                           latency_max_us,
-                           link.latency.base_us,
-                           {}};
+  const ParameterInfo base{
+      "base",
+      fixed ? t("Every message takes this long.") : t("The lowest latency of any message."),
+      Unit::time,
+      0,
+      latency_max_us,
+      link.latency.base_us,
+      {}};
   link.latency.base_us =
-      row("base", fixed ? t().fixed_word : t().base_word, base, link.latency.base_us);
+      row("base", fixed ? t("Duration") : t("Minimum"), base, link.latency.base_us);
   if (link.latency.model != LatencyModel::fixed) {
     const std::array<std::string_view, 4> about{
-        "", t().about_spread_uniform, t().about_spread_exponential, t().about_spread_long_tail};
+        "", t("Maximum extra latency, uniformly distributed."),
+        t("Mean extra latency, exponentially distributed."),
+        t("Median extra latency. A few messages take much longer.")};
     const ParameterInfo spread{"spread",
                                about[static_cast<std::size_t>(link.latency.model)],
                                Unit::time,
@@ -109,24 +114,31 @@ bool link_rows(Editing& edit, const std::string& prefix, LinkSpec& link, bool ex
                                latency_max_us,
                                link.latency.spread_us,
                                {}};
-    link.latency.spread_us = row("spread", t().spread_word, spread, link.latency.spread_us);
+    link.latency.spread_us = row("spread", t("Jitter"), spread, link.latency.spread_us);
   }
   const std::array<LinkField, 5> numbers{{
-      {"loss", t().loss_word, t().about_loss, Unit::ppm, 1'000'000, &LinkSpec::loss_ppm},
-      {"duplicate", t().duplicate_word, t().about_duplicate, Unit::ppm, 1'000'000,
-       &LinkSpec::duplicate_ppm},
-      {"tamper", t().tamper_word, t().about_tamper, Unit::ppm, 1'000'000, &LinkSpec::tamper_ppm},
-      {"bandwidth", t().bandwidth_word, t().about_bandwidth, Unit::count, 1'000'000'000'000,
-       &LinkSpec::bytes_per_second},
-      {"price", t().price_word, t().about_price, Unit::count, 1'000'000'000,
-       &LinkSpec::nanocents_per_byte},
+      {"loss", t("Lost"), t("The fraction of messages that are lost."), Unit::ppm, 1'000'000,
+       &LinkSpec::loss_ppm},
+      {"duplicate", t("Duplicated"), t("The fraction of messages that are delivered twice."),
+       Unit::ppm, 1'000'000, &LinkSpec::duplicate_ppm},
+      {"tamper", t("Altered"), t("The fraction of messages that arrive with a corrupted field."),
+       Unit::ppm, 1'000'000, &LinkSpec::tamper_ppm},
+      {"bandwidth", t("Bytes per second"),
+       t("Bandwidth of the link; excess messages queue. 0 means unlimited."), Unit::count,
+       1'000'000'000'000, &LinkSpec::bytes_per_second},
+      {"price", t("Cost"), t("Transfer cost, in billionths of a cent per byte."), Unit::count,
+       1'000'000'000, &LinkSpec::nanocents_per_byte},
   }};
   for (const LinkField& each : numbers) {
     const ParameterInfo info{each.name, each.sentence, each.unit, 0, each.high, 0, {}};
     link.*each.member = row(each.name, each.label, info, link.*each.member);
   }
-  const ParameterInfo fifo{"fifo", t().about_fifo, Unit::flag, 0, 1, 0, {}};
-  link.fifo = row("fifo", t().fifo_word, fifo, link.fifo ? 1 : 0) != 0;
+  const ParameterInfo fifo{
+      "fifo",     t("When on, each link delivers messages in the order they were sent."),
+      Unit::flag, 0,
+      1,          0,
+      {}};
+  link.fifo = row("fifo", t("FIFO"), fifo, link.fifo ? 1 : 0) != 0;
   return changed;
 }
 
@@ -135,14 +147,15 @@ void edit_network(Editing& edit) {
   LinkSpec link = network.link;
   if (link_rows(edit, "network", link, true))
     edit.change(edit.by, edit.typed).setup.network.link = link;
-  const ParameterInfo on_cut{"on_cut",
-                             t().about_on_cut,
-                             Unit::choice,
-                             0,
-                             1,
-                             0,
-                             {std::string(t().cut_loses), std::string(t().cut_holds)}};
-  if (const auto value = value_row(edit, {"network.on_cut", std::string(t().on_cut_word), on_cut,
+  const ParameterInfo on_cut{
+      "on_cut",
+      t("Whether a cut link drops its messages or holds them until it is healed."),
+      Unit::choice,
+      0,
+      1,
+      0,
+      {std::string(t("drop")), std::string(t("hold"))}};
+  if (const auto value = value_row(edit, {"network.on_cut", std::string(t("When cut")), on_cut,
                                           static_cast<std::int64_t>(network.on_cut)}))
     edit.change("network.on_cut").setup.network.on_cut = static_cast<OnCut>(*value);
   edit.column.skip(8);

@@ -29,7 +29,7 @@ void take(Editing& edit, std::size_t at, const std::string& field, const std::st
   if (done)
     edit.change(field, typed) = std::move(changed);
   else
-    edit.fields.refuse(field, typed, done.error());
+    edit.fields.refuse(field, typed, done.error_phrase());
 }
 
 void details(Editing& edit, std::size_t at, const NodeGroup& shown) {
@@ -43,32 +43,57 @@ void details(Editing& edit, std::size_t at, const NodeGroup& shown) {
   };
   const auto apply = [&](const char* what) { take(edit, at, prefix + what, "", group); };
 
-  const ParameterInfo later{"joins_later", t().about_joins_later, Unit::flag, 0, 1, 0, {}};
-  if (const auto [is, v] = number("later", t().joins_later_word, later, shown.joins_later); is)
-    group.joins_later = v != 0, apply("later");
-  const ParameterInfo drift{"drift", t().about_drift, Unit::count, -drift_max_ppm, drift_max_ppm, 0,
+  const ParameterInfo later{"joins_later",
+                            t("The node is absent until a join in the schedule adds it."),
+                            Unit::flag,
+                            0,
+                            1,
+                            0,
                             {}};
-  if (const auto [is, v] = number("drift", t().drift_word, drift, shown.clock.drift_ppm); is)
+  if (const auto [is, v] = number("later", t("Joins later"), later, shown.joins_later); is)
+    group.joins_later = v != 0, apply("later");
+  const ParameterInfo drift{
+      "drift",
+      t("How much faster than true time the wall and monotonic clocks run, in parts per million."),
+      Unit::count,
+      -drift_max_ppm,
+      drift_max_ppm,
+      0,
+      {}};
+  if (const auto [is, v] = number("drift", t("Drift, ppm"), drift, shown.clock.drift_ppm); is)
     group.clock.drift_ppm = v, apply("drift");
-  const ParameterInfo offset{
-      "offset", t().about_offset, Unit::time, -hours(24 * 365), hours(24 * 365), 0, {}};
-  if (const auto [is, v] = number("offset", t().offset_word, offset, shown.clock.offset_us); is)
+  const ParameterInfo offset{"offset",
+                             t("Wall clock minus true time at the start."),
+                             Unit::time,
+                             -hours(24 * 365),
+                             hours(24 * 365),
+                             0,
+                             {}};
+  if (const auto [is, v] = number("offset", t("Offset"), offset, shown.clock.offset_us); is)
     group.clock.offset_us = v, apply("offset");
-  const ParameterInfo ntp{"ntp", t().about_ntp, Unit::flag, 0, 1, 0, {}};
+  const ParameterInfo ntp{"ntp", t("Whether NTP disciplines the wall clock."), Unit::flag, 0, 1, 0,
+                          {}};
   if (const auto [is, v] = number("ntp", "NTP", ntp, shown.clock.ntp); is)
     group.clock.ntp = v != 0, apply("ntp");
   if (!shown.clock.ntp) return;
   const ClockSpec usual;
-  const ParameterInfo every{"ntp_interval", t().about_ntp_interval, Unit::time, milliseconds(10),
-                            hours(24),      usual.ntp_interval_us,  {}};
+  const ParameterInfo every{"ntp_interval",
+                            t("How often NTP synchronizes the clock."),
+                            Unit::time,
+                            milliseconds(10),
+                            hours(24),
+                            usual.ntp_interval_us,
+                            {}};
   if (const auto [is, v] =
-          number("ntp_interval", t().ntp_interval_word, every, shown.clock.ntp_interval_us);
+          number("ntp_interval", t("Poll interval"), every, shown.clock.ntp_interval_us);
       is)
     group.clock.ntp_interval_us = v, apply("ntp_interval");
-  const ParameterInfo error{"ntp_error", t().about_ntp_error, Unit::time, 0,
-                            hours(1),    usual.ntp_error_us,  {}};
-  if (const auto [is, v] = number("ntp_error", t().ntp_error_word, error, shown.clock.ntp_error_us);
-      is)
+  const ParameterInfo error{
+      "ntp_error", t("Maximum error of one synchronization, in either direction."),
+      Unit::time,  0,
+      hours(1),    usual.ntp_error_us,
+      {}};
+  if (const auto [is, v] = number("ntp_error", t("Error"), error, shown.clock.ntp_error_us); is)
     group.clock.ntp_error_us = v, apply("ntp_error");
 }
 
@@ -106,26 +131,26 @@ void group_row(Editing& edit, std::size_t at, const NodeGroup& shown) {
       group.count = static_cast<std::int32_t>(count.value());
       take(edit, at, prefix + "count", entered, group);
     } else {
-      edit.fields.refuse(prefix + "count", entered, count.error());
+      edit.fields.refuse(prefix + "count", entered, count.error_phrase());
     }
   }
   x += count_w + gap;
   const bool open = edit.state.group == at;
   if (button(controls, prefix + "clock", {x, r.y, side, side},
              {.icon = open ? Icon::chevron_down : Icon::chevron_right,
-              .tip = t().clock_settings,
+              .tip = t("Clock and joining"),
               .plain = true,
               .on = open}))
     edit.state.group = open ? none_open : at;
   x += side;
   if (button(controls, prefix + "remove", {x, r.y, side, side},
-             {.icon = Icon::trash, .tip = t().remove, .plain = true})) {
+             {.icon = Icon::trash, .tip = t("Remove"), .plain = true})) {
     Scenario changed = edit.workspace.edited();
     const Status done = remove_group(changed, at);
     if (done)
       edit.change(prefix + "name", shown.name) = std::move(changed);
     else
-      edit.fields.refuse(prefix + "name", shown.name, done.error());
+      edit.fields.refuse(prefix + "name", shown.name, done.error_phrase());
     edit.state.group = none_open;
   }
   refusal(edit.fields, prefix + "name", edit.column);
@@ -136,7 +161,9 @@ void group_row(Editing& edit, std::size_t at, const NodeGroup& shown) {
 }  // namespace
 
 void edit_nodes(Editing& edit) {
-  edit.column.paragraph(Type::caption, palette().muted, t().about_nodes);
+  edit.column.paragraph(Type::caption, palette().muted,
+                        t("Each row has a name, a role and a count. Nodes of a group are numbered. "
+                          "The arrow opens the clock settings."));
   edit.column.skip(10);
   const std::vector<NodeGroup> groups = edit.setup().nodes;
   for (std::size_t i = 0; i < groups.size(); ++i) {
@@ -149,10 +176,10 @@ void edit_nodes(Editing& edit) {
   edit.column.skip(4);
   for (const RoleInfo& role : edit.protocol.roles) {
     if (!wide_button(edit, "node.add." + role.name, Icon::plus,
-                     say(t().add_role, {translated_name(role.name)})))
+                     t("Add: {}", {translated_name(role.name)})))
       continue;
     const Status done = add_node(edit.change(""), role.name);
-    if (!done) edit.workspace.say_toast(done.error(), Tone::bad);
+    if (!done) edit.workspace.say_toast(done.error_phrase(), Tone::bad);
   }
 }
 

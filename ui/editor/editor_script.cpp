@@ -34,14 +34,14 @@ void nodes_row(Editing& edit, std::size_t at, const Input& shown, std::size_t gr
       group < shown.groups.size() ? nodes_text(shown.groups[group], index) : "";
   std::string entered;
   const bool all = form_of(shown.action).all;
-  if (!text_row(edit, name, label, text, entered, all ? t().everything : t().nodes_hint)) return;
+  if (!text_row(edit, name, label, text, entered, all ? t("all") : t("a, b"))) return;
   Input input = shown;
   if (all && entered.empty()) {
     input.groups.clear();
     return take(edit, at, name, entered, std::move(input));
   }
   auto nodes = parse_nodes(entered, index);
-  if (!nodes) return edit.fields.refuse(name, entered, nodes.error());
+  if (!nodes) return edit.fields.refuse(name, entered, nodes.error_phrase());
   while (input.groups.size() <= group) input.groups.push_back({NodeId{0}});
   input.groups[group] = std::move(nodes).value();
   // Both ends are needed; the other one can be mended next.
@@ -57,13 +57,13 @@ void parts_row(Editing& edit, std::size_t at, const Input& shown) {
   for (const auto& group : shown.groups)
     text += (text.empty() ? "" : " | ") + nodes_text(group, index);
   std::string entered;
-  if (!text_row(edit, name, t().parts_word, text, entered, "a, b | c")) return;
+  if (!text_row(edit, name, t("Groups"), text, entered, "a, b | c")) return;
   Input input = shown;
   input.groups.clear();
   for (std::size_t from = 0; from <= entered.size();) {
     const std::size_t end = std::min(entered.find('|', from), entered.size());
     auto nodes = parse_nodes(std::string_view(entered).substr(from, end - from), index);
-    if (!nodes) return edit.fields.refuse(name, entered, nodes.error());
+    if (!nodes) return edit.fields.refuse(name, entered, nodes.error_phrase());
     input.groups.push_back(std::move(nodes).value());
     from = end + 1;
   }
@@ -72,14 +72,14 @@ void parts_row(Editing& edit, std::size_t at, const Input& shown) {
 
 void message_rows(Editing& edit, std::size_t at, const Input& shown) {
   const NodeIndex index(edit.setup().nodes);
-  std::vector<std::string> labels{std::string(t().any_message)};
+  std::vector<std::string> labels{std::string(t("any message"))};
   std::size_t now = 0;
   for (const MessageInfo& info : edit.protocol.messages) {
     labels.push_back(message_name(info.name));
     if (info.name == shown.message.label) now = labels.size() - 1;
   }
   const std::size_t chosen = dropdown(edit.workspace.controls, prefix_of(at) + "label",
-                                      labelled(edit, t().message_word), labels, now);
+                                      labelled(edit, t("Message")), labels, now);
   edit.column.skip(4);
   if (chosen != now) {
     Input input = shown;
@@ -91,20 +91,21 @@ void message_rows(Editing& edit, std::size_t at, const Input& shown) {
     const std::string name = prefix_of(at) + what;
     const NodeId node = shown.message.*end;
     std::string entered;
-    if (!text_row(edit, name, label, node == nobody ? "" : index.name(node), entered, t().anybody))
+    if (!text_row(edit, name, label, node == nobody ? "" : index.name(node), entered,
+                  t("any node")))
       return;
     Input input = shown;
     input.message.id = 0;
     input.message.*end = nobody;
     if (!entered.empty()) {
       const auto nodes = parse_nodes(entered, index);
-      if (!nodes) return edit.fields.refuse(name, entered, nodes.error());
+      if (!nodes) return edit.fields.refuse(name, entered, nodes.error_phrase());
       input.message.*end = nodes.value().front();
     }
     take(edit, at, name, entered, std::move(input));
   };
-  end_row("from", t().from_word, &MessageChoice::from);
-  end_row("to", t().to_word, &MessageChoice::to);
+  end_row("from", t("From"), &MessageChoice::from);
+  end_row("to", t("To"), &MessageChoice::to);
 }
 
 void named_rows(Editing& edit, std::size_t at, const Input& shown, ActionForm::Name kind) {
@@ -123,7 +124,7 @@ void named_rows(Editing& edit, std::size_t at, const Input& shown, ActionForm::N
   const std::string field = prefix_of(at) + "name";
   std::string entered;
   if (kind == ActionForm::Name::field) {
-    if (text_row(edit, field, t().field_word, shown.name, entered)) {
+    if (text_row(edit, field, t("Field"), shown.name, entered)) {
       Input input = shown;
       input.name = entered;
       take(edit, at, field, entered, std::move(input));
@@ -134,8 +135,7 @@ void named_rows(Editing& edit, std::size_t at, const Input& shown, ActionForm::N
     const auto now = static_cast<std::size_t>(here - names.begin());
     const std::size_t chosen = dropdown(
         edit.workspace.controls, field,
-        labelled(edit, kind == ActionForm::Name::timer ? t().timer_word : t().request_word), labels,
-        now);
+        labelled(edit, kind == ActionForm::Name::timer ? t("Timer") : t("Request")), labels, now);
     edit.column.skip(4);
     refusal(edit.fields, field, edit.column);
     if (chosen != now) {
@@ -173,7 +173,7 @@ void number_rows(Editing& edit, std::size_t at, const Input& shown, const Action
                              step ? hours(24 * 365) : time_max_us / 1000,
                              0,
                              {}};
-    if (const auto value = row("by", t().by_word, info, shown.duration_us)) {
+    if (const auto value = row("by", t("By"), info, shown.duration_us)) {
       input.duration_us = *value;
       return take(edit, at, prefix_of(at) + "by", field_text(info, *value), std::move(input));
     }
@@ -187,7 +187,7 @@ void number_rows(Editing& edit, std::size_t at, const Input& shown, const Action
                              random ? 1'000'000 : drift_max_ppm,
                              0,
                              {}};
-    const std::string_view label = random ? t().chance_word : t().drift_word;
+    const std::string_view label = random ? t("Probability") : t("Drift, ppm");
     if (const auto value = row("ppm", label, info, shown.ppm)) {
       input.ppm = *value;
       return take(edit, at, prefix_of(at) + "ppm", field_text(info, *value), std::move(input));
@@ -201,7 +201,7 @@ void number_rows(Editing& edit, std::size_t at, const Input& shown, const Action
     }
   }
   if (form.one_way) {
-    if (const auto value = row("one_way", t().one_way_word, flag, shown.one_way)) {
+    if (const auto value = row("one_way", t("One way"), flag, shown.one_way)) {
       input.one_way = *value != 0;
       return take(edit, at, prefix_of(at) + "one_way", "", std::move(input));
     }
@@ -217,9 +217,9 @@ void rate_row(Editing& edit, std::size_t at, const Input& shown) {
   const std::string name = prefix_of(at) + "rate";
   const std::string text = rate_of(shown).is_on() ? rate_text(rate_of(shown)) : "off";
   std::string entered;
-  if (!text_row(edit, name, translated(phrase("Rate")), text, entered, "2/s")) return;
+  if (!text_row(edit, name, t("Rate"), text, entered, "2/s")) return;
   const Result<Rate> rate = entered == "off" ? Rate{} : parse_rate(entered);
-  if (!rate) return edit.fields.refuse(name, entered, rate.error());
+  if (!rate) return edit.fields.refuse(name, entered, rate.error_phrase());
   Input input = shown;
   input.ppm = rate.value().count;
   input.duration_us = rate.value().period_us;
@@ -230,7 +230,7 @@ void details(Editing& edit, std::size_t at, const Input& shown) {
   const auto now = static_cast<std::size_t>(shown.action);
   const std::string name = prefix_of(at) + "action";
   const std::size_t chosen =
-      dropdown(edit.workspace.controls, name, labelled(edit, t().action_word), action_words(), now);
+      dropdown(edit.workspace.controls, name, labelled(edit, t("Action")), action_words(), now);
   edit.column.skip(4);
   refusal(edit.fields, name, edit.column);
   if (chosen != now) {
@@ -244,8 +244,8 @@ void details(Editing& edit, std::size_t at, const Input& shown) {
   const ActionForm form = form_of(shown.action);
   if (form.name != ActionForm::Name::none) named_rows(edit, at, shown, form.name);
   if (form.parts) parts_row(edit, at, shown);
-  if (form.nodes) nodes_row(edit, at, shown, 0, form.others ? t().one_end : t().at_nodes);
-  if (form.others) nodes_row(edit, at, shown, 1, t().other_end);
+  if (form.nodes) nodes_row(edit, at, shown, 0, form.others ? t("One end") : t("Nodes"));
+  if (form.others) nodes_row(edit, at, shown, 1, t("Other end"));
   if (form.message) message_rows(edit, at, shown);
   if (form.rate) rate_row(edit, at, shown);
   number_rows(edit, at, shown, form);
@@ -268,7 +268,7 @@ void line(Editing& edit, std::size_t at, const Input& shown, const std::string& 
       input.at_us = time.value();
       take(edit, at, prefix + "at", entered, std::move(input));
     } else {
-      edit.fields.refuse(prefix + "at", entered, time.error());
+      edit.fields.refuse(prefix + "at", entered, time.error_phrase());
     }
   }
   const bool open = edit.state.input == at;
@@ -281,7 +281,7 @@ void line(Editing& edit, std::size_t at, const Input& shown, const std::string& 
     const bool can = up ? at > 0 : at + 1 < edit.setup().script.size();
     if (button(controls, prefix + (up ? "up" : "down"), {x, r.y, side, r.h},
                {.icon = up ? Icon::up : Icon::down,
-                .tip = up ? t().move_up : t().move_down,
+                .tip = up ? t("Move up") : t("Move down"),
                 .plain = true,
                 .enabled = can})) {
       const std::size_t now = move_input(edit.change("").setup, at, up);
@@ -290,7 +290,7 @@ void line(Editing& edit, std::size_t at, const Input& shown, const std::string& 
     x += side;
   }
   if (button(controls, prefix + "remove", {x, r.y, side, r.h},
-             {.icon = Icon::trash, .tip = t().remove, .plain = true})) {
+             {.icon = Icon::trash, .tip = t("Remove"), .plain = true})) {
     remove_input(edit.change("").setup, at);
     edit.state.input = none_open;
   }
@@ -301,7 +301,9 @@ void line(Editing& edit, std::size_t at, const Input& shown, const std::string& 
 }  // namespace
 
 void edit_script(Editing& edit) {
-  edit.column.paragraph(Type::caption, palette().muted, t().about_script);
+  edit.column.paragraph(Type::caption, palette().muted,
+                        t("The faults and requests of this run, in time order. Your own actions "
+                          "are listed here too."));
   edit.column.skip(10);
   const std::vector<Input> script = edit.setup().script;
   const NodeIndex index(edit.setup().nodes);
@@ -313,12 +315,14 @@ void edit_script(Editing& edit) {
     edit.column.end_card();
   }
   if (script.size() > shown_max) {
-    edit.column.paragraph(Type::caption, palette().muted,
-                          say(t().script_longer, {std::to_string(script.size() - shown_max)}));
+    edit.column.paragraph(
+        Type::caption, palette().muted,
+        t("{} more schedule entries are not shown.", {script.size() - shown_max}));
   }
   edit.column.skip(6);
   const Time at_us = edit.workspace.timeline->cursor_us();
-  if (!wide_button(edit, "input.add", Icon::plus, say(t().add_input, {duration_text(at_us)})))
+  if (!wide_button(edit, "input.add", Icon::plus,
+                   t("Add a fault or request at {}", {duration_text(at_us)})))
     return;
   Setup& setup = edit.change("").setup;
   edit.state.input = insert_input(

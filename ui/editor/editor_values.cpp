@@ -60,20 +60,41 @@ Result<std::int64_t> read_field(const ParameterInfo& info, std::string_view text
   if (value && *value >= info.low && *value <= info.high) return *value;
   const std::string low = told_text(info, info.low);
   const std::string high = told_text(info, info.high);
-  if (info.unit == Unit::time && !value) return Error{say(t().expected_time, {low, high})};
-  return Error{say(value ? t().out_of_range : t().expected_number, {low, high})};
+  if (info.unit == Unit::time && !value)
+    return Error{phrase("Expected a time with its unit, such as 120ms or 1.5s, from {} to {}.",
+                        {low, high})};
+  return Error{value ? phrase("Out of range: expected {} to {}.", {low, high})
+                     : phrase("Expected a number from {} to {}.", {low, high})};
 }
 
 std::string_view action_word(Action action) {
   if (action == Action::traffic) return "Traffic";
   if (action == Action::chaos) return "Chaos";
-  const Strings& s = t();
-  const std::array<std::string_view, 25> words{
-      s.act_cut,  s.act_heal,      s.act_partition,  s.act_isolate,       s.act_cut_random,
-      s.act_link, s.act_pause,     s.act_resume,     s.act_crash,         s.act_restart,
-      s.act_join, s.act_leave,     s.act_clock_step, s.act_clock_drift,   s.act_clock_ntp,
-      s.act_drop, s.act_duplicate, s.act_deliver,    s.act_delay,         s.act_alter,
-      s.act_fire, s.act_request,   s.act_wipe,       s.act_buffer_writes, s.act_flush_writes};
+  const std::array<std::string_view, 25> words{t("Cut"),
+                                               t("Heal"),
+                                               t("Partition"),
+                                               t("Isolate"),
+                                               t("Cut at random"),
+                                               t("Change links"),
+                                               t("Pause"),
+                                               t("Resume"),
+                                               t("Crash"),
+                                               t("Restart"),
+                                               t("Join"),
+                                               t("Leave"),
+                                               t("Step the clock"),
+                                               t("Set clock drift"),
+                                               t("NTP"),
+                                               t("Drop"),
+                                               t("Duplicate"),
+                                               t("Deliver now"),
+                                               t("Delay"),
+                                               t("Alter"),
+                                               t("Fire timer"),
+                                               t("Request"),
+                                               t("Wipe disk"),
+                                               t("Buffer writes"),
+                                               t("Flush writes")};
   return words[static_cast<std::size_t>(action)];
 }
 
@@ -82,21 +103,21 @@ std::string input_words(const Input& input, const NodeIndex& index) {
   std::string text(action_word(input.action));
   std::string detail;
   if (form.rate)
-    return text + " " + (rate_of(input).is_on() ? rate_text(rate_of(input)) : std::string(t().off));
+    return text + " " +
+           (rate_of(input).is_on() ? rate_text(rate_of(input)) : std::string(t("off")));
   if (form.message) {
     if (input.message.id != 0) detail = "#" + std::to_string(input.message.id);
     if (!input.message.label.empty()) detail = message_name(input.message.label);
     if (input.message.from != nobody)
-      detail += " " + say(t().from_node, {index.name(input.message.from)});
-    if (input.message.to != nobody)
-      detail += " " + say(t().to_node, {index.name(input.message.to)});
-    if (detail.empty()) detail = t().any_message;
+      detail += " " + t("from {}", {index.name(input.message.from)});
+    if (input.message.to != nobody) detail += " " + t("to {}", {index.name(input.message.to)});
+    if (detail.empty()) detail = t("any message");
   } else {
     for (std::size_t i = 0; i < input.groups.size(); ++i) {
       if (i > 0) detail += form.parts ? " | " : input.one_way ? " \xE2\x86\x92 " : " \xE2\x80\x93 ";
       detail += nodes_text(input.groups[i], index);
     }
-    if (detail.empty() && (form.all || input.action == Action::cut_random)) detail = t().everything;
+    if (detail.empty() && (form.all || input.action == Action::cut_random)) detail = t("all");
   }
   if (input.action == Action::request) {
     text = translated_name(input.name);
@@ -107,7 +128,7 @@ std::string input_words(const Input& input, const NodeIndex& index) {
   if (form.duration) detail += ", " + duration_text(input.duration_us);
   if (form.ppm && input.action == Action::cut_random) detail += ", " + percent_text(input.ppm);
   if (input.action == Action::clock_drift) detail += ", " + std::to_string(input.ppm) + " ppm";
-  if (form.on_off) detail += std::string(", ") + std::string(input.ppm != 0 ? t().on : t().off);
+  if (form.on_off) detail += std::string(", ") + std::string(input.ppm != 0 ? t("on") : t("off"));
   return detail.empty() ? text : text + " \xC2\xB7 " + detail;
 }
 

@@ -208,15 +208,15 @@ void draw_concurrency(Surface surface, const Rect& rect, const HistoryChart& cha
 
 OperationStyle style_of(OperationLook look) {
   const Palette& p = palette();
-  const HistoryStrings& words = t().history;
-  const std::array<OperationStyle, look_count> styles{{{words.ordered, p.sky, Icon::none},
-                                                       {words.misfit, p.vermilion, Icon::cross},
-                                                       {words.open, p.orange, Icon::question},
-                                                       {words.failed, p.muted, Icon::none},
-                                                       {words.left_over, p.muted, Icon::none},
-                                                       {t().ok, p.green, Icon::check},
-                                                       {t().failed, p.vermilion, Icon::cross},
-                                                       {t().pending, p.sky, Icon::delay}}};
+  const std::array<OperationStyle, look_count> styles{
+      {{t("consistent"), p.sky, Icon::none},
+       {t("anomalous"), p.vermilion, Icon::cross},
+       {t("outcome unknown"), p.orange, Icon::question},
+       {t("failed, no effect"), p.muted, Icon::none},
+       {t("not checked"), p.muted, Icon::none},
+       {t("ok"), p.green, Icon::check},
+       {t("failed"), p.vermilion, Icon::cross},
+       {t("pending"), p.sky, Icon::delay}}};
   return styles[static_cast<std::size_t>(look)];
 }
 
@@ -275,7 +275,7 @@ float draw_history_legend(Surface surface, ImVec2 at, const HistoryChart& chart,
   for (std::size_t i = 0; i < occurs.size(); ++i) {
     if (occurs[i]) entry(style_of(static_cast<OperationLook>(i)));
   }
-  if (!chart.faults.empty()) entry({t().history.fault, palette().pink, Icon::none});
+  if (!chart.faults.empty()) entry({t("injected fault"), palette().pink, Icon::none});
   return in_a_row ? height : next.y - at.y;
 }
 

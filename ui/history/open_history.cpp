@@ -87,7 +87,7 @@ void OpenHistory::close(Jobs& jobs) {
 void OpenHistory::follow(Jobs& jobs) {
   if (auto judged = answer_of(jobs, job)) {
     if (!*judged) {
-      error = judged->error();
+      error = judged->error_phrase();
       return;
     }
     view = std::move(*judged).value();
@@ -99,7 +99,7 @@ void OpenHistory::follow(Jobs& jobs) {
     choose_next_misfit(jobs, false);
   }
   if (auto told = answer_of(jobs, asking))
-    answer = *told ? told->value().text : Phrase(told->error());
+    answer = *told ? told->value().text : told->error_phrase();
 }
 
 void OpenHistory::take_first_value(Jobs& jobs) {

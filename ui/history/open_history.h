@@ -27,7 +27,7 @@ struct OpenHistory {
   std::int64_t job = 0;     // the host's number while it judges
   std::int64_t asking = 0;  // while it finds out about one operation
   std::optional<HistoryView> view;
-  std::string error;
+  Phrase error;
 
   HistoryChart chart;        // of the view; its bars have the same indexes
   TimeView time;             // along the chart's axis

@@ -20,10 +20,9 @@ struct Verdict {
 };
 
 Verdict verdict_of(check::Ruling ruling) {
-  const HistoryStrings& words = t().history;
-  if (ruling == check::Ruling::linearizable) return {words.fits, Icon::check, palette().green};
-  if (ruling == check::Ruling::unknown) return {words.unknown, Icon::question, palette().orange};
-  return {words.fits_not, Icon::cross, palette().vermilion};
+  if (ruling == check::Ruling::linearizable) return {t("Valid"), Icon::check, palette().green};
+  if (ruling == check::Ruling::unknown) return {t("Unknown"), Icon::question, palette().orange};
+  return {t("Invalid"), Icon::cross, palette().vermilion};
 }
 
 // Line by line, each as far to the right as it was indented.
@@ -50,29 +49,42 @@ void sentences(Column& column, std::string_view text) {
 Status HistoryPanel::open_file(Workspace& workspace, std::string_view bytes,
                                std::string_view name) {
   Result<std::string> text = text_of_file(std::string(bytes), std::string(name));
-  if (!text) return Error{text.error()};
-  const HistoryStrings& words = t().history;
+  if (!text) return text.failure();
   switch (kind_of_file(text.value())) {
     case FileKind::scenario:
       return workspace.open_file(text.value(), name);
     case FileKind::link:
       return workspace.open_link(text.value());
     case FileKind::trace:
-      return Error{say(words.is_trace, {name})};
+      return Error{
+          phrase("{} is a trace: it records a run's events and cannot be run. Open the scenario or "
+                 "share link that produced it.",
+                 {name})};
     case FileKind::script:
-      return Error{say(words.is_script, {name})};
+      return Error{
+          phrase("{} is a schedule: it lists faults and requests, but no protocol or nodes. Put it "
+                 "under \"script\" in a scenario file, or pass it to netsplit run with --script.",
+                 {name})};
     case FileKind::sweep:
-      return Error{say(words.is_sweep, {name})};
+      return Error{
+          phrase("{} is a sweep result. Read it with netsplit merge, and open its seeds through "
+                 "their share links.",
+                 {name})};
     case FileKind::unknown:
-      return Error{say(words.is_unknown, {name})};
+      return Error{
+          phrase("{} has an unknown format. Netsplit opens scenarios, protocols, share links, and "
+                 "histories recorded by Jepsen, Maelstrom, Porcupine or etcd tests.",
+                 {name})};
     case FileKind::history:
       break;
   }
-  if (!workspace.host.jobs) return Error{std::string(t().check_no_jobs)};
+  if (!workspace.host.jobs)
+    return Error{phrase("Checks need Web Workers, which this browser does not support.")};
   workspace.play(false);
   workspace.editing = false;
   const std::string_view file = name.substr(name.find_last_of("/\\") + 1);
-  history_.open(*workspace.host.jobs, std::move(text).value(), file.empty() ? words.title : file);
+  history_.open(*workspace.host.jobs, std::move(text).value(),
+                file.empty() ? t("Recorded history") : file);
   opened_ = workspace.opened;
   drawing_ = {};
   in_view_ = -1;
@@ -139,7 +151,6 @@ void HistoryPanel::frame(Workspace& workspace, const Rect& rect) {
 
 void HistoryPanel::draw_head(Workspace& workspace, const Rect& rect) {
   const Palette& p = palette();
-  const HistoryStrings& words = t().history;
   const bool narrow = workspace.places.form == Form::narrow;
   begin_region("history head", rect, p.panel);
   ImDrawList* list = ImGui::GetWindowDrawList();
@@ -148,10 +159,10 @@ void HistoryPanel::draw_head(Workspace& workspace, const Rect& rect) {
   const float h = px(narrow ? 44 : 32);
   const float y = std::round(rect.y + (rect.h - h) / 2);
   const ButtonLook back{.icon = Icon::step_back,
-                        .label = narrow ? words.back_brief : words.back,
-                        .tip = words.tip_back};
+                        .label = narrow ? t("Back") : t("Back to the experiment"),
+                        .tip = t("Close the history")};
   const float back_w = button_width(back);
-  const ButtonLook other{.icon = Icon::folder, .tip = t().open_file, .plain = true};
+  const ButtonLook other{.icon = Icon::folder, .tip = t("Open a file"), .plain = true};
   const float left = rect.x + px(narrow ? 8 : 14);
   const float right = rect.right() - px(narrow ? 8 : 14) - h;
   draw::text_in(list, {left + back_w + px(14), rect.y, right - left - back_w - px(24), rect.h},
@@ -259,11 +270,11 @@ void HistoryPanel::results(Workspace& workspace, const Rect& rect) {
   const float width = std::min(rect.w - 2 * margin, px(560));
   Column column(rect.x + margin, rect.y + px(14) - ImGui::GetScrollY(), width);
   if (history_.job != 0) {
-    column.paragraph(Type::body, palette().text, t().history.judging);
+    column.paragraph(Type::body, palette().text, t("Checking the history …"));
   } else if (!history_.view) {
-    column.paragraph(Type::title, palette().vermilion, t().history.not_read);
+    column.paragraph(Type::title, palette().vermilion, t("This history cannot be checked"));
     column.skip(8);
-    sentences(column, translated_refusal(history_.error));
+    sentences(column, translated(history_.error));
   } else {
     verdict(workspace, column);
   }
@@ -287,14 +298,14 @@ void HistoryPanel::verdict(Workspace& workspace, Column& column) {
   const float h = px(workspace.places.form == Form::narrow ? 44 : 32);
   if (!view.first_value.empty()) {
     column.skip(8);
-    const std::string label = say(t().history.first_value, {view.first_value});
+    const std::string label = t("Use initial value {}", {view.first_value});
     if (button(workspace.controls, "history.first_value", column.take(h), {.label = label}))
       return history_.take_first_value(*workspace.host.jobs);
   }
   if (view.left_out > 0) {
     column.skip(8);
     column.paragraph(Type::caption, palette().muted,
-                     say(t().history.left_out, {std::to_string(view.left_out)}));
+                     t("{} earlier and later operations are not shown.", {view.left_out}));
   }
   column.skip(12);
   column.advance(draw_history_legend(ImGui::GetWindowDrawList(), {column.x(), column.y()},
@@ -302,29 +313,28 @@ void HistoryPanel::verdict(Workspace& workspace, Column& column) {
 }
 
 void HistoryPanel::misfits(Workspace& workspace, Column& column) {
-  const HistoryStrings& words = t().history;
   const std::size_t count = history_.view->misfits.size();
   if (count == 0) return;
   const float h = px(workspace.places.form == Form::narrow ? 44 : 32);
   const Rect row = column.take(h);
-  draw::text_in(ImGui::GetWindowDrawList(), {row.x, row.y, row.w - 2 * h - px(8), row.h},
-                Type::strong, palette().text,
-                count == 1 ? std::string(words.misfits_one)
-                           : say(words.misfits_many, {std::to_string(count)}));
+  draw::text_in(
+      ImGui::GetWindowDrawList(), {row.x, row.y, row.w - 2 * h - px(8), row.h}, Type::strong,
+      palette().text,
+      count == 1 ? std::string(t("1 anomalous operation")) : t("{} anomalous operations", {count}));
   if (button(workspace.controls, "history.previous", {row.right() - 2 * h - px(4), row.y, h, h},
-             {.icon = Icon::chevron_up, .tip = words.previous, .enabled = count > 1}))
+             {.icon = Icon::chevron_up, .tip = t("Previous"), .enabled = count > 1}))
     choose_next(workspace, true);
   if (button(workspace.controls, "history.next", {row.right() - h, row.y, h, h},
-             {.icon = Icon::chevron_down, .tip = words.next}))
+             {.icon = Icon::chevron_down, .tip = t("Next")}))
     choose_next(workspace, false);
   column.skip(8);
 }
 
 void HistoryPanel::chosen(Workspace& workspace, Column& column) {
-  const HistoryStrings& words = t().history;
   (void)workspace;
   if (history_.chosen < 0) {
-    column.paragraph(Type::caption, palette().muted, words.pick);
+    column.paragraph(Type::caption, palette().muted,
+                     t("Click an operation to see which results it could have returned."));
     column.skip(10);
     return;
   }
@@ -335,11 +345,11 @@ void HistoryPanel::chosen(Workspace& workspace, Column& column) {
   column.paragraph(Type::caption, style.ink, style.word);
   if (bar.number > 0) {
     column.paragraph(Type::caption, palette().muted,
-                     say(words.place_in_order, {std::to_string(bar.number)}));
+                     t("Position {} in the linearization.", {bar.number}));
   }
   column.skip(4);
   if (history_.asking != 0) {
-    column.paragraph(Type::body, palette().muted, words.asking);
+    column.paragraph(Type::body, palette().muted, t("Computing the possible results …"));
   } else {
     sentences(column, translated(history_.answer));
   }
@@ -349,7 +359,7 @@ void HistoryPanel::chosen(Workspace& workspace, Column& column) {
 void HistoryPanel::write_state(JsonBuilder& out) const {
   if (!history_.shown()) return;
   out.key("history").open('{').key("source").text(history_.request.source);
-  out.key("working").flag(working()).key("error").text(history_.error);
+  out.key("working").flag(working()).key("error").text(translated(history_.error));
   if (history_.view) {
     out.key("ruling").text(enumerator_name_of(history_.view->ruling));
     out.key("text").text(history_.view->text.english());

@@ -123,7 +123,7 @@ std::string step_html(Scene& scene, const LessonStep& step, FigureWriter& writer
 template <class Visit>
 Status visit_steps(const Scenario& scenario, Visit visit) {
   Result<Timeline> opened = Timeline::open(scenario.setup, make_session);
-  if (!opened) return Error{scenario.id + ": " + opened.error()};
+  if (!opened) return Error{scenario.id + ": " + opened.error_phrase()};
   if (scenario.lesson.empty()) return Done{};
   Scene scene;
   scene.scenario = scenario;
@@ -137,7 +137,7 @@ Status visit_steps(const Scenario& scenario, Visit visit) {
       advance_guide(scene, 0);
     }
     scene.now_s += 1;  // lets the flash of a changed node fade
-    if (scene.toast.tone == Tone::bad) return Error{scenario.id + ": " + scene.toast.text};
+    if (scene.toast.tone == Tone::bad) return Error{scenario.id + ": " + scene.toast.text()};
     visit(scene, step);
   }
   return Done{};
@@ -173,7 +173,7 @@ Result<std::string> lesson_article(const Scenario& scenario, const ArticlePlace&
   const Status visited = visit_steps(scenario, [&](Scene& scene, const LessonStep& step) {
     steps += step_html(scene, step, writer);
   });
-  if (!visited) return Error{visited.error()};
+  if (!visited) return visited.failure();
   const std::string live =
       "<p>" + html_link(live_address(scenario, 0), "Run the interactive lesson", "live") + "</p>\n";
   std::string content =
@@ -194,7 +194,7 @@ Result<std::string> lesson_cover(const Scenario& scenario, FigureWriter& writer)
     const StepPictures pictures = step_pictures(scene);
     svg = writer.svg(pictures.space_time ? pictures.space_time->narrow : pictures.network);
   });
-  if (!visited) return Error{visited.error()};
+  if (!visited) return visited.failure();
   return svg;
 }
 

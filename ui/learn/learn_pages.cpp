@@ -80,7 +80,7 @@ Result<std::string> unit_html(const CourseUnit& unit, const Lessons& course, Fig
   }
   if (first == nullptr) return std::string();
   const Result<std::string> cover = lesson_cover(*first, writer);
-  if (!cover) return Error{cover.error()};
+  if (!cover) return cover.failure();
   return R"(<section class="unit" id=")" + unit_anchor(unit) + "\">\n" +
          html_element("h3", unit.title) + "<div class=\"stage\">" + cover.value() +
          "</div>\n<ol class=\"course\">\n" + items + "</ol>\n</section>\n";
@@ -109,7 +109,7 @@ Result<std::string> index_document(const LearnContents& contents) {
   FigureWriter writer;
   for (const CourseUnit& unit : course_units()) {
     const Result<std::string> section = unit_html(unit, contents.course, writer);
-    if (!section) return Error{section.error()};
+    if (!section) return section.failure();
     out += section.value();
   }
   out += "<h2 id=\"chapters\">All lessons by chapter</h2>\n";
@@ -172,13 +172,13 @@ Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> exper
     for (const Scenario* lesson : chapter) {
       Result<std::string> article =
           lesson_article(*lesson, article_place(*lesson, chapter, contents.course));
-      if (!article) return Error{article.error()};
+      if (!article) return article.failure();
       files.push_back({"learn/" + lesson->id + "/index.html", std::move(article).value()});
     }
   }
   files.push_back({"learn/glossary/index.html", glossary_document(contents)});
   Result<std::string> index = index_document(contents);
-  if (!index) return Error{index.error()};
+  if (!index) return index.failure();
   files.push_back({"learn/index.html", std::move(index).value()});
   return files;
 }

@@ -123,7 +123,7 @@ std::string draw_closing_transport(const Scene& scene, Controls& controls, const
   Rect place{rect.x + px(8), rect.y, 0, rect.h - px(scene.touch ? 0 : 8)};
   const Zoom zoom(large_type);
   const bool is_stopped = is_paused_at_violation(scene);
-  const std::string resume = translated(phrase("Continue"));
+  const std::string_view resume = t("Continue");
   std::string command;
   const auto add = [&](std::string_view name, const ButtonLook& look, const char* pressed) {
     place.w = button_width(look);
@@ -132,17 +132,17 @@ std::string draw_closing_transport(const Scene& scene, Controls& controls, const
   };
   add("guide.play",
       {.icon = scene.playing ? Icon::pause : Icon::play,
-       .label = scene.playing ? t().pause
+       .label = scene.playing ? t("Pause")
                 : is_stopped  ? std::string_view(resume)
-                              : t().play,
+                              : t("Play"),
        .loud = !scene.playing,
        .plain = scene.playing},
       "toggle_play");
   const bool compact = scene.places.form == Form::narrow;
   add("guide.restart",
       {.icon = Icon::restart,
-       .label = compact ? "" : t().start_again,
-       .tip = compact ? t().start_again : "",
+       .label = compact ? "" : t("Start again"),
+       .tip = compact ? t("Start again") : "",
        .plain = true},
       "lesson_restart");
   if (compact) {

@@ -14,16 +14,15 @@ namespace {
 constexpr std::size_t evidence_operations_max = 4;
 
 void add_verdict(const Session& session, const std::string& name, std::vector<Evidence>& lines) {
-  const GuideStrings& s = t().guide;
   for (const PropertyState& state : session.properties()) {
     if (state.name != name) continue;
     const std::string sentence(translated(state.sentence));
     if (state.standing == PropertyStatus::violated)
-      lines.push_back({std::string(s.violated), sentence, Tone::bad, true});
+      lines.push_back({std::string(t("Property violated")), sentence, Tone::bad, true});
     else if (state.standing == PropertyStatus::holds)
-      lines.push_back({std::string(s.holds), sentence, Tone::good, true});
+      lines.push_back({std::string(t("Property holds")), sentence, Tone::good, true});
     else
-      lines.push_back({std::string(s.undecided), sentence, Tone::plain, true});
+      lines.push_back({std::string(t("Undecided")), sentence, Tone::plain, true});
   }
 }
 
@@ -34,13 +33,13 @@ void add_operations(const Scene& scene, std::vector<Evidence>& lines) {
        i < history.size(); ++i) {
     const OperationRecord& record = history[i];
     std::string outcome = translated_operation(session.describe_answer(record));
-    if (record.outcome == Outcome::pending) outcome = t().pending;
-    if (record.outcome == Outcome::failed) outcome = t().failed;
-    if (record.outcome == Outcome::unknown) outcome = t().unknown;
-    if (outcome.empty()) outcome = t().ok;
+    if (record.outcome == Outcome::pending) outcome = t("pending");
+    if (record.outcome == Outcome::failed) outcome = t("failed");
+    if (record.outcome == Outcome::unknown) outcome = t("unknown");
+    if (outcome.empty()) outcome = t("ok");
     if (scene.on_closing_stage() && record.outcome != Outcome::pending) {
       const Time took_us = record.completed_us - record.invoked_us;
-      outcome = translated(phrase("{}, after {}", {outcome, short_duration_text(took_us)}));
+      outcome = t("{}, after {}", {outcome, short_duration_text(took_us)});
     }
     lines.push_back({session.node_name(record.client) + ": " +
                          translated_operation(session.describe_operation(record)),

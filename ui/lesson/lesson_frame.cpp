@@ -59,9 +59,9 @@ std::string draw_lesson_header(const Scene& scene, Controls& controls, const Les
     if (button(controls, "guide.home", {x, y, width, height}, home)) command = header.home_command;
     x += width + (at.compact ? 0 : px(14));
   }
-  const ButtonLook lab{.label = scene.embedded ? t().open_in_full
-                                : at.compact   ? t().guide.lab
-                                               : t().guide.open_lab,
+  const ButtonLook lab{.label = scene.embedded ? t("Open full size")
+                                : at.compact   ? t("Lab")
+                                               : t("Open in the lab"),
                        .plain = at.compact};
   const Rect lab_rect{rect.right() - margin - button_width(lab), y, button_width(lab), height};
   if (button(controls, "guide.lab", lab_rect, lab)) command = "lab";
@@ -94,7 +94,7 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
     const double part = (ImGui::GetIO().MousePos.x - track.x) / track.w;
     pointed_us = static_cast<Time>(part * static_cast<double>(length_us));
   }
-  controls.describe("guide.time", t().time_tab);
+  controls.describe("guide.time", t("Time"));
   const auto width_until = [&](Time time_us) {
     return track.w *
            static_cast<float>(static_cast<double>(time_us) / static_cast<double>(length_us));

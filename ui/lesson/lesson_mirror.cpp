@@ -89,17 +89,18 @@ void write_lesson(JsonBuilder& out, const Scene& scene) {
   out.key("steps").number(static_cast<std::int64_t>(scene.scenario.lesson.size()));
   const auto feedback =
       scene.guide.open && state.page >= 2 ? answer_feedback(scene, state.page - 2) : std::nullopt;
-  out.key("note").text(feedback     ? feedback->heading + ". " + feedback->explanation
-                       : state.left ? std::string(t().changed_run)
-                                    : std::string());
+  out.key("note").text(
+      feedback     ? feedback->heading + ". " + feedback->explanation
+      : state.left ? std::string(t("You changed this run. The lesson describes the original."))
+                   : std::string());
   const Takeaway& end = scene.scenario.takeaway;
   if (const LessonStep* step = step_told(scene))
     write_step(out, scene, *step);
   else if (scene.guide.open && page_kind(scene) == LessonPage::recap)
-    out.key("title").text(t().guide.recap).key("text").text("");
+    out.key("title").text(t("The course on one page")).key("text").text("");
   else if (scene.guide.open && scene.lesson.page > scene.scenario.lesson.size())
     out.key("title")
-        .text(t().guide.takeaway)
+        .text(t("Takeaway"))
         .key("text")
         .text(std::string(told(end.text)) + " " + std::string(told(end.used_in)) + " " +
               end.source);

@@ -102,9 +102,11 @@ float stage_zoom(const Scene& scene, const Rect& rect) {
 void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
   begin_region("lesson time line", rect, palette().ground);
   const bool can_replay = scene.guide.replay_from_us < scene.guide.shown.time_us;
-  if (button(
-          controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
-          {.icon = Icon::restart, .tip = t().guide.replay, .plain = true, .enabled = can_replay}))
+  if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
+             {.icon = Icon::restart,
+              .tip = t("Play this step again"),
+              .plain = true,
+              .enabled = can_replay}))
     guide_replay(scene);
   const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
   if (const auto time_us = draw_time_track(scene, controls, track, scene.guide.shown.time_us,

@@ -129,7 +129,7 @@ class PageText {
       column_.skip(compact_ ? 3 : 8);
     }
     if (scene_.guide.shows_answer) {
-      card(Icon::none, palette().sky, translated(phrase("Answer")),
+      card(Icon::none, palette().sky, t("Answer"),
            said(scene_.scenario.playground->exercise->answer));
     } else {
       const Zoom zoom(large_type / body_type());
@@ -150,7 +150,7 @@ class PageText {
   void challenge_button() {
     const Scenario* listed = find_listed(challenge_after(scene_.scenario.id));
     if (listed == nullptr || scene_.embedded) return;
-    const std::string label = say(t().challenge.from_lesson, {translated(*listed, listed->title)});
+    const std::string label = t("Challenge: {}", {translated(*listed, listed->title)});
     if (choice("guide.challenge", {.icon = Icon::hand, .label = label, .on = true, .left = true},
                palette().sky))
       command_ = "learn:" + listed->id;
@@ -158,29 +158,29 @@ class PageText {
   }
 
   void takeaway(const Takeaway& end) {
-    heading(end.text.empty() ? t().guide.finished : t().guide.takeaway);
+    heading(end.text.empty() ? t("End of the lesson") : t("Takeaway"));
     feedback();
     {
       const Zoom zoom(compact_ ? 1 : 1.25f);
       body(said(end.text), {});
     }
-    aside(t().guide.used_in, said(end.used_in), palette().text);
+    aside(t("In real systems"), said(end.used_in), palette().text);
     gap();
     // Only the library's addresses are links: a shared lesson could label any address as a paper.
     const Scenario* listed = find_scenario(scene_.scenario.id);
     const bool linked = !end.url.empty() && listed != nullptr && listed->takeaway == end;
     const float top = column_.y();
-    aside(t().guide.source, end.source, linked ? palette().sky : palette().text);
+    aside(t("Read more"), end.source, linked ? palette().sky : palette().text);
     if (!linked) return;
     const Touch touch = touch_area(controls_, "guide.source",
                                    {column_.x(), top, column_.width(), column_.y() - top});
-    controls_.describe("guide.source", t().guide.source, end.source);
+    controls_.describe("guide.source", t("Read more"), end.source);
     if (touch.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (touch.pressed) command_ = "lesson_source";
   }
 
   void recap() {
-    heading(t().guide.recap);
+    heading(t("The course on one page"));
     const std::span<const CourseStep> steps = course();
     const auto columns =
         std::clamp<std::size_t>(static_cast<std::size_t>(column_.width() / px(380)), 1, 3);

@@ -17,8 +17,8 @@ namespace {
 std::string course_position(const Scene& scene, bool compact) {
   const CourseStep* step = find_in_course(scene.scenario.id);
   if (step == nullptr || scene.embedded) return {};
-  return say(compact ? "{}/{}" : t().guide.position,
-             {std::to_string(step - course().data() + 1), std::to_string(course().size())});
+  return t(compact ? "{}/{}" : "Lesson {} of {}",
+           {std::to_string(step - course().data() + 1), std::to_string(course().size())});
 }
 
 bool can_go_back(const Scene& scene) {
@@ -35,7 +35,7 @@ std::string draw_lesson_buttons(const Scene& scene, Controls& controls, const Le
   controls.default_focus = next.awaits_task ? "guide.task" : "guide.next";
   std::string command;
   if (button(controls, "guide.back", {row.x, row.y, back, row.h},
-             {.label = t().back, .enabled = can_go_back(scene)}))
+             {.label = t("Back"), .enabled = can_go_back(scene)}))
     command = "lesson_previous";
   if (button(controls, "guide.next", {row.x + back + px(10), row.y, row.w - back - px(10), row.h},
              {.label = next.label,
@@ -106,9 +106,8 @@ std::string LessonView::frame(Scene& scene, Controls& controls, const Rect& wind
   take(draw_text(scene, controls, at.text, at.compact));
   take(draw_lesson_buttons(scene, controls, at));
   if (staged) take(stage_.frame(scene, controls, at.stage));
-  take(draw_lesson_header(
-      scene, controls, at,
-      {t().guide.all_lessons, "start:course", course_position(scene, at.compact)}));
+  take(draw_lesson_header(scene, controls, at,
+                          {t("All lessons"), "start:course", course_position(scene, at.compact)}));
   return command;
 }
 

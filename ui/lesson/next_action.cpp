@@ -12,29 +12,29 @@
 namespace netsplit::ui {
 
 NextAction next_action(const Scene& scene) {
-  const GuideStrings& s = t().guide;
   const auto action = [](std::string_view label, std::string command, bool loud = true) {
     return NextAction{std::string(label), std::move(command), loud};
   };
   const LessonPage kind = page_kind(scene);
   const LessonStep* step = step_told(scene);
   if (kind == LessonPage::closing_stage) {
-    if (address_after_closing_stage(scene).empty()) return action(s.next, {}, false);
+    if (address_after_closing_stage(scene).empty()) return action(t("Next"), {}, false);
     const bool is_last = next_in_course(scene.scenario.id) == nullptr;
-    return action(is_last ? s.show_recap : s.next_lesson, "lesson_next", scene.guide.shows_answer);
+    return action(is_last ? t("Course recap") : t("Next lesson"), "lesson_next",
+                  scene.guide.shows_answer);
   }
-  if (is_arriving(scene)) return action(s.next, "lesson_next", false);
-  if (kind == LessonPage::introduction) return action(s.begin, "lesson_next");
-  if (step != nullptr && !step->answers.empty()) return action(s.skip, "lesson_next", false);
+  if (is_arriving(scene)) return action(t("Next"), "lesson_next", false);
+  if (kind == LessonPage::introduction) return action(t("Start"), "lesson_next");
+  if (step != nullptr && !step->answers.empty()) return action(t("Skip"), "lesson_next", false);
   if (step != nullptr)
-    return {std::string(s.next), "lesson_next", !step->wait, step->wait.has_value()};
+    return {std::string(t("Next")), "lesson_next", !step->wait, step->wait.has_value()};
   const CourseStep* in_course = find_in_course(scene.scenario.id);
   if (kind == LessonPage::takeaway && in_course != nullptr)
-    return action(translated(phrase("Try it yourself")), "learn:" + closing_stage_of(*in_course));
-  if (scene.embedded) return action(s.next, {}, false);
+    return action(t("Try it yourself"), "learn:" + closing_stage_of(*in_course));
+  if (scene.embedded) return action(t("Next"), {}, false);
   if (kind == LessonPage::recap || find_listed(scene.scenario.next) == nullptr)
-    return action(s.all_lessons, "start:course");
-  return action(s.next_lesson, "learn:" + scene.scenario.next);
+    return action(t("All lessons"), "start:course");
+  return action(t("Next lesson"), "learn:" + scene.scenario.next);
 }
 
 }  // namespace netsplit::ui

@@ -115,7 +115,7 @@ void ReferenceRuns::follow(const Scene& scene) {
   }
   if (!before_.timeline) return;
   before_.show(scene, scene.timeline->cursor_us());
-  before_name_ = translated(phrase("Before the change"));
+  before_name_ = t("Before the change");
   overlaid_.push_back({before_name_, &before_.views});
   faults_ = table_of_faults(before_.views.shown());
   if (faults_) faults_->title = before_name_;

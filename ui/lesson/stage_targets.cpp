@@ -167,7 +167,7 @@ std::string draw_stage_targets(Scene& scene, Controls& controls, const NetworkDr
   if (has_task && step->wait->input && draw_task_targets(scene, controls, *step))
     command = "lesson_show";
   if (command.empty() && is_network_clicked() && select_under_pointer(scene) && has_task)
-    scene.say_toast(translated(phrase("Your task: {}", {task_words(scene, *step)})));
+    scene.say_toast(phrase("Your task: {}", {task_words(scene, *step)}));
   return command;
 }
 

@@ -32,9 +32,9 @@ void Canvas::frame(Workspace& workspace, const Rect& rect) {
   } else {
     const ImVec2 c = rect.center();
     draw_ground(rect, surface);
-    surface.text(c.x, c.y, Type::title, palette().text, t().no_scenario, Align::center);
-    surface.text(c.x, c.y + px(24), Type::body, palette().muted, t().no_scenario_help,
-                 Align::center);
+    surface.text(c.x, c.y, Type::title, palette().text, t("Nothing is open"), Align::center);
+    surface.text(c.x, c.y + px(24), Type::body, palette().muted,
+                 t("Choose an experiment from the library on the left."), Align::center);
   }
   end_region();
 }

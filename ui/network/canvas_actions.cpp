@@ -24,19 +24,19 @@ std::vector<Canvas::NodeAction> Canvas::actions_of(const Scene& scene, NodeId no
         std::find(request.roles.begin(), request.roles.end(), role) != request.roles.end();
     if (condition != Condition::up || !understood) continue;
     actions.push_back({"request." + request.name, Icon::play,
-                       say(t().ask_to, {translated_name(request.name)}),
+                       t("Request: {}", {translated_name(request.name)}),
                        [node, name = request.name](Workspace& w) { w.ask(node, name); }});
   }
   const auto toggle_pause = [node](Workspace& w) { w.toggle_pause(node); };
   const auto toggle_crash = [node](Workspace& w) { w.toggle_crash(node); };
   if (condition == Condition::paused)
-    actions.push_back({"resume", Icon::play, std::string(t().resume_node), toggle_pause});
+    actions.push_back({"resume", Icon::play, std::string(t("Resume")), toggle_pause});
   if (condition == Condition::up)
-    actions.push_back({"pause", Icon::pause_bars, std::string(t().pause_node), toggle_pause});
+    actions.push_back({"pause", Icon::pause_bars, std::string(t("Pause")), toggle_pause});
   if (condition == Condition::down)
-    actions.push_back({"restart", Icon::restart, std::string(t().restart_node), toggle_crash});
+    actions.push_back({"restart", Icon::restart, std::string(t("Restart")), toggle_crash});
   else if (condition != Condition::absent)
-    actions.push_back({"crash", Icon::cross, std::string(t().crash_node), toggle_crash});
+    actions.push_back({"crash", Icon::cross, std::string(t("Crash")), toggle_crash});
   return actions;
 }
 
@@ -50,7 +50,7 @@ std::vector<Canvas::NodeAction> Canvas::bar_actions(const Scene& scene) const {
       Scenario changed = w.edited();
       Status done = add_node(changed, name);
       if (done) done = w.edit(std::move(changed));
-      if (!done) w.say_toast(done.error(), Tone::bad);
+      if (!done) w.say_toast(done.error_phrase(), Tone::bad);
     };
     actions.push_back({"add." + role.name, Icon::plus, translated_name(role.name), add});
   }
@@ -75,7 +75,7 @@ void Canvas::draw_phone_actions(Workspace& workspace) {
     actions[0].name = "requests";
     actions[0].run = [&](Workspace& w) { open_menu(w, {.node = node}, {left, y}); };
   }
-  if (requests > 0) actions[0].label = t().views.request;
+  if (requests > 0) actions[0].label = t("Request");
   const auto count = static_cast<float>(actions.size());
   const float width = std::floor(std::min(px(76), (right - left - px(8)) / count));
   const float all = width * count + px(8);

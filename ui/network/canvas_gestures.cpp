@@ -250,9 +250,10 @@ std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
 void Canvas::finish_lasso(Workspace& workspace) {
   menu_nodes_ = nodes_in_lasso(workspace);
   lasso_.clear();
-  if (menu_nodes_.empty()) return workspace.say_toast(std::string(t().lasso_empty));
+  if (menu_nodes_.empty())
+    return workspace.say_toast(phrase("No node was selected. Draw around the centre of a node."));
   if (menu_nodes_.size() == workspace.network.nodes.size())
-    return workspace.say_toast(std::string(t().nothing_apart));
+    return workspace.say_toast(phrase("A partition needs nodes on both sides."));
   ask_for(Menu::partition, ImGui::GetIO().MousePos);
 }
 
@@ -316,7 +317,8 @@ void Canvas::mark(Workspace& workspace, NodeId id) {
       return press_link(workspace, LinkShown(link));
   }
   workspace.say_toast(
-      say(t().no_link, {workspace.session().node_name(other), workspace.session().node_name(id)}));
+      phrase("There is no link between {} and {} to cut.",
+             {workspace.session().node_name(other), workspace.session().node_name(id)}));
 }
 
 void Canvas::draw_knife(const Scene& scene) const {
@@ -343,9 +345,8 @@ void Canvas::draw_lasso(const Scene& scene) const {
     const ImVec2 c = scene.network.nodes[static_cast<std::size_t>(id.value)];
     surface_.ring(c, scene.network.node_radius + px(6), p.vermilion, px(2));
   }
-  const std::string text = caught.size() == 1
-                               ? std::string(t().nodes_one)
-                               : say(t().nodes_many, {std::to_string(caught.size())});
+  const std::string text =
+      caught.size() == 1 ? std::string(t("1 node")) : t("{} nodes", {caught.size()});
   const ImVec2 at = ImGui::GetIO().MousePos + ImVec2(0, -px(22));
   draw::pill(surface_, at, Type::caption, text, p.raised, p.vermilion, p.text);
 }

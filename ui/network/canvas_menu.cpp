@@ -157,7 +157,7 @@ void Canvas::node_menu(Workspace& workspace) {
   if (!begin_menu(workspace, Menu::node)) return;
   const Session& session = workspace.session();
   menu_title(session.node_name(menu_node_));
-  if (entry(workspace, "select", Icon::pointer, t().select_node)) {
+  if (entry(workspace, "select", Icon::pointer, t("Inspect"))) {
     workspace.selected_node = menu_node_;
     workspace.drawer_open = true;
   }
@@ -165,12 +165,13 @@ void Canvas::node_menu(Workspace& workspace) {
   for (const NodeAction& action : actions_of(workspace, menu_node_)) {
     if (entry(workspace, action.name, action.icon, action.label)) action.run(workspace);
   }
-  if (entry(workspace, "clock", Icon::clock, t().set_clock))
+  if (entry(workspace, "clock", Icon::clock, t("Adjust clock")))
     ask_for(Menu::clock, anchor_, focus_ >= 0);
-  if (entry(workspace, "isolate", Icon::isolate, t().isolate)) workspace.isolate(menu_node_);
+  if (entry(workspace, "isolate", Icon::isolate, t("Isolate from all others")))
+    workspace.isolate(menu_node_);
   bool any_cut = false;
   for (const LinkShown& link : workspace.moment.links) any_cut |= link.cut_ab || link.cut_ba;
-  if (any_cut && entry(workspace, "heal_all", Icon::link, t().heal_all)) workspace.heal_all();
+  if (any_cut && entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
   end_menu();
 }
 
@@ -183,12 +184,12 @@ void Canvas::link_menu(Workspace& workspace) {
     menu_title(a + " \xE2\x80\x93 " + b);
     const bool cut = link.cut_ab || link.cut_ba;
     if (entry(workspace, "link", cut ? Icon::link : Icon::scissors,
-              cut ? t().heal_link : t().cut_link)) {
+              cut ? t("Heal this link") : t("Cut this link"))) {
       workspace.cut_link(link.a, link.b, !cut);
     }
     const auto one_way = [&](NodeId from, NodeId to, std::string_view name) {
-      const std::string label = say(t().cut_one_way, {workspace.session().node_name(from),
-                                                      workspace.session().node_name(to)});
+      const std::string label = t("Cut {} to {} only", {workspace.session().node_name(from),
+                                                        workspace.session().node_name(to)});
       if (!entry(workspace, name, Icon::scissors, label)) return;
       Input input = on_link(Action::cut, 0, from, to);
       input.one_way = true;
@@ -204,17 +205,17 @@ void Canvas::partition_menu(Workspace& workspace) {
   if (!begin_menu(workspace, Menu::partition)) return;
   const std::size_t count = menu_nodes_.size();
   menu_title(count == 1 ? workspace.session().node_name(menu_nodes_.front())
-                        : say(t().nodes_many, {std::to_string(count)}));
-  if (entry(workspace, "apart", Icon::scissors, t().apart_both))
+                        : t("{} nodes", {count}));
+  if (entry(workspace, "apart", Icon::scissors, t("Partition both ways")))
     workspace.partition(menu_nodes_, Apart::both_ways);
-  if (entry(workspace, "not_heard", Icon::deliver, t().apart_not_heard))
+  if (entry(workspace, "not_heard", Icon::deliver, t("Block outgoing only")))
     workspace.partition(menu_nodes_, Apart::not_heard);
-  if (entry(workspace, "deaf", Icon::drop, t().apart_deaf))
+  if (entry(workspace, "deaf", Icon::drop, t("Block incoming only")))
     workspace.partition(menu_nodes_, Apart::deaf);
-  if (count > 1 && entry(workspace, "each_alone", Icon::isolate, t().apart_each))
+  if (count > 1 && entry(workspace, "each_alone", Icon::isolate, t("Isolate each of them")))
     workspace.partition(menu_nodes_, Apart::each_alone);
   if (!workspace.moment.islands.empty() &&
-      entry(workspace, "heal_around", Icon::link, t().heal_around))
+      entry(workspace, "heal_around", Icon::link, t("Heal their links")))
     workspace.heal_around(menu_nodes_);
   end_menu();
 }
@@ -225,9 +226,9 @@ void Canvas::island_menu(Workspace& workspace) {
       menu_island_ < static_cast<std::int64_t>(workspace.moment.islands.size())) {
     const Island island = workspace.moment.islands[static_cast<std::size_t>(menu_island_)];
     menu_title(island.caption);
-    if (entry(workspace, "heal_island", Icon::link, t().heal_island))
+    if (entry(workspace, "heal_island", Icon::link, t("Heal this partition")))
       workspace.heal_around(island.nodes);
-    if (entry(workspace, "heal_all", Icon::link, t().heal_all)) workspace.heal_all();
+    if (entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
   }
   end_menu();
 }
@@ -239,7 +240,7 @@ void Canvas::clock_menu(Workspace& workspace) {
   const NodeShown& node = workspace.moment.nodes[static_cast<std::size_t>(menu_node_.value)];
   const std::int64_t drift = node.drift_ppm;
   const bool ntp = node.ntp;
-  menu_title(say(t().clock_of, {workspace.session().node_name(menu_node_)}) + " \xC2\xB7 " +
+  menu_title(t("Clock of {}", {workspace.session().node_name(menu_node_)}) + " \xC2\xB7 " +
              with_decimal_sign(format_wall_clock(node.wall_us)));
   struct Step {
     std::string_view name, label;
@@ -268,11 +269,11 @@ void Canvas::clock_menu(Workspace& workspace) {
   };
   for (const Drift& each : {Drift{"fast", 10'000}, Drift{"slow", -10'000}, Drift{"right", 0}}) {
     if (each.ppm == drift) continue;
-    const std::string label = say(t().clock_runs, {drift_text(each.ppm)});
+    const std::string label = t("From now on: clock {}", {drift_text(each.ppm)});
     if (entry(workspace, "drift." + std::string(each.name), Icon::clock, label))
       workspace.set_drift(menu_node_, each.ppm);
   }
-  if (entry(workspace, "ntp", Icon::link, ntp ? t().ntp_off : t().ntp_on))
+  if (entry(workspace, "ntp", Icon::link, ntp ? t("Stop NTP") : t("Synchronize with NTP")))
     workspace.set_ntp(menu_node_, !ntp);
   end_menu();
 }
@@ -282,7 +283,7 @@ void Canvas::inbox_menu(Workspace& workspace) {
   if (!begin_menu(workspace, Menu::inbox)) return;
   constexpr std::int32_t listed_max = 14;
   const Session& session = workspace.session();
-  menu_title(say(t().inbox_of, {session.node_name(menu_node_)}));
+  menu_title(t("Inbox of {}", {session.node_name(menu_node_)}));
   std::int32_t listed = 0;
   for (std::size_t i = 0; i < workspace.moment.messages.size() && listed < listed_max; ++i) {
     const MessageView message = workspace.moment.messages[i];

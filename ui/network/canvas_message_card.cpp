@@ -22,12 +22,13 @@ float name_width(const std::vector<FieldShown>& fields) {
 }
 
 std::string when(const MessageView& message) {
-  const std::string_view pattern = message.status == MessageStatus::held      ? t().sent_held
-                                   : message.status == MessageStatus::waiting ? t().sent_waiting
-                                                                              : t().sent_arrives;
+  const char* pattern =
+      message.status == MessageStatus::held      ? translatable("sent {} · held at the cut")
+      : message.status == MessageStatus::waiting ? translatable("sent {} · waiting in the inbox")
+                                                 : translatable("sent {} · arrives {}");
   const std::string due =
-      message.due_us == never_us ? std::string(t().never) : clock_text(message.due_us);
-  return say(pattern, {clock_text(message.sent_us), due});
+      message.due_us == never_us ? std::string(t("never")) : clock_text(message.due_us);
+  return t(pattern, {clock_text(message.sent_us), due});
 }
 
 // Empty where the protocol's messages have none.
@@ -36,7 +37,7 @@ std::string stamp(const Scene& scene, const MessageView& message) {
   if (message.send_event < trace.first() || message.send_event >= trace.size() ||
       !trace[message.send_event].stamped() || scene.views.shown().own_logical_clocks)
     return {};
-  return say(t().event_lamport, {std::to_string(trace[message.send_event].lamport)});
+  return t("simulator's Lamport time {}", {trace[message.send_event].lamport});
 }
 
 }  // namespace
@@ -54,7 +55,7 @@ void Canvas::message_menu(Workspace& workspace) {
   const MessageView message = *found;
   const Session& session = workspace.session();
   menu_title(
-      say(t().message_line, {message_name(session.protocol().messages[message.kind].name),
+      t("{} from {} to {}", {message_name(session.protocol().messages[message.kind].name),
                              session.node_name(message.from), session.node_name(message.to)}));
   const ImVec2 at = ImGui::GetCursorScreenPos();
   float y = at.y - px(6);
@@ -67,11 +68,11 @@ void Canvas::message_menu(Workspace& workspace) {
   ImGui::SetCursorScreenPos({at.x, y + px(6)});
   message_fields(workspace, message);
   if (workspace.is_recording()) return end_menu();
-  if (entry(workspace, "drop", Icon::drop, t().drop))
+  if (entry(workspace, "drop", Icon::drop, t("Drop")))
     workspace.on_message(Action::drop, menu_message_);
-  if (entry(workspace, "duplicate", Icon::duplicate, t().duplicate))
+  if (entry(workspace, "duplicate", Icon::duplicate, t("Duplicate")))
     workspace.on_message(Action::duplicate, menu_message_);
-  if (entry(workspace, "deliver", Icon::deliver, t().deliver))
+  if (entry(workspace, "deliver", Icon::deliver, t("Deliver now")))
     workspace.on_message(Action::deliver, menu_message_);
   if (!workspace.manual()) delay_row(workspace);
   end_menu();
@@ -89,14 +90,14 @@ void Canvas::delay_row(Workspace& workspace) {
   const Rect less{at.x + px(menu_width_css) - 2 * side, at.y, side, h};
   const Rect more{less.right(), at.y, side, h};
   const bool down = button(workspace.controls, "menu.delay_less", less,
-                           {.icon = Icon::minus, .tip = t().tip_delay_less, .plain = true});
+                           {.icon = Icon::minus, .tip = t("Halve the delay"), .plain = true});
   const bool up = button(workspace.controls, "menu.delay_more", more,
-                         {.icon = Icon::plus, .tip = t().tip_delay_more, .plain = true});
+                         {.icon = Icon::plus, .tip = t("Double the delay"), .plain = true});
   if (down) delay_us_ /= 2;
   if (up) delay_us_ *= 2;
   delay_us_ = std::clamp<Time>(delay_us_, milliseconds(1), hours(1));
   ImGui::SetCursorScreenPos(at);
-  const std::string label = say(t().delay, {duration_text(delay_us_)});
+  const std::string label = t("Delay by {}", {duration_text(delay_us_)});
   if (entry(workspace, "delay", Icon::delay, label, 2 * side_css))
     workspace.delay_message(menu_message_, delay_us_);
 }
@@ -146,7 +147,7 @@ void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
       }
       // What is cut is told in full.
       if (touch.hovered && cut) tip(name + ": " + field.text);
-      if (touch.hovered && !cut) tip(t().tip_alter);
+      if (touch.hovered && !cut) tip(t("Click to change this field of the message"));
       if (touch.pressed && field.hint == Hint::flag) {
         workspace.alter_message(message.id, field.path, field.raw == "true" ? "false" : "true");
       } else if (touch.pressed) {

@@ -18,16 +18,18 @@ constexpr std::size_t tools = tool_names.size();
 void draw_recording_label(const Scene& scene, const Rect& rect) {
   const float margin = px(scene.places.form == Form::narrow ? 12 : 14);
   const Rect label{rect.x + margin, rect.y + margin,
-                   std::ceil(draw::text_width(Type::caption, t().recording_label)) + px(24),
+                   std::ceil(draw::text_width(Type::caption, t("Recording (read-only)"))) + px(24),
                    px(28)};
   begin_region("recording", label, IM_COL32(0, 0, 0, 0), Region::floats);
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::card(list, label, palette().line, palette().panel, px(9));
-  draw::text_in(list, label, Type::caption, palette().muted, t().recording_label,
+  draw::text_in(list, label, Type::caption, palette().muted, t("Recording (read-only)"),
                 draw::Align::center);
   ImGui::SetCursorScreenPos(label.min());
   ImGui::Dummy({label.w, label.h});
-  tip(t().recording_is_fixed);
+  tip(
+      t("This is a recording of real programs. You can replay it, but you cannot inject faults, "
+        "change its setup or run checks."));
   end_region();
 }
 
@@ -46,9 +48,9 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
     width = px(8);
     for (std::size_t i = 0; i < tools; ++i) {
       looks[i] = {.icon = commands[i]->icon,
-                  .label = labels ? t().*commands[i]->title : std::string_view(),
+                  .label = labels ? t(commands[i]->title) : std::string_view(),
                   .key = with_keys ? std::string_view(keys[i]) : std::string_view(),
-                  .tip = t().*commands[i]->tip,
+                  .tip = t(commands[i]->tip),
                   .tip_key = keys[i],
                   .plain = true,
                   .on = workspace.tool == static_cast<Tool>(i)};
@@ -57,7 +59,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
   };
   // The view's buttons, of which one has words while it is on.
   const float words_by_hand = workspace.open() && workspace.manual()
-                                  ? draw::text_width(Type::body, t().by_hand) + px(16)
+                                  ? draw::text_width(Type::body, t("Manual mode")) + px(16)
                                   : 0;
   const float beside = px(202) + words_by_hand + compare_room_in_tool_row(workspace);
   const float room = rect.w - px(28) - beside;
@@ -139,7 +141,7 @@ std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
   std::vector<ViewButton> buttons;
   const auto add = [&](std::string_view name, const Command* command) {
     const ButtonLook look{.icon = command->icon,
-                          .tip = t().*command->tip,
+                          .tip = t(command->tip),
                           .tip_key = key_text(*command),
                           .plain = true};
     buttons.push_back({name, command, look, side});
@@ -149,7 +151,8 @@ std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
   if (is_available(scene, "manual")) add("view.by_hand", find_command("manual", "toggle"));
   if (by_hand) {  // while it is on, it says so
     buttons.back().look.on = true;
-    if (scene.places.view.w == 0 && (narrow || !cramped)) buttons.back().look.label = t().by_hand;
+    if (scene.places.view.w == 0 && (narrow || !cramped))
+      buttons.back().look.label = t("Manual mode");
     buttons.back().width = std::max(side, button_width(buttons.back().look));
   }
   if (!cramped) add("view.closer", find_command("zoom", "in"));
@@ -191,7 +194,7 @@ void Canvas::draw_view_buttons(Workspace& workspace, const Rect& rect) {
 // Three quiet hints for a first visit; each goes when done.
 void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
   const bool covered =
-      scene.now_s - scene.toast.born_s <= toast_life_s && !scene.toast.text.empty();
+      scene.now_s - scene.toast.born_s <= toast_life_s && !scene.toast.message.empty();
   const bool no_room = scene.places.view.w > 0;
   if (scene.scenario.playground) return;  // it has its own suggestions
   if (scene.hints.over() || covered || no_room || !scene.compared.empty()) return;
@@ -202,10 +205,11 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
     std::string_view text, brief;
     bool done;
   };
-  std::array<Hint, 3> hints{{{narrow || scene.touch ? t().hint_play_brief : t().hint_play,
-                              t().hint_play_brief, scene.hints.space},
-                             {t().hint_cut, t().hint_cut_brief, scene.hints.cut},
-                             {t().hint_back, t().hint_back_brief, scene.hints.back}}};
+  std::array<Hint, 3> hints{
+      {{narrow || scene.touch ? t("Press Play") : t("Press Space to play"), t("Press Play"),
+        scene.hints.space},
+       {t("Choose Cut and drag across a link"), t("Cut a link"), scene.hints.cut},
+       {t("Drag the timeline to rewind"), t("Rewind"), scene.hints.back}}};
   if (narrow) {  // one at a time, between the buttons
     const auto next =
         std::find_if(hints.begin(), hints.end(), [](const Hint& h) { return !h.done; });
@@ -250,7 +254,8 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
 // On a phone the time line is behind a tab: what takes so long is said here too, and can be left.
 void Canvas::draw_long_seek(Workspace& workspace, const Rect& rect) const {
   const std::string text = workspace.seek_text();
-  const ButtonLook look{.label = t().cancel, .tip = t().tip_stop_seek};
+  const ButtonLook look{.label = t("Cancel"),
+                        .tip = t("Stop simulating and stay at the time shown.")};
   const float w = std::max(button_width(look), draw::text_width(Type::caption, text)) + px(20);
   const Rect card{std::round(rect.center().x - w / 2), rect.center().y - px(38), w, px(76)};
   begin_region("seek", card, IM_COL32(0, 0, 0, 0), Region::floats);

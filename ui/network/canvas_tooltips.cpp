@@ -19,9 +19,8 @@ std::string badge_text(const Badge& badge) {
 }
 
 std::string log_text(const LogShown& log) {
-  std::string text = field_name(log.name) + ": " + say(t().log_entries, {std::to_string(log.last)});
-  if (log.committed >= 0)
-    text += " \xC2\xB7 " + say(t().log_committed, {std::to_string(log.committed)});
+  std::string text = field_name(log.name) + ": " + t("{} entries", {log.last});
+  if (log.committed >= 0) text += " \xC2\xB7 " + t("{} committed", {log.committed});
   return text;
 }
 
@@ -63,10 +62,10 @@ void Canvas::node_tip(Workspace& workspace, NodeId id) {
        node.name + " \xC2\xB7 " + translated_name(session.protocol().roles[role].name)});
   const Time since_us = std::max<Time>(0, workspace.timeline->cursor_us() - node.since_us);
   if (node.condition == Condition::paused) {
-    lines.push_back({Type::caption, p.orange, say(t().paused_for, {duration_text(since_us)})});
+    lines.push_back({Type::caption, p.orange, t("paused for {}", {duration_text(since_us)})});
   }
   if (node.condition == Condition::down) {
-    lines.push_back({Type::caption, p.vermilion, say(t().down_since, {duration_text(since_us)})});
+    lines.push_back({Type::caption, p.vermilion, t("down for {}", {duration_text(since_us)})});
   }
   if (!node.caption.empty()) lines.push_back({Type::caption, p.muted, node.caption});
   if (node.token) lines.push_back({Type::caption, p.yellow, badge_text(*node.token)});
@@ -88,8 +87,8 @@ void Canvas::node_tip(Workspace& workspace, NodeId id) {
   }
   if (node.waiting > 0) {
     lines.push_back({Type::caption, p.orange,
-                     node.waiting == 1 ? std::string(t().waiting_one)
-                                       : say(t().waiting_many, {std::to_string(node.waiting)})});
+                     node.waiting == 1 ? std::string(t("1 event waiting"))
+                                       : t("{} events waiting", {node.waiting})});
   }
   tip_card(lines);
 }
@@ -101,19 +100,21 @@ void Canvas::message_tip(Workspace& workspace, std::size_t index) {
   const std::string& kind = session.protocol().messages[message.kind].name;
   std::vector<TipLine> lines;
   lines.push_back({Type::caption_strong, p.text,
-                   say(t().message_line, {message_name(kind), session.node_name(message.from),
+                   t("{} from {} to {}", {message_name(kind), session.node_name(message.from),
                                           session.node_name(message.to)})});
   const std::string content = field_value(session.message_content(message.id));
   if (!content.empty()) lines.push_back({Type::mono_small, p.text, content});
   const std::string sent = clock_text(message.sent_us);
-  const std::string_view pattern = message.status == MessageStatus::held      ? t().sent_held
-                                   : message.status == MessageStatus::waiting ? t().sent_waiting
-                                                                              : t().sent_arrives;
+  const char* pattern =
+      message.status == MessageStatus::held      ? translatable("sent {} · held at the cut")
+      : message.status == MessageStatus::waiting ? translatable("sent {} · waiting in the inbox")
+                                                 : translatable("sent {} · arrives {}");
   const std::string due =
-      message.due_us == never_us ? std::string(t().never) : clock_text(message.due_us);
-  lines.push_back({Type::small, p.muted, say(pattern, {sent, due})});
+      message.due_us == never_us ? std::string(t("never")) : clock_text(message.due_us);
+  lines.push_back({Type::small, p.muted, t(pattern, {sent, due})});
   if (message.status == MessageStatus::waiting && workspace.manual())
-    lines.push_back({Type::small, p.orange, std::string(t().click_delivers)});
+    lines.push_back(
+        {Type::small, p.orange, std::string(t("Click to deliver; right-click for more"))});
   tip_card(lines);
 }
 

@@ -87,12 +87,12 @@ void Crowd::read(const Scene& scene) {
 // What a number is called: as the inspector would, by asking one node that has it.
 std::string Crowd::name_of(const Session& session, std::int64_t number) const {
   const Choice& choice = choices_[chosen_];
-  if (number == Session::no_number) return std::string(t().field_without);
+  if (number == Session::no_number) return std::string(t("no value"));
   if (choice.hint == Hint::node)
-    return number < 0 ? std::string(t().field_nobody)
+    return number < 0 ? std::string(t("nobody"))
                       : session.node_name({static_cast<std::int32_t>(number)});
-  if (choice.hint == Hint::flag) return std::string(number != 0 ? t().field_yes : t().field_no);
-  if (choice.hint == Hint::lock) return std::string(number != 0 ? t().field_held : t().field_free);
+  if (choice.hint == Hint::flag) return std::string(number != 0 ? t("yes") : t("no"));
+  if (choice.hint == Hint::lock) return std::string(number != 0 ? t("held") : t("free"));
   if (choice.hint == Hint::time) return duration_text(number);
   const auto known = texts_.find(number);
   return known != texts_.end() ? known->second : std::to_string(number);
@@ -107,7 +107,10 @@ void Crowd::classify(const Session& session, std::vector<std::int64_t> numbers) 
   const Choice& choice = choices_[chosen_];
   if (choice.path.empty()) {
     const std::array<std::pair<std::string_view, ImU32>, 4> conditions{
-        {{t().up, p.sky}, {t().paused, p.muted}, {t().down, p.vermilion}, {t().absent, p.faint}}};
+        {{t("up"), p.sky},
+         {t("paused"), p.muted},
+         {t("down"), p.vermilion},
+         {t("not joined"), p.faint}}};
     for (const auto& [name, color] : conditions) classes_.push_back({std::string(name), color, 0});
     for (std::size_t i = 0; i < numbers.size(); ++i) {
       class_of_[i] = static_cast<std::uint8_t>(numbers[i]);
@@ -197,7 +200,7 @@ void Crowd::chooser(Playback& playback, const Rect& card) {
     const float row_h = px(playback.touch ? 44 : 28);
     for (std::size_t i = 0; i < choices_.size(); ++i) {
       const std::string& path = choices_[i].path;
-      const std::string name = path.empty() ? std::string(t().field_condition) : field_name(path);
+      const std::string name = path.empty() ? std::string(t("status")) : field_name(path);
       const ImVec2 at = ImGui::GetCursorScreenPos();
       if (button(playback.controls, "field.by." + (path.empty() ? "condition" : path),
                  {at.x, at.y, std::max(px(150), card.w - px(12)), row_h},
@@ -219,8 +222,8 @@ Rect Crowd::legend(Playback& playback, const Rect& rect) {
   const Palette& p = palette();
   const Choice& choice = choices_[chosen_];
   const std::string value =
-      choice.path.empty() ? std::string(t().field_condition) : field_name(choice.path);
-  const std::string title = say(t().field_coloured_by, {value});
+      choice.path.empty() ? std::string(t("status")) : field_name(choice.path);
+  const std::string title = t("Coloured by {}", {value});
   std::size_t rows = 0;
   float width = draw::text_width(Type::caption_strong, title) + px(50);
   for (const Class& each : classes_) {
@@ -247,7 +250,7 @@ Rect Crowd::legend(Playback& playback, const Rect& rect) {
              {card.x + px(2), card.y + px(2), card.w - px(4), head},
              {.icon = Icon::chevron_down,
               .label = title,
-              .tip = t().tip_field,
+              .tip = t("Choose the value that colours the nodes"),
               .plain = true,
               .left = true,
               .type = Type::caption_strong})) {

@@ -39,13 +39,13 @@ float log_room(const Scene& scene, std::size_t index) {
 
 std::string lock_owner(const LockShown& lock) {
   if (lock.count <= 1) return lock.owner;
-  return say(t().locks_held, {std::to_string(lock.held_count), std::to_string(lock.count)});
+  return t("{} of {} held", {lock.held_count, lock.count});
 }
 
 }  // namespace
 
 std::string drift_text(std::int64_t ppm) {
-  if (ppm == 0) return std::string(t().drift_none);
+  if (ppm == 0) return std::string(t("runs accurately"));
   const std::int64_t size = ppm < 0 ? -ppm : ppm;
   std::string amount = std::to_string(size) + " ppm";
   if (size >= 1'000) {
@@ -54,7 +54,7 @@ std::string drift_text(std::int64_t ppm) {
       amount = with_decimal_sign(amount + "." + std::to_string(tenths));
     amount += " %";
   }
-  return say(ppm > 0 ? t().drift_fast : t().drift_slow, {amount});
+  return t(ppm > 0 ? "runs {} fast" : "runs {} slow", {amount});
 }
 
 // How far above the middle a badge on an upper corner stands: clear of a name inside the node.
@@ -312,8 +312,7 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
       more.node = rows.front().node;
       more.control = "inbox." + moment.nodes[i].name + ".more";
       more.more = static_cast<std::int32_t>(rows.size() - shown_max + 1);
-      more.text = counts_only ? translated(phrase("{} queued", {more.more}))
-                              : say(t().inbox_more, {std::to_string(more.more)});
+      more.text = counts_only ? t("{} queued", {more.more}) : t("{} more", {more.more});
       rows.resize(shown_max - 1);
       rows.push_back(std::move(more));
     }

@@ -134,8 +134,8 @@ void NetworkDrawing::draw_rings(const Scene& scene) {
 void NetworkDrawing::draw_lease_caption(const Scene& scene, const TimerView& timer, int ring) {
   const TimerInfo& info = scene.session().protocol().timers[timer.kind];
   const std::string text =
-      say(t().lease_left,
-          {translated_name(info.name), clock_text(timer.due_us - scene.timeline->cursor_us(), 1)});
+      t("{} in {}",
+        {translated_name(info.name), clock_text(timer.due_us - scene.timeline->cursor_us(), 1)});
   const float w = draw::text_width(Type::small, text);
   const float h = px(16);
   const auto node = static_cast<std::size_t>(timer.node.value);
@@ -504,10 +504,10 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
   };
   const Time held_us = std::max<Time>(0, scene.timeline->cursor_us() - node.since_us);
   if (node.condition == Condition::paused)
-    add(say(t().paused_for, {clock_text(held_us, 1)}), p.orange);
+    add(t("paused for {}", {clock_text(held_us, 1)}), p.orange);
   if (node.condition == Condition::down)
-    add(say(t().down_since, {clock_text(held_us, 1)}), p.vermilion);
-  if (node.condition == Condition::absent) add(t().absent, p.muted);
+    add(t("down for {}", {clock_text(held_us, 1)}), p.vermilion);
+  if (node.condition == Condition::absent) add(t("not joined"), p.muted);
   // Who is down neither believes nor reads a clock. Many nodes stand too close for what each
   // believes; the chosen one still says it.
   const bool gone = node.condition == Condition::down || node.condition == Condition::absent;
@@ -530,13 +530,14 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
     // A few milliseconds are what a time server leaves.
     const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);
     if (wrong_us >= milliseconds(5)) {
-      const std::string_view pattern = node.wall_error_us > 0 ? t().clock_ahead : t().clock_behind;
-      add(say(pattern, {wrong_us >= seconds(1) ? clock_text(wrong_us, 1)
-                                               : duration_text((wrong_us + 500) / 1000 * 1000)}),
+      const char* pattern =
+          node.wall_error_us > 0 ? translatable("clock {} ahead") : translatable("clock {} behind");
+      add(t(pattern, {wrong_us >= seconds(1) ? clock_text(wrong_us, 1)
+                                             : duration_text((wrong_us + 500) / 1000 * 1000)}),
           p.orange);
     }
     if (node.drift_ppm != 0 && scene.tool == Tool::clock) add(drift_text(node.drift_ppm), p.orange);
-    if (node.ntp && scene.tool == Tool::clock) add(t().ntp_is_on, p.muted);
+    if (node.ntp && scene.tool == Tool::clock) add(t("synchronized by NTP"), p.muted);
   }
   for (const auto& line : words.lines)
     words.width = std::max(words.width, draw::text_width(Type::small, line.text));

@@ -201,7 +201,7 @@ void NetworkDrawing::draw_loss_labels(const Scene& scene) {
     if (std::any_of(labelled.begin(), labelled.end(), alike)) continue;
     if (scene.guide.open && focus_.dims(loss.from, loss.to, loss.kind)) continue;
     const std::string text = message_name(scene.session().protocol().messages[loss.kind].name) +
-                             " " + std::string(t().lost);
+                             " " + std::string(t("lost"));
     const ImVec2 at = mark.second;
     std::int8_t side = 0;
     const auto rect = place_label(scene, at, label_size(text), false, side);

@@ -13,14 +13,14 @@ namespace netsplit::ui {
 namespace {
 
 std::string solved_text(const Scenario& listed, const SolvedChallenge& solved) {
-  if (solved.par < 0) return std::string(t().challenge.shown_impossible);
+  if (solved.par < 0) return std::string(t("Shown to be impossible"));
   const bool fixes = is_fix_it(listed.id);
   const auto score = [&](std::int64_t value) {
     return translated(challenge::score_text(fixes ? ChallengeKind::fix_it : ChallengeKind::break_it,
                                             solved.unit, value));
   };
-  return fixes ? say(t().challenge.map_cost, {score(solved.score), score(solved.par)})
-               : say(t().challenge.map_moves, {score(solved.score), std::to_string(solved.par)});
+  return fixes ? t("Cost {} · par {}", {score(solved.score), score(solved.par)})
+               : t("{} · par {}", {score(solved.score), solved.par});
 }
 
 bool challenge_tile(Workspace& workspace, const Scenario& listed, const Rect& rect) {
@@ -44,7 +44,7 @@ bool challenge_tile(Workspace& workspace, const Scenario& listed, const Rect& re
   }
   const Rect line{rect.x + px(44), rect.y + px(7), rect.w - px(50), px(20)};
   draw::text_in(list, line, Type::strong, p.text, translated(listed, listed.title));
-  std::string about(is_fix_it(listed.id) ? t().challenge.fix_it : t().challenge.break_it);
+  std::string about(is_fix_it(listed.id) ? t("Fix it") : t("Break it"));
   if (solved != nullptr) about += " · " + solved_text(listed, *solved);
   workspace.controls.describe(name, translated(listed, listed.title), about);
   draw::text_in(list, {line.x, line.bottom(), line.w, px(18)}, Type::body,
@@ -58,8 +58,7 @@ const Scenario* challenge_tiles(Workspace& workspace, Column& column, const Chal
   const auto solved = std::count_if(all.begin(), all.end(), [&](const Scenario* one) {
     return workspace.saved.solution_of(one->id) != nullptr;
   });
-  const std::string count =
-      say(t().challenge.solved_count, {std::to_string(solved), std::to_string(all.size())});
+  const std::string count = t("{} of {} solved", {solved, all.size()});
   workspace.controls.add_text(OutlineRole::heading, translated(group.unit->title));
   workspace.controls.add_text(OutlineRole::text, count);
   const Rect head = column.take(px(32));
@@ -86,15 +85,14 @@ const Scenario* challenge_tiles(Workspace& workspace, Column& column, const Chal
 
 ChallengeKind choose_kind(Workspace& workspace, const std::string& name, const Rect& rect,
                           ChallengeKind chosen) {
-  const std::array<std::string, 2> kinds{std::string(t().challenge.break_it),
-                                         std::string(t().challenge.fix_it)};
+  const std::array<std::string, 2> kinds{std::string(t("Break it")), std::string(t("Fix it"))};
   return static_cast<ChallengeKind>(
       segments(workspace.controls, name, rect, kinds, static_cast<std::size_t>(chosen)));
 }
 
 void choose_property(Workspace& workspace, std::string& property, const Rect& rect) {
   std::vector<std::string> names(1);
-  std::vector<std::string> labels{std::string(t().challenge.maker_property)};
+  std::vector<std::string> labels{std::string(t("The property that this run violates"))};
   for (const PropertyState& state : workspace.session().properties()) {
     if (state.kind == PropertyKind::sometimes) continue;
     names.emplace_back(state.name);
@@ -113,34 +111,37 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
                            MakerAction action) {
   const Result<Scenario> made =
       challenge::challenge_from_run(workspace.edited(), state.kind, state.goal, state.property);
-  if (!made) return translated_refusal(made.error());
+  if (!made) return translated(made.error_phrase());
   if (action == MakerAction::play) {
     const auto play = [&workspace, made] { return workspace.start(made.value()); };
     const Status started = workspace.defers_opening(play) ? Done{} : play();
     if (started) workspace.overlay = Overlay::none;
-    return started ? "" : started.error();
+    return started ? "" : translated(started.error_phrase());
   }
   if (action == MakerAction::save) {
     workspace.save_bytes("challenge.json", write_scenario(made.value()));
-    return std::string(t().challenge.maker_saved);
+    return std::string(
+        t("Keep this file for netsplit grade. It contains the solution, if one was found."));
   }
   ShareLink link;
   link.scenario = challenge::without_solution(made.value());
   const Result<std::string> text = encode_share_link(link);
-  if (!text) return translated_refusal(text.error());
+  if (!text) return translated(text.error_phrase());
   if (!workspace.host.copy_text) return text.value();
   workspace.host.copy_text(text.value());
-  return std::string(t().challenge.maker_copied);
+  return std::string(t("The link for players was copied. It contains no solution."));
 }
 
 }  // namespace
 
 void challenge_map(Workspace& workspace, Column& column) {
-  const ChallengeStrings& s = t().challenge;
   const float top = column.y();
   for (const auto& [kind, about] :
-       {std::pair(s.break_it, s.break_it_about), std::pair(s.fix_it, s.fix_it_about)}) {
-    const std::string text = say("{}: {}", {kind, about});
+       {std::pair(t("Break it"), t("You are the network. Reach the goal in as few moves as you "
+                                   "can; par is the best known score.")),
+        std::pair(t("Fix it"), t("Change parameters or code. A fuzzer, which injects random "
+                                 "faults, and a model checker test your fix."))}) {
+    const std::string text = std::string(kind) + ": " + std::string(about);
     workspace.controls.add_text(OutlineRole::text, text);
     column.paragraph(Type::body, mix(palette().muted, palette().text, 0.5f), text);
     column.skip(4);
@@ -156,7 +157,7 @@ void challenge_map(Workspace& workspace, Column& column) {
     }
   }
   const ButtonLook look{.icon = Icon::save,
-                        .label = t().challenge.export_progress,
+                        .label = t("Export progress"),
                         .enabled = !workspace.saved.solved.empty()};
   const Rect row = column.take(px(44));
   if (button(workspace.controls, "start.export", {row.x, row.y, button_width(look), row.h}, look))
@@ -165,13 +166,17 @@ void challenge_map(Workspace& workspace, Column& column) {
 
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column) {
   if (workspace.is_recording()) return;
-  const ChallengeStrings& s = t().challenge;
   const float height = px(workspace.touch ? 44 : 34);
-  column.heading(s.maker);
+  column.heading(t("Make a challenge"));
   state.kind = choose_kind(workspace, "share.challenge.kind", column.take(height), state.kind);
   column.skip(6);
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
-                   state.kind == ChallengeKind::break_it ? s.maker_break_it : s.maker_fix_it);
+  column.paragraph(
+      Type::body, mix(palette().muted, palette().text, 0.6f),
+      state.kind == ChallengeKind::break_it
+          ? t("The faults of this run become the player's moves, and the goal is to violate a "
+              "property. A run without faults allows a drop, a pause and a crash.")
+          : t("The player changes the parameters until the properties hold, with at most twice as "
+              "many messages."));
   column.skip(6);
   if (state.kind == ChallengeKind::break_it) {
     choose_property(workspace, state.property, column.take(height));
@@ -179,12 +184,12 @@ void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& c
   }
   std::string entered;
   if (text_field(workspace.controls, state.fields, "share.challenge.goal", column.take(height),
-                 state.goal, entered, Type::body, s.maker_goal))
+                 state.goal, entered, Type::body, t("The goal, in your words (optional)")))
     state.goal = entered;
   column.skip(8);
   const Rect row = column.take(height);
   const float pitch = (row.w + px(6)) / 3;
-  const std::string_view labels[] = {s.maker_play, s.maker_copy, s.maker_save};
+  const std::string_view labels[] = {t("Play it"), t("Copy link"), t("Save file")};
   for (const MakerAction action : {MakerAction::play, MakerAction::copy, MakerAction::save}) {
     const auto i = static_cast<std::size_t>(action);
     if (button(workspace.controls, "share.challenge." + std::string(enumerator_name_of(action)),
@@ -198,11 +203,12 @@ void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& c
 
 void challenge_return_panel(Workspace& workspace, Column& column) {
   if (!workspace.challenge.reference.challenge) return;
-  column.paragraph(Type::body, palette().text, t().challenge.in_the_lab);
+  column.paragraph(Type::body, palette().text,
+                   t("This run comes from a challenge. Changes in the lab do not count."));
   column.skip(6);
   const Rect row = column.take(px(workspace.touch ? 44 : 34));
   column.skip(14);
-  if (button(workspace.controls, "challenge.return", row, {.label = t().challenge.back_from_lab}))
+  if (button(workspace.controls, "challenge.return", row, {.label = t("Back to the challenge")}))
     workspace.command("challenge", {});
 }
 

@@ -78,7 +78,7 @@ void with_label(Column& column, std::string_view label, std::string_view text) {
 void coverage_card(Column& column, const JobResult& result) {
   if (result.coverage.empty()) return;  // the work goes on
   column.begin_card();
-  column.paragraph(Type::caption_strong, palette().muted, t().covered);
+  column.paragraph(Type::caption_strong, palette().muted, t("Coverage"));
   column.skip(4);
   for (const CoverageLine& line : result.coverage) {
     with_label(column, translated(line.label), translated(line.text));
@@ -94,10 +94,10 @@ bool unfolding(Workspace& workspace, Column& column, CheckerTask& task, std::siz
   column.skip(4);
   const bool narrow = workspace.places.form == Form::narrow;
   const Rect foot = column.take(px(narrow ? 44 : 20));
-  const std::string label = unfolded ? std::string(t().hide_steps)
+  const std::string label = unfolded ? std::string(t("Hide the steps"))
                             : finding.steps.size() == 1
-                                ? std::string(t().show_step)
-                                : say(t().show_steps, {std::to_string(finding.steps.size())});
+                                ? std::string(t("Show the step"))
+                                : t("Show the {} steps", {finding.steps.size()});
   if (text_link(workspace.controls, "check.steps." + std::to_string(index), foot.x,
                 foot.y + px(narrow ? 26 : 14), Type::caption, label)) {
     if (unfolded)
@@ -123,11 +123,13 @@ void loop_arrow(float x, float top, float bottom) {
 // Returns true if the check was started, which discards the result.
 bool small_setup_offer(Workspace& workspace, Column& column) {
   column.begin_card(with_alpha(palette().sky, 0.6f));
-  column.paragraph(Type::body, palette().text, t().small_setup_help);
+  column.paragraph(Type::body, palette().text,
+                   t("This scenario is too large for the limit. The same protocol and parameters "
+                     "can be checked exhaustively in a smaller scenario."));
   column.skip(6);
   const Rect r = column.take(px(workspace.places.form == Form::narrow ? 44 : 32));
   const bool pressed = button(workspace.controls, "check.small", r,
-                              {.icon = Icon::play, .label = t().check_small_setup});
+                              {.icon = Icon::play, .label = t("Check the small setup")});
   column.end_card();
   if (pressed) start_small_check(workspace);
   return pressed;
@@ -143,7 +145,8 @@ void steps_list(Column& column, const JobFinding& finding) {
       column.skip(4);
       loop_top = column.y();
       column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                     Type::caption_strong, palette().orange, t().loop_repeats));
+                                     Type::caption_strong, palette().orange,
+                                     t("These steps repeat forever")));
       column.skip(2);
     }
     const Face number = face(Type::mono_small);
@@ -173,19 +176,29 @@ bool deeds(Workspace& workspace, Column& column, JobKind kind, const JobFinding&
   std::vector<Deed> all;
   if (!finding.scenario.empty()) {
     all.push_back({"open",
-                   {.icon = Icon::branch, .label = t().open_found, .tip = t().tip_open_found},
+                   {.icon = Icon::branch,
+                    .label = t("Open"),
+                    .tip = t("Open as a new branch, keeping the current run")},
                    open_finding});
     if (kind == JobKind::sweep)
-      all.push_back({"shrink", {.label = t().shrink, .tip = t().tip_shrink_found}, shrink_finding});
-    all.push_back({"share",
-                   {.label = t().copy_link,
-                    .tip = finding.link.empty() ? t().found_too_long : t().tip_copy_link,
-                    .enabled = !finding.link.empty()},
-                   share_finding});
+      all.push_back({"shrink",
+                     {.label = t("Shrink"), .tip = t("Minimize this failing run")},
+                     shrink_finding});
+    all.push_back(
+        {"share",
+         {.label = t("Link"),
+          .tip = finding.link.empty()
+                     ? t("This run is too long for a share link. Save it as a file instead.")
+                     : t("Copy a share link to this run"),
+          .enabled = !finding.link.empty()},
+         share_finding});
     if (workspace.host.save_file)
-      all.push_back({"save", {.label = t().save_found, .tip = t().tip_save_found}, save_finding});
+      all.push_back(
+          {"save",
+           {.label = t("Save"), .tip = t("Save as a scenario file that you can rerun as a test")},
+           save_finding});
   } else if (finding.at_us >= 0) {
-    all.push_back({"moment", {.icon = Icon::step, .label = t().show_found_moment}, show_finding});
+    all.push_back({"moment", {.icon = Icon::step, .label = t("Go to the event")}, show_finding});
   }
   if (all.empty()) return false;
   column.skip(8);
@@ -305,7 +318,7 @@ void checker_results(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   if (!task.error.empty()) {
     column.begin_card(with_alpha(p.vermilion, 0.55f));
-    const std::string sentence = capitalized(error_text(task));
+    const std::string sentence = capitalized(translated(task.error));
     signed_text(column, {Icon::cross, p.vermilion}, Type::body, sentence);
     column.end_card();
   }
@@ -323,7 +336,8 @@ void checker_results(Workspace& workspace, Column& column) {
       workspace.found_from() >= 0 && kind != JobKind::verify && !task.of_found;
   if (!is_of_this_run(workspace, kind) && !shows_counterexample) {
     column.paragraph(Type::caption, task.of_found ? p.muted : p.orange,
-                     task.of_found ? t().of_found_run : t().of_another_run);
+                     task.of_found ? t("This result is for the run that a check found.")
+                                   : t("This result is for the run before you changed it."));
     column.skip(6);
   }
   if (result.offers_small_setup && small_setup_offer(workspace, column)) return;

@@ -18,20 +18,38 @@ struct Words {
 Words words_of(JobKind kind) {
   switch (kind) {
     case JobKind::explore:
-      return {t().explore, t().explore_help, t().start_explore};
+      return {t("Explore"),
+              t("The model checker tries every order of messages and timers within the limits "
+                "below, and shows a counterexample for each violation."),
+              t("Run the model checker")};
     case JobKind::sweep:
-      return {t().sweep, t().sweep_help, t().start_sweep};
+      return {t("Sweep"),
+              t("Simulates one run per seed, injecting random faults and then healing them. You "
+                "can open the runs that fail."),
+              t("Sweep the seeds")};
     case JobKind::fuzz:
-      return {t().fuzz, t().fuzz_help, t().start_fuzz};
+      return {t("Fuzz"),
+              t("The fuzzer injects faults at critical moments, such as right after a node votes. "
+                "It stops at the first violation and shrinks that run."),
+              t("Find a bug")};
     case JobKind::verify:
-      return {t().check_all, t().verify_help, t().check_all};
+      return {t("Verify"),
+              t("Searches for a violation of each property under the fault model, with random runs "
+                "and with model checking."),
+              t("Verify")};
     case JobKind::shrink:
-      return {t().shrink, t().shrink_help, t().start_shrink};
+      return {t("Shrink"),
+              t("Minimizes this run: removes the faults, requests, nodes and time that the "
+                "violation does not need."),
+              t("Shrink this run")};
     case JobKind::judge:
     case JobKind::challenge:  // has its own view
       break;
   }
-  return {t().judge, t().judge_help, t().start_judge};
+  return {t("Judge"),
+          t("Checks whether this run's history is linearizable: does one order of the clients' "
+            "operations explain every response?"),
+          t("Check linearizability")};
 }
 
 float control_height(const Workspace& workspace) {
@@ -102,7 +120,8 @@ void repeats_option(Workspace& workspace, Column& column) {
   CheckRequest::Bound& bound = workspace.checker.untimed_check.repeats;
   const std::int64_t value = bound.value_or(0);
   const bool unbounded = value > high;
-  const int by = stepper(workspace, column, "repeats", t().repeats, t().tip_repeats,
+  const int by = stepper(workspace, column, "repeats", t("timer firings"),
+                         t("Maximum number of times that each timer of a node may fire"),
                          unbounded ? "\xE2\x88\x9E" : std::to_string(value), value > 0, !unbounded);
   if (by > 0) bound = value >= high ? check::repeats_unbounded : value + 1;
   if (by < 0) bound = unbounded ? high : value - 1;
@@ -110,8 +129,10 @@ void repeats_option(Workspace& workspace, Column& column) {
 
 void symmetry_option(Workspace& workspace, Column& column) {
   bool& on = workspace.checker.untimed_check.symmetry;
-  const int by = stepper(workspace, column, "symmetry", t().symmetry, t().tip_symmetry,
-                         on ? t().names_do_not_count : t().names_count, on, !on);
+  const int by = stepper(workspace, column, "symmetry", t("symmetry"),
+                         t("Symmetry reduction: states that differ only by swapping "
+                           "interchangeable nodes are explored once. The verdicts stay the same"),
+                         on ? t("on") : t("off"), on, !on);
   if (by != 0) on = by > 0;
 }
 
@@ -124,32 +145,33 @@ void time_option(Workspace& workspace, Column& column) {
                                      notches_ms.begin());
   at = std::min(at, notches_ms.size() - 1);
   constexpr std::array<std::string_view, 5> texts{"10 s", "1 min", "10 min", "1 h", {}};
-  const std::string_view text = texts[at].empty() ? t().no_limit : texts[at];
-  const int by = stepper(workspace, column, "time", t().time_limit, t().tip_time_limit, text,
+  const std::string_view text = texts[at].empty() ? t("none") : texts[at];
+  const int by = stepper(workspace, column, "time", t("time limit"),
+                         t("After this time the check stops and reports what it covered"), text,
                          at > 0, at + 1 < notches_ms.size());
   if (by != 0) value = notches_ms[at + static_cast<std::size_t>(by)];
 }
 
 // As the editor's script calls what does the same.
 std::string_view fault_word(check::FaultKind kind) {
-  const Strings& s = t();
   const std::array<std::string_view, check::default_fault_kinds> all{
-      s.act_partition, s.one_way_word,   s.act_isolate,    s.act_cut,
-      s.act_pause,     s.act_crash,      s.act_clock_step, s.act_clock_drift,
-      s.loss_word,     s.duplicate_word, s.reorder_word};
+      t("Partition"), t("One way"),    t("Isolate"),        t("Cut"),
+      t("Pause"),     t("Crash"),      t("Step the clock"), t("Set clock drift"),
+      t("Lost"),      t("Duplicated"), t("Reordered")};
   return all[static_cast<std::size_t>(kind)];
 }
 
 void sweep_options(Workspace& workspace, Column& column) {
   Checker& checker = workspace.checker;
-  const int by = stepper(workspace, column, "seeds", t().seeds, t().tip_seeds,
-                         grouped(checker.seeds), checker.seeds > 100, checker.seeds < 100'000'000);
+  const int by = stepper(workspace, column, "seeds", t("seeds"),
+                         t("Number of seeds to run, starting at seed 1"), grouped(checker.seeds),
+                         checker.seeds > 100, checker.seeds < 100'000'000);
   if (by > 0) checker.seeds *= 10;
   if (by < 0) checker.seeds /= 10;
   time_option(workspace, column);
   column.skip(6);
   draw::text_in(ImGui::GetWindowDrawList(), column.take(px(18)), Type::caption, palette().muted,
-                t().fault_kinds);
+                t("faults"));
   // Chips, as many in a row as fit.
   const float h = px(workspace.places.form == Form::narrow ? 44 : 26);
   float x = column.x();
@@ -180,14 +202,16 @@ void timing_option(Workspace& workspace, Column& column) {
   const float w = (row.w - px(6)) / 2;
   for (const bool value : {false, true}) {
     const Rect r{value ? row.right() - w : row.x, row.y, w, row.h};
-    const ButtonLook look{.label = value ? t().these_timings : t().any_timing,
+    const ButtonLook look{.label = value ? t("These timings") : t("Any timing"),
                           .on = timed == value};
     if (button(workspace.controls, value ? "check.timed" : "check.untimed", r, look)) timed = value;
     if (look.on) draw::frame(ImGui::GetWindowDrawList(), r, palette().sky, px(7), px(1));
   }
   column.skip(6);
   column.paragraph(Type::caption, palette().muted,
-                   timed ? t().these_timings_help : t().any_timing_help);
+                   timed ? t("Messages and timers keep the scenario's timing, and clocks advance. "
+                             "The faults below are added to the schedule.")
+                         : t("Messages and timers can take any time, and clocks do not advance."));
   column.skip(6);
 }
 
@@ -195,14 +219,21 @@ void explore_options(Workspace& workspace, Column& column) {
   Checker& checker = workspace.checker;
   timing_option(workspace, column);
   CheckRequest& request = checker.check();
-  count_option(workspace, column, "drops", t().drops, t().tip_drops, request.drops);
-  count_option(workspace, column, "duplicates", t().duplicates, t().tip_duplicates,
-               request.duplicates);
-  count_option(workspace, column, "crashes", t().crashes, t().tip_crashes, request.crashes);
+  count_option(workspace, column, "drops", t("lost messages"),
+               t("Maximum number of lost messages per run. Any message can be lost at any time"),
+               request.drops);
+  count_option(workspace, column, "duplicates", t("duplicates"),
+               t("Maximum number of duplicated messages per run"), request.duplicates);
+  count_option(workspace, column, "crashes", t("crashes"),
+               t("Maximum number of crashes per run. Any node can crash at any time"),
+               request.crashes);
   if (checker.timed) {
-    count_option(workspace, column, "pauses", t().pauses, t().tip_pauses, request.pauses);
-    count_option(workspace, column, "clock_steps", t().clock_steps, t().tip_clock_steps,
-                 request.clock_steps);
+    count_option(
+        workspace, column, "pauses", t("pauses"),
+        t("Maximum number of pauses per run. A pause has any length that the fault model allows"),
+        request.pauses);
+    count_option(workspace, column, "clock_steps", t("clock steps"),
+                 t("Maximum number of wall clock steps per run"), request.clock_steps);
   } else {
     repeats_option(workspace, column);
     symmetry_option(workspace, column);
@@ -232,7 +263,7 @@ void start_row(Workspace& workspace, Column& column) {
   if (button(workspace.controls, "check.start", {r.x, r.y, r.w - side - px(6), r.h}, start))
     start_check(workspace, kind);
   if (button(workspace.controls, "check.command", {r.right() - side, r.y, side, r.h},
-             {.label = ">_", .tip = t().tip_copy_command, .type = Type::mono}))
+             {.label = ">_", .tip = t("Copy the equivalent command line"), .type = Type::mono}))
     copy_check_command(workspace, kind);
   column.skip(12);
 }
@@ -246,7 +277,8 @@ void frontier_bars(Workspace& workspace, Column& column,
                    const std::vector<std::uint64_t>& waiting) {
   const Rect r = column.take(px(40));
   const Touch touch = touch_area(workspace.controls, "check.waiting", r);
-  if (touch.hovered) tip(t().tip_waiting);
+  if (touch.hovered)
+    tip(t("The search frontier by depth: states that were found but not yet expanded"));
   std::uint64_t most = 1;
   for (const std::uint64_t one : waiting) most = std::max(most, one);
   const auto columns = static_cast<float>(std::max<std::size_t>(waiting.size(), 24));
@@ -277,28 +309,28 @@ void counts(Column& column, JobKind kind, const JobProgress& at) {
   const ImU32 ink = palette().text;
   const auto rate = [&] {
     const auto ms = static_cast<std::uint64_t>(std::max<std::int64_t>(at.elapsed_ms, 1));
-    return say(t().per_second, {grouped(at.done * 1000 / ms)});
+    return t("{} per second", {grouped(at.done * 1000 / ms)});
   };
   if (kind == JobKind::explore) {
-    column.row(t().found_states, grouped(at.done), ink);
-    column.row(t().rate, rate(), ink);
-    column.row(t().waiting, grouped(at.frontier), ink);
-    column.row(t().depth, grouped(at.depth), ink);
+    column.row(t("states"), grouped(at.done), ink);
+    column.row(t("rate"), rate(), ink);
+    column.row(t("queued"), grouped(at.frontier), ink);
+    column.row(t("depth"), grouped(at.depth), ink);
   } else if (kind == JobKind::sweep) {
-    column.row(t().seeds, say(t().of_total, {grouped(at.done), grouped(at.total)}), ink);
-    column.row(t().rate, rate(), ink);
-    column.row(t().failing, grouped(at.failing), at.failing > 0 ? palette().vermilion : ink);
+    column.row(t("seeds"), t("{} of {}", {grouped(at.done), grouped(at.total)}), ink);
+    column.row(t("rate"), rate(), ink);
+    column.row(t("failing"), grouped(at.failing), at.failing > 0 ? palette().vermilion : ink);
   } else if (kind == JobKind::fuzz) {
-    column.row(t().tried, grouped(at.done), ink);
-    column.row(t().abstract_states, grouped(at.states), ink);
-    if (at.failing > 0) column.row(t().shrinking_found, grouped(at.left), palette().vermilion);
+    column.row(t("runs tried"), grouped(at.done), ink);
+    column.row(t("abstract states"), grouped(at.states), ink);
+    if (at.failing > 0) column.row(t("bug shrunk to"), grouped(at.left), palette().vermilion);
   } else if (kind == JobKind::shrink) {
-    column.row(t().tried, grouped(at.done), ink);
-    column.row(t().inputs_left, grouped(at.left), ink);
+    column.row(t("runs tried"), grouped(at.done), ink);
+    column.row(t("inputs left"), grouped(at.left), ink);
   } else {
-    column.row(t().run_steps, grouped(at.done), ink);
+    column.row(t("steps run"), grouped(at.done), ink);
   }
-  column.row(t().elapsed, seconds_of(at.elapsed_ms), ink);
+  column.row(t("elapsed"), seconds_of(at.elapsed_ms), ink);
 }
 
 void running_card(Workspace& workspace, Column& column) {
@@ -311,7 +343,7 @@ void running_card(Workspace& workspace, Column& column) {
   column.skip(8);
   const Rect r = column.take(control_height(workspace));
   const bool cancelled =
-      button(workspace.controls, "check.cancel", r, {.icon = Icon::close, .label = t().cancel});
+      button(workspace.controls, "check.cancel", r, {.icon = Icon::close, .label = t("Cancel")});
   column.end_card();
   if (cancelled) cancel_check(workspace, kind);
 }
@@ -321,7 +353,8 @@ void cancelled_card(Column& column, JobKind kind, const CheckerTask& task) {
   column.begin_card();
   counts(column, kind, task.progress);
   column.skip(4);
-  column.paragraph(Type::caption, palette().muted, t().cancelled_at);
+  column.paragraph(Type::caption, palette().muted,
+                   t("Cancelled. The unchecked part may still contain violations."));
   column.end_card();
 }
 
@@ -329,12 +362,12 @@ void way_back(Workspace& workspace, Column& column) {
   const BranchId from = workspace.found_from();
   if (from < 0 || workspace.timeline->find_branch(from) == nullptr) return;
   column.begin_card(with_alpha(palette().pink, 0.7f));
-  column.paragraph(Type::body, palette().text, t().looking_at_found);
+  column.paragraph(Type::body, palette().text, t("You are viewing a run that a check found."));
   column.skip(6);
   const Scenario& home = workspace.side_runs.at(workspace.scenario_branch(from)).scenario;
   const Rect r = column.take(control_height(workspace));
   const bool back = button(workspace.controls, "check.back", r,
-                           {.icon = Icon::step_back, .label = say(t().back_to, {home.title})});
+                           {.icon = Icon::step_back, .label = t("Back to \"{}\"", {home.title})});
   column.end_card();
   if (back) workspace.leave_found();
 }
@@ -343,14 +376,13 @@ void verify_progress(Workspace& workspace, Column& column, const CheckerTask& ta
   const JobProgress& at = task.progress;
   const Rect row = column.take(px(workspace.places.form == Form::narrow ? 44 : 34));
   const bool cancelled =
-      button(workspace.controls, "check.cancel", row, {.icon = Icon::close, .label = t().cancel});
+      button(workspace.controls, "check.cancel", row, {.icon = Icon::close, .label = t("Cancel")});
   column.skip(8);
   progress_bar(column, static_cast<std::uint64_t>(at.elapsed_ms),
                static_cast<std::uint64_t>(task.request.time_ms_max));
-  column.paragraph(
-      Type::caption, palette().muted,
-      translated(phrase("{} and {} so far", {plural(at.done, "{} random run", "{} random runs"),
-                                             plural(at.states, "{} state", "{} states")})));
+  column.paragraph(Type::caption, palette().muted,
+                   t("{} and {} so far", {plural(at.done, "{} random run", "{} random runs"),
+                                          plural(at.states, "{} state", "{} states")}));
   column.skip(8);
   if (cancelled) cancel_check(workspace, JobKind::verify);
 }
@@ -359,7 +391,7 @@ void verify_progress(Workspace& workspace, Column& column, const CheckerTask& ta
 void advanced_switch(Workspace& workspace, Column& column) {
   const bool is_advanced = workspace.checker.shown != JobKind::verify;
   const ButtonLook look{.icon = is_advanced ? Icon::step_back : Icon::chevron_down,
-                        .label = is_advanced ? t().back_to_verify : t().advanced_checks,
+                        .label = is_advanced ? t("Back to Verify") : t("Advanced"),
                         .plain = true};
   const Rect row = column.take(control_height(workspace));
   if (button(workspace.controls, "check.advanced", {row.x, row.y, button_width(look), row.h}, look))
@@ -375,7 +407,9 @@ void verify_view(Workspace& workspace, Column& column) {
     start_row(workspace, column);
   }
   if (task.job == 0 && !task.result) {
-    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), t().verify_help);
+    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
+                     t("Searches for a violation of each property under the fault model, with "
+                       "random runs and with model checking."));
     column.skip(10);
   }
   checker_results(workspace, column);
@@ -392,13 +426,13 @@ void checks_link(Workspace& workspace, Column& column) {
   const bool narrow = workspace.places.form == Form::narrow;
   const Rect r = column.take(px(narrow ? 44 : 22));
   if (text_link(workspace.controls, "check.link", r.x + px(2), r.y + r.h / 2 + px(4), Type::caption,
-                t().verify_all_runs))
+                t("Verify under other faults and timings")))
     toggle_verify(workspace);
   column.skip(8);
 }
 
 void checker_panel(Workspace& workspace, Column& column) {
-  column.heading(t().check_all);
+  column.heading(t("Verify"));
   if (workspace.places.form != Form::narrow) {
     const Rect r{column.x() + column.width() - px(24), column.y() - px(28), px(24), px(24)};
     if (button(workspace.controls, "check.close", r, {.icon = Icon::close, .plain = true}))

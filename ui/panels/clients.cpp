@@ -25,7 +25,7 @@ OperationLook outcome_look(Outcome outcome) {
 
 OperationStyle outcome_style(Outcome outcome) {
   OperationStyle style = style_of(outcome_look(outcome));
-  if (outcome == Outcome::unknown) style.word = t().unknown;
+  if (outcome == Outcome::unknown) style.word = t("unknown");
   return style;
 }
 
@@ -84,10 +84,10 @@ bool tells_truth(const Scene& scene) {
 
 // "in truth: it happened at 1.2s".
 std::string truth_about(const OperationRecord& record) {
-  if (record.effects == 0) return std::string(t().truth_never);
+  if (record.effects == 0) return std::string(t("in fact, it has not taken effect"));
   const std::string first = clock_text(record.first_effect_us);
-  if (record.effects == 1) return say(t().truth_once, {first});
-  return say(t().truth_often, {std::to_string(record.effects), first});
+  if (record.effects == 1) return t("in fact, it took effect at {}", {first});
+  return t("in fact, it took effect {} times, first at {}", {record.effects, first});
 }
 // The client was told something else, or it happened more than once.
 bool is_untrue(const OperationRecord& record) {
@@ -171,7 +171,7 @@ void operation_tip(const Scene& scene, const OperationRecord& record, std::size_
                      std::string(outcome_style(record.outcome).word);
   if (record.outcome == Outcome::ok || record.outcome == Outcome::failed)
     text += " " + duration_text(record.completed_us - record.invoked_us);
-  if (retries > 0) text += " \xC2\xB7 " + say(t().sent_again, {std::to_string(retries)});
+  if (retries > 0) text += " \xC2\xB7 " + t("retries: {}", {retries});
   if (tells_truth(scene)) text += " \xC2\xB7 " + truth_about(record);
   tip(text);
 }
@@ -220,8 +220,7 @@ void lanes(Playback& playback, ClientsState& state, Column& column) {
                 state.from_us == 0 ? "0" : duration_text(state.from_us));
   draw::text_in(list, scale, Type::small, p.muted, duration_text(end_us), draw::Align::right);
   if (state.clients_left_out > 0) {
-    column.paragraph(Type::caption, p.muted,
-                     say(t().more_clients, {std::to_string(state.clients_left_out)}));
+    column.paragraph(Type::caption, p.muted, t("and {} more clients", {state.clients_left_out}));
   }
   if (pressed) choose(playback, state, *pressed);
 }
@@ -248,12 +247,12 @@ void details(Playback& playback, ClientsState& state, Column& column) {
     return text_link(playback.controls, name, r.x + px(18), r.y + px(14), Type::caption, text);
   };
   // Whoever goes elsewhere leaves this session behind.
-  if (event_line("operation.asked", say(t().asked_at, {clock_text(record.invoked_us)})))
+  if (event_line("operation.asked", t("invoked at {}", {clock_text(record.invoked_us)})))
     return playback.seek_event(record.invoked_event);
   // Nobody has answered what the client gave up, or what its crash left open.
   const bool unknown = record.outcome == Outcome::unknown;
   const std::string ended =
-      say(unknown ? t().unknown_since : t().answered_at, {clock_text(record.completed_us)});
+      t(unknown ? "unknown since {}" : "completed at {}", {clock_text(record.completed_us)});
   if (record.completed_event != no_event &&
       event_line(unknown ? "operation.unknown" : "operation.answered", ended))
     return playback.seek_event(record.completed_event);
@@ -265,16 +264,19 @@ void details(Playback& playback, ClientsState& state, Column& column) {
                                    Type::caption, ink, text));
   };
   if (record.outcome == Outcome::ok && record.completed_event < playback.timeline->trace().size()) {
-    note(p.muted,
-         say(t().took, {duration_text(record.completed_us - record.invoked_us),
-                        std::to_string(message_delays(record, playback.timeline->trace()))}));
+    note(p.muted, t("took {} (message delays: {})",
+                    {duration_text(record.completed_us - record.invoked_us),
+                     std::to_string(message_delays(record, playback.timeline->trace()))}));
   }
-  if (!state.retries[index].empty())
-    note(p.muted, say(t().sent_again, {std::to_string(state.retries[index].size())}));
+  if (!state.retries[index].empty()) note(p.muted, t("retries: {}", {state.retries[index].size()}));
   if (truth && record.effects == 0)
     note(is_untrue(record) ? p.vermilion : p.muted, truth_about(record));
-  if (record.outcome == Outcome::unknown) note(p.orange, std::string(t().may_have_happened));
-  if (is_broken(record, playback)) note(p.vermilion, std::string(t().not_kept));
+  if (record.outcome == Outcome::unknown)
+    note(p.orange, std::string(t("The client cannot know whether the operation took effect.")));
+  if (is_broken(record, playback))
+    note(p.vermilion,
+         std::string(
+             t("This operation was acknowledged, but is involved in a property violation.")));
 }
 
 }  // namespace
@@ -283,7 +285,7 @@ void clients_panel(Playback& playback, ClientsState& state, Column& column) {
   if (!playback.open()) return;
   take(state, playback);
   if (state.history.empty()) return;
-  panel_heading(playback, column, "clients", t().clients);
+  panel_heading(playback, column, "clients", t("Clients"));
   column.begin_card();
   lanes(playback, state, column);
   if (!state.history.empty()) details(playback, state, column);

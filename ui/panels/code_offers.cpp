@@ -28,29 +28,31 @@ bool has_library_script(const Workspace& workspace) {
 }  // namespace
 
 void new_protocol_buttons(Workspace& workspace, Column& column) {
-  code_button(workspace, column, "new", Icon::plus, t().new_protocol);
+  code_button(workspace, column, "new", Icon::plus, t("New protocol"));
   if (workspace.host.edit_code)
-    code_button(workspace, column, "lesson", Icon::code, t().first_protocol);
+    code_button(workspace, column, "lesson", Icon::code, t("Write your first protocol"));
   column.skip(8);
 }
 
 void carried_code_panel(Workspace& workspace, Column& column) {
   if (code_of(workspace) == nullptr || has_library_script(workspace)) return;
-  column.heading(t().code.heading);
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
-                   workspace.host.edit_code  // only the page has a sandbox on every system
-                       ? std::string(t().code.carried)
-                       : translated(phrase("This run includes its author's code.")));
+  column.heading(t("Code"));
+  column.paragraph(
+      Type::body, mix(palette().muted, palette().text, 0.6f),
+      workspace.host.edit_code  // only the page has a sandbox on every system
+          ? std::string(t("This run includes its author's code. The code runs in a sandbox, with "
+                          "no access to the network, your files or this page."))
+          : t("This run includes its author's code."));
   column.skip(8);
   code_button(workspace, column, {}, Icon::code,
-              workspace.host.edit_code ? t().code.show : t().code.save);
+              workspace.host.edit_code ? t("Show the code") : t("Save the code"));
   column.skip(10);
 }
 
 void twin_panel(Workspace& workspace, Column& column) {
   if (!has_twin(workspace) && !has_library_script(workspace)) return;
-  column.heading(t().code.heading);
-  code_button(workspace, column, {}, Icon::code, t().open_as_code);
+  column.heading(t("Code"));
+  code_button(workspace, column, {}, Icon::code, t("Open as code"));
   column.skip(10);
 }
 

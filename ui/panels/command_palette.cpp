@@ -27,12 +27,12 @@ void add_commands(const Scene& scene, std::vector<Item>& items) {
   for (const Command& command : commands()) {
     if (command.title == nullptr || !command.in_palette) continue;
     const bool stops = command.name == "toggle_play" && scene.playing;
-    items.push_back({stops ? std::string(t().pause) : title_of(command), t().kind_command,
+    items.push_back({stops ? std::string(t("Pause")) : title_of(command), t("command"),
                      key_text(command), call_of(command)});
   }
   for (const LanguageInfo& each : languages) {
-    items.push_back({std::string(t().language_word) + ": " + std::string(each.name),
-                     t().kind_command, "", "language:" + std::string(each.code)});
+    items.push_back({std::string(t("Language")) + ": " + std::string(each.name), t("command"), "",
+                     "language:" + std::string(each.code)});
   }
 }
 
@@ -43,17 +43,17 @@ void add_run(const Scene& scene, std::vector<Item>& items) {
     const std::string name(infos[i].name);
     const std::string label = translated_name(name);
     items.push_back({label + ": " + translated_name(format_parameter(infos[i], value)),
-                     t().kind_parameter, "", "edit_parameter:" + name});
+                     t("parameter"), "", "edit_parameter:" + name});
     for (std::size_t c = 0; c < infos[i].choices.size(); ++c) {
       const auto choice = static_cast<std::int64_t>(c);
       if (choice == value) continue;
       items.push_back({label + " \xE2\x86\x92 " + translated_name(infos[i].choices[c]),
-                       t().kind_parameter, "", "parameter:" + name + "=" + infos[i].choices[c]});
+                       t("parameter"), "", "parameter:" + name + "=" + infos[i].choices[c]});
     }
   }
   for (std::size_t i = 0; i < scene.scenario.stagings.size(); ++i) {
     const Staging& staging = scene.scenario.stagings[i];
-    items.push_back({std::string(translated(scene.scenario, staging.title)), t().moments, "",
+    items.push_back({std::string(translated(scene.scenario, staging.title)), t("Key moments"), "",
                      "stage:" + std::to_string(i)});
   }
   if (!scene.moment.detailed()) return;
@@ -63,29 +63,30 @@ void add_run(const Scene& scene, std::vector<Item>& items) {
     const Condition condition = scene.session().node_condition(id);
     const auto add = [&](std::string_view verb, std::string_view command) {
       items.push_back(
-          {name + ": " + std::string(verb), t().kind_node, "", std::string(command) + ":" + name});
+          {name + ": " + std::string(verb), t("node"), "", std::string(command) + ":" + name});
     };
-    add(t().select_node, "select");
-    add(condition == Condition::paused ? t().resume_node : t().pause_node,
+    add(t("Inspect"), "select");
+    add(condition == Condition::paused ? t("Resume") : t("Pause"),
         condition == Condition::paused ? "resume_node" : "pause_node");
-    add(condition == Condition::down ? t().restart_node : t().crash_node,
+    add(condition == Condition::down ? t("Restart") : t("Crash"),
         condition == Condition::down ? "restart_node" : "crash_node");
-    add(t().isolate, "isolate");
+    add(t("Isolate from all others"), "isolate");
   }
   for (const LinkShown& link : scene.moment.links) {
     const std::string a = scene.session().node_name(link.a);
     const std::string b = scene.session().node_name(link.b);
     const bool cut = link.cut_ab || link.cut_ba;
-    items.push_back(
-        {a + " \xE2\x80\x93 " + b + ": " + std::string(cut ? t().heal_link : t().cut_link),
-         t().kind_link, "", (cut ? "heal:" : "cut:") + a + "," + b});
+    items.push_back({a + " \xE2\x80\x93 " + b + ": " +
+                         std::string(cut ? t("Heal this link") : t("Cut this link")),
+                     t("link"), "", (cut ? "heal:" : "cut:") + a + "," + b});
   }
   const MessageId chosen = scene.selected_message;
   if (chosen == 0) return;
-  for (const auto& [verb, command] :
-       {std::pair{t().drop, "drop"}, {t().duplicate, "duplicate"}, {t().deliver, "deliver"}}) {
-    items.push_back({std::string(verb), t().kind_message, "",
-                     std::string(command) + ":" + std::to_string(chosen)});
+  for (const auto& [verb, command] : {std::pair{t("Drop"), "drop"},
+                                      {t("Duplicate"), "duplicate"},
+                                      {t("Deliver now"), "deliver"}}) {
+    items.push_back(
+        {std::string(verb), t("message"), "", std::string(command) + ":" + std::to_string(chosen)});
   }
 }
 
@@ -93,7 +94,7 @@ void add_run(const Scene& scene, std::vector<Item>& items) {
 Item item_of(const Scenario& scenario) {
   const ProtocolEntry* protocol = find_protocol(scenario.setup.protocol);
   return {std::string(translated(scenario, scenario.title)),
-          protocol != nullptr ? translated(protocol->info->title) : t().kind_experiment, "",
+          protocol != nullptr ? translated(protocol->info->title) : t("experiment"), "",
           "open:" + scenario.id};
 }
 
@@ -173,7 +174,7 @@ void query_field(Workspace& workspace, PaletteState& state, const Rect& r) {
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {0, 0});
   if (state.frames <= 2) ImGui::SetKeyboardFocusHere();
   keep_early(state);
-  const std::string hint(t().palette_hint);
+  const std::string hint(t("Command, experiment, parameter, node"));
   if (ImGui::InputTextWithHint("##query", hint.c_str(), state.query, sizeof state.query))
     state.chosen = 0;
   ImGui::PopStyleVar();
@@ -220,7 +221,7 @@ void palette_overlay(Workspace& workspace, PaletteState& state, float width, flo
   }
   if (items.empty()) {
     draw::text_in(ImGui::GetWindowDrawList(), {card.x + px(20), y, w - px(40), row_h}, Type::body,
-                  palette().muted, t().nothing_found);
+                  palette().muted, t("No matches."));
   }
   end_region();
   if (command.empty()) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
@@ -56,13 +57,13 @@ ComparedShown::Cell cell_of(const PropertyState* state) {
   if (state == nullptr) return {"\xE2\x80\x93", Tone::plain, Icon::none};
   switch (state->standing) {
     case PropertyStatus::holds:
-      return {std::string(t().holds), Tone::good, Icon::check};
+      return {std::string(t("holds")), Tone::good, Icon::check};
     case PropertyStatus::violated:
-      return {std::string(t().violated), Tone::bad, Icon::cross};
+      return {std::string(t("violated")), Tone::bad, Icon::cross};
     case PropertyStatus::open:
       break;
   }
-  return {std::string(t().open), Tone::plain, Icon::question};
+  return {std::string(t("undecided")), Tone::plain, Icon::question};
 }
 
 // "fencing = conditional write": an entry of the menu, told apart from the experiments there.
@@ -161,7 +162,9 @@ ImU32 ink_of_tone(Tone tone) {
 Status Workspace::compare_with(std::string_view what) {
   if (what.empty()) {
     if (!compared.empty()) return compare_with("off");
-    if (scenario.compare.empty()) return Error{std::string(t().compare_nothing)};
+    if (scenario.compare.empty())
+      return Error{
+          phrase("This experiment has no suggested comparison. Choose a parameter to change.")};
     what = scenario.compare;
   }
   if (what == "off") {
@@ -180,17 +183,17 @@ Status Workspace::compare_with(std::string_view what) {
   }
   if (is_assignment(what)) {
     const Result<Setup> varied = with_parameters(timeline->setup(), what);
-    if (!varied) return Error{varied.error()};
+    if (!varied) return varied.failure();
   } else if (awaits_script(what)) {
     host.after_scripts("compare", what);
     return Done{};
   } else if (find_scenario(what) == nullptr) {
     std::vector<std::string> known;
     for (const Scenario& each : netsplit::catalogue()) known.push_back(each.id);
-    return Error{"There is no scenario \"" + std::string(what.substr(0, 60)) + "\"; " +
-                 expected_names(what, known)};
+    return Error{unknown_name(phrase("scenario"), what, known)};
   }
-  if (compared.size() == compared_runs_max) return Error{std::string(t().compare_full)};
+  if (compared.size() == compared_runs_max)
+    return Error{phrase("You can compare at most four runs. Remove one first.")};
   compared.emplace_back(what);
   changed();
   return Done{};
@@ -222,7 +225,7 @@ void Compare::make(Workspace& workspace) {
     variant->canvas.head = heading_height(workspace);
     const Status started = variant->workspace.start(scenario);
     if (!started) {
-      workspace.say_toast(started.error(), Tone::bad);
+      workspace.say_toast(started.error_phrase(), Tone::bad);
       continue;
     }
     variants_.push_back(std::move(variant));
@@ -285,7 +288,7 @@ void Compare::tabulate(Workspace& workspace) {
   steps_ = steps;
   const Setup& first = workspace.session().setup();
   std::vector<Compared> runs{
-      {std::string(t().this_run), &workspace.session(), &workspace.timeline->trace()}};
+      {std::string(t("This run")), &workspace.session(), &workspace.timeline->trace()}};
   for (const auto& variant : variants_) {
     runs.push_back({name_of(first, variant->what), &variant->workspace.session(),
                     &variant->workspace.timeline->trace()});
@@ -306,7 +309,7 @@ void Compare::tabulate(Workspace& workspace) {
         translated_name(row.name), in_plain_words(translated(row.sentence)), {}, row.differs, true};
     for (const PropertyState* state : row.states) made.cells.push_back(cell_of(state));
     if (std::find(withheld.begin(), withheld.end(), row.name) != withheld.end()) {
-      made.cells[0] = {std::string(t().guess_first), Tone::plain, Icon::question};
+      made.cells[0] = {std::string(t("predict first")), Tone::plain, Icon::question};
       made.differs = false;
     }
     shown.rows.push_back(std::move(made));
@@ -453,7 +456,7 @@ void Compare::menu(Workspace& workspace) {
   if (ImGui::BeginPopup("compare menu", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
     const Scenario* remedy = find_listed(workspace.scenario.compare);
     if (remedy != nullptr) {
-      menu_title(t().remedy);
+      menu_title(t("Suggested"));
       choice(workspace, translated(*remedy, remedy->title), remedy->id);
     }
     const std::string_view series = series_of(workspace.scenario.id);
@@ -469,11 +472,11 @@ void Compare::menu(Workspace& workspace) {
         choice(workspace, translated(scenario, scenario.title), scenario.id);
       }
     };
-    others(t().same_series, true);
+    others(t("From the same series"), true);
     const std::vector<std::string> changes = changes_of(workspace.scenario, workspace.session());
-    if (!changes.empty()) menu_title(t().change_parameter);
+    if (!changes.empty()) menu_title(t("Change one parameter"));
     for (const std::string& change : changes) choice(workspace, in_menu(change), change);
-    others(t().other_scenario, false);
+    others(t("Another experiment"), false);
     close_on_escape();
     ImGui::Dummy({px(menu_width_css), 0});
     ImGui::EndPopup();
@@ -487,16 +490,17 @@ void Compare::overlay(Workspace& workspace, const Rect& rect, const Rect& view_b
   const bool narrow = workspace.places.form == Form::narrow;
   const bool on = !workspace.compared.empty();
   const bool remedy = find_listed(workspace.scenario.compare) != nullptr;
-  std::string label(on ? t().stop_comparing : t().compare);
+  std::string label(on ? t("Stop comparing") : t("Compare"));
   const bool in_tool_row = compare_room_in_tool_row(workspace) > 0;
   if (!on && remedy && !in_tool_row) {
     const std::string with = name_of(workspace.session().setup(), workspace.scenario.compare);
-    if (draw::text_width(Type::body, with) < px(150)) label = say(t().compare_with_it, {with});
+    if (draw::text_width(Type::body, with) < px(150)) label = t("Compare: {}", {with});
   }
-  const ButtonLook look{.icon = on ? Icon::close : Icon::compare,
-                        .label = narrow || on ? std::string_view() : std::string_view(label),
-                        .tip = narrow || on ? label : t().tip_compare,
-                        .plain = true};
+  const ButtonLook look{
+      .icon = on ? Icon::close : Icon::compare,
+      .label = narrow || on ? std::string_view() : std::string_view(label),
+      .tip = narrow || on ? label : t("Show two runs with the same seed and schedule side by side"),
+      .plain = true};
   const float h = in_tool_row ? view_bar.h : heading_height(workspace);
   const float w = narrow || on ? h : button_width(look);
   Rect bar{rect.right() - px(on ? 10 : 14) - w - h, rect.y + heading_top(workspace), w + h, h};
@@ -526,7 +530,7 @@ void Compare::overlay(Workspace& workspace, const Rect& rect, const Rect& view_b
       ImGui::OpenPopup("compare menu");
   }
   if (button(workspace.controls, "compare.more", {bar.x + w, bar.y, h, h},
-             {.icon = Icon::chevron_down, .tip = t().tip_compare_more, .plain = true}))
+             {.icon = Icon::chevron_down, .tip = t("Choose what to compare with"), .plain = true}))
     ImGui::OpenPopup("compare menu");
   menu(workspace);
   end_region();

@@ -57,7 +57,7 @@ void compare_panel(const Scene& scene, Controls& controls, Column& column) {
   const ComparedShown& shown = scene.compared_shown;
   if (scene.compared.empty() || shown.names.empty()) return;
   const Palette& p = palette();
-  panel_heading(scene, column, "compare", t().compare);
+  panel_heading(scene, column, "compare", t("Compare"));
   column.begin_card();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const bool many = shown.names.size() > 3;

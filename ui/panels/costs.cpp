@@ -35,7 +35,7 @@ void costs_panel(Workspace& workspace, CostsState& state, Column& column) {
   if (!scene.open()) return;
   take(state, scene);
   const Palette& p = palette();
-  panel_heading(scene, column, "price", t().price);
+  panel_heading(scene, column, "price", t("Metrics"));
   column.begin_card();
   for (const Reading& reading : state.readings) {
     if (!reading.fault.empty()) {

@@ -12,7 +12,7 @@ void plot_close_buttons(Scene& scene, Controls& controls, const ViewStack& stack
     const Rect& card = stack.cards()[i];
     if (button(controls, "plot.close." + std::to_string(i),
                {card.right() - side - px(1), card.y + px(1), side, side},
-               {.icon = Icon::close, .tip = t().views.remove_plot, .plain = true}))
+               {.icon = Icon::close, .tip = t("Remove the plot"), .plain = true}))
       scene.views.close_plot(i);
   }
 }
@@ -32,7 +32,7 @@ void plot_toggle(Workspace& workspace, const Rect& row, const PlottedValue& valu
   const ImVec2 center{area.right() - px(11), area.center().y};
   if (on) draw::fill(list, {center.x - px(10), center.y - px(9), px(20), px(18)}, p.sky, px(4));
   draw_icon(list, Icon::plot, center, px(12), on ? p.ground : touch.hovered ? p.text : p.muted);
-  if (touch.hovered) tip(on ? t().views.remove_plot : t().views.add_plot);
+  if (touch.hovered) tip(on ? t("Remove the plot") : t("Plot this value over time"));
   if (touch.pressed) workspace.command("plot", argument);
 }
 

@@ -40,11 +40,13 @@ void told_line(const Scene& scene, const Rect& rect) {
   const Scenario& scenario = scene.scenario;
   const std::string_view title =
       translated(scenario, step != nullptr ? step->title : scenario.title);
-  const std::string_view text = step != nullptr     ? translated(scenario, step->text)
-                                : scene.lesson.left ? t().changed_run
-                                : code_of(scene) != nullptr && scenario.summary.empty()
-                                    ? t().code.carried
-                                    : translated(scenario, scenario.summary);
+  const std::string_view text =
+      step != nullptr     ? translated(scenario, step->text)
+      : scene.lesson.left ? t("You changed this run. The lesson describes the original.")
+      : code_of(scene) != nullptr && scenario.summary.empty()
+          ? t("This run includes its author's code. The code runs in a sandbox, with no access to "
+              "the network, your files or this page.")
+          : translated(scenario, scenario.summary);
   const float w = std::min(rect.w - px(24), draw::text_width(Type::strong, title) + 1);
   draw::text_in(list, {rect.x + px(12), rect.y, w, rect.h}, Type::strong, p.text, title);
   const float x = rect.x + px(12) + w + px(10);
@@ -64,21 +66,23 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
   // At the end it plays once more.
   if (button(workspace.controls, "play", {rect.x + px(8), y, px(44), side},
              {.icon = playing ? Icon::pause : Icon::play,
-              .tip = playing ? t().tip_pause : t().tip_play,
+              .tip = playing ? t("Pause") : t("Play"),
               .loud = true})) {
     if (!playing && workspace.over()) workspace.seek_time(0);
     workspace.play(!playing);
   }
-  const ButtonLook full{.label = t().open_in_full, .type = Type::caption};
+  const ButtonLook full{.label = t("Open full size"), .type = Type::caption};
   const float full_w = button_width(full);
   const Rect at{rect.right() - px(8) - full_w, y, full_w, side};
   if (workspace.host.open_in_full && button(workspace.controls, "full", at, full))
     workspace.host.open_in_full();
   float x = rect.x + px(64);
   if (code_of(workspace) != nullptr) {
-    const ButtonLook code{.icon = Icon::code, .label = t().code.heading, .plain = true};
+    const ButtonLook code{.icon = Icon::code, .label = t("Code"), .plain = true};
     if (button(workspace.controls, "code.carried", {x - px(6), y, button_width(code), side}, code))
-      workspace.say_toast(std::string(t().code.carried));
+      workspace.say_toast(
+          phrase("This run includes its author's code. The code runs in a sandbox, with no access "
+                 "to the network, your files or this page."));
     x += button_width(code) + px(4);
   }
   const std::string clock = clock_text(workspace.timeline->cursor_us(), 1);

@@ -74,7 +74,7 @@ std::optional<std::uint64_t> feed_panel(Scene& scene, Controls& controls, Column
   const std::array icons{Icon::warning, Icon::restart, Icon::chevron_right,
                          Icon::cross,   Icon::check,   Icon::cross};
   const std::array inks{p.orange, p.sky, p.muted, p.vermilion, p.green, p.vermilion};
-  column.heading(translated(phrase("What just happened")));
+  column.heading(t("What just happened"));
   const float indent = draw::text_width(Type::mono_small, lines.front().time) + px(26);
   std::optional<std::uint64_t> chosen;
   for (std::size_t i = 0; i < lines.size(); ++i) {

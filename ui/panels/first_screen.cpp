@@ -104,8 +104,7 @@ bool course_lesson(Workspace& workspace, Column& column, const CourseStep& step,
   const bool pressed = entry(workspace, inner, {name, Icon::none, title, learned});
   const bool done = workspace.saved.has_read(step.scenario);
   const std::string label = number + ". " + std::string(title);
-  workspace.controls.describe(name, done ? translated(phrase("{} (done)", {label})) : label,
-                              learned);
+  workspace.controls.describe(name, done ? t("{} (done)", {label}) : label, learned);
   const ImVec2 at{column.x() + px(13), top + (inner.y() - top) / 2};
   list->AddCircleFilled(at, px(11), done ? p.green : is_next ? p.fill : p.raised);
   if (done) {
@@ -121,10 +120,11 @@ bool course_lesson(Workspace& workspace, Column& column, const CourseStep& step,
 void course_page(Workspace& workspace, Column& column) {
   const CourseStep* next = next_lesson(workspace);
   if (next == nullptr) {
-    listed_paragraph(workspace, column, palette().text, t().course_over);
+    listed_paragraph(workspace, column, palette().text, t("You have read the whole course."));
     column.skip(8);
     if (entry(workspace, column,
-              {"start.search", Icon::branch, t().course_end, t().course_end_about, true})) {
+              {"start.search", Icon::branch, t("Find a bug on your own"),
+               t("Verify a design: search its runs for a violation under faults."), true})) {
       open(workspace, course().back().scenario);
       workspace.command("verify", "");
       return;
@@ -153,7 +153,7 @@ void topics_page(Workspace& workspace, StartState& state, Column& column) {
   if (std::exchange(state.takes_keys, false)) ImGui::SetKeyboardFocusHere();
   const bool entered =
       search_field(workspace.controls, "start.query", column.take(px(workspace.touch ? 44 : 38)),
-                   t().find_topic_hint, state.query);
+                   t("A topic, a protocol, an author"), state.query);
   column.skip(10);
   const std::string query = state.query;
   if (query.empty()) {
@@ -178,7 +178,7 @@ void topics_page(Workspace& workspace, StartState& state, Column& column) {
   }
   const std::vector<SearchHit>& hits = state.search.find(query);
   if (entered && !hits.empty()) return open(workspace, hits.front().scenario->id);
-  if (hits.empty()) listed_paragraph(workspace, column, palette().muted, t().nothing_found);
+  if (hits.empty()) listed_paragraph(workspace, column, palette().muted, t("No matches."));
   constexpr std::size_t shown_max = 30;
   for (std::size_t i = 0; i < std::min(hits.size(), shown_max); ++i) {
     const Scenario& scenario = *hits[i].scenario;
@@ -199,8 +199,9 @@ void empty_network_page(Workspace& workspace, const ProtocolInfo& protocol, Colu
     workspace.overlay = Overlay::none;
     workspace.command("free_play", what);
   };
-  listed_paragraph(workspace, column, palette().text,
-                   say(t().free_empty, {translated(protocol.title)}));
+  listed_paragraph(
+      workspace, column, palette().text,
+      t("{}: the network is empty. Add its first node.", {translated(protocol.title)}));
   for (const RoleInfo& role : protocol.roles) {
     column.skip(8);
     if (entry(workspace, column,
@@ -213,11 +214,14 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
   if (state.protocol != nullptr) return empty_network_page(workspace, *state.protocol, column);
   if (workspace.host.edit_code) {
     if (entry(workspace, column,
-              {"start.code", Icon::code, t().first_protocol, t().code.about_lesson}))
+              {"start.code", Icon::code, t("Write your first protocol"),
+               t("Ten minutes of JavaScript: build a counter, find its bug with the model checker, "
+                 "and fix it.")}))
       return workspace.command("code", "lesson");
     column.skip(14);
   }
-  listed_paragraph(workspace, column, mix(palette().muted, palette().text, 0.6f), t().free_choose);
+  listed_paragraph(workspace, column, mix(palette().muted, palette().text, 0.6f),
+                   t("Which protocol should the nodes run?"));
   column.skip(8);
   for (const ProtocolEntry& protocol : protocols()) {
     const ProtocolInfo& info = *protocol.info;
@@ -231,7 +235,7 @@ void free_play_page(Workspace& workspace, StartState& state, Column& column) {
       workspace.overlay = Overlay::none;
       return workspace.command("free_play", info.name);
     }
-    const std::string about = translated(phrase("Build a network node by node"));
+    const std::string about(t("Build a network node by node"));
     const std::string name = "start.build." + info.name;
     const bool builds = button(workspace.controls, name,
                                {row.right() - side, row.center().y - side / 2, side, side},
@@ -277,19 +281,18 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
   const float side = px(workspace.touch ? 44 : 34);
   const float head = top + px(14);
   const float x = card.x + px(card_margin_css);
-  const ButtonLook back{.icon = Icon::step_back, .label = t().back, .plain = true};
+  const ButtonLook back{.icon = Icon::step_back, .label = t("Back"), .plain = true};
   if (button(workspace.controls, "start.back", {x - px(10), head, button_width(back), side},
              back) &&
       std::exchange(state.protocol, nullptr) == nullptr)
     workspace.start_page = Page::ways;
-  const std::string titles[] = {"", translated(phrase("Course")),
-                                translated(phrase("All experiments")), std::string(t().free_play),
-                                std::string(t().challenge.title)};
+  const std::string_view titles[] = {"", t("Course"), t("All experiments"), t("Free play"),
+                                     t("Challenges")};
   draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
                 titles[static_cast<std::size_t>(page)], draw::Align::center);
   workspace.controls.add_text(OutlineRole::title, titles[static_cast<std::size_t>(page)]);
   if (button(workspace.controls, "start.close", {card.right() - side - px(14), head, side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true}))
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
     workspace.close_overlay();
   Column column(x, head + side + px(12), w - px(2 * card_margin_css));
   switch (page) {

@@ -19,7 +19,7 @@ constexpr float home_bar_css = 52;
 constexpr float home_width_max_css = 1500;
 
 void home_headline(Workspace& workspace, Column& column, float zoom) {
-  const std::string headline = translated(phrase("Break a distributed system. See why."));
+  const std::string_view headline = t("Break a distributed system. See why.");
   const std::string invitation =
       translated(workspace.touch ? phrase("These five servers run Raft. Tap one to crash it.")
                                  : phrase("These five servers run Raft. Click one to crash it, or "
@@ -37,7 +37,7 @@ void home_headline(Workspace& workspace, Column& column, float zoom) {
 
 void home_main_buttons(Workspace& workspace, Column& column) {
   const std::string course = course_button_label(workspace);
-  const std::string design = translated(phrase("Test your own design"));
+  const std::string_view design = t("Test your own design");
   const ButtonLook first{.label = course, .loud = true};
   const ButtonLook second{.label = design};
   const float gap = px(10);
@@ -64,16 +64,16 @@ void home_main_buttons(Workspace& workspace, Column& column) {
 void Home::navigation(Workspace& workspace, Column& column, bool stacked) {
   struct Destination {
     std::string_view control;
-    std::string label;
+    std::string_view label;
     std::string_view page;
   };
   const std::array<Destination, 6> destinations{{
-      {"start.lessons", translated(phrase("Course")), "course"},
-      {"start.playgrounds", translated(phrase("Playgrounds")), {}},
-      {"start.challenges", std::string(t().challenge.title), "challenges"},
-      {"start.topics", translated(phrase("All experiments")), "topics"},
-      {"start.free", std::string(t().free_play), "free_play"},
-      {"start.lab", translated(phrase("Lab")), {}},
+      {"start.lessons", t("Course"), "course"},
+      {"start.playgrounds", t("Playgrounds"), {}},
+      {"start.challenges", t("Challenges"), "challenges"},
+      {"start.topics", t("All experiments"), "topics"},
+      {"start.free", t("Free play"), "free_play"},
+      {"start.lab", t("Lab"), {}},
   }};
   float x = column.x() + column.width();
   for (const Destination& one : destinations) x -= button_width({.label = one.label}) + px(4);

@@ -61,7 +61,7 @@ void HomeDemo::open_in_lab(Workspace& window) {
   window.overlay = Overlay::none;
   if (window.defers_opening([&window, run = run_.edited()] { return window.start(run); })) return;
   const Status started = window.start(run_.edited());
-  if (!started) return window.say_toast(started.error(), Tone::bad);
+  if (!started) return window.say_toast(started.error_phrase(), Tone::bad);
   window.seek_time(run_.timeline->cursor_us());
   window.live = run_.live;
   window.playing = run_.playing;
@@ -69,10 +69,10 @@ void HomeDemo::open_in_lab(Workspace& window) {
 }
 
 void HomeDemo::buttons(Workspace& window, const Rect& row) {
-  const std::string lab = translated(phrase("Open in the lab"));
+  const std::string_view lab = t("Open in the lab");
   const ButtonLook open{.label = lab, .plain = true};
   const ButtonLook play{.icon = run_.playing ? Icon::pause : Icon::play,
-                        .tip = run_.playing ? t().pause : t().play,
+                        .tip = run_.playing ? t("Pause") : t("Play"),
                         .plain = true};
   const float others = row.h + button_width(open) + px(12);
   const float width = std::min(px(200), row.w - others);
@@ -94,9 +94,8 @@ void HomeDemo::press_nodes(Workspace& window) {
                                    Rect{at.x, at.y, 0, 0}.grown(reach));
     const NodeShown& shown = run_.moment.nodes[i];
     const bool is_down = shown.condition == Condition::down;
-    window.controls.describe(
-        "home.node." + shown.name,
-        say(is_down ? t().guide.task_restart : t().guide.task_crash, {shown.name}));
+    window.controls.describe("home.node." + shown.name,
+                             t(is_down ? "Restart {}" : "Crash {}", {shown.name}));
     if (touch.hovered) {
       gesture_.over.node = node;
       ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -147,7 +146,7 @@ void HomeDemo::draw_data(Workspace& window, const Rect& rect) {
   surface.clip(rect);
   const float used = views_.draw(run_, surface, {rect.x + 1, rect.y + 1, rect.w - 2, px(190)});
   Column column(rect.x + px(4), rect.y + used + px(16), rect.w - px(8));
-  column.heading(translated(phrase("Writes in the last 30 seconds")));
+  column.heading(t("Writes in the last 30 seconds"));
   draw_recent_writes(run_, surface, column.take(px(22)));
   column.skip(16);
   const auto lines = static_cast<std::size_t>(

@@ -37,7 +37,7 @@ std::vector<Leaf> leaves_of(const Scene& scene, const Row& state) {
                                                                   : Store::disk;
     // The protocol discards such a field only when it restarts, but the crash has lost it.
     if (store == Store::unsaved && scene.moment.view.condition == Condition::down) {
-      leaves.push_back({name, std::string(t().views.lost), Hint::none, store, name, false});
+      leaves.push_back({name, std::string(t("lost")), Hint::none, store, name, false});
       return;
     }
     if (row.hint == Hint::log && !row.children.empty()) {  // its last entries, each by itself
@@ -131,7 +131,7 @@ void caption(Column& column, std::string_view text, ImU32 ink = palette().sky) {
 
 void last_output(Workspace& workspace, Column& column, std::string_view line) {
   column.skip(6);
-  caption(column, t().last_stderr);
+  caption(column, t("Last line on standard error"));
   const float top = column.y();
   column.paragraph(Type::mono_small, palette().text, line);
   workspace.controls.add("inspector.stderr", {column.x(), top, column.width(), column.y() - top});
@@ -146,35 +146,35 @@ void clock_rows(const Scene& scene, Column& column, float share, const NodeView&
   // The session stands at its last step; clocks have run on since, as far as the cursor.
   const Time since_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
   const std::string wall = with_decimal_sign(format_wall_clock(view.wall_us + since_us));
-  const Rect r = row(t().wall, wall);
+  const Rect r = row(t("wall"), wall);
   const Time error_us = view.wall_error_us;
   const float x =
       r.x + std::round(column.width() * share) + draw::text_width(Type::mono, wall) + px(10);
   if (error_us != 0) {
-    const std::string error = say(error_us > 0 ? t().ahead : t().behind,
-                                  {duration_text(error_us < 0 ? -error_us : error_us)});
+    const std::string error = t(error_us > 0 ? "{} ahead" : "{} behind",
+                                {duration_text(error_us < 0 ? -error_us : error_us)});
     // Which of the two it is stands at its end: without room beside the clock it has its own row.
     if (draw::text_width(Type::mono_small, error) <= r.right() - x)
       draw::text_in(list, {x, r.y, r.right() - x, r.h}, Type::mono_small, p.orange, error);
     else
       column.row("", error, p.orange, Type::mono_small, share);
   }
-  row(t().monotonic, clock_text(view.monotonic_us + since_us));
+  row(t("monotonic"), clock_text(view.monotonic_us + since_us));
   // The recorder counts more events than a protocol does, so its stamps would contradict those.
   if (scene.views.shown().own_logical_clocks) return;
   column.skip(6);
-  caption(column, t().stamps);
-  row(t().lamport, std::to_string(view.lamport));
+  caption(column, t("Logical clocks of the simulator"));
+  row(t("Lamport"), std::to_string(view.lamport));
   if (!view.vector.empty() && view.vector.size() <= 16) {
     std::string vector;
     for (std::size_t i = 0; i < view.vector.size(); ++i) {
       if (i != 0) vector += ' ';
       vector += std::to_string(view.vector[i]);
     }
-    row(t().vector, "[" + vector + "]");
+    row(t("vector"), "[" + vector + "]");
   }
-  row(t().hybrid, with_decimal_sign(format_wall_clock(view.hybrid_us)) + " +" +
-                      std::to_string(view.hybrid_count));
+  row(t("hybrid"), with_decimal_sign(format_wall_clock(view.hybrid_us)) + " +" +
+                       std::to_string(view.hybrid_count));
 }
 
 }  // namespace
@@ -185,7 +185,7 @@ void inspector_panel(Workspace& workspace, Column& column) {
   if (!scene.open()) return;
   if (scene.selected_node == nobody || scene.moment.inspected != scene.selected_node) return;
   const NodeView& view = scene.moment.view;
-  panel_heading(scene, column, "inspector", t().inspector, view.name);
+  panel_heading(scene, column, "inspector", t("Inspector"), view.name);
   column.begin_card();
   // A recording has no memory or disk to show. A node's only state is its last line of output.
   const bool recorded = scene.is_recording();
@@ -193,28 +193,29 @@ void inspector_panel(Workspace& workspace, Column& column) {
   const std::vector<Leaf> before = leaves_of(scene, scene.moment.before);
   const float share = name_share(column, now);
   const auto role = static_cast<std::size_t>(view.role);
-  column.row(t().role, translated_name(scene.session().protocol().roles[role].name), p.text,
+  column.row(t("role"), translated_name(scene.session().protocol().roles[role].name), p.text,
              Type::caption, share);
   const Time since_us = std::max<Time>(0, scene.timeline->cursor_us() - view.since_us);
-  std::string condition{t().up};
+  std::string condition{t("up")};
   ImU32 ink = p.green;
   if (view.condition == Condition::paused) {
-    condition = say(t().paused_for, {clock_text(since_us)});
+    condition = t("paused for {}", {clock_text(since_us)});
     ink = p.orange;
   } else if (view.condition == Condition::down) {
-    condition = say(t().down_since, {clock_text(since_us)});
+    condition = t("down for {}", {clock_text(since_us)});
     ink = p.vermilion;
   } else if (view.condition == Condition::absent) {
-    condition = t().absent;
+    condition = t("not joined");
     ink = p.muted;
   }
-  column.row(t().condition, condition, ink, Type::caption, share);
+  column.row(t("status"), condition, ink, Type::caption, share);
   if (view.waiting > 0)
-    column.row(t().inbox, std::to_string(view.waiting), p.orange, Type::mono, share);
+    column.row(t("inbox"), std::to_string(view.waiting), p.orange, Type::mono, share);
 
   if (recorded && !view.state.children.empty())
     last_output(workspace, column, view.state.children.front().text);
-  const std::array headings{t().memory, t().views.unsaved, t().disk};
+  const std::array headings{t("Memory"), t("Not written to disk, lost in a crash"),
+                            t("Disk, survives a crash")};
   for (const Store store : {Store::memory, Store::unsaved, Store::disk}) {
     const auto is_here = [&](const Leaf& leaf) { return leaf.store == store; };
     if (std::none_of(now.begin(), now.end(), is_here)) continue;
@@ -228,7 +229,7 @@ void inspector_panel(Workspace& workspace, Column& column) {
                              {column.x(), top, column.width(), column.y() - top});
   }
   column.skip(6);
-  caption(column, t().clocks);
+  caption(column, t("Clocks"));
   clock_rows(scene, column, share, view);
   column.end_card();
   column.skip(6);

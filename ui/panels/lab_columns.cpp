@@ -131,7 +131,7 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
     if (workspace.has_exercise()) {
       if (text_link(workspace.controls, "learn", column.x(), column.y() + px(14),
-                    Type::caption_strong, t().guide.lesson_view))
+                    Type::caption_strong, t("Lesson view")))
         workspace.command("learn", {});
       column.skip(24);
     }

@@ -175,11 +175,11 @@ float draw_parts(ImDrawList* list, const Legend& legend, const Rect& area) {
 
 // The title, and what folds it up again.
 void head(Playback& playback, const Rect& rect) {
-  draw::text_in(ImGui::GetWindowDrawList(), rect, Type::strong, palette().text, t().legend);
+  draw::text_in(ImGui::GetWindowDrawList(), rect, Type::strong, palette().text, t("Legend"));
   const float side = px(playback.touch ? 44 : 28);
   if (button(playback.controls, "legend.close",
              {rect.right() - side, rect.center().y - side / 2, side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true})) {
+             {.icon = Icon::close, .tip = t("Close"), .plain = true})) {
     playback.legend.open = false;
   }
 }
@@ -187,7 +187,7 @@ void head(Playback& playback, const Rect& rect) {
 }  // namespace
 
 float legend_width(const Legend& legend) {
-  float text = draw::text_width(Type::strong, t().legend) - px(sign_width_css - 30);
+  float text = draw::text_width(Type::strong, t("Legend")) - px(sign_width_css - 30);
   for (const LegendPart& part : legend.parts()) {
     for (const LegendRow& row : part.rows) {
       text = std::max({text, draw::text_width(Type::caption, row.text),

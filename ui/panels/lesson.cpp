@@ -50,7 +50,8 @@ void question(Workspace& workspace, Column& column, std::size_t index, bool now)
   if (truth_of(workspace, index) != nullptr) {
     draw_answer_feedback(workspace, inner, index);
   } else if (workspace.lesson.picked.contains(index)) {
-    inner.paragraph(Type::caption, p.muted, say(t().answer_later, {clock_text(step.reveal.at_us)}));
+    inner.paragraph(Type::caption, p.muted,
+                    t("The answer is revealed by {}.", {clock_text(step.reveal.at_us)}));
     inner.skip(6);
   }
   column.advance(inner.y() - column.y() + px(2));
@@ -68,7 +69,9 @@ void task_card(Workspace& workspace, Column& column, const LessonStep& step) {
   const std::string words_of_task = task_words(workspace, step);
   // A changed parameter is a run of its own, in which nothing has to go on.
   const bool varied = done && !task.input;
-  const std::string_view title = varied ? words_of_task : done ? t().task_done : t().your_turn;
+  const std::string_view title = varied ? words_of_task
+                                 : done ? t("Done. Press Play to continue.")
+                                        : t("Your turn");
   const float width = column.width() - px(indent_css + 20);
   const Rect head = indented(column, draw::paragraph(nullptr, 0, 0, width, Type::strong, 0, title));
   draw_icon(list, done ? Icon::check : Icon::pointer,
@@ -78,12 +81,12 @@ void task_card(Workspace& workspace, Column& column, const LessonStep& step) {
   column.skip(6);
   if (!done) {
     const Rect row = indented(column, row_height(workspace));
-    const ButtonLook show{.label = t().show_me, .type = Type::caption};
+    const ButtonLook show{.label = t("Show me"), .type = Type::caption};
     const float w = button_width(show);
     if (button(workspace.controls, "lesson.show", {row.x, row.y, w, row.h}, show))
       show_task(workspace);
     const ButtonLook pass{
-        .label = t().go_without, .plain = true, .left = true, .type = Type::caption};
+        .label = t("Skip this task"), .plain = true, .left = true, .type = Type::caption};
     Rect rest{row.x + w + px(6), row.y, row.w - w - px(6), row.h};
     // In a slender column it stands below.
     if (button_width(pass) > rest.w) rest = indented(column, row_height(workspace));
@@ -93,7 +96,7 @@ void task_card(Workspace& workspace, Column& column, const LessonStep& step) {
     }
   } else if (varied) {
     const Rect row = indented(column, row_height(workspace));
-    const ButtonLook again{.icon = Icon::play, .label = t().play_again, .type = Type::caption};
+    const ButtonLook again{.icon = Icon::play, .label = t("Play it again"), .type = Type::caption};
     if (button(workspace.controls, "lesson.again", {row.x, row.y, button_width(again), row.h},
                again)) {
       workspace.seek_time(0);
@@ -119,12 +122,12 @@ void number_of_step(ImDrawList* list, ImVec2 c, std::size_t index, bool now, boo
 // Why playing stands still, and the way on for who has read it.
 void reading_row(Workspace& workspace, Column& column) {
   const Rect r = indented(column, row_height(workspace));
-  const ButtonLook look{.icon = Icon::play, .label = t().read_on, .type = Type::caption};
+  const ButtonLook look{.icon = Icon::play, .label = t("Continue"), .type = Type::caption};
   const float w = button_width(look);
   if (button(workspace.controls, "lesson.read_on", {r.x, r.y, w, r.h}, look))
     workspace.command("read_on", {});
   draw::text_in(ImGui::GetWindowDrawList(), {r.x + w + px(10), r.y, r.w - w - px(10), r.h},
-                Type::caption, palette().muted, t().time_to_read);
+                Type::caption, palette().muted, t("Paused for reading"));
   column.skip(8);
 }
 
@@ -138,15 +141,13 @@ float paging(Workspace& workspace, const Column& column) {
   const std::size_t place = step_index(workspace);
   if (button(workspace.controls, "lesson.previous", {x, y, side, side},
              {.icon = Icon::step_back,
-              .tip = t().tip_step_before,
+              .tip = t("Previous step"),
               .plain = true,
               .enabled = place > 0}))
     workspace.command("lesson_previous", {});
-  if (button(workspace.controls, "lesson.next", {x + side, y, side, side},
-             {.icon = Icon::step,
-              .tip = t().tip_step_after,
-              .plain = true,
-              .enabled = place + 1 < steps}))
+  if (button(
+          workspace.controls, "lesson.next", {x + side, y, side, side},
+          {.icon = Icon::step, .tip = t("Next step"), .plain = true, .enabled = place + 1 < steps}))
     workspace.command("lesson_next", {});
   return 2 * side + px(8);
 }
@@ -157,7 +158,7 @@ void skipped_task_note(const Scene& scene, Column& column) {
   const std::size_t skipped = scene.lesson.skipped_task.value_or(steps.size());
   if (skipped >= steps.size() || !steps[skipped].wait) return;
   line_of(column, Type::caption, palette().orange,
-          say(t().guide.skipped_task, {task_words(scene, steps[skipped])}));
+          t("This step assumes a task that you skipped: {}.", {task_words(scene, steps[skipped])}));
   column.skip(8);
 }
 
@@ -169,10 +170,10 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   const bool now = index == step_index(workspace) && told_now != nullptr;
   LessonStep step = now ? *told_now : workspace.scenario.lesson[index];
   if (follows_open_question(workspace, index)) {
-    step.title = say(t().guide.step_number, {std::to_string(index + 1)});
+    step.title = t("Step {}", {index + 1});
     step.text.clear();
   }
-  if (step.title.empty()) step.title = t().own_lesson.title_hint;  // it is being written
+  if (step.title.empty()) step.title = t("What happens");  // it is being written
   const std::string_view title = translated(workspace.scenario, step.title);
   const std::string_view text = translated(workspace.scenario, step.text);
   const bool done = index < step_index(workspace);
@@ -221,7 +222,7 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
 // An experiment without a lesson can get one.
 void first_step(Workspace& workspace, Column& column) {
   const std::string now = clock_text(workspace.timeline->cursor_us());
-  const std::string label = say(t().own_lesson.add_step, {now});
+  const std::string label = t("Add a step here, at {}", {now});
   const ButtonLook look{.icon = Icon::plus, .label = label, .left = true, .type = Type::caption};
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));
   if (button(workspace.controls, "lesson.first", row, look)) workspace.add_lesson_step();
@@ -230,10 +231,11 @@ void first_step(Workspace& workspace, Column& column) {
 
 // The lesson is about another run: one line of it is left, and the way back.
 void stepped_aside(Workspace& workspace, Column& column) {
-  column.heading(t().lesson);
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), t().changed_run);
+  column.heading(t("Lesson"));
+  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
+                   t("You changed this run. The lesson describes the original."));
   column.skip(8);
-  const ButtonLook look{.icon = Icon::undo, .label = t().back_to_lesson};
+  const ButtonLook look{.icon = Icon::undo, .label = t("Back to the original")};
   const Rect row = column.take(row_height(workspace));
   if (button(workspace.controls, "lesson.back", {row.x, row.y, button_width(look), row.h}, look))
     back_to_lesson(workspace);
@@ -243,7 +245,7 @@ void stepped_aside(Workspace& workspace, Column& column) {
 void stagings_panel(Workspace& workspace, Column& column) {
   if (workspace.scenario.stagings.empty()) return;
   column.skip(6);
-  column.heading(t().moments);
+  column.heading(t("Key moments"));
   const bool keys_free = !holds_up(workspace, step_index(workspace));
   for (std::size_t i = 0; i < workspace.scenario.stagings.size(); ++i) {
     const Staging& staging = workspace.scenario.stagings[i];
@@ -272,7 +274,7 @@ bool next_one(Workspace& workspace, Column& column, std::string_view name, std::
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));
   if (!button(workspace.controls, name, row, look)) return false;
   const Status opened = workspace.open_scenario(next.id);
-  if (!opened) workspace.say_toast(opened.error(), Tone::bad);
+  if (!opened) workspace.say_toast(opened.error_phrase(), Tone::bad);
   return true;
 }
 
@@ -282,14 +284,14 @@ void next_panel(Workspace& workspace, Column& column) {
   const CourseStep* step = next_in_course(workspace.scenario.id);
   const Scenario* lesson = step == nullptr ? nullptr : find_scenario(step->scenario);
   if (lesson != nullptr && lesson != next &&
-      next_one(workspace, column, "next_lesson", t().next_in_course, *lesson))
+      next_one(workspace, column, "next_lesson", t("Next in the course"), *lesson))
     return;
   if (next != nullptr)
-    next_one(workspace, column, "next", lesson == next ? t().next_in_course : t().next_experiment,
-             *next);
+    next_one(workspace, column, "next",
+             lesson == next ? t("Next in the course") : t("Next in the library"), *next);
   if (workspace.scenario.id != course().back().scenario) return;
   column.skip(6);
-  const ButtonLook look{.icon = Icon::check, .label = t().whole_course, .left = true};
+  const ButtonLook look{.icon = Icon::check, .label = t("The course"), .left = true};
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));
   if (button(workspace.controls, "course", row, look)) workspace.command("start", "course");
 }
@@ -311,26 +313,26 @@ void lesson_panel(Workspace& workspace, Column& column) {
   }
   if (!scenario.summary.empty() || !scenario.lesson.empty()) {
     const float baseline = column.y() + px(14);
-    const float w = draw::text_width(Type::caption, t().start_again);
+    const float w = draw::text_width(Type::caption, t("Start again"));
     const bool begun =
         !scenario.lesson.empty() && (step_index(workspace) > 0 || !workspace.lesson.picked.empty());
     const float pages = paging(workspace, column);
     if (begun &&
         text_link(workspace.controls, "lesson.restart", column.x() + column.width() - w - pages,
-                  baseline, Type::caption, t().start_again))
+                  baseline, Type::caption, t("Start again")))
       restart_lesson(workspace);
     const bool guided = !scenario.lesson.empty();  // the heading then leads to the lesson view
     if (guided && text_link(workspace.controls, "learn", column.x(), baseline, Type::caption_strong,
-                            t().guide.lesson_view))
+                            t("Lesson view")))
       return workspace.command("learn", {});
-    column.heading(guided ? std::string_view() : t().lesson);
+    column.heading(guided ? std::string_view() : t("Lesson"));
   }
   if (!scenario.summary.empty()) {
     column.paragraph(Type::body, mix(p.muted, p.text, 0.6f),
                      translated(scenario, scenario.summary));
     column.skip(10);
   }
-  if (scenario.summary.empty() && scenario.lesson.empty()) column.heading(t().lesson);
+  if (scenario.summary.empty() && scenario.lesson.empty()) column.heading(t("Lesson"));
   if (scenario.lesson.empty()) return first_step(workspace, column);
   const std::uint64_t generation = workspace.generation;
   for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i)
@@ -338,7 +340,7 @@ void lesson_panel(Workspace& workspace, Column& column) {
   // After the last step the way on comes first.
   const bool at_end = step_index(workspace) + 1 >= workspace.scenario.lesson.size();
   if (at_end && !holds_up(workspace, step_index(workspace)) && !scenario.takeaway.text.empty()) {
-    column.heading(t().guide.takeaway);
+    column.heading(t("Takeaway"));
     column.paragraph(Type::body, p.text, translated(scenario, scenario.takeaway.text));
     column.skip(6);
   }

@@ -47,18 +47,18 @@ void scenario_row(Workspace& workspace, Column& column, const Scenario& scenario
   if (hit.hovered && !scenario.summary.empty()) tip(translated(scenario, scenario.summary));
   if (!hit.pressed || chosen) return;
   const Status opened = workspace.open_scenario(scenario.id);
-  if (!opened) workspace.say_toast(opened.error(), Tone::bad);
+  if (!opened) workspace.say_toast(opened.error_phrase(), Tone::bad);
 }
 
 // True while something is looked for: what was found stands in place of the chapters.
 bool found_ones(Workspace& workspace, LibraryState& state, Column& column, bool touch_sized) {
   search_field(workspace.controls, "library.query", column.take(px(touch_sized ? 44 : 32)),
-               t().find_topic_hint, state.query);
+               t("A topic, a protocol, an author"), state.query);
   column.skip(8);
   const std::string query = state.query;
   if (query.empty()) return false;
   const std::vector<SearchHit>& hits = state.search.find(query);
-  if (hits.empty()) column.paragraph(Type::body, palette().muted, t().nothing_found);
+  if (hits.empty()) column.paragraph(Type::body, palette().muted, t("No matches."));
   for (const SearchHit& hit : hits) scenario_row(workspace, column, *hit.scenario, touch_sized);
   column.skip(14);
   return true;
@@ -107,9 +107,9 @@ void library_panel(Workspace& workspace, LibraryState& state, Column& column) {
   if (!touch_sized && workspace.open() &&
       button(workspace.controls, "library.close",
              {column.x() + column.width() - side, column.y() + px(10) - side / 2, side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true}))
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
     workspace.library_open = false;
-  column.heading(t().library);
+  column.heading(t("Library"));
   // When the list opens, the next letters go into its search field instead of being shortcuts.
   const int frame = ImGui::GetFrameCount();
   const bool appears = std::exchange(state.drawn_frame, frame) + 1 != frame;

@@ -18,7 +18,7 @@ void entry(Workspace& workspace, std::string_view name, std::string_view argumen
       "menu." + std::string(name) + (argument.empty() ? "" : ":" + std::string(argument));
   const bool pressed = button(workspace.controls, control, r,
                               {.icon = command.icon,
-                               .label = t().*command.title,
+                               .label = t(command.title),
                                .plain = true,
                                .enabled = enabled && is_available(workspace, command),
                                .left = true});
@@ -74,25 +74,24 @@ void contents(Workspace& workspace) {
   entry(workspace, "save_picture", "svg");
   entry(workspace, "save_picture", "png");
   rule();
-  const std::array<std::string, 3> themes{
-      std::string(t().theme_system), std::string(t().theme_dark), std::string(t().theme_light)};
+  const std::array<std::string, 3> themes{std::string(t("System")), std::string(t("Dark")),
+                                          std::string(t("Light"))};
   const auto theme_now = static_cast<std::size_t>(workspace.theme_choice);
-  const std::size_t picked = choice(workspace, "theme", t().theme_word, themes, theme_now);
+  const std::size_t picked = choice(workspace, "theme", t("Theme"), themes, theme_now);
   if (picked != theme_now) workspace.command("theme", theme_names[picked]);
   std::array<std::string, languages.size()> names;
   for (std::size_t i = 0; i < names.size(); ++i) names[i] = languages[i].name;
   const auto spoken = static_cast<std::size_t>(language());
-  const std::size_t wanted = choice(workspace, "language", t().language_word, names, spoken);
+  const std::size_t wanted = choice(workspace, "language", t("Language"), names, spoken);
   if (wanted != spoken) workspace.command("language", languages[wanted].code);
-  const std::array<std::string, 2> sizes{std::string(t().text_usual), std::string(t().text_large)};
+  const std::array<std::string, 2> sizes{std::string(t("Normal")), std::string(t("Presenter"))};
   const auto size_now = static_cast<std::size_t>(workspace.text_size);
-  const std::size_t size = choice(workspace, "text_size", t().text_size_word, sizes, size_now);
+  const std::size_t size = choice(workspace, "text_size", t("Text size"), sizes, size_now);
   if (size != size_now) workspace.command("text_size", size == 1 ? "large" : "usual");
-  const std::array<std::string, 4> paces{
-      std::string(t().reading_slow), std::string(t().reading_usual), std::string(t().reading_fast),
-      std::string(t().reading_off)};
+  const std::array<std::string, 4> paces{std::string(t("Slow")), std::string(t("Normal")),
+                                         std::string(t("Fast")), std::string(t("No wait"))};
   const auto pace_now = static_cast<std::size_t>(workspace.reading_pace);
-  const std::size_t pace = choice(workspace, "reading", t().reading_word, paces, pace_now);
+  const std::size_t pace = choice(workspace, "reading", t("Reading speed"), paces, pace_now);
   if (pace != pace_now) workspace.command("reading", reading_pace_names[pace]);
   rule();
   entry(workspace, "legend");
@@ -103,7 +102,7 @@ void contents(Workspace& workspace) {
 
 void main_menu(Workspace& workspace, const Rect& at) {
   if (button(workspace.controls, "menu", at,
-             {.icon = Icon::more, .tip = t().tip_menu, .plain = true}))
+             {.icon = Icon::more, .tip = t("Menu: files, undo, theme, language"), .plain = true}))
     ImGui::OpenPopup("main menu");
   ImGui::SetNextWindowPos({at.right(), at.bottom() + px(6)}, ImGuiCond_Appearing, {1, 0});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});

@@ -14,7 +14,6 @@ namespace {
 struct KeyRow {
   std::string keys;
   std::string_view does;
-  Text text;
 };
 
 // One line for all commands that say the same of their keys; arrows and signs stand together.
@@ -22,8 +21,8 @@ std::vector<KeyRow> key_rows(const Scene& scene) {
   std::vector<KeyRow> rows;
   for (const Command& command : commands()) {
     if (command.key_does == nullptr || !is_available(scene, command)) continue;
-    if (rows.empty() || rows.back().text != command.key_does)
-      rows.push_back({{}, t().*command.key_does, command.key_does});
+    if (rows.empty() || rows.back().does != t(command.key_does))
+      rows.push_back({{}, t(command.key_does)});
     std::string& keys = rows.back().keys;
     for (const Key& key : command.keys) {
       if (!key) continue;
@@ -33,7 +32,7 @@ std::vector<KeyRow> key_rows(const Scene& scene) {
         text.erase(0, modifier.size());
       keys += (keys.empty() ? "" : "  ") + text;
     }
-    if (command.act == nullptr && !command.keys[0]) keys = t().key_menu;
+    if (command.act == nullptr && !command.keys[0]) keys = t("Right click");
   }
   return rows;
 }
@@ -106,11 +105,11 @@ void keys_overlay(Workspace& workspace, float width, float height) {
   list->PopClipRect();
   const float top = card.y - ImGui::GetScrollY();
   draw::text_in(list, {card.x + px(20), top + px(8), w - px(80), px(40)}, Type::title,
-                palette().text, t().keys_title);
+                palette().text, t("Keyboard shortcuts"));
   const float side = px(workspace.touch ? 44 : 34);
   if (button(workspace.controls, "keys.close",
              {card.right() - side - px(14), top + px(10), side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true})) {
+             {.icon = Icon::close, .tip = t("Close"), .plain = true})) {
     workspace.overlay = Overlay::none;
   }
   for (std::size_t part = 0; part < (two ? 2u : 1u); ++part) {

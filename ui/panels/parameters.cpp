@@ -106,7 +106,7 @@ void parameters_panel(Lab& lab, Column& column) {
       knobs.push_back({std::string(info.name), {}, {}});
   }
   if (knobs.empty()) return;
-  panel_heading(lab, column, "parameters", t().parameters);
+  panel_heading(lab, column, "parameters", t("Parameters"));
   knob_rows(lab, column, knobs);
   column.skip(12);
 }

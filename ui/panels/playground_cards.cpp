@@ -102,7 +102,7 @@ bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) 
 }  // namespace
 
 void playground_cards(Workspace& workspace, Column& column) {
-  const std::string heading = translated(phrase("Playgrounds"));
+  const std::string_view heading = t("Playgrounds");
   draw::text_in(ImGui::GetWindowDrawList(), column.take(px(36)), Type::title, palette().text,
                 heading);
   workspace.controls.add_text(OutlineRole::heading, heading);

@@ -18,13 +18,13 @@ namespace {
 std::string_view kind_word(PropertyKind kind) {
   switch (kind) {
     case PropertyKind::always:
-      return t().always;
+      return t("safety");
     case PropertyKind::finally:
-      return t().finally;
+      return t("liveness");
     case PropertyKind::sometimes:
-      return t().sometimes;
+      return t("reachability");
     case PropertyKind::budget:
-      return t().budget;
+      return t("budget");
   }
   return {};
 }
@@ -44,7 +44,7 @@ Told how_told(const Scene& scene, std::size_t index, const PropertyState& now,
   Told told{&now};
   told.withheld = scene.withheld.covers(index, now);
   if (told.withheld) {
-    told.word = t().guess_first;
+    told.word = t("predict first");
     told.icon = Icon::question;
     told.ink = p.muted;
     return told;
@@ -56,14 +56,14 @@ Told how_told(const Scene& scene, std::size_t index, const PropertyState& now,
                     ahead.standing == PropertyStatus::violated &&
                     !scene.withheld.covers_ahead(index, ahead);
   if (told.will_break) told.state = &ahead;
-  told.word = seen ? t().seen : t().holds;
+  told.word = seen ? t("reached") : t("holds");
   told.ink = p.green;
   if (told.broken || told.will_break) {
-    told.word = told.broken ? t().violated : t().will_break;
+    told.word = told.broken ? t("violated") : t("violated later");
     told.icon = Icon::cross;
     told.ink = p.vermilion;
   } else if (now.standing == PropertyStatus::open) {
-    told.word = seen ? t().not_yet : t().open;
+    told.word = seen ? t("not reached yet") : t("undecided");
     told.icon = Icon::question;
     told.ink = p.orange;
   }
@@ -132,7 +132,8 @@ void causal_past(const Scene& scene, Column& column, const PropertyState& state)
   if (event == no_event || scene.selected_event != event || scene.cone.chosen() != event) return;
   column.skip(3);
   column.paragraph(Type::caption, palette().sky,
-                   say(t().led_to_it, {std::to_string(scene.cone.past_count())}));
+                   t("{} events causally precede the violation. They are shaded in the diagram.",
+                     {scene.cone.past_count()}));
 }
 
 // One change that breaks or saves it, as a link that makes it a branch. True when it was followed.
@@ -142,9 +143,9 @@ bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::siz
   const WhatIf::Change& change = what_if.change(finding.change);
   const bool is_verified = change.kind == WhatIf::Change::Kind::parameter && !finding.why.empty();
   const std::string label = !what_if.saves()
-                                ? say(t().breaks_it, {change.words, clock_text(finding.at_us)})
+                                ? t("{}: violated at {}", {change.words, clock_text(finding.at_us)})
                             : is_verified ? change.words + ": " + translated(finding.why)
-                                          : say(t().saves_it, {change.words});
+                                          : t("{}: holds in this run", {change.words});
   const std::string name = "try." + std::string(state.name) + "." + std::to_string(index);
   const float h = draw::paragraph(nullptr, 0, 0, column.width() - px(16), Type::caption, 0, label);
   column.skip(4);
@@ -155,7 +156,9 @@ bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::siz
   const ImU32 ink = touch.hovered ? p.text : p.sky;
   draw_icon(list, Icon::branch, {row.x + px(6), row.y + h / 2}, px(11), ink);
   draw::paragraph(list, row.x + px(16), row.y, row.w - px(16), Type::caption, ink, label);
-  if (touch.hovered) tip(finding.why.empty() ? std::string(t().tip_try) : translated(finding.why));
+  if (touch.hovered)
+    tip(finding.why.empty() ? std::string(t("Run this change as a new branch"))
+                            : translated(finding.why));
   if (!touch.pressed) return false;
   lab.try_change(change, what_if.saves() ? what_if.unchanged().first_us : finding.at_us);
   return true;
@@ -167,30 +170,34 @@ void answer_so_far(Column& column, const WhatIf& what_if, std::size_t shown) {
   if (what_if.findings().size() > shown) {
     column.skip(3);
     column.paragraph(Type::small, p.muted,
-                     say(t().and_more, {std::to_string(what_if.findings().size() - shown)}));
+                     t("… and {} more", {std::to_string(what_if.findings().size() - shown)}));
   }
   column.skip(3);
   if (const std::vector<std::string>& refuted = what_if.refuted(); !refuted.empty()) {
     const std::vector<Phrase> changes(refuted.begin(), refuted.end());
-    column.paragraph(Type::caption, p.muted,
-                     translated(phrase("Not a fix, because Verify finds another violation: {}.",
-                                       {joined(changes, ", ")})));
+    column.paragraph(
+        Type::caption, p.muted,
+        t("Not a fix, because Verify finds another violation: {}.", {joined(changes, ", ")}));
     column.skip(3);
   }
   if (!what_if.running() && what_if.to_verify() != nullptr) {
-    column.paragraph(Type::small, p.orange, translated(phrase("Verifying under other faults…")));
+    column.paragraph(Type::small, p.orange, t("Verifying under other faults…"));
   } else if (what_if.running()) {
     column.paragraph(Type::small, p.orange,
-                     say(t().trying, {std::to_string(what_if.tried()), count}));
+                     t("tried {} of {} changes …", {what_if.tried(), count}));
   } else if (what_if.findings().empty()) {
-    column.paragraph(Type::small, p.muted,
-                     say(what_if.saves() ? t().nothing_saves : t().nothing_breaks, {count}));
+    column.paragraph(
+        Type::small, p.muted,
+        t(what_if.saves() ? "None of {} changes to the parameters, schedule and seed fixes it."
+                          : "None of {} changes to the parameters, schedule and seed breaks it.",
+          {count}));
   } else {
-    column.paragraph(Type::small, p.muted, say(t().tried_all, {count}));
+    column.paragraph(Type::small, p.muted,
+                     t("Tried {} single changes to the parameters, schedule and seed.", {count}));
   }
   if (!what_if.running() && what_if.undecided() > 0)
     column.paragraph(Type::small, p.muted,
-                     say(t().too_long, {std::to_string(what_if.undecided())}));
+                     t("{} runs were too long to reach a verdict.", {what_if.undecided()}));
 }
 
 // True when something was opened, and the rest of the panel speaks of another run.
@@ -200,20 +207,21 @@ bool what_if_lines(Lab& lab, Column& column, std::size_t index, const Told& told
   if (!what_if.is_about(index)) {
     const bool bad = told.broken || told.will_break;
     if (link_line(lab, column, "what_if." + std::string(state.name),
-                  bad ? t().ask_what_saves : t().ask_what_breaks)) {
+                  bad ? t("What would fix it?") : t("What would break it?"))) {
       lab.ask_what_if(index);
     }
     return false;
   }
   if (lab.withheld.covers(index, what_if.unchanged())) {
     column.skip(3);
-    column.paragraph(Type::caption, palette().muted, t().guess_first_note);
+    column.paragraph(Type::caption, palette().muted, t("Hidden because the lesson asks about it."));
     return false;
   }
   column.skip(6);
   if (what_if.saves() && !told.broken && !told.will_break) {
     column.paragraph(Type::caption, palette().vermilion,
-                     say(t().breaks_unchanged, {clock_text(what_if.unchanged().first_us)}));
+                     t("The unchanged run already violates it, at {}.",
+                       {clock_text(what_if.unchanged().first_us)}));
   }
   // A changed parameter teaches more than a dropped input, and that more than another seed.
   constexpr std::size_t shown_most = 6;
@@ -286,8 +294,8 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
   bool left = false;
   if (how.withheld) {
     column.skip(4);
-    column.paragraph(Type::caption, p.muted, t().guess_first_note);
-    if (link_line(lab, column, "show." + name, t().show_anyway)) lab.withheld.show(index);
+    column.paragraph(Type::caption, p.muted, t("Hidden because the lesson asks about it."));
+    if (link_line(lab, column, "show." + name, t("show anyway"))) lab.withheld.show(index);
   } else {
     if (!state.witness.why.empty()) {
       column.skip(4);
@@ -301,13 +309,14 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
     if (at_end) {
       column.skip(3);
       const bool at_rest = state.first_us < lab.session().setup().until_us;
-      column.paragraph(
-          Type::caption, p.muted,
-          say(at_rest ? t().judged_at_rest : t().judged_at_end, {clock_text(state.first_us)}));
+      column.paragraph(Type::caption, p.muted,
+                       t(at_rest ? "Evaluated when the system became idle, at {}."
+                                 : "Evaluated at the end of the run, at {}.",
+                         {clock_text(state.first_us)}));
     } else if ((bad || seen) && state.first_event != no_event) {
       const bool first = bad && state.kind == PropertyKind::always;
-      const std::string label = std::string(first ? t().first_bad_event : t().show_moment) + ", " +
-                                say(t().at_time, {clock_text(state.first_us)});
+      const std::string label = std::string(first ? t("first violation") : t("go to the event")) +
+                                ", " + t("at {}", {clock_text(state.first_us)});
       if (link_line(lab, column, "bad." + name, label)) {
         bad ? lab.show_bad_event(index) : lab.seek_event(state.first_event);
         left = true;
@@ -351,7 +360,7 @@ void highlighted_properties(Lab& lab, Column& column) {
 }
 
 void properties_panel(Lab& lab, Column& column) {
-  panel_heading(lab, column, "properties", t().properties);
+  panel_heading(lab, column, "properties", t("Properties"));
   if (!lab.open()) return;
   for (const std::size_t i : order_told(lab)) {
     if (property_card(lab, column, i)) return;

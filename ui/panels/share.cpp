@@ -85,7 +85,7 @@ void draw_anew(Workspace& workspace, ShareState& state) {
 bool copied(Workspace& workspace, Column& column, std::string_view name, std::string_view heading,
             const std::string& text) {
   column.heading(heading);
-  const ButtonLook look{.icon = Icon::duplicate, .label = t().copy};
+  const ButtonLook look{.icon = Icon::duplicate, .label = t("Copy")};
   const float w = button_width(look);
   const Rect r = column.take(px(workspace.touch ? 44 : 34));
   const Rect shown{r.x, r.y, r.w - w - px(8), r.h};
@@ -100,7 +100,7 @@ bool copied(Workspace& workspace, Column& column, std::string_view name, std::st
 }
 
 void picture_part(Workspace& workspace, ShareState& state, Column& column) {
-  column.heading(t().share_picture);
+  column.heading(t("Picture"));
   draw_anew(workspace, state);
   const float h = std::round(column.width() * 0.4f);
   const Rect at = column.take(h);
@@ -111,8 +111,8 @@ void picture_part(Workspace& workspace, ShareState& state, Column& column) {
   if (!beside) column.skip(8);
   Column choices = beside ? Column(at.x + w + px(14), at.y, at.w - w - px(14)) : column;
   const float row = px(workspace.touch ? 44 : 30);
-  const std::array<std::string, 3> themes{
-      std::string(t().picture_as_here), std::string(t().theme_light), std::string(t().theme_dark)};
+  const std::array<std::string, 3> themes{std::string(t("Current")), std::string(t("Light")),
+                                          std::string(t("Dark"))};
   const std::array<std::string, 2> formats{"SVG", "PNG"};
   const auto choose = [&](const char* name, auto& options, std::size_t& chosen) {
     chosen = segments(workspace.controls, name, choices.take(row), options, chosen);
@@ -120,7 +120,7 @@ void picture_part(Workspace& workspace, ShareState& state, Column& column) {
   };
   choose("share.theme", themes, state.theme);
   choose("share.format", formats, state.format);
-  const ButtonLook save{.icon = Icon::save, .label = t().save_it};
+  const ButtonLook save{.icon = Icon::save, .label = t("Save")};
   if (button(workspace.controls, "share.save", choices.take(row), save)) {
     const Theme before = theme();
     if (state.theme != 0) apply_theme(state.theme == 1 ? Theme::light : Theme::dark);
@@ -133,11 +133,12 @@ void picture_part(Workspace& workspace, ShareState& state, Column& column) {
 
 void recording_part(Workspace& workspace, Column& column) {
   if (!workspace.host.record) return;
-  column.heading(t().share_recording);
-  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
-                   t().share_recording_about);
+  column.heading(t("Video"));
+  column.paragraph(
+      Type::body, mix(palette().muted, palette().text, 0.6f),
+      t("Plays the run from here and saves a video of the window when playback stops."));
   column.skip(6);
-  const ButtonLook look{.icon = Icon::play, .label = t().record};
+  const ButtonLook look{.icon = Icon::play, .label = t("Record a video")};
   const Rect r = column.take(px(workspace.touch ? 44 : 34));
   if (!button(workspace.controls, "share.record", {r.x, r.y, button_width(look), r.h}, look))
     return;
@@ -163,23 +164,24 @@ void share_overlay(Workspace& workspace, ShareState& state, float width, float h
   const float top = card.y - ImGui::GetScrollY();
   const float side = px(workspace.touch ? 44 : 34);
   const float x = card.x + px(22);
-  draw::text_in(list, {x, top + px(12), w - px(90), side}, Type::title, palette().text, t().share);
+  draw::text_in(list, {x, top + px(12), w - px(90), side}, Type::title, palette().text, t("Share"));
   if (button(workspace.controls, "share.close",
              {card.right() - side - px(14), top + px(12), side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true}))
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
     workspace.overlay = Overlay::none;
   Column column(x, top + px(16) + side, w - px(44));
   if (workspace.open()) {
     const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
-    copied(workspace, column, "share.link", t().share_link_word, page + workspace.last_link);
+    copied(workspace, column, "share.link", t("Share link to this point (copied)"),
+           page + workspace.last_link);
     if (workspace.host.draw_slot)
       workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
     if (!page.empty())
-      copied(workspace, column, "share.embed", t().share_embed,
+      copied(workspace, column, "share.embed", t("Embed code for your page"),
              "<iframe src=\"" + page + "?embed" + workspace.last_link +
                  "\" width=\"800\" height=\"450\" title=\"Netsplit\"></iframe>");
     if (!page.empty() && !workspace.scenario.lesson.empty() && !workspace.lesson.left)
-      copied(workspace, column, "share.lesson", t().guide.share_embed,
+      copied(workspace, column, "share.lesson", t("Embed the lesson with its questions"),
              "<iframe src=\"" + page + "?lesson" + workspace.last_link +
                  "\" width=\"100%\" height=\"640\" title=\"Netsplit\"></iframe>");
     picture_part(workspace, state, column);

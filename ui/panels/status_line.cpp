@@ -56,18 +56,16 @@ RunStatus run_status(const Scene& scene) {
                                       : translated(state.witness.why_phrase()),
             latest};
   }
-  if (is_withheld) return {Icon::question, p.muted, std::string(t().guess_first), {}, {}};
-  if (coming)
-    return {Icon::warning, p.orange, translated(phrase("A violation follows")), {}, coming};
+  if (is_withheld) return {Icon::question, p.muted, std::string(t("predict first")), {}, {}};
+  if (coming) return {Icon::warning, p.orange, std::string(t("A violation follows")), {}, coming};
   if (!unclaimed.empty()) {
-    return {
-        Icon::check,
-        p.green,
-        translated(phrase("The guarantees hold so far")),
-        translated(phrase("This design does not guarantee {}, which is violated.", {unclaimed})),
-        {}};
+    return {Icon::check,
+            p.green,
+            std::string(t("The guarantees hold so far")),
+            t("This design does not guarantee {}, which is violated.", {unclaimed}),
+            {}};
   }
-  if (now.empty()) return {Icon::question, p.muted, translated(phrase("No properties")), {}, {}};
+  if (now.empty()) return {Icon::question, p.muted, std::string(t("No properties")), {}, {}};
   const bool is_decided = scene.over() && !is_undecided;
   return {Icon::check,
           p.green,
@@ -84,8 +82,8 @@ float status_reason_height(const RunStatus& status, float width) {
 float status_head_height(const Scene& scene) { return std::max(px(36), control_row_height(scene)); }
 
 void violation_buttons(Workspace& workspace, std::size_t property, Rect row) {
-  const std::string explain = translated(phrase("Explain"));
-  const ButtonLook look{.label = explain, .tip = t().sequence_diagram};
+  const std::string_view explain = t("Explain");
+  const ButtonLook look{.label = explain, .tip = t("Sequence diagram")};
   const float width = button_width(look);
   if (button(workspace.controls, "status.explain", {row.right() - width, row.y, width, row.h},
              look))
@@ -93,15 +91,15 @@ void violation_buttons(Workspace& workspace, std::size_t property, Rect row) {
   row.w -= width + px(6);
   if (!is_paused_at_violation(workspace)) {
     const Time at_us = workspace.timeline->head().properties()[property].first_us;
-    const std::string label = translated(phrase("Go to {}", {clock_text(at_us, 1)}));
+    const std::string label = t("Go to {}", {clock_text(at_us, 1)});
     if (button(workspace.controls, "status.evidence", row, {.label = label}))
       workspace.show_bad_event(property);
     return;
   }
   const float half = (row.w - px(6)) / 2;
-  const std::string resume = translated(phrase("Continue"));
-  const std::string back = translated(phrase("Rewind"));
-  const std::string back_tip = translated(phrase("Go back to just before the last fault."));
+  const std::string_view resume = t("Continue");
+  const std::string_view back = t("Rewind");
+  const std::string_view back_tip = t("Go back to just before the last fault.");
   if (button(workspace.controls, "status.continue", {row.x, row.y, half, row.h},
              {.label = resume, .loud = true}))
     workspace.play(true);
@@ -127,7 +125,7 @@ void status_line(Workspace& workspace, Column& column) {
   workspace.controls.add("status", card);
   const Rect head{card.x, card.y, card.w, status_head_height(workspace)};
   const bool is_open = workspace.places.form != Form::narrow && workspace.details_open;
-  const std::string label = translated(phrase("Details"));
+  const std::string_view label = t("Details");
   const ButtonLook look{.label = label, .plain = true, .on = is_open, .type = Type::caption};
   const float inset = px(workspace.controls.touch || workspace.places.form == Form::narrow ? 0 : 4);
   const float width = button_width(look);

@@ -50,7 +50,7 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
       areas[0].h = std::min(areas[0].h, control.rect.y - canvas.y);
   }
   if (narrow) {
-    const float height = bubble_in(canvas, scene.toast.text, lead).rect.h;
+    const float height = bubble_in(canvas, scene.toast.text(), lead).rect.h;
     areas[0].h = std::max(px(80), px(64 + 6 + 10) + height - scene.places.higher);
   }
   for (const Rect& menu : menus) {
@@ -61,13 +61,13 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
   areas.push_back(window);
   for (const Rect& area : areas) {
     if (area.w < px(240) || area.h < px(80)) continue;
-    const Bubble bubble = bubble_in(area, scene.toast.text, lead);
+    const Bubble bubble = bubble_in(area, scene.toast.text(), lead);
     const bool covers = bubble.rect.y < area.y ||
                         std::any_of(menus.begin(), menus.end(),
                                     [&](const Rect& menu) { return menu.overlaps(bubble.rect); });
     if (!covers) return bubble;
   }
-  return bubble_in(areas.front(), scene.toast.text, lead);
+  return bubble_in(areas.front(), scene.toast.text(), lead);
 }
 
 }  // namespace
@@ -103,7 +103,7 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
               {r.x + px(24), r.y + px(20)}, px(13), with_alpha(edge, strength));
   }
   draw::paragraph(list, r.x + px(16) + lead, r.y + px(11), bubble.text_w, Type::body,
-                  with_alpha(p.text, strength), scene.toast.text);
+                  with_alpha(p.text, strength), scene.toast.text());
   controls.add("toast", r);
   if (!scene.toast.stays) return false;
   draw_icon(list, Icon::cross, {r.right() - px(18), r.y + px(20)}, px(11), p.muted);

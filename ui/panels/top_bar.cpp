@@ -33,8 +33,8 @@ std::string place_in_chapter(const Scenario& scenario, Wording wording) {
   const std::string number = whole.substr(0, space);
   if (wording == Wording::least)
     return number + " \xC2\xB7 " + std::to_string(order) + "/" + std::to_string(count);
-  return (wording == Wording::brief ? say(t().chapter, {number}) : chapter) + " \xC2\xB7 " +
-         say(t().one_of, {std::to_string(order), std::to_string(count)});
+  return (wording == Wording::brief ? t("Chapter {}", {number}) : chapter) + " \xC2\xB7 " +
+         t("{} of {}", {order, count});
 }
 
 constexpr float speed_text_css = 58;
@@ -72,7 +72,8 @@ void speed_slider(Workspace& workspace, const Rect& r) {
   }
   draw::text_in(list, {r.right() - text_room - px(4), r.y, text_room, r.h}, Type::mono, p.text,
                 text, draw::Align::center);
-  if (touch.hovered && !touch.held) tip(t().tip_speed);
+  if (touch.hovered && !touch.held)
+    tip(t("Playback speed relative to real time. Drag or scroll to change it"));
 }
 
 void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
@@ -84,8 +85,8 @@ void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
              : hovered          ? p.strong_line
                                 : p.line,
              p.raised, px(7));
-  const float label = draw::text_width(Type::caption, t().seed);
-  draw::text_in(list, {r.x + px(10), r.y, label + 1, r.h}, Type::caption, p.muted, t().seed);
+  const float label = draw::text_width(Type::caption, t("seed"));
+  draw::text_in(list, {r.x + px(10), r.y, label + 1, r.h}, Type::caption, p.muted, t("seed"));
   if (!state.editing_seed && workspace.open()) {
     std::snprintf(state.seed, sizeof state.seed, "%llu",
                   static_cast<unsigned long long>(workspace.session().setup().seed));
@@ -102,7 +103,8 @@ void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
                            ImGuiInputTextFlags_EnterReturnsTrue);
   const bool was_editing = state.editing_seed;
   state.editing_seed = ImGui::IsItemActive();
-  if (ImGui::IsItemHovered()) tip(t().tip_seed);
+  if (ImGui::IsItemHovered())
+    tip(t("The seed determines all random latencies, message losses and choices"));
   ImGui::PopStyleVar();
   ImGui::PopFont();
   if (entered || (was_editing && !state.editing_seed)) {
@@ -111,7 +113,8 @@ void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
     if (parsed.ec == std::errc() && *parsed.ptr == 0) {
       workspace.set_seed(value);
     } else {
-      workspace.say_toast(std::string(t().seed_refused), Tone::bad);
+      workspace.say_toast(phrase("A seed is a whole number from 0 to 18446744073709551615."),
+                          Tone::bad);
       if (entered) ImGui::SetKeyboardFocusHere(-1);
     }
   }
@@ -138,26 +141,26 @@ std::array<Transport, 4> play_buttons(const Scene& scene, bool labels) {
   const bool playing = scene.playing;
   std::array<Transport, 4> all{{
       {"restart",
-       {.icon = Icon::restart, .tip = t().tip_restart, .tip_key = key_of("home")},
+       {.icon = Icon::restart, .tip = t("Go to the start of the run"), .tip_key = key_of("home")},
        px(38)},
       {"step_back",
        {.icon = Icon::step_back,
-        .label = labels ? t().step_back : "",
-        .tip = t().tip_step_back,
+        .label = labels ? t("Back") : "",
+        .tip = t("Step back one event"),
         .tip_key = key_of("step_back")},
        0},
       {"play",
        {.icon = playing ? Icon::pause : Icon::play,
-        .label = playing ? t().pause : t().play,
-        .key = labels ? t().key_space : "",
-        .tip = playing ? t().tip_pause : t().tip_play,
+        .label = playing ? t("Pause") : t("Play"),
+        .key = labels ? t("Space") : "",
+        .tip = playing ? t("Pause") : t("Play"),
         .tip_key = key_of("toggle_play"),
         .loud = true},
        0},
       {"step",
        {.icon = Icon::step,
-        .label = labels ? t().step : "",
-        .tip = t().tip_step,
+        .label = labels ? t("Step") : "",
+        .tip = t("Step forward one event"),
         .tip_key = key_of("step")},
        0},
   }};
@@ -166,7 +169,7 @@ std::array<Transport, 4> play_buttons(const Scene& scene, bool labels) {
   }
   // Play and Pause are one button that must not change its width.
   ButtonLook other = all[2].look;
-  other.label = playing ? t().play : t().pause;
+  other.label = playing ? t("Play") : t("Pause");
   all[2].width = std::max(all[2].width, button_width(other));
   return all;
 }
@@ -197,7 +200,7 @@ float verdict_counts(Workspace& workspace, float right, const Rect& row) {
   const Touch touch = touch_area(workspace.controls, "verdicts", r);
   ImDrawList* list = ImGui::GetWindowDrawList();
   if (touch.hovered) draw::fill(list, r, p.hover, px(7));
-  if (touch.hovered) tip(t().properties);
+  if (touch.hovered) tip(t("Properties"));
   float x = r.x + px(6);
   for (const Count& each : counts) {
     const std::string text = std::to_string(each.count);
@@ -273,16 +276,16 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
                  : draw_brand(list, rect.x + px(14), baseline) + px(form == Form::narrow ? 14 : 22);
   if (rect.x <= 0) {
     const Touch home = touch_area(workspace.controls, "home", {rect.x, y, left_end - px(10), h});
-    workspace.controls.describe("home", translated(phrase("First screen")));
-    if (home.hovered) tip(translated(phrase("Go to the first screen")));
+    workspace.controls.describe("home", t("First screen"));
+    if (home.hovered) tip(t("Go to the first screen"));
     if (home.pressed) workspace.command("start", {});
   }
 
   // Right to left: share, menu, drawer, seed.
   float right = rect.right() - px(form == Form::narrow ? 8 : 14);
   const ButtonLook share{.icon = Icon::share,
-                         .label = form == Form::narrow ? "" : t().share,
-                         .tip = t().tip_share,
+                         .label = form == Form::narrow ? "" : t("Share"),
+                         .tip = t("Copy a share link that reproduces this run exactly"),
                          .loud = true};
   const float share_w = form == Form::narrow ? px(44) : button_width(share);
   right -= share_w;
@@ -295,16 +298,17 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   const bool fits_check = form == Form::wide || (form == Form::medium && rect.w >= px(800));
   if (fits_check && is_available(workspace, "checks")) {
     const bool running = is_checking(workspace);
-    const ButtonLook look{.icon = Icon::branch,
-                          .label = form == Form::medium ? std::string_view()
-                                   : running            ? t().checking
-                                                        : t().check_all,
-                          .tip = t().tip_check_all,
-                          .tip_key = key_of("verify"),
-                          .on = workspace.check_open};
+    const ButtonLook look{
+        .icon = Icon::branch,
+        .label = form == Form::medium ? std::string_view()
+                 : running            ? t("Searching")
+                                      : t("Verify"),
+        .tip = t("Find out whether the properties hold under faults, not only in this run"),
+        .tip_key = key_of("verify"),
+        .on = workspace.check_open};
     // The same width whether it works or not: what stands beside it must not move.
     ButtonLook other = look;
-    other.label = running ? t().check_all : t().checking;
+    other.label = running ? t("Verify") : t("Searching");
     const float w =
         form == Form::medium ? px(38) : std::max(button_width(look), button_width(other));
     right -= px(8) + w;
@@ -320,7 +324,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     right -= px(6) + px(34);
     if (button(workspace.controls, "drawer", {right, y, px(34), h},
                {.icon = Icon::panel,
-                .tip = t().show_panels,
+                .tip = t("Properties, inspector, clients"),
                 .plain = true,
                 .on = workspace.drawer_open})) {
       workspace.drawer_open = !workspace.drawer_open;
@@ -365,7 +369,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     const Touch touch = touch_area(workspace.controls, "library", area);
     if (touch.hovered || workspace.library_open) draw::fill(list, area, p.raised, px(7));
     draw_icon(list, Icon::list, {title.x + px(6), mid}, px(13), p.muted);
-    if (touch.hovered) tip(t().show_library);
+    if (touch.hovered) tip(t("All experiments, by chapter"));
     if (touch.pressed) workspace.library_open = !workspace.library_open;
     title = {title.x + px(20), title.y, title.w - px(20), title.h};
   }

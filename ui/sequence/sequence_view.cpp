@@ -43,18 +43,18 @@ class SequenceBar {
 void sequence_heading(Workspace& workspace, const Explanation* explanation, const Rect& rect) {
   const bool is_narrow = rect.w < px(640);
   SequenceBar bar(workspace, rect);
-  const std::string network = translated(phrase("Network"));
-  const std::string network_tip = translated(phrase("Show the network at the selected step"));
+  const std::string_view network = t("Network");
+  const std::string_view network_tip = t("Show the network at the selected step");
   bar.add(Align::right, "sequence.network", {.label = network, .tip = network_tip}, "sequence:off");
   if (explanation == nullptr) return;
   if (workspace.host.copy_picture) {
-    bar.add(Align::right, "sequence.copy_picture", {.icon = Icon::picture, .tip = t().copy_picture},
-            "copy_picture");
+    bar.add(Align::right, "sequence.copy_picture",
+            {.icon = Icon::picture, .tip = t("Copy the picture")}, "copy_picture");
   }
   bar.add(Align::right, "sequence.copy",
           {.icon = Icon::duplicate,
-           .label = is_narrow ? std::string_view() : t().copy_for_issue,
-           .tip = is_narrow ? t().copy_for_issue : std::string_view()},
+           .label = is_narrow ? std::string_view() : t("Copy for an issue"),
+           .tip = is_narrow ? t("Copy for an issue") : std::string_view()},
           "copy_for_issue");
   const bool is_violated = !explanation->property.empty();
   const Type type = is_narrow ? Type::strong : Type::title;
@@ -77,9 +77,9 @@ void sequence_footer(Workspace& workspace, const Explanation& explanation, std::
   const std::size_t row = workspace.sequence.row;
   const bool is_narrow = rect.w < px(480);
   SequenceBar bar(workspace, rect);
-  const std::string back = translated(phrase("Back"));
-  const std::string next = translated(phrase("Next"));
-  const std::string play = translated(phrase("Play from here"));
+  const std::string_view back = t("Back");
+  const std::string_view next = t("Next");
+  const std::string_view play = t("Play from here");
   bar.add(Align::left, "sequence.back", {.label = back, .enabled = row > 0}, "sequence_step:back");
   bar.add(Align::left, "sequence.next", {.label = next, .enabled = row + 1 < rows},
           "sequence_step:next");

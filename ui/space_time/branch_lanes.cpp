@@ -42,8 +42,8 @@ Parting parting(const Timeline& timeline, BranchId a, BranchId b) {
 
 std::string_view standing_word(const PropertyKind kind, PropertyStatus standing) {
   if (standing == PropertyStatus::open)
-    return kind == PropertyKind::sometimes ? t().not_yet : t().open;
-  return standing == PropertyStatus::violated ? t().violated : t().holds;
+    return kind == PropertyKind::sometimes ? t("not reached yet") : t("undecided");
+  return standing == PropertyStatus::violated ? t("violated") : t("holds");
 }
 
 // Two events or verdicts one above the other, each with its branch's name.
@@ -68,25 +68,29 @@ void comparison_lines(Lab& lab, Column& column) {
   const std::string b = branch_name(timeline.find_branch(comparison.b())->name);
   column.skip(8);
   if (comparison.running()) {
-    column.paragraph(Type::caption, p.orange, t().branches_comparing);
+    column.paragraph(Type::caption, p.orange, t("Simulating both branches to the end …"));
     return;
   }
   const BranchComparison::Result& result = comparison.result();
   if (!result.difference) {
-    column.paragraph(Type::caption, p.text, say(t().branches_equal, {a, b}));
+    column.paragraph(Type::caption, p.text, t("{} and {} have identical events.", {a, b}));
     return;
   }
   const std::string index = std::to_string(result.event);
-  column.paragraph(Type::caption_strong, p.text,
-                   say(result.difference->or_before ? t().differ_at_or_before : t().differ_at,
-                       {index, clock_text(result.at_us)}));
+  column.paragraph(
+      Type::caption_strong, p.text,
+      t(result.difference->or_before
+            ? "First difference: event {} at {}, or an earlier event that was discarded"
+            : "First difference: event {} at {}",
+        {index, clock_text(result.at_us)}));
   const auto told = [&](const std::string& text, Time at_us) {
-    return text.empty() ? std::string(t().nothing_more) : clock_text(at_us) + " \xC2\xB7 " + text;
+    return text.empty() ? std::string(t("no more events"))
+                        : clock_text(at_us) + " \xC2\xB7 " + text;
   };
   pair_of_lines(column, a, told(result.in_a, result.in_a_us), b, told(result.in_b, result.in_b_us));
   column.skip(8);
   if (result.verdicts.empty()) {
-    column.paragraph(Type::caption, p.muted, t().verdicts_same);
+    column.paragraph(Type::caption, p.muted, t("All properties have the same verdict."));
     return;
   }
   for (const BranchComparison::Verdicts& verdicts : result.verdicts) {
@@ -98,7 +102,7 @@ void comparison_lines(Lab& lab, Column& column) {
     column.paragraph(Type::caption, p.muted, translated(like.sentence));
     const auto word = [&](PropertyStatus standing, Time at_us) {
       std::string text(standing_word(like.kind, standing));
-      if (standing == PropertyStatus::violated) text += " " + say(t().at_time, {clock_text(at_us)});
+      if (standing == PropertyStatus::violated) text += " " + t("at {}", {clock_text(at_us)});
       return text;
     };
     pair_of_lines(column, a, word(verdicts.a, verdicts.a_us), b, word(verdicts.b, verdicts.b_us));
@@ -143,7 +147,8 @@ void SpaceTime::draw_branches(Lab& lab) {
       draw::line(surface_, {area.right(), y}, {end, y}, with_alpha(color, 0.7f), px(1.8f));
     draw::text_in(surface_, {label_x, area.y, w + 1, area.h}, Type::small, color, named);
     last_right = std::max(end, area.right());
-    if (touch.hovered) tip(say(t().branch_tip, {clock_text(parted.at_us)}));
+    if (touch.hovered)
+      tip(t("Branched off at {}. Click to switch to this branch.", {clock_text(parted.at_us)}));
     if (touch.right) ImGui::OpenPopup("branches");
     if (touch.pressed) {
       lab.switch_branch(id);
@@ -161,7 +166,7 @@ void SpaceTime::branches_menu(Lab& lab) {
     const Timeline& timeline = *lab.timeline;
     const ImVec2 at = ImGui::GetCursorScreenPos();
     Column column(at.x, at.y, w);
-    column.heading(t().branches_title);
+    column.heading(t("Branches"));
     const float h = px(lab.touch ? 44 : 30);
     const std::vector<BranchInfo> infos = timeline.branches();
     for (const BranchInfo& info : infos) {
@@ -175,28 +180,29 @@ void SpaceTime::branches_menu(Lab& lab) {
       } else if (button(lab.controls, "branch.switch." + number, name,
                         {.icon = here ? Icon::dot : Icon::branch,
                          .label = named,
-                         .tip = here ? std::string_view{} : t().tip_switch_branch,
+                         .tip = here ? std::string_view{}
+                                     : t("Switch to this branch at the current time"),
                          .plain = true,
                          .on = here,
                          .left = true})) {
         lab.switch_branch(info.id);
       }
       if (button(lab.controls, "branch.name." + number, {row.right() - 3 * h, row.y, h, h},
-                 {.icon = Icon::pen, .tip = t().tip_name_branch, .plain = true})) {
+                 {.icon = Icon::pen, .tip = t("Rename"), .plain = true})) {
         renaming_ = info.id;
         std::snprintf(new_name_, sizeof new_name_, "%s", named.c_str());
         focus_name_ = true;
       }
       if (button(lab.controls, "branch.compare." + number, {row.right() - 2 * h, row.y, h, h},
                  {.icon = Icon::compare,
-                  .tip = t().tip_compare_branch,
+                  .tip = t("Compare with the current branch"),
                   .plain = true,
                   .enabled = !here})) {
         lab.comparison.start(timeline.branch(), info.id);
       }
       if (button(lab.controls, "branch.delete." + number, {row.right() - h, row.y, h, h},
                  {.icon = Icon::close,
-                  .tip = t().tip_delete_branch,
+                  .tip = t("Delete this branch. Its child branches move to its parent"),
                   .plain = true,
                   .enabled = infos.size() > 1})) {
         lab.delete_branch(info.id);
@@ -212,13 +218,15 @@ void SpaceTime::branches_menu(Lab& lab) {
       column.skip(6);
       const Rect foot = column.take(px(20));
       if (text_link(lab.controls, "difference.go", foot.x, foot.y + px(13), Type::caption,
-                    t().go_to_difference)) {
+                    t("go to the first difference"))) {
         lab.seek_event(comparison.result().event);
       }
     }
     if (infos.size() > 1 && !compared) {
       column.skip(6);
-      column.paragraph(Type::small, p.muted, t().branches_note);
+      column.paragraph(Type::small, p.muted,
+                       t("Compare shows the first event that differs and the properties whose "
+                         "verdicts differ."));
     }
     ImGui::SetCursorScreenPos({at.x, column.y() + px(4)});
     ImGui::Dummy({w, 0});

@@ -290,7 +290,7 @@ void SpaceTimeDrawing::draw_axis(const Scene& scene) const {
   // The engine's Lamport numbers count more events, and would contradict the protocol's own clocks.
   if (view_->axis == Axis::logical && scene.views.shown().own_logical_clocks) {
     draw::text(surface_, plot_.center().x, plot_.bottom() + px(14), Type::small, p.muted,
-               std::string(t().views.causal_order) + " →", Align::center);
+               std::string(t("causal order")) + " →", Align::center);
     return;
   }
   const double step = tick_step(

@@ -122,8 +122,8 @@ void SpaceTimeDrawing::draw_clients(const Scene& scene) {
   const float label_x = plot_.x - px(8);
   draw::text(surface_, label_x, top + px(4), Type::small, p.muted,
              tick_text(Axis::real, top_us, top_us), Align::right);
-  draw::text(surface_, label_x, top + height / 2 + px(6), Type::small, p.muted,
-             translated(phrase("latency")), Align::right);
+  draw::text(surface_, label_x, top + height / 2 + px(6), Type::small, p.muted, t("latency"),
+             Align::right);
   surface_.clip(plot_.grown(px(2)));
   for (const auto& [index, bar] : chart.bars) {
     const auto part = static_cast<float>(static_cast<double>(bar.longest_us) / top_us);

@@ -230,14 +230,19 @@ void SpaceTimeDrawing::draw_empty(const Scene& scene) {
       head.script_applied() < static_cast<std::int64_t>(head.setup().script.size());
   const float margin = px(28);
   bool no_keys = scene.touch || scene.places.form == Form::narrow;
-  std::string_view text = no_keys ? (scripted ? t().empty_scripted_touch : t().empty_touch)
-                                  : (scripted ? t().empty_scripted : t().empty);
-  if (scene.manual()) text = t().empty_by_hand;
+  std::string_view text = no_keys
+                              ? (scripted ? t("Orange marks show the schedule. Press Play.")
+                                          : t("Nothing has happened yet. Press Play."))
+                              : (scripted ? t("Nothing has happened yet. Orange marks are "
+                                              "scheduled faults and requests. Press Space to play.")
+                                          : t("Nothing has happened yet. Press Space to play."));
+  if (scene.manual()) text = t("Nothing has happened yet. Click a message or timer beside a node.");
   // Playing would show nothing.
   const bool asleep = !scripted && head.next_due_us() == never_us;
-  if (asleep) text = t().empty_asleep;
+  if (asleep) text = t("Select a client, then send it a request.");
   if (!asleep && draw::text_width(Type::caption, text) + margin > plot_.w)
-    text = scripted ? t().empty_scripted_touch : t().empty_touch;
+    text = scripted ? t("Orange marks show the schedule. Press Play.")
+                    : t("Nothing has happened yet. Press Play.");
   const Palette& p = palette();
   const float w = std::min(plot_.w, draw::text_width(Type::caption, text) + margin);
   const float h = px(24);

@@ -39,7 +39,7 @@ void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
     draw::dashed(surface_, a, b, ink, px(2), px(7), px(4));
     spans_.push_back({a, b, 0, false, no_event});  // message names keep clear of the cut
   }
-  const std::string_view label = t().views.before_cut;
+  const std::string_view label = t("before the cut");
   const float width = draw::text_width(Type::caption_strong, label);
   const Rect area{std::max(plot_.x, points.back().x - width - px(8)), points.back().y - px(18),
                   width, px(17)};

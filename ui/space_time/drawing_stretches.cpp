@@ -98,9 +98,9 @@ void SpaceTimeDrawing::draw_stretch(const Scene& scene, const Stretch& stretch, 
   }
   if (height < px(14) || !wide) return;
   names_.push_back({bar, y, false,
-                    std::string(paused ? t().paused
-                                : down ? t().down
-                                       : t().absent),
+                    std::string(paused ? t("paused")
+                                : down ? t("down")
+                                       : t("not joined")),
                     with_alpha(down ? p.vermilion : mix(p.muted, p.text, 0.3f), dim),
                     mix(p.panel, color, 0.16f),
                     paused ? Icon::pause_bars
@@ -134,7 +134,7 @@ void SpaceTimeDrawing::draw_locks(const Scene& scene) {
         names_.push_back({{x0, y - px(2), x1 - x0, px(4)},
                           y + px(9),
                           true,
-                          say(t().lock_by, {lock.owner}),
+                          t("lock held by {}", {lock.owner}),
                           ink,
                           mix(p.ground, p.panel, 0.5f),
                           Icon::none});
@@ -143,7 +143,7 @@ void SpaceTimeDrawing::draw_locks(const Scene& scene) {
 
 // "lease 33", where its timer carries a token, "lease of bob", where it carries a node.
 std::string SpaceTimeDrawing::lease_name(const Scene& scene, const Stretch& stretch) const {
-  std::string name(t().lease);
+  std::string name(t("lease"));
   const Trace& trace = scene.timeline->trace();
   if (stretch.begin < trace.first()) return name;
   bool told = false;
@@ -151,7 +151,7 @@ std::string SpaceTimeDrawing::lease_name(const Scene& scene, const Stretch& stre
                 [&](const std::string&, const Row& row, bool) {
                   const bool number = row.hint == Hint::token || row.hint == Hint::epoch;
                   if (told || (!number && row.hint != Hint::node)) return;
-                  name = say(number ? t().lease_number : t().lease_of, {row.text});
+                  name = t(number ? "lease {}" : "lease of {}", {row.text});
                   told = true;
                 });
   return name;

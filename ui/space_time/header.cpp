@@ -32,25 +32,28 @@ void SpaceTime::draw_header(Lab& lab) {
   };
   // On a phone the diagram's two axes are its tabs.
   if (lab.feed.has_clients() || shows_clients_) {
-    if (tab("chart.clients", t().clients, Type::caption_strong, shows_clients_).pressed)
+    if (tab("chart.clients", t("Clients"), Type::caption_strong, shows_clients_).pressed)
       lab.chart = LowerChart::clients;
   }
   if (!narrow) {
-    if (tab("chart.space_time", t().space_time, Type::caption_strong, !shows_clients_).pressed)
+    if (tab("chart.space_time", t("Space-time"), Type::caption_strong, !shows_clients_).pressed)
       lab.chart = LowerChart::space_time;
     x += px(10);
   }
   for (const Axis axis : {Axis::real, Axis::logical}) {
     const bool real = axis == Axis::real;
     if (shows_clients_ && (!narrow || !real)) break;
-    const std::string_view label = shows_clients_ ? t().space_time
-                                   : real         ? t().real_time
-                                                  : t().logical_time;
+    const std::string_view label = shows_clients_ ? t("Space-time")
+                                   : real         ? t("real time")
+                                                  : t("logical");
     const Touch touch = tab(real ? "axis.real" : "axis.logical", label, Type::caption,
                             !shows_clients_ && view_->axis == axis);
     const bool own_clocks = lab.views.shown().own_logical_clocks;
     if (touch.hovered)
-      tip(real ? t().tip_real : own_clocks ? t().views.tip_causal_order : t().tip_logical);
+      tip(real         ? t("Simulated time: a steeper arrow is a faster message")
+          : own_clocks ? t("Causal order: every event is drawn to the right of its causes")
+                       : t("Lamport timestamps: the axis shows only order, and a message arrives "
+                           "at least one tick after it is sent"));
     if (!touch.pressed) continue;
     lab.chart = LowerChart::space_time;
     view_->switch_axis(axis);
@@ -72,22 +75,24 @@ void SpaceTime::draw_header(Lab& lab) {
     return pressed;
   };
   if (lab.sequence.explanation && !lab.is_live() &&
-      right_button("time.sequence", Icon::none, translated(phrase("Sequence")),
-                   t().sequence_diagram, key_of("sequence"))) {
+      right_button("time.sequence", Icon::none, t("Sequence"), t("Sequence diagram"),
+                   key_of("sequence"))) {
     lab.sequence.is_open = true;
     lab.playing = false;
   }
-  if (lab.seeks_long() && right_button("time.cancel", Icon::none, t().cancel, t().tip_stop_seek))
+  if (lab.seeks_long() && right_button("time.cancel", Icon::none, t("Cancel"),
+                                       t("Stop simulating and stay at the time shown.")))
     lab.stop_seek();
   if (!view_->whole() &&
-      right_button("time.fit", Icon::none, t().fit, t().tip_fit_time, key_of("time_fit")))
+      right_button("time.fit", Icon::none, t("Fit"), t("Show the whole run"), key_of("time_fit")))
     view_->fit();
   if (!shows_clients_ && view_->node_count > 1 && view_->node_count <= detailed_nodes_max) {
     const std::string label = view_->hides_some()
-                                  ? say(t().lines_of, {std::to_string(view_->order.size()),
-                                                       std::to_string(view_->node_count)})
-                                  : std::string(narrow ? std::string_view{} : t().lines);
-    if (right_button("time.lines", Icon::list, label, t().tip_lines)) ImGui::OpenPopup("lines");
+                                  ? t("{} of {} nodes", {view_->order.size(), view_->node_count})
+                                  : std::string(narrow ? std::string_view{} : t("Nodes"));
+    if (right_button("time.lines", Icon::list, label,
+                     t("Choose which nodes the diagram shows, and in which order")))
+      ImGui::OpenPopup("lines");
     rows_menu(lab);
   }
   if (!shows_clients_ && !narrow && index_.has_heartbeats()) {
@@ -98,8 +103,8 @@ void SpaceTime::draw_header(Lab& lab) {
   }
   if (lab.timeline->branches().size() > 1) {
     const std::string count = std::to_string(lab.timeline->branches().size());
-    if (right_button("time.branches", Icon::branch, narrow ? count : say(t().branches, {count}),
-                     t().tip_branches)) {
+    if (right_button("time.branches", Icon::branch, narrow ? count : t("{} branches", {count}),
+                     t("Name, switch, compare and delete branches"))) {
       ImGui::OpenPopup("branches");
     }
     branches_menu(lab);
@@ -119,18 +124,19 @@ void SpaceTime::draw_header(Lab& lab) {
   } else if (shading) {
     draw_shades(x + px(4), right, baseline);
   } else if (lab.timeline->trace().truncated()) {
-    note(p.orange, say(t().events_let_go, {std::to_string(lab.timeline->trace().first())}));
+    note(p.orange,
+         t("The first {} events were discarded.", {std::to_string(lab.timeline->trace().first())}));
   } else if (stride_ > 1) {
-    note(p.muted, say(t().one_in, {std::to_string(stride_)}));
+    note(p.muted, t("showing 1 in {} messages", {stride_}));
   }
 }
 
 // The three shades, each with its mark and how many events it holds.
 void SpaceTime::draw_shades(float x, float right, float baseline) const {
   const Palette& p = palette();
-  const std::array<std::string, 3> words{say(t().past, {std::to_string(cone_->past_count())}),
-                                         say(t().future, {std::to_string(cone_->future_count())}),
-                                         std::string(t().concurrent)};
+  const std::array<std::string, 3> words{t("past: {}", {cone_->past_count()}),
+                                         t("future: {}", {cone_->future_count()}),
+                                         std::string(t("concurrent"))};
   const std::array<ImU32, 3> inks{p.sky, p.green, p.muted};
   for (std::size_t i = 0; i < words.size(); ++i) {
     const float w = px(13) + draw::text_width(Type::small, words[i]);
@@ -184,7 +190,7 @@ void SpaceTime::rows_menu(Lab& lab) {
     };
     const ImVec2 at = ImGui::GetCursorScreenPos();
     draw::text_in(list, {at.x + px(11), at.y, w, px(24)}, Type::caption_strong, palette().muted,
-                  t().lines_title);
+                  t("Nodes in the diagram"));
     ImGui::SetCursorScreenPos({at.x, at.y + px(26)});
     const std::vector<NodeId> order = view_->order;
     for (const NodeId id : order) line(id, true);
@@ -193,7 +199,7 @@ void SpaceTime::rows_menu(Lab& lab) {
     }
     if (index_.has_heartbeats()) {
       const ImVec2 here = ImGui::GetCursorScreenPos();
-      const std::string label = translated(phrase("Show heartbeats"));
+      const std::string_view label = t("Show heartbeats");
       if (button(lab.controls, "line.heartbeats", {here.x, here.y, w, h},
                  {.icon = hides_heartbeats_ ? Icon::none : Icon::check,
                   .label = label,
@@ -204,8 +210,9 @@ void SpaceTime::rows_menu(Lab& lab) {
     }
     if (view_->hides_some()) {
       const ImVec2 here = ImGui::GetCursorScreenPos();
-      const float note = draw::paragraph(list, here.x + px(11), here.y + px(6), w - px(22),
-                                         Type::small, palette().muted, t().lines_note);
+      const float note = draw::paragraph(
+          list, here.x + px(11), here.y + px(6), w - px(22), Type::small, palette().muted,
+          t("Dashed arrows show messages relayed through a hidden node."));
       ImGui::SetCursorScreenPos({here.x, here.y + note + px(12)});
     }
     ImGui::Dummy({w, 0});

@@ -91,7 +91,7 @@ std::int64_t SpaceTime::touched_flag(Lab& lab) {
       about = in_plain_words(translated(state.sentence)) + "\n" + clock_text(state.first_us);
     } else if (flag.kind == Flag::Kind::difference) {
       name = "difference";
-      about = std::string(t().first_difference);
+      about = std::string(t("First event that differs from the other branch"));
     } else {
       const LessonMoment& moment = moments_[flag.index];
       const bool lesson = flag.kind == Flag::Kind::lesson;
@@ -99,7 +99,7 @@ std::int64_t SpaceTime::touched_flag(Lab& lab) {
       std::string title = lesson ? lab.scenario.lesson[moment.index].title
                                  : lab.scenario.stagings[moment.index].title;
       if (lesson && follows_open_question(lab, moment.index))
-        title = say(t().guide.step_number, {std::to_string(moment.index + 1)});
+        title = t("Step {}", {moment.index + 1});
       about = std::string(translated(lab.scenario, title)) + "\n" + clock_text(moment.at_us);
     }
     const Touch touch =
@@ -249,7 +249,7 @@ void SpaceTime::press_rows(Lab& lab) {
     const float y = y_of(id);
     const Touch touch = touch_area(lab.controls, "line." + node.name,
                                    {whole_.x + px(6), y - h / 2, plot_.x - whole_.x - px(18), h});
-    if (touch.hovered && dragging_ == Drag::none) tip(t().tip_line);
+    if (touch.hovered && dragging_ == Drag::none) tip(t("Click to inspect, drag to reorder"));
     if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, px(6))) {
       dragging_ = Drag::row;
       dragged_row_ = id;
@@ -293,7 +293,7 @@ static std::string stamp_words(const Scene& scene, const Event& event) {
   const viz::Cell* stamp = scene.views.stamp_of(event.index);
   if (stamp == nullptr) {
     if (!event.stamped() || scene.views.shown().own_logical_clocks) return {};
-    return " \xC2\xB7 " + say(t().event_lamport, {std::to_string(event.lamport)});
+    return " \xC2\xB7 " + t("simulator's Lamport time {}", {event.lamport});
   }
   return " \xC2\xB7 " + cell_text(*stamp, 0);
 }
@@ -310,8 +310,7 @@ void SpaceTime::explain(const Scene& scene) {
   if (const std::string_view output = trace.output(hot_); !output.empty())
     sentence.append("\n").append(output.substr(0, output.size() - 1));
   const std::string when =
-      say(t().event_line, {std::to_string(event.index), clock_text(event.at_us)}) +
-      stamp_words(scene, event);
+      t("event {} · {}", {event.index, clock_text(event.at_us)}) + stamp_words(scene, event);
   const float width = std::min(px(320), draw::text_width(Type::caption, sentence) + 1);
   float y = at.y;
   y += draw::paragraph(list, at.x, y, px(320), Type::caption, palette().text, sentence);

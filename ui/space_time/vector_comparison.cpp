@@ -86,7 +86,7 @@ void begin_comparison(const Rect& card) {
 }
 
 void draw_comparison_hint(const Scene& scene) {
-  const std::string_view hint = t().views.select_second;
+  const std::string_view hint = t("Select a second event to compare the vectors");
   const Rect card = comparison_place(scene, draw::text_width(Type::caption, hint) + px(24), px(28));
   begin_comparison(card);
   draw::text_in(ImGui::GetWindowDrawList(), card, Type::caption, palette().text, hint,
@@ -121,12 +121,12 @@ void vector_comparison_card(Playback& playback, EventIndex pointed_at) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const float side = px(playback.touch ? 44 : comparison_title_css);
   const Rect title{card.x + padding, card.y + px(2), inner - side, px(comparison_title_css - 2)};
-  draw::text_in(list, title, Type::strong, palette().text, t().views.comparison);
+  draw::text_in(list, title, Type::strong, palette().text, t("Vector clocks, entry by entry"));
   const Rect grid{title.x, title.bottom(), inner, grid_height};
   draw_vector_grid(playback, list, grid, events);
   draw::paragraph(list, grid.x, grid.bottom() + px(6), inner, Type::body, palette().text, verdict);
   if (button(playback.controls, "comparison.close", {card.right() - side, card.y, side, side},
-             {.icon = Icon::close, .tip = t().close, .plain = true}))
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
     playback.selected_event = no_event;
   end_region();
 }

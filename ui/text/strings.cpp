@@ -1,39 +1,11 @@
 #include "ui/text/strings.h"
 
 #include <algorithm>
-#include <cstring>
-#include <type_traits>
 
 #include "core/base/names.h"
-#include "ui/text/catalogues.h"
 
 namespace netsplit::ui {
 namespace {
-
-static_assert(std::is_trivially_copyable_v<Strings> && sizeof(Texts) == sizeof(Strings));
-
-Texts texts_of(const Strings& strings) {
-  Texts texts;
-  std::memcpy(static_cast<void*>(texts.data()), &strings, sizeof texts);
-  return texts;
-}
-
-// `strings`, with English where it says nothing.
-Strings completed(const Strings& strings) {
-  Texts texts = texts_of(strings);
-  const Texts usual = texts_of(english());
-  for (std::size_t i = 0; i < texts.size(); ++i) {
-    if (texts[i].empty()) texts[i] = usual[i];
-  }
-  Strings all = english();
-  std::memcpy(static_cast<void*>(&all), texts.data(), sizeof all);
-  return all;
-}
-
-const Strings& completed_german() {
-  static const Strings all = completed(german());
-  return all;
-}
 
 Language current = Language::english;
 
@@ -53,15 +25,6 @@ Language language_of(std::string_view tag) {
                                   [&](const LanguageInfo& each) { return each.code == code; });
   return found == languages.end() ? Language::english
                                   : static_cast<Language>(found - languages.begin());
-}
-
-const Strings& words_of_window() {
-  return current == Language::german ? completed_german() : english();
-}
-
-std::vector<std::string_view> catalogue(Language language) {
-  const Texts texts = texts_of(language == Language::german ? german() : english());
-  return {texts.begin(), texts.end()};
 }
 
 std::string in_plain_words(std::string_view sentence) {
@@ -121,32 +84,17 @@ std::string with_decimal_sign(std::string text) {
 }
 
 std::string duration_text(Time duration_us) {
-  if (duration_us == never_us) return std::string(t().never);
+  if (duration_us == never_us) return std::string(t("never"));
   return with_decimal_sign(format_time_for_people(duration_us));
 }
 
 std::string branch_name(std::string_view name) {
   constexpr std::string_view numbered = "branch ";
-  if (name == "first run") return std::string(t().first_run);
+  if (name == "first run") return std::string(t("first run"));
   if (!name.starts_with(numbered)) return std::string(name);
   const std::string_view number = name.substr(numbered.size());
   const bool digits = !number.empty() && number.find_first_not_of("0123456789") == number.npos;
-  return digits ? say(t().branch, {number}) : std::string(name);
-}
-
-std::string say(std::string_view pattern, std::initializer_list<std::string_view> values) {
-  std::string text;
-  const auto* value = values.begin();
-  for (std::size_t i = 0; i < pattern.size(); ++i) {
-    if (pattern[i] == '{' && i + 1 < pattern.size() && pattern[i + 1] == '}' &&
-        value != values.end()) {
-      text += *value++;
-      ++i;
-    } else {
-      text += pattern[i];
-    }
-  }
-  return text;
+  return digits ? t("branch {}", {number}) : std::string(name);
 }
 
 }  // namespace netsplit::ui

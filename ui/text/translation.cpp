@@ -39,7 +39,6 @@ struct Translations {
   Patterns reasons;
   Patterns witnesses;  // the whole sentences among the formats of witness_phrases.json
   Patterns operations;
-  Patterns refusals;
   Patterns views;
 };
 
@@ -47,10 +46,9 @@ struct PatternFile {
   std::string_view name;
   Patterns Translations::*patterns;
 };
-constexpr std::array<PatternFile, 5> pattern_files{{{"captions", &Translations::captions},
+constexpr std::array<PatternFile, 4> pattern_files{{{"captions", &Translations::captions},
                                                     {"reasons", &Translations::reasons},
                                                     {"operations", &Translations::operations},
-                                                    {"refusals", &Translations::refusals},
                                                     {"views", &Translations::views}}};
 
 // Null for a file of whole texts.
@@ -102,14 +100,6 @@ void read_file(Translations& all, std::string_view file) {
 }
 
 void read_files(Translations& all, std::string_view text) {
-  all.lessons.clear();
-  all.any_lesson.clear();
-  all.glossary.clear();
-  all.formats.clear();
-  all.protocols.clear();
-  all.fields.clear();
-  all.witnesses.clear();
-  for (const PatternFile& each : pattern_files) (all.*each.patterns).clear();
   while (text.starts_with(file_mark)) {
     text.remove_prefix(1);
     const std::string_view file = text.substr(0, text.find(file_mark));
@@ -250,6 +240,16 @@ Row with_german_values(Row field) {
 
 }  // namespace
 
+std::string_view t(const char* english) {
+  if (language() == Language::english) return english;
+  const auto* german = find_phrase(german_ones().formats, english);
+  return german == nullptr ? english : *german;
+}
+
+std::string t(const char* english, std::vector<Phrase> arguments) {
+  return translated(Phrase(Phrase::Kind::formatted, english, std::move(arguments)));
+}
+
 std::string_view translated(const Scenario& scenario, std::string_view text) {
   if (language() == Language::english || text.empty()) return text;
   const Translations& all = german_ones();
@@ -328,14 +328,6 @@ std::string translated_operation(std::string_view text) {
   return by_patterns({&all.operations}, {&all.operations}, text);
 }
 
-std::string translated_refusal(std::string_view text) {
-  if (language() == Language::english || text.empty()) return std::string(text);
-  const Translations& all = german_ones();
-  const bool stop = text.back() == '.';
-  if (stop) text.remove_suffix(1);
-  return by_patterns({&all.refusals}, {&all.refusals}, text) + (stop ? "." : "");
-}
-
 std::string field_name(std::string_view path) {
   if (language() == Language::english) return plain_name(path);
   std::string name;
@@ -366,23 +358,22 @@ std::string translated_name(std::string_view name) {
 }
 
 std::string meter_name(std::string_view name) {
-  const Strings& s = t();
   const std::array<std::pair<std::string_view, std::string_view>, 15> own{{
-      {"sent", s.sent},
-      {"delivered", s.delivered},
-      {"lost", s.lost},
-      {"duplicated", s.duplicated},
-      {"bytes", s.bytes},
-      {"nanocents", s.cost},
-      {"operations_ok", s.operations_ok},
-      {"operations_failed", s.operations_failed},
-      {"operations_unknown", s.operations_unknown},
-      {"operations_pending", s.operations_pending},
-      {"latency_mean", s.latency_mean},
-      {"latency_max", s.latency_max},
-      {"message_delays", s.message_delays},
-      {"unavailable", s.unavailable},
-      {"violations", s.violations},
+      {"sent", t("sent")},
+      {"delivered", t("delivered")},
+      {"lost", t("lost")},
+      {"duplicated", t("duplicated")},
+      {"bytes", t("bytes")},
+      {"nanocents", t("cost")},
+      {"operations_ok", t("operations ok")},
+      {"operations_failed", t("operations failed")},
+      {"operations_unknown", t("operations unknown")},
+      {"operations_pending", t("operations pending")},
+      {"latency_mean", t("mean latency")},
+      {"latency_max", t("maximum latency")},
+      {"message_delays", t("message delays")},
+      {"unavailable", t("unavailable")},
+      {"violations", t("violations")},
   }};
   for (const auto& [meter, text] : own) {
     if (meter == name) return std::string(text);
@@ -396,6 +387,7 @@ bool has_translations() {
 
 void take_translations(std::string text) {
   Translations& all = german_ones();
+  if (!all.protocols.empty()) return;
   all.fetched = std::move(text);
   read_files(all, all.fetched);
 }

@@ -1,9 +1,10 @@
-// What experiments and protocols say, in the window's language. They speak English; what stands in
-// ui/text/german says it in German. A text that is not there stays as it is, such as one's own.
+// Translates English text into the window's language, from the catalogues in ui/text/german. Text
+// without a translation, such as a user's own, stays as it is.
 #pragma once
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/inspect.h"
 #include "core/base/phrase.h"
@@ -12,8 +13,16 @@
 
 namespace netsplit::ui {
 
-// A text of the scenario; its own experiment's translation comes first. Valid as long as `text`,
-// and until other translations are taken.
+// A label of the interface: t("Play"), or t(is_down ? "Restart {}" : "Crash {}", {name}). Write the
+// English as a literal, because tests/ui/phrases_test.cpp reads it from the sources and looks for
+// it in ui/text/german/phrases.json.
+std::string_view t(const char* english);
+std::string t(const char* english, std::vector<Phrase> arguments);
+
+// Marks a literal that is stored in a table and passed to t() later.
+constexpr const char* translatable(const char* english) { return english; }
+
+// A text of the scenario; its own experiment's translation comes first. Valid as long as `text`.
 std::string_view translated(const Scenario& scenario, std::string_view text);
 
 // A text of a protocol, or a name of the library: of a chapter, a topic.
@@ -36,16 +45,13 @@ std::string translated_caption(std::string_view caption);
 // A title, a label or a cell of a data view; views.json.
 std::string translated_view_text(std::string_view text);
 
-// Text made in core/. ui/text/german/*phrases.json has the German for each format string.
+// ui/text/german/*phrases.json has the German for each format string.
 // It is a template so that a call with a string, which converts to a Phrase, stays unambiguous.
 template <std::same_as<Phrase> Text>
 std::string translated(const Text& phrase);
 
 // A client's operation or its result, as a protocol describes it; operations.json.
 std::string translated_operation(std::string_view text);
-
-// Why something is not done; refusals.json. What is said in German already stays as it is.
-std::string translated_refusal(std::string_view text);
 
 // A field of a node or a message by its path, as words; fields.json.
 std::string field_name(std::string_view path);
@@ -66,6 +72,7 @@ std::string meter_name(std::string_view name);
 bool has_translations();
 
 // Those of a page, which fetches them. They are as cmake/embed_files.cmake writes them.
+// Only the first call has an effect, so that translated text stays valid.
 void take_translations(std::string text);
 
 // Those that a program carries; of a page none.

@@ -163,7 +163,7 @@ std::size_t dropdown(Controls& controls, const std::string& name, const Rect& re
 }
 
 bool toggle(Controls& controls, const std::string& name, const Rect& rect, bool on) {
-  const std::array<std::string, 2> words{std::string(t().off), std::string(t().on)};
+  const std::array<std::string, 2> words{std::string(t("off")), std::string(t("on"))};
   return segments(controls, name, rect, words, on ? 1 : 0) == 1;
 }
 

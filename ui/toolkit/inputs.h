@@ -24,9 +24,9 @@ struct Inputs {
   bool by_enter = false;                   // how the last field was left
 
   // Whoever pressed Enter goes on typing in it: the next letters are no shortcuts.
-  void refuse(const std::string& name, std::string text, std::string_view sentence) {
+  void refuse(const std::string& name, std::string text, const Phrase& sentence) {
     if (by_enter) asked = name;
-    refused[name] = {std::move(text), translated_refusal(sentence)};
+    refused[name] = {std::move(text), translated(sentence)};
   }
 };
 

@@ -102,7 +102,7 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
     const std::int64_t row_last = row->first_index + std::ssize(row->cells) - 1;
     if (row_last < first && row_last > 0) {  // the row would look like an empty log
       draw::text_in(surface, {line.x + layout.labels + px(4), line.y, room - px(8), line.h},
-                    Type::caption, p.orange, "← " + translated(phrase("ends at {}", {row_last})));
+                    Type::caption, p.orange, "← " + t("ends at {}", {row_last}));
     }
     const bool leads = row->node != nobody && subject.scene.views.is_leader(row->node);
     draw::text_in(surface, {line.right() - layout.notes + px(4), line.y, layout.notes, line.h},
@@ -136,7 +136,7 @@ void draw_queue(const Subject& subject, Surface surface, const Rect& rect) {
     subject.draw_label(surface, {rect.x, line.y, labels, line.h}, *row);
     draw::fill(surface, line, with_alpha(p.line, 0.3f), px(4));
     if (row->cells.empty())
-      draw::text_in(surface, line, Type::caption, p.muted, t().views.empty, Align::center);
+      draw::text_in(surface, line, Type::caption, p.muted, t("empty"), Align::center);
     // Boxes shrink and lose their text before any is left out.
     const auto count = static_cast<float>(row->cells.size());
     const float pitch = std::clamp(room / std::max(count, 1.f), px(9), wanted);

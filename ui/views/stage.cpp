@@ -74,7 +74,7 @@ void draw_card(const Subject& subject, Surface surface, const Rect& card) {
   float y = body.bottom();
   if (const std::size_t more = rows_left_out(subject); more > 0) {
     draw::text_in(surface, {body.x, y, body.w, px(more_rows_css)}, Type::small, p.muted,
-                  say(t().views.more_rows, {std::to_string(more)}));
+                  t("{} more rows", {more}));
     y += px(more_rows_css);
   }
   const ImU32 color = cells::ink(view.note_status, p.text);

@@ -87,7 +87,7 @@ void draw_table(const Subject& subject, Surface surface, const Rect& rect) {
   if (!view.columns.empty()) line.y += line.h;
   line.h = px(row_height_css);
   if (rows.empty() && view.note.empty())
-    draw::text_in(surface, line, Type::body, p.muted, t().views.empty);
+    draw::text_in(surface, line, Type::body, p.muted, t("empty"));
   for (std::size_t r = 0; r < rows.size(); ++r, line.y += line.h) {
     const viz::Row& row = *rows[r];
     if (starts_totals(rows, r)) {

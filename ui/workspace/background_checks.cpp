@@ -32,12 +32,12 @@ bool is_shown(const Workspace& workspace) {
 
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
   if (is_shown(workspace) && workspace.checker.shown == kind) return;
-  if (!task.result) return workspace.say_toast(error_text(task), Tone::bad);
+  if (!task.result) return workspace.say_toast(task.error, Tone::bad);
   const PropertyStatus standing = task.result->standing;
-  workspace.say_toast(translated(task.result->headline) + ".",
-                      standing == PropertyStatus::violated ? Tone::bad
-                      : standing == PropertyStatus::holds  ? Tone::good
-                                                           : Tone::plain);
+  workspace.say_toast(task.result->headline + ".", standing == PropertyStatus::violated ? Tone::bad
+                                                   : standing == PropertyStatus::holds
+                                                       ? Tone::good
+                                                       : Tone::plain);
 }
 
 void follow(Workspace& workspace, JobKind kind) {
@@ -57,20 +57,17 @@ void follow(Workspace& workspace, JobKind kind) {
     return;
   }
   task.job = 0;
-  if (!news) {
-    task.error = news.error();
-  } else {
-    task.error = news.value().error;
-    task.error_phrase = news.value().error_phrase;
-    task.result = std::move(news.value().result);
-  }
-  if (task.error.empty() && !task.result) task.error = std::string(t().check_no_answer);
+  task.error = error_of(news);
+  if (news) task.result = std::move(news.value().result);
+  if (task.error.empty() && !task.result) task.error = phrase("The check ended without a result.");
   tell_end(workspace, kind, task);
 }
 
 void begin(Workspace& workspace, JobRequest request) {
   const JobKind kind = request.kind;
-  if (!workspace.host.jobs) return workspace.say_toast(std::string(t().check_no_jobs), Tone::bad);
+  if (!workspace.host.jobs)
+    return workspace.say_toast(
+        phrase("Checks need Web Workers, which this browser does not support."), Tone::bad);
   cancel_check(workspace, kind);
   CheckerTask& task = workspace.checker.task(kind);
   task = {};
@@ -82,8 +79,9 @@ void begin(Workspace& workspace, JobRequest request) {
 
 }  // namespace
 
-std::string error_text(const CheckerTask& task) {
-  return task.error_phrase.empty() ? translated_refusal(task.error) : translated(task.error_phrase);
+Phrase error_of(const Result<JobNews>& news) {
+  if (!news) return news.error_phrase();
+  return news.value().error_phrase.empty() ? news.value().error : news.value().error_phrase;
 }
 
 void forget_checks(Workspace& workspace) {
@@ -183,35 +181,38 @@ void cancel_check(Workspace& workspace, JobKind kind) {
 void open_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
-    return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
+    return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   Result<Scenario> found = parse_scenario(finding->scenario, finding->name.english());
-  if (!found) return workspace.say_toast(found.error(), Tone::bad);
+  if (!found) return workspace.say_toast(found.error_phrase(), Tone::bad);
   if (found.value().setup.manual) found.value().speed_ppm = manual_speed_ppm;
-  const std::string name = say(t().found_branch, {in_plain_words(finding->name.english())});
+  const std::string name = t("found: {}", {in_plain_words(finding->name.english())});
   const std::string property = finding->name.english();
   const Status opened = workspace.open_side_run(std::move(found).value(), name);
-  if (!opened) return workspace.say_toast(opened.error(), Tone::bad);
+  if (!opened) return workspace.say_toast(opened.error_phrase(), Tone::bad);
   workspace.timeline->run_ahead(opened_steps_max);
   workspace.refresh();
   workspace.sequence.property = property;
   open_on_violation(workspace);
-  if (!workspace.sequence.is_open) workspace.say_toast(std::string(t().found_opened));
+  if (!workspace.sequence.is_open)
+    workspace.say_toast(phrase("Opened as a new branch. Step through it to see what happens."));
 }
 
 void share_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr)
-    return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
-  if (finding->link.empty()) return workspace.say_toast(std::string(t().found_too_long), Tone::bad);
+    return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
+  if (finding->link.empty())
+    return workspace.say_toast(
+        phrase("This run is too long for a share link. Save it as a file instead."), Tone::bad);
   if (!workspace.host.copy_text) return workspace.say_toast(finding->link);
   workspace.host.copy_text(finding->link);
-  workspace.say_toast(std::string(t().link_copied), Tone::good);
+  workspace.say_toast(phrase("Share link copied. It reproduces this exact run."), Tone::good);
 }
 
 void save_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
-    return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
+    return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   std::string name = workspace.checker.task(workspace.checker.shown).request.scenario.id + "-" +
                      finding->name.english() + ".json";
   for (char& c : name) {
@@ -226,9 +227,9 @@ void save_finding(Workspace& workspace, std::size_t index) {
 void shrink_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
-    return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
+    return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   Result<Scenario> found = parse_scenario(finding->scenario, finding->name.english());
-  if (!found) return workspace.say_toast(found.error(), Tone::bad);
+  if (!found) return workspace.say_toast(found.error_phrase(), Tone::bad);
   JobRequest request = request_for(workspace, JobKind::shrink);
   request.scenario = std::move(found).value();
   begin(workspace, std::move(request));
@@ -238,7 +239,7 @@ void shrink_finding(Workspace& workspace, std::size_t index) {
 void show_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->at_us < 0)
-    return workspace.say_toast(std::string(t().check_nothing_there), Tone::bad);
+    return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   workspace.switch_branch(workspace.checker.task(workspace.checker.shown).asked_on);
   workspace.playing = false;
   workspace.seek_time(finding->at_us);
@@ -247,12 +248,14 @@ void show_finding(Workspace& workspace, std::size_t index) {
 void copy_check_command(Workspace& workspace, JobKind kind) {
   if (!workspace.open()) return;
   const std::string command = job_command(request_for(workspace, kind));
-  if (command.empty()) return workspace.say_toast(std::string(t().found_too_long), Tone::bad);
+  if (command.empty())
+    return workspace.say_toast(
+        phrase("This run is too long for a share link. Save it as a file instead."), Tone::bad);
   if (!workspace.host.copy_text) return workspace.say_toast(command);
   workspace.host.copy_text(command);
-  workspace.say_toast(say(t().command_copied,
-                          {command.substr(0, 60) + (command.size() > 60 ? "\xE2\x80\xA6" : "")}),
-                      Tone::good);
+  workspace.say_toast(
+      phrase("Copied: {}", {command.substr(0, 60) + (command.size() > 60 ? "\xE2\x80\xA6" : "")}),
+      Tone::good);
 }
 
 Result<JobKind> check_named(const Workspace& workspace, std::string_view name) {
@@ -275,7 +278,7 @@ Status set_check(Workspace& workspace, std::string_view argument) {
   const std::string_view text = argument.substr(std::min(equals + 1, argument.size()));
   const auto number = [&](std::int64_t low, std::int64_t high, auto& value) -> Status {
     const auto read = parse_integer(text, low, high);
-    if (!read) return Error{read.error()};
+    if (!read) return read.failure();
     value = static_cast<std::decay_t<decltype(value)>>(read.value());
     return Done{};
   };

@@ -29,15 +29,14 @@ struct CheckerTask {
   JobProgress progress;
   std::vector<std::uint64_t> waiting;  // explore: the frontier, by depth
   std::optional<JobResult> result;
-  std::string error;
-  Phrase error_phrase;  // the same message, if it has a format string
+  Phrase error;
   bool cancelled = false;
   bool of_found = false;           // of a run that a check has found
   std::set<std::size_t> unfolded;  // findings whose steps are shown
 };
 
-// The task's error in the window's language.
-std::string error_text(const CheckerTask& task);
+// Why a job failed; empty if it did not.
+Phrase error_of(const Result<JobNews>& news);
 
 struct Checker {
   JobKind shown = JobKind::verify;

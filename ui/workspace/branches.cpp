@@ -29,7 +29,7 @@ void Lab::name_branch(BranchId id, std::string name) {
   const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\n'; };
   while (!name.empty() && blank(name.back())) name.pop_back();
   while (!name.empty() && blank(name.front())) name.erase(name.begin());
-  if (name.empty()) return say_toast(std::string(t().branch_needs_name), Tone::bad);
+  if (name.empty()) return say_toast(phrase("A branch needs a name."), Tone::bad);
   // Never in the middle of a letter of several bytes.
   std::size_t end = std::min(name.size(), letters_most);
   while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xC0) == 0x80) --end;
@@ -52,7 +52,7 @@ void Lab::delete_branch(BranchId id) {
     }
   }
   const Status done = timeline->delete_branch(id);
-  if (!done) return say_toast(done.error(), Tone::bad);
+  if (!done) return say_toast(done.error_phrase(), Tone::bad);
   side_runs.erase(id);
   const BranchId owner = scenario_branch(timeline->branch());
   if (here) {
@@ -70,7 +70,7 @@ void Lab::delete_branch(BranchId id) {
   }
   scenario_owner = owner;
   refresh();
-  say_toast(say(t().branch_deleted, {branch_name(name)}));
+  say_toast(phrase("Deleted: {}.", {branch_name(name)}));
 }
 
 void Lab::show_bad_event(std::size_t property) {
@@ -83,7 +83,7 @@ void Lab::show_bad_event(std::size_t property) {
     selected_event = no_event;
     return to_end();
   }
-  if (event == no_event) return say_toast(std::string(t().too_old));
+  if (event == no_event) return say_toast(phrase("This event was discarded from the trace."));
   selected_event = event;
   // The witness may have been there before the step that decided it.
   seek_step(std::max(timeline->trace()[event].step, state.first_step));
@@ -97,7 +97,7 @@ void Lab::try_change(const WhatIf::Change& change, Time at_us) {
   const std::string name = change.words;
   const Setup setup = change.setup;  // what asks may be forgotten on the way
   const Status done = restart_with(setup);
-  if (!done) return say_toast(done.error(), Tone::bad);
+  if (!done) return say_toast(done.error_phrase(), Tone::bad);
   timeline->name_branch(timeline->branch(), name);
   seek_time(at_us);
 }

@@ -93,7 +93,8 @@ Setup examined_setup(const ChallengePlay& play) {
 
 Status start_searches(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
-  if (!workspace.host.jobs) return Error{std::string(t().check_no_jobs)};
+  if (!workspace.host.jobs)
+    return Error{phrase("Checks need Web Workers, which this browser does not support.")};
   cancel_searches(workspace);
   play.searched.reset();
   play.rejection = {};
@@ -144,7 +145,8 @@ void show_tested_run(Workspace& workspace) {
 }
 
 Status choose_row(Workspace& workspace, std::string_view number) {
-  if (!counterexample_position(workspace)) return Error{std::string(t().challenge.no_such_move)};
+  if (!counterexample_position(workspace))
+    return Error{phrase("The challenge does not allow that now.")};
   const Result<std::int64_t> row =
       parse_integer(number, 0, std::ssize(workspace.challenge.counterexample->steps));
   if (!row) return row.failure();
@@ -160,14 +162,15 @@ Status choose_pane(Workspace& workspace, std::string_view name) {
     follow_messages(workspace);
     return Done{};
   }
-  return Error{std::string(t().challenge.no_such_move)};
+  return Error{phrase("The challenge does not allow that now.")};
 }
 
 Status choose_reason(Workspace& workspace, std::string_view number) {
   ChallengePlay& play = workspace.challenge;
   const Result<std::int64_t> reason =
       parse_integer(number, 1, std::ssize(impossibility_reasons(play.reference.id)));
-  if (!asks_for_reason(workspace) || !reason) return Error{std::string(t().challenge.no_such_move)};
+  if (!asks_for_reason(workspace) || !reason)
+    return Error{phrase("The challenge does not allow that now.")};
   play.reason = static_cast<std::size_t>(reason.value() - 1);
   return Done{};
 }
@@ -175,7 +178,7 @@ Status choose_reason(Workspace& workspace, std::string_view number) {
 Status make_move(Workspace& workspace, std::string_view number) {
   const std::vector<Input> moves = possible_moves(workspace);
   const Result<std::int64_t> index = parse_integer(number, 0, std::ssize(moves) - 1);
-  if (!index) return Error{std::string(t().challenge.no_such_move)};
+  if (!index) return Error{phrase("The challenge does not allow that now.")};
   Timeline& timeline = *workspace.timeline;
   const Time cursor_us = timeline.cursor_us();
   if (Status pushed = timeline.push(moves[static_cast<std::size_t>(index.value())]); !pushed)
@@ -195,7 +198,7 @@ void undo_move(Workspace& workspace) {
 
 void reset_attempt(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
-  play.code_error.clear();
+  play.code_error = {};
   play.counterexample.reset();
   ++play.resets;
   change_attempt(workspace, play.reference.setup, 0);
@@ -211,7 +214,7 @@ Status choose_tool(Workspace& workspace, std::string_view name) {
     if (before != allowed.action) play.tool = allowed.action;
     return Done{};
   }
-  return name.empty() ? Status(Done{}) : Error{std::string(t().challenge.no_such_move)};
+  return name.empty() ? Status(Done{}) : Error{phrase("The challenge does not allow that now.")};
 }
 
 Status choose_parameter(Workspace& workspace, std::string_view assignment) {
@@ -221,15 +224,15 @@ Status choose_parameter(Workspace& workspace, std::string_view assignment) {
     if (info.name != assignment.substr(0, equals)) continue;
     const Result<std::int64_t> value =
         parse_parameter(info, assignment.substr(std::min(equals + 1, assignment.size())));
-    if (!value) return Error{value.error()};
+    if (!value) return value.failure();
     Setup attempt = play.attempt;
     challenge::set_parameter_value(attempt, std::string(info.name), value.value());
     if (const Phrase why = challenge::forbidden_change(play.reference, attempt); !why.empty())
-      return Error{translated(why)};
+      return Error{why};
     change_attempt(workspace, std::move(attempt), 0);
     return Done{};
   }
-  return Error{std::string(t().challenge.no_such_move)};
+  return Error{phrase("The challenge does not allow that now.")};
 }
 
 Status show_solution(Workspace& workspace) {
@@ -238,7 +241,7 @@ Status show_solution(Workspace& workspace) {
   const Setup solution = examined_setup(play);
   if (const Phrase why = challenge::replay(play.reference, solution).rejection; !why.empty()) {
     play.is_of_solution = play.shown == ShownRun::solution;
-    return Error{translated(why)};
+    return Error{why};
   }
   play.counterexample.reset();
   play.pane = ShownPane::network;
@@ -257,10 +260,12 @@ Result<std::string> attempt_link(const Workspace& workspace) {
 
 Status copy_attempt_link(Workspace& workspace) {
   const Result<std::string> link = attempt_link(workspace);
-  if (!link) return Error{link.error()};
+  if (!link) return link.failure();
   if (!workspace.host.copy_text) return workspace.say_toast(link.value()), Done{};
   workspace.host.copy_text(link.value());
-  return workspace.say_toast(std::string(t().link_copied), Tone::good), Done{};
+  return workspace.say_toast(phrase("Share link copied. It reproduces this exact run."),
+                             Tone::good),
+         Done{};
 }
 
 void export_progress(Workspace& workspace) {
@@ -277,7 +282,7 @@ void export_progress(Workspace& workspace) {
 }
 
 Status return_to_challenge(Workspace& workspace) {
-  if (!workspace.challenge.reference.challenge) return Error{std::string(t().challenge.none_open)};
+  if (!workspace.challenge.reference.challenge) return Error{phrase("No challenge is open.")};
   if (workspace.defers_opening([&workspace] { return return_to_challenge(workspace); }))
     return Done{};
   const ChallengePlay before = workspace.challenge;
@@ -379,8 +384,8 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
   if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
     (void)start_searches(workspace);
   if (has_different_draft(workspace)) {
-    workspace.say_toast(translated(phrase(
-        "A change here replaces your saved attempt. To continue yours, use All challenges.")));
+    workspace.say_toast(phrase(
+        "A change here replaces your saved attempt. To continue yours, use All challenges."));
     workspace.toast.stays = true;
   }
   return Done{};
@@ -431,7 +436,7 @@ Status act_in_challenge(Workspace& workspace, std::string_view action) {
   else if (verb == "cancel")
     cancel_searches(workspace);
   else
-    return Error{say(t().unknown_command, {action.substr(0, 60)})};
+    return Error{phrase("There is no command \"{}\".", {action.substr(0, 60)})};
   return Done{};
 }
 
@@ -453,14 +458,16 @@ Status change_attempt_code(Workspace& workspace, const std::string& source) {
   ChallengePlay& play = workspace.challenge;
   const Code& original = play.reference.setup.code;
   if (play.breaks() || original.text == nullptr)
-    return Error{std::string(t().challenge.code_is_fixed)};
-  if (play.is_of_solution) return Error{std::string(t().challenge.solution_is_fixed)};
+    return Error{phrase("The code of this challenge cannot be changed.")};
+  if (play.is_of_solution)
+    return Error{phrase("This is the solution. Go back to your attempt to edit the code.")};
   Setup attempt = play.attempt;
   attempt.code.text = std::make_shared<const std::string>(source);
   // The editor reads the line number from the English text.
-  play.code_error = challenge::forbidden_edit(*original.text, source).english();
+  play.code_error = challenge::forbidden_edit(*original.text, source);
   if (play.code_error.empty()) {
-    if (const auto session = make_session(attempt); !session) play.code_error = session.error();
+    if (const auto session = make_session(attempt); !session)
+      play.code_error = session.error_phrase();
   }
   if (!play.code_error.empty()) return Error{play.code_error};
   change_attempt(workspace, std::move(attempt), 0);
@@ -485,7 +492,7 @@ void follow_challenge(Workspace& workspace) {
   if (!news || news.value().over()) {
     play.job = 0;
     if (news) play.searched = std::move(news.value().result);
-    if (!play.searched) workspace.say_toast(news ? news.value().error : news.error(), Tone::bad);
+    if (!play.searched) workspace.say_toast(error_of(news), Tone::bad);
     penalize_wrong_answer(workspace);
     if (!is_solved(workspace)) play.answers_impossible = false;
     workspace.changed();

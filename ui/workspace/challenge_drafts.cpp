@@ -40,7 +40,7 @@ void save_draft(Workspace& workspace) {
   attempt.cursor_us = workspace.timeline->cursor_us();
   const Result<std::string> link = encode_share_link(attempt);
   if (link) return replace_draft(workspace, link.value());
-  workspace.say_toast(translated(phrase("Your attempt is too long to be saved.")), Tone::bad);
+  workspace.say_toast(phrase("Your attempt is too long to be saved."), Tone::bad);
 }
 
 void discard_draft(Workspace& workspace) { replace_draft(workspace, {}); }
@@ -58,7 +58,7 @@ bool open_draft(Workspace& workspace, const std::string& id) {
   const std::optional<ShareLink> draft = find_draft(workspace, id);
   if (!draft || !start_challenge(workspace, draft->scenario, draft->cursor_us)) return false;
   if (workspace.challenge.rejection.empty())
-    workspace.say_toast(translated(phrase("Restored your last attempt.")));
+    workspace.say_toast(phrase("Restored your last attempt."));
   return true;
 }
 

@@ -20,17 +20,17 @@ namespace netsplit::ui {
 namespace {
 
 struct ToolLook {
-  std::string_view ChallengeStrings::*label;
+  const char* label;
   Icon icon;
 };
 
 // In the order of move_actions.
 constexpr ToolLook tool_looks[] = {
-    {&ChallengeStrings::drop, Icon::drop},        {&ChallengeStrings::duplicate, Icon::duplicate},
-    {&ChallengeStrings::delay, Icon::delay},      {&ChallengeStrings::alter, Icon::pen},
-    {&ChallengeStrings::pause, Icon::pause_bars}, {&ChallengeStrings::crash, Icon::cross},
-    {&ChallengeStrings::cut, Icon::scissors},     {&ChallengeStrings::isolate, Icon::isolate},
-    {&ChallengeStrings::clock_step, Icon::clock}, {&ChallengeStrings::clock_drift, Icon::clock}};
+    {translatable("Drop"), Icon::drop},        {translatable("Duplicate"), Icon::duplicate},
+    {translatable("Delay"), Icon::delay},      {translatable("Alter"), Icon::pen},
+    {translatable("Pause"), Icon::pause_bars}, {translatable("Crash"), Icon::cross},
+    {translatable("Cut"), Icon::scissors},     {translatable("Isolate"), Icon::isolate},
+    {translatable("Set clock"), Icon::clock},  {translatable("Clock drift"), Icon::clock}};
 static_assert(std::size(tool_looks) == std::size(move_actions));
 
 class ChallengeText {
@@ -41,7 +41,7 @@ class ChallengeText {
   ChallengePage page() {
     page_.goal = said(rules_.goal);
     if (!is_solved(workspace_)) page_.summary = said(play_.reference.summary);
-    page_.moves_heading = play_.breaks() ? s_.moves_made : s_.faults;
+    page_.moves_heading = play_.breaks() ? t("Moves") : t("Faults in this run");
     page_.is_at_start = workspace_.timeline->cursor_us() == 0;
     add_position();
     add_last_event();
@@ -78,14 +78,14 @@ class ChallengeText {
     const std::string label = stage_label(workspace_, event.label, session.describe_payload(event));
     const std::string node = session.node_name(event.node);
     const std::string peer = session.node_name(event.peer);
-    return is_lost ? say(s_.lost, {label, node, peer})
-                   : translated(phrase("{} receives {} from {}", {node, label, peer}));
+    return is_lost ? t("{} from {} to {} is lost", {label, node, peer})
+                   : t("{} receives {} from {}", {node, label, peer});
   }
   std::string cost_name() const {
     const CostLimit& cost = *rules_.cost;
     const std::string measure =
-        cost.measure == "sent" ? std::string(s_.messages) : meter_name(cost.measure);
-    return cost.per_request ? say(s_.per_request, {measure}) : measure;
+        cost.measure == "sent" ? std::string(t("messages")) : meter_name(cost.measure);
+    return cost.per_request ? t("{} per request", {measure}) : measure;
   }
   bool is_own_success() const {
     return is_solved(workspace_) && !play_.is_of_solution && !asks_for_reason(workspace_);
@@ -103,7 +103,7 @@ class ChallengeText {
   }
 
   void add_position() {
-    page_.position = play_.breaks() ? s_.break_it : s_.fix_it;
+    page_.position = play_.breaks() ? t("Break it") : t("Fix it");
     if (const CourseUnit* unit = unit_of_challenge(play_.reference.id))
       page_.position += " · " + std::string(translated(unit->title));
   }
@@ -120,12 +120,20 @@ class ChallengeText {
   void add_result() {
     ChallengeResult result;
     if (!play_.rejection.empty()) {
-      result = {Tone::bad, std::string(s_.rejected), translated(play_.rejection), {}};
+      result = {Tone::bad,
+                std::string(t("The opened attempt breaks the rules.")),
+                translated(play_.rejection),
+                {}};
     } else if (play_.shows_code_error) {
-      result = {Tone::bad, std::string(s_.code_error), play_.code_error, {}};
+      result = {Tone::bad,
+                std::string(t("Your code has an error, so it was not tested.")),
+                translated(play_.code_error),
+                {}};
     } else if (play_.job != 0) {
-      result.heading = s_.searching;
-      result.text = play_.breaks() ? s_.checking_impossible : s_.checking_fix;
+      result.heading = t("Searching…");
+      result.text = play_.breaks()
+                        ? t("The model checker is exploring every run with the allowed faults.")
+                        : t("The fuzzer and the model checker are looking for a violation.");
     } else if (const std::optional<JobResult>& searched = play_.searched) {
       result = {Tone::bad, translated(searched->headline), {}, {}};
       for (const JobFinding& finding : searched->findings) {
@@ -141,20 +149,24 @@ class ChallengeText {
                                        : phrase("Broken in {}.", {moves}));
       result.text = translated(play_.replay.finding->witness.why_phrase());
     } else if (play_.is_of_solution) {
-      result.heading = s_.solution;
-      result.text = play_.breaks() ? s_.watching_moves : s_.watching_fix;
+      result.heading = t("The solution");
+      result.text = play_.breaks() ? t("Watch the moves, and then try them yourself.")
+                                   : t("This fix passes the test. Your own attempt is unchanged.");
     } else if (play_.breaks() && is_at_end(workspace_)) {
-      result = {Tone::bad, std::string(s_.not_reached), std::string(s_.try_again), {}};
+      result = {Tone::bad,
+                std::string(t("The run ended without reaching the goal.")),
+                std::string(t("Undo a move, go back in time, or ask for a hint.")),
+                {}};
     } else {
       return;
     }
     if (is_solved(workspace_)) {
       result.tone = play_.is_of_solution ? Tone::plain : Tone::good;
       if (play_.is_of_solution)
-        result.heading = s_.solution;
+        result.heading = t("The solution");
       else if (play_.par)
-        result.heading += " " + say(s_.par, {score(*play_.par)});
-      if (!play_.breaks()) result.text = say(s_.cost_measure, {cost_name()});
+        result.heading += " " + t("Par is {}.", {score(*play_.par)});
+      if (!play_.breaks()) result.text = t("Measure of cost: {}.", {cost_name()});
       const std::string explanation = said(rules_.explanation);
       result.details = explanation + (explanation.empty() || result.details.empty() ? "" : "\n\n") +
                        result.details;
@@ -166,16 +178,16 @@ class ChallengeText {
     const std::span<const ImpossibilityReason> reasons = impossibility_reasons(play_.reference.id);
     if (play_.reason) {
       page_.result = {Tone::bad,
-                      translated(phrase("That is not the reason.")),
+                      std::string(t("That is not the reason.")),
                       translated(reasons[*play_.reason].rebuttal),
                       {}};
     } else if (play_.searched) {
       page_.result = {Tone::good,
                       translated(play_.searched->headline),
-                      translated(phrase("Choose the reason to complete the challenge.")),
+                      std::string(t("Choose the reason to complete the challenge.")),
                       {}};
     }
-    page_.prompt = translated(phrase("Why is it impossible?"));
+    page_.prompt = t("Why is it impossible?");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       if (play_.reason != i)
         page_.targets.push_back(
@@ -204,7 +216,7 @@ class ChallengeText {
                      std::begin(move_actions)];
       const std::int32_t left = challenge::moves_left(allowed, made);
       page_.tools.push_back(action("tool=" + std::string(enumerator_name_of(allowed.action)),
-                                   say("{} × {}", {s_.*look.label, std::to_string(left)}),
+                                   std::string(t(look.label)) + " × " + std::to_string(left),
                                    look.icon, left > 0));
       page_.tools.back().on = play_.tool == allowed.action;
     }
@@ -221,13 +233,15 @@ class ChallengeText {
            move});
     }
     if (play_.tool && page_.targets.empty())
-      page_.prompt = is_message_move(*play_.tool) ? s_.no_message : s_.no_target;
+      page_.prompt = is_message_move(*play_.tool)
+                         ? t("No message that you may target is in flight. Step forward.")
+                         : t("This move has no target now.");
     else if (play_.tool)
-      page_.prompt = s_.choose_target;
+      page_.prompt = t("Choose a target:");
     else if (!page_.targets.empty())
-      page_.prompt = s_.free_repair;
+      page_.prompt = t("You can end your fault at any time, for free:");
     else if (made.empty())
-      page_.prompt = s_.how_to_play;
+      page_.prompt = t("Step through the run, and choose a move at the right time.");
   }
 
   void add_parameter(const AllowedParameter& allowed, const ParameterInfo& info) {
@@ -255,10 +269,10 @@ class ChallengeText {
         if (state.name == name) page_.requirements.emplace_back(translated(state.sentence));
       }
     }
-    page_.requirements_heading = s_.must_hold;
-    page_.requirements.insert(
-        page_.requirements.begin(),
-        say(s_.cost, {cost_name(), score(rules_.cost->max), score(play_.replay.score)}));
+    page_.requirements_heading = t("Requirements");
+    page_.requirements.insert(page_.requirements.begin(),
+                              t("The cost ({}) must not exceed {}. Yours is {}.",
+                                {cost_name(), score(rules_.cost->max), score(play_.replay.score)}));
     if (play_.shown == ChallengePlay::Shown::counterexample &&
         play_.pane == ChallengePlay::Pane::network)
       add_faults();
@@ -278,29 +292,31 @@ class ChallengeText {
     std::vector<ChallengeButton>& options = page_.options;
     const bool has_hint = play_.hints_shown < rules_.hints.size();
     if (is_own_success()) {
-      options.push_back(action("share", s_.copy_link, Icon::link));
+      options.push_back(action("share", t("Copy solution link"), Icon::link));
       if (play_.par && *play_.par < play_.replay.score)
-        options.push_back(action("solution", s_.show_solution));
+        options.push_back(action("solution", t("Show the solution")));
       if (has_editable_code(workspace_) && workspace_.host.edit_code)
         options.push_back(code_button());
       if (!workspace_.saved.done.empty() && !workspace_.embedded)
-        options.push_back({"challenge.course", std::string(s_.to_course), "start:course"});
+        options.push_back(
+            {"challenge.course", std::string(t("Continue the course")), "start:course"});
     }
     if (play_.is_of_solution || is_solved(workspace_)) return;
     if (has_hint)
       options.push_back(
-          action("hint", play_.hints_shown == 0 ? s_.hint : s_.next_hint, Icon::question));
+          action("hint", play_.hints_shown == 0 ? t("Hint") : t("Another hint"), Icon::question));
     else if (rules_.solution || find_listed(play_.reference.id) != nullptr)
-      options.push_back(action("solution", s_.show_solution));
+      options.push_back(action("solution", t("Show the solution")));
     if (play_.breaks() && !play_.has_penalty)
-      options.push_back(action(
-          "impossible", translated(phrase("{} (+{} if wrong)", {s_.impossible, penalty_moves}))));
+      options.push_back(
+          action("impossible", t("{} (+{} if wrong)", {t("It's impossible"), penalty_moves})));
     if (play_.breaks() && (!page_.result || page_.result->text != penalty_note()))
       page_.requirements.push_back(penalty_note());
     if (play_.attempt != play_.reference.setup || !play_.code_error.empty())
-      options.push_back(action("reset", s_.reset, Icon::restart));
+      options.push_back(action("reset", t("Start over"), Icon::restart));
     if (has_editable_code(workspace_) && !workspace_.host.edit_code)
-      options.push_back({"challenge.open", std::string(s_.open_script), "open_file", Icon::folder});
+      options.push_back(
+          {"challenge.open", std::string(t("Open my edited script")), "open_file", Icon::folder});
   }
 
   // The challenge's `next`, or else the first unsolved challenge of this unit or a later one.
@@ -322,10 +338,11 @@ class ChallengeText {
   ChallengeButton next_challenge() const {
     const std::string id = next_id();
     if (find_listed(id) == nullptr)
-      return {"challenge.next", std::string(s_.all), "start:challenges"};
+      return {"challenge.next", std::string(t("All challenges")), "start:challenges"};
     const bool is_its_fix =
         play_.breaks() && !play_.answers_impossible && is_fix_it(id) && id == play_.reference.next;
-    return {"challenge.next", std::string(is_its_fix ? s_.now_fix_it : s_.next), "learn:" + id};
+    return {"challenge.next", std::string(is_its_fix ? t("Now fix it") : t("Next challenge")),
+            "learn:" + id};
   }
 
   void add_tab(ChallengePlay::Pane pane, const Phrase& label, Icon icon) {
@@ -369,7 +386,7 @@ class ChallengeText {
 
   // A challenge that is not built in shows its script, or describes its protocol and parameters.
   void add_rules() {
-    page_.pane_title = translated(phrase("The rules of the protocol"));
+    page_.pane_title = t("The rules of the protocol");
     std::vector<std::string>& lines = page_.pane_lines;
     const ProtocolInfo& protocol = workspace_.session().protocol();
     for (const Phrase& rule : protocol_rules(play_.reference, protocol))
@@ -391,36 +408,36 @@ class ChallengeText {
   }
 
   ChallengeButton code_button() const {
-    if (workspace_.coding) return {"challenge.code", std::string(s_.hide_code), "code:close"};
+    if (workspace_.coding) return {"challenge.code", std::string(t("Hide the code")), "code:close"};
     return {"challenge.code",
-            std::string(workspace_.host.edit_code ? s_.edit_code : s_.save_script), "code"};
+            std::string(workspace_.host.edit_code ? t("Edit the code") : t("Save the script")),
+            "code"};
   }
 
   void add_main_buttons() {
     std::vector<ChallengeButton>& buttons = page_.main_buttons;
     const ChallengeButton back =
-        action("back", t().back, Icon::none, workspace_.timeline->cursor_us() > 0);
+        action("back", t("Back"), Icon::none, workspace_.timeline->cursor_us() > 0);
     if (play_.job != 0) {
-      buttons = {action("cancel", s_.cancel)};
+      buttons = {action("cancel", t("Cancel"))};
     } else if (is_solved(workspace_) && !play_.is_of_solution) {
-      buttons = {action("reset", s_.reset), next_challenge()};
+      buttons = {action("reset", t("Start over")), next_challenge()};
       buttons.back().enabled = is_own_success();
     } else if (play_.is_of_solution) {
-      if (!play_.breaks()) buttons.push_back(action("test", s_.test_this));
-      buttons.push_back(action("attempt", s_.to_attempt));
+      if (!play_.breaks()) buttons.push_back(action("test", t("Test it")));
+      buttons.push_back(action("attempt", t("Back to my attempt")));
     } else if (play_.breaks()) {
-      buttons = {action("undo", s_.undo, Icon::none, !play_.replay.moves.empty()), back,
-                 action("step", s_.step, Icon::none, !is_at_end(workspace_))};
+      buttons = {action("undo", t("Undo"), Icon::none, !play_.replay.moves.empty()), back,
+                 action("step", t("Step"), Icon::none, !is_at_end(workspace_))};
     } else {
       if (has_editable_code(workspace_)) buttons.push_back(code_button());
-      buttons.push_back(action("test", s_.test));
+      buttons.push_back(action("test", t("Test my fix")));
     }
   }
 
   const Workspace& workspace_;
   const ChallengePlay& play_;
   const Challenge& rules_;
-  const ChallengeStrings& s_ = t().challenge;
   ChallengePage page_;
 };
 

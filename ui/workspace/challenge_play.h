@@ -46,7 +46,7 @@ struct ChallengePlay {
   bool earns_credit = false;          // the attempt is the player's own work
   Phrase rejection;                   // of the link or file that was opened
   std::size_t hints_shown = 0;
-  std::string code_error;  // why the editor's text is not the attempt's script
+  Phrase code_error;  // why the editor's text is not the attempt's script
   bool shows_code_error = false;
   std::int64_t resets = 0;  // the editor discards its text when this changes
 

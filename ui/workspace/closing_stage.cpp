@@ -47,18 +47,17 @@ bool is_cut_off(const Scene& scene, NodeId node) {
 
 // A click on a node ends the node's fault, or else applies the tool.
 StageAction action_on_node(const Scene& scene, NodeId node, Action tool) {
-  const GuideStrings& s = t().guide;
   const std::string name = scene.session().node_name(node);
   const auto action = [&](std::string label, const std::string& command) {
     return StageAction{"stage.node." + name, std::move(label), command + ":" + name};
   };
   const Condition condition = scene.session().node_condition(node);
-  if (condition == Condition::paused) return action(say(s.task_resume, {name}), "resume_node");
-  if (condition == Condition::down) return action(say(s.task_restart, {name}), "restart_node");
-  if (tool == Action::pause) return action(say(s.task_pause, {name}), "pause_node");
-  if (tool == Action::crash) return action(say(s.task_crash, {name}), "crash_node");
-  if (!is_cut_off(scene, node)) return action(say(s.task_isolate, {name}), "isolate");
-  return action(translated(phrase("Reconnect {}", {name})), "heal_around");
+  if (condition == Condition::paused) return action(t("Resume {}", {name}), "resume_node");
+  if (condition == Condition::down) return action(t("Restart {}", {name}), "restart_node");
+  if (tool == Action::pause) return action(t("Pause {}", {name}), "pause_node");
+  if (tool == Action::crash) return action(t("Crash {}", {name}), "crash_node");
+  if (!is_cut_off(scene, node)) return action(t("Isolate {}", {name}), "isolate");
+  return action(t("Reconnect {}", {name}), "heal_around");
 }
 
 StageAction action_on_link(const Session& session, const LinkShown& link) {
@@ -66,18 +65,17 @@ StageAction action_on_link(const Session& session, const LinkShown& link) {
   const std::string b = session.node_name(link.b);
   const bool is_cut = link.cut_ab || link.cut_ba;
   return {"stage.link." + a + "," + b,
-          say(is_cut ? t().guide.task_heal : t().guide.task_cut, {a, b}),
+          t(is_cut ? "Heal the link between {} and {}" : "Cut the link between {} and {}", {a, b}),
           (is_cut ? "heal:" : "cut:") + a + "," + b};
 }
 
 StageAction action_on_message(const Session& session, const MessageView& message, Action tool) {
-  const GuideStrings& s = t().guide;
   const std::string id = std::to_string(message.id);
   const std::string what = message_name(session.protocol().messages[message.kind].name);
-  const std::string_view pattern = tool == Action::drop    ? s.task_drop
-                                   : tool == Action::delay ? s.task_delay
-                                                           : s.task_duplicate;
-  return {"stage.message." + id, say(pattern, {what}),
+  const char* pattern = tool == Action::drop    ? translatable("Drop {}")
+                        : tool == Action::delay ? translatable("Delay {}")
+                                                : translatable("Duplicate {}");
+  return {"stage.message." + id, t(pattern, {what}),
           std::string(enumerator_name_of(tool)) + ":" + id};
 }
 
@@ -108,7 +106,7 @@ std::vector<StageAction> stage_repairs(const Scene& scene) {
   }
   const auto is_cut = [](const LinkShown& link) { return link.cut_ab || link.cut_ba; };
   if (std::any_of(scene.moment.links.begin(), scene.moment.links.end(), is_cut))
-    repairs.push_back({"repair.network", std::string(t().guide.task_heal_all), "heal_all"});
+    repairs.push_back({"repair.network", std::string(t("Heal the network")), "heal_all"});
   return repairs;
 }
 
@@ -134,7 +132,7 @@ bool is_seen_violation(const Scene& scene, const PropertyState& property) {
 std::string violations_text(const Scene& scene) {
   for (const PropertyState& property : scene.session().properties()) {
     if (is_paused_at_violation(scene) && is_seen_violation(scene, property))
-      return translated(phrase("Violation: {}", {property.witness.why_phrase()}));
+      return t("Violation: {}", {property.witness.why_phrase()});
   }
   const ParameterInfo* info = stage_parameter(scene);
   if (info == nullptr || scene.guide.violated_with.empty()) return {};
@@ -142,7 +140,7 @@ std::string violations_text(const Scene& scene) {
   for (const std::int64_t value : scene.guide.violated_with)
     values += (values.empty() ? "" : ", ") + knob_value_text(*info, value);
   const std::string name = knob_title(scene.scenario, scene.scenario.playground->knobs.front());
-  return translated(phrase("Earlier violations ({}): {}", {name, values}));
+  return t("Earlier violations ({}): {}", {name, values});
 }
 
 std::string address_of_page(const CourseStep& step, std::size_t after_last_step) {
@@ -173,8 +171,7 @@ Status restart_closing_stage(Lab& lab, Setup setup) {
   if (Status varied = lab.vary(setup); !varied) return varied;
   lab.live = {};
   begin_playground(lab);
-  if (removes_faults)
-    lab.say_toast(translated(phrase("This is a new run. Inject your fault again.")));
+  if (removes_faults) lab.say_toast(phrase("This is a new run. Inject your fault again."));
   return Done{};
 }
 

@@ -78,7 +78,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
     return change_attempt_code(workspace, source);
   bool lost = false;
   const Result<Scenario> scenario = changed_scenario(workspace, source, change, lost);
-  if (!scenario) return Error{scenario.error()};
+  if (!scenario) return scenario.failure();
   const bool stays = change != CodeChange::begun && workspace.open();
   const Time looking_us = stays ? workspace.timeline->cursor_us() : 0;
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
@@ -89,7 +89,9 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
                           ? workspace.replace_run(scenario.value(), lost)
                           : workspace.start(scenario.value());
   if (!done) return done;
-  if (lost) workspace.say_toast(std::string(t().code.replaced));
+  if (lost)
+    workspace.say_toast(
+        phrase("The scenario in the code has replaced this run. Undo brings it back."));
   look_ahead(*workspace.timeline);
   if (heading ? heading->to_end : at_end)
     workspace.to_end();
@@ -110,10 +112,14 @@ Status write_code(Workspace& workspace, std::string_view what) {
   if (what == "close") return workspace.coding = false, Done{};
   const std::string* code = what.empty() ? code_of(workspace) : nullptr;
   if (what.empty() && code == nullptr) {
-    if (!has_twin(workspace)) return Error{std::string(t().code.no_twin)};
+    if (!has_twin(workspace))
+      return Error{
+          phrase("This protocol exists only in C++. The lease lock, two-phase commit, Raft and "
+                 "gossip have JavaScript versions.")};
     what = workspace.session().protocol().name;
   } else if (!what.empty() && what != "new" && what != "lesson" && what != "checkout") {
-    return Error{say(t().code.unknown, {what.substr(0, 60)})};
+    return Error{phrase("There is no code \"{}\"; expected new, checkout, lesson or close.",
+                        {what.substr(0, 60)})};
   }
   workspace.overlay = Overlay::none;
   if (workspace.host.edit_code) {
@@ -123,7 +129,9 @@ Status write_code(Workspace& workspace, std::string_view what) {
     }
     workspace.host.edit_code(std::string(what));
   } else if (what == "lesson" || !workspace.host.code_to_begin_with) {
-    return Error{std::string(t().code.in_the_page)};
+    return Error{
+        phrase("The code editor and its lesson are only in the web version. Run netsplit new "
+               "mine.js to create a protocol for your own editor.")};
   } else {
     workspace.save_bytes("mine.js",
                          code != nullptr ? *code : workspace.host.code_to_begin_with(what));
@@ -139,7 +147,7 @@ Status list_handler(Workspace& workspace, std::string_view handler) {
 Status go_to_event(Workspace& workspace, std::string_view number) {
   const Result<std::int64_t> event =
       parse_integer(number, 0, workspace.timeline->trace().size() - 1);
-  if (!event) return Error{event.error()};
+  if (!event) return event.failure();
   workspace.seek_event(event.value());
   return Done{};
 }

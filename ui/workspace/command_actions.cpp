@@ -16,7 +16,7 @@ std::pair<std::string_view, std::string_view> parts_of(std::string_view text, ch
 
 Result<NodeId> node_called(const Workspace& w, std::string_view name) {
   const NodeId id = w.session().find_node(name);
-  if (id == nobody) return Error{say(t().no_such_node, {name.substr(0, 60)})};
+  if (id == nobody) return Error{phrase("There is no node \"{}\".", {name.substr(0, 60)})};
   return id;
 }
 
@@ -25,7 +25,7 @@ Result<std::vector<NodeId>> nodes_called(const Workspace& w, std::string_view li
   while (true) {
     const auto [name, rest] = parts_of(list);
     const auto id = node_called(w, name);
-    if (!id) return Error{id.error()};
+    if (!id) return id.failure();
     ids.push_back(id.value());
     if (name.size() == list.size()) return ids;
     list = rest;
@@ -59,7 +59,7 @@ Status set_parameter(Workspace& w, std::string_view argument) {
   const ParameterInfo* info = find_setting(w.session().protocol(), name);
   if (info == nullptr) return no_such("parameter", name);
   const auto value = parse_parameter(*info, text);
-  if (!value) return Error{value.error()};
+  if (!value) return value.failure();
   if (!w.on_closing_stage()) return w.set_parameter(*info, value.value()), Done{};
   Setup setup = w.timeline->setup();
   set_setting(setup, *info, value.value());
@@ -79,7 +79,7 @@ Status show_range(Workspace& w, std::string_view argument) {
   const auto [head, tail] = parts_of(argument);
   const auto from = parse_integer(head, 0, INT64_MAX);
   const auto to = parse_integer(tail, 0, INT64_MAX);
-  if (!from || !to) return Error{from ? to.error() : from.error()};
+  if (!from || !to) return from ? to.failure() : from.failure();
   w.time_view.show_range(static_cast<double>(from.value()), static_cast<double>(to.value()));
   return Done{};
 }
@@ -87,18 +87,18 @@ Status show_range(Workspace& w, std::string_view argument) {
 Status move_line(Workspace& w, std::string_view argument) {
   const auto [name, place] = parts_of(argument);
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   const auto line = parse_integer(place, 0, nodes_max);
-  if (!line) return Error{line.error()};
+  if (!line) return line.failure();
   return w.time_view.move(id.value(), static_cast<std::int32_t>(line.value())), Done{};
 }
 
 Status select_event(Workspace& w, std::string_view argument) {
   const auto number = parse_integer(argument, 0, INT64_MAX);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   const Trace& trace = w.timeline->trace();
   if (number.value() < trace.first() || number.value() >= trace.size())
-    return Error{std::string(t().too_old)};
+    return Error{phrase("This event was discarded from the trace.")};
   return w.selected_event = number.value(), Done{};
 }
 
@@ -107,9 +107,10 @@ Status compare_events(Workspace& w, std::string_view argument) {
   const auto first = parse_integer(argument.substr(0, comma), 0, INT64_MAX);
   const auto second =
       parse_integer(argument.substr(std::min(comma + 1, argument.size())), 0, INT64_MAX);
-  if (!first || !second) return Error{first ? second.error() : first.error()};
+  if (!first || !second) return first ? second.failure() : first.failure();
   const EventPair pair{first.value(), second.value()};
-  if (!w.views.can_compare(pair)) return Error{std::string(t().views.no_vectors)};
+  if (!w.views.can_compare(pair))
+    return Error{phrase("Only two past events with vector clocks can be compared.")};
   w.selected_event = pair.first;
   w.compared_events = pair;
   return Done{};
@@ -117,7 +118,7 @@ Status compare_events(Workspace& w, std::string_view argument) {
 
 Status toggle_plot(Workspace& w, std::string_view argument) {
   const Result<PlottedValue> value = parse_plotted_value(w.session(), argument);
-  if (!value) return Error{value.error()};
+  if (!value) return value.failure();
   w.views.toggle_plot(value.value());
   if (w.places.form == Form::narrow && w.views.is_plotted(value.value())) w.sheet = Sheet::data;
   return Done{};
@@ -125,7 +126,7 @@ Status toggle_plot(Workspace& w, std::string_view argument) {
 
 Result<BranchId> branch_numbered(const Workspace& w, std::string_view text) {
   const auto number = parse_integer(text, 0, INT32_MAX);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   const auto id = static_cast<BranchId>(number.value());
   if (w.timeline->find_branch(id) == nullptr)
     return Error{"There is no branch " + std::to_string(id) + "."};
@@ -135,20 +136,20 @@ Result<BranchId> branch_numbered(const Workspace& w, std::string_view text) {
 Status name_branch(Workspace& w, std::string_view argument) {
   const auto [number, name] = parts_of(argument);
   const auto id = branch_numbered(w, number);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   return w.name_branch(id.value(), std::string(name)), Done{};
 }
 Status delete_branch(Workspace& w, std::string_view argument) {
   const auto id = branch_numbered(w, argument);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   return w.delete_branch(id.value()), Done{};
 }
 Status compare_branches(Workspace& w, std::string_view argument) {
   const auto [one, other] = parts_of(argument);
   const auto a = branch_numbered(w, one);
-  if (!a) return Error{a.error()};
+  if (!a) return a.failure();
   const auto b = parse_integer(other, 0, INT32_MAX);
-  if (!b) return Error{b.error()};
+  if (!b) return b.failure();
   return w.comparison.start(a.value(), static_cast<BranchId>(b.value())), Done{};
 }
 
@@ -172,45 +173,45 @@ Status show_bad_event(Workspace& w, std::string_view argument) {
 Status select_node(Workspace& w, std::string_view argument) {
   if (argument.empty()) return w.selected_node = nobody, Done{};
   const auto id = node_called(w, argument);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   w.selected_node = id.value();
   return w.refresh(), Done{};
 }
 
 Status heal_around(Workspace& w, std::string_view argument) {
   const auto ids = nodes_called(w, argument);
-  if (!ids) return Error{ids.error()};
+  if (!ids) return ids.failure();
   return w.heal_around(ids.value()), Done{};
 }
 
 Status step_clock(Workspace& w, std::string_view argument) {
   const auto [name, text] = parts_of(argument, '=');
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   const bool back = text.starts_with('-');
   const auto by = parse_duration(back ? text.substr(1) : text);
-  if (!by) return Error{by.error()};
+  if (!by) return by.failure();
   return w.step_clock(id.value(), back ? -by.value() : by.value()), Done{};
 }
 Status set_drift(Workspace& w, std::string_view argument) {
   const auto [name, text] = parts_of(argument, '=');
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   const auto ppm = parse_integer(text, -drift_max_ppm, drift_max_ppm);
-  if (!ppm) return Error{ppm.error()};
+  if (!ppm) return ppm.failure();
   return w.set_drift(id.value(), ppm.value()), Done{};
 }
 Status set_ntp(Workspace& w, std::string_view argument) {
   const auto [name, text] = parts_of(argument, '=');
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   return w.set_ntp(id.value(), text != "off"), Done{};
 }
 
 Status alter_message(Workspace& w, std::string_view argument) {
   const auto [number, change] = parts_of(argument, ':');
   const auto id = parse_integer(number, 1, INT64_MAX);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   const auto [field, text] = parts_of(change, '=');
   w.alter_message(static_cast<MessageId>(id.value()), std::string(field), std::string(text));
   return Done{};
@@ -218,7 +219,7 @@ Status alter_message(Workspace& w, std::string_view argument) {
 Status fire_timer(Workspace& w, std::string_view argument) {
   const auto [name, timer] = parts_of(argument);
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   Input input = on_nodes(Action::fire, 0, {id.value()});
   input.name = timer;
   return w.push(std::move(input)), Done{};
@@ -226,7 +227,7 @@ Status fire_timer(Workspace& w, std::string_view argument) {
 Status send_request(Workspace& w, std::string_view argument) {
   const auto [name, request] = parts_of(argument);
   const auto id = node_called(w, name);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   return w.ask(id.value(), std::string(request)), Done{};
 }
 
@@ -269,7 +270,8 @@ Status choose_language(Workspace& w, std::string_view argument) {
     w.saved.language = argument;
     return w.keep(), Done{};
   }
-  return Error{say(t().unknown_language, {argument.substr(0, 60)})};
+  return Error{
+      phrase("There is no language \"{}\" here; expected en or de.", {argument.substr(0, 60)})};
 }
 
 Status choose_reading_pace(Workspace& w, std::string_view argument) {
@@ -283,7 +285,9 @@ Status choose_reading_pace(Workspace& w, std::string_view argument) {
 }
 
 Status record(Workspace& w, std::string_view) {
-  if (!w.host.record) return Error{std::string(t().no_recorder)};
+  if (!w.host.record)
+    return Error{phrase(
+        "Video export needs a browser. Use \"netsplit draw --frames\" to export single frames.")};
   if (w.over()) w.seek_time(0);
   w.play(true);
   if (!w.playing) return Done{};
@@ -312,7 +316,7 @@ Status show_start(Workspace& w, std::string_view argument) {
 Status play_freely(Workspace& w, std::string_view what) {
   const std::size_t comma = what.find(',');
   Result<Scenario> made = free_play_of(what.substr(0, comma));
-  if (!made) return Error{made.error()};
+  if (!made) return made.failure();
   if (w.defers_opening([&w, copy = std::string(what)] { return play_freely(w, copy); }))
     return Done{};
   if (comma != what.npos) start_from_one_node(made.value(), what.substr(comma + 1));

@@ -75,7 +75,7 @@ Status plain(Workspace& w, std::string_view) {
 template <void (*act)(Workspace&, std::int64_t)>
 Status numbered(Workspace& w, std::string_view argument) {
   const auto number = parse_integer(argument, 0, INT64_MAX);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   act(w, number.value());
   return Done{};
 }
@@ -83,7 +83,7 @@ Status numbered(Workspace& w, std::string_view argument) {
 template <void (*act)(Workspace&, std::size_t)>
 Status indexed(Workspace& w, std::string_view argument) {
   const auto number = parse_integer(argument, 0, INT64_MAX);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   act(w, static_cast<std::size_t>(number.value()));
   return Done{};
 }
@@ -91,7 +91,7 @@ Status indexed(Workspace& w, std::string_view argument) {
 template <Action action>
 Status on_node(Workspace& w, std::string_view argument) {
   const auto id = node_called(w, argument);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   w.push(on_nodes(action, 0, {id.value()}));
   return Done{};
 }
@@ -99,7 +99,7 @@ Status on_node(Workspace& w, std::string_view argument) {
 template <Apart apart>
 Status on_part(Workspace& w, std::string_view argument) {
   const auto ids = nodes_called(w, argument);
-  if (!ids) return Error{ids.error()};
+  if (!ids) return ids.failure();
   w.partition(ids.value(), apart);
   return Done{};
 }
@@ -107,7 +107,7 @@ Status on_part(Workspace& w, std::string_view argument) {
 template <Action action>
 Status on_sent(Workspace& w, std::string_view argument) {
   const auto number = parse_integer(argument, 0, INT64_MAX);
-  if (!number) return Error{number.error()};
+  if (!number) return number.failure();
   w.on_message(action, static_cast<MessageId>(number.value()));
   return Done{};
 }
@@ -116,9 +116,9 @@ template <bool cut>
 Status on_link_of(Workspace& w, std::string_view argument) {
   const auto [first, second] = parts_of(argument);
   const auto a = node_called(w, first);
-  if (!a) return Error{a.error()};
+  if (!a) return a.failure();
   const auto b = node_called(w, second);
-  if (!b) return Error{b.error()};
+  if (!b) return b.failure();
   w.cut_link(a.value(), b.value(), cut);
   return Done{};
 }
@@ -126,7 +126,7 @@ Status on_link_of(Workspace& w, std::string_view argument) {
 template <void (*act)(Workspace&, JobKind)>
 Status on_check(Workspace& w, std::string_view argument) {
   const Result<JobKind> kind = check_named(w, argument);
-  if (!kind) return Error{kind.error()};
+  if (!kind) return kind.failure();
   act(w, kind.value());
   return Done{};
 }
@@ -134,7 +134,7 @@ Status on_check(Workspace& w, std::string_view argument) {
 template <void (TimeView::*change)(NodeId)>
 Status on_line(Workspace& w, std::string_view argument) {
   const auto id = node_called(w, argument);
-  if (!id) return Error{id.error()};
+  if (!id) return id.failure();
   (w.time_view.*change)(id.value());
   return Done{};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ui/text/translation.h"
 #include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/workspace.h"
 
@@ -9,20 +10,19 @@ namespace netsplit::ui {
 namespace {
 
 std::string name_of(ImGuiKey key) {
-  const Strings& s = t();
   switch (key) {
     case ImGuiKey_Space:
-      return std::string(s.key_space);
+      return std::string(t("Space"));
     case ImGuiKey_Home:
-      return std::string(s.key_home);
+      return std::string(t("Home"));
     case ImGuiKey_End:
-      return std::string(s.key_end);
+      return std::string(t("End"));
     case ImGuiKey_Enter:
-      return std::string(s.key_enter);
+      return std::string(t("Enter"));
     case ImGuiKey_PageUp:
-      return std::string(s.key_page_up);
+      return std::string(t("PgUp"));
     case ImGuiKey_PageDown:
-      return std::string(s.key_page_down);
+      return std::string(t("PgDn"));
     case ImGuiKey_LeftArrow:
       return "\xE2\x86\x90";
     case ImGuiKey_UpArrow:
@@ -107,19 +107,19 @@ std::string call_of(const Command& command) {
 }
 
 std::string title_of(const Command& command) {
-  const std::string title(t().*command.title);
+  const std::string title(t(command.title));
   if (command.group == nullptr) return title;
-  const std::string_view group = t().*command.group;
-  if (group.find("{}") != std::string_view::npos) return say(group, {title});
-  return std::string(group) + ": " + title;
+  if (std::string_view(command.group).find("{}") != std::string_view::npos)
+    return t(command.group, {title});
+  return std::string(t(command.group)) + ": " + title;
 }
 
 std::string key_text(const Key& key) {
   if (!key) return {};
   if (key.sign != 0) return std::string(1, key.sign);
   std::string text;
-  if (key.control) text += std::string(t().key_control) + " ";
-  if (key.shift == Key::Shift::with) text += std::string(t().key_shift) + " ";
+  if (key.control) text += std::string(t("Ctrl")) + " ";
+  if (key.shift == Key::Shift::with) text += std::string(t("Shift")) + " ";
   return text + name_of(key.key);
 }
 
@@ -148,11 +148,15 @@ void Workspace::command(std::string_view name, std::string_view argument) {
   }
   if (challenge.open && intercept_command(*this, name, argument)) return;
   const Command* found = find_command(name, argument);
-  if (found == nullptr) return say_toast(say(t().unknown_command, {name.substr(0, 60)}), Tone::bad);
+  if (found == nullptr)
+    return say_toast(phrase("There is no command \"{}\".", {name.substr(0, 60)}), Tone::bad);
   if (!is_available(*this, *found))
-    return say_toast(std::string(open() ? t().recording_is_fixed : t().no_scenario), Tone::bad);
+    return say_toast(open() ? phrase("This is a recording of real programs. You can replay it, but "
+                                     "you cannot inject faults, change its setup or run checks.")
+                            : phrase("Nothing is open"),
+                     Tone::bad);
   const Status done = found->act(*this, argument);
-  if (!done) say_toast(done.error(), Tone::bad);
+  if (!done) say_toast(done.error_phrase(), Tone::bad);
 }
 
 }  // namespace netsplit::ui

@@ -19,7 +19,7 @@ namespace netsplit::ui {
 struct OpenRun;
 struct Workspace;
 
-using Text = std::string_view Strings::*;
+using Text = const char*;  // translatable(…)
 
 struct Key {
   enum class Shift : std::uint8_t { either, without, with };

@@ -40,7 +40,7 @@ void Lab::add_lesson_step() {
   const std::size_t place = insert_step(changed.lesson, std::move(step));
   edit_asked = "lesson." + std::to_string(place) + ".title";
   const Status done = edit(std::move(changed));
-  if (!done) say_toast(done.error(), Tone::bad);
+  if (!done) say_toast(done.error_phrase(), Tone::bad);
 }
 
 UndoState Lab::work() const {
@@ -139,7 +139,7 @@ void Lab::set_seed(std::uint64_t seed) {
   if (setup.seed == seed) return;
   netsplit::set_seed(setup, seed);
   const Status done = vary(setup);
-  say_toast(done ? say(t().restarted, {std::to_string(seed)}) : done.error(),
+  say_toast(done ? phrase("Restarted with seed {}.", {seed}) : done.error_phrase(),
             done ? Tone::plain : Tone::bad);
 }
 
@@ -148,7 +148,7 @@ void Lab::set_parameter(const ParameterInfo& info, std::int64_t value) {
   if (setting_value(setup, info) == value) return;
   set_setting(setup, info, value);
   const Status done = vary(setup);
-  if (!done) say_toast(done.error(), Tone::bad);
+  if (!done) say_toast(done.error_phrase(), Tone::bad);
 }
 
 }  // namespace netsplit::ui

@@ -133,7 +133,7 @@ Status show_sequence(Workspace& workspace, std::string_view argument) {
 Status go_to_sequence_step(Workspace& workspace, std::string_view argument) {
   const SequenceState& sequence = workspace.sequence;
   if (!sequence.is_open || !sequence.explanation)
-    return Error{translated(phrase("The sequence diagram is not open."))};
+    return Error{phrase("The sequence diagram is not open.")};
   const std::size_t rows = sequence_row_count(*sequence.explanation);
   if (argument == "next" || argument == "back") {
     const std::size_t row = argument == "next" ? sequence.row + 1 : sequence.row - 1;
@@ -147,7 +147,7 @@ Status go_to_sequence_step(Workspace& workspace, std::string_view argument) {
 }
 
 Status copy_for_issue(Workspace& workspace, std::string_view) {
-  if (!workspace.host.copy_text) return Error{translated(phrase("There is no clipboard."))};
+  if (!workspace.host.copy_text) return Error{phrase("There is no clipboard.")};
   const Result<std::string> link = workspace.share_link();
   const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
   const SequenceState& sequence = workspace.sequence;
@@ -155,8 +155,7 @@ Status copy_for_issue(Workspace& workspace, std::string_view) {
       sequence.is_open && sequence.explanation ? *sequence.explanation : explanation_of(workspace),
       translated(workspace.scenario, workspace.scenario.title), link ? page + link.value() : "",
       [](const Phrase& text) { return translated(text); }));
-  workspace.say_toast(translated(phrase("Copied the steps and the diagram as Markdown.")),
-                      Tone::good);
+  workspace.say_toast(phrase("Copied the steps and the diagram as Markdown."), Tone::good);
   return Done{};
 }
 

@@ -28,14 +28,14 @@ std::string Workspace::file_stem() const {
 
 void Workspace::ask_for_file() {
   if (host.choose_file) return host.choose_file();
-  say_toast(std::string(t().no_files));
+  say_toast(phrase("Drop a file on the window to open it."));
 }
 
 void Workspace::save_bytes(const std::string& name, const std::string& bytes) {
   if (!host.save_file) return;
   const Result<std::string> place = host.save_file(name, bytes);
-  if (!place) return say_toast(place.error(), Tone::bad);
-  if (!place.value().empty()) say_toast(say(t().saved_as, {place.value()}), Tone::good);
+  if (!place) return say_toast(place.error_phrase(), Tone::bad);
+  if (!place.value().empty()) say_toast(phrase("Saved as {}.", {place.value()}), Tone::good);
 }
 
 void Workspace::save_scenario() {
@@ -52,7 +52,7 @@ void Workspace::save_picture(bool png) {
   const std::string stem = file_stem();
   if (!png) return save_bytes(stem + ".svg", picture::to_svg(drawn));
   const Result<std::string> bytes = png_of(drawn);
-  if (!bytes) return say_toast(bytes.error(), Tone::bad);
+  if (!bytes) return say_toast(bytes.error_phrase(), Tone::bad);
   save_bytes(stem + ".png", bytes.value());
 }
 
@@ -61,7 +61,7 @@ Status Workspace::copy_picture() {
   const Result<std::string> bytes = png_of(draw_run(*this));
   if (!bytes) return bytes.failure();
   host.copy_picture(bytes.value());
-  say_toast(translated(phrase("Copied the picture.")), Tone::good);
+  say_toast(phrase("Copied the picture."), Tone::good);
   return Done{};
 }
 
@@ -86,7 +86,7 @@ void Workspace::keep() {
 void Workspace::copy_scenario() {
   if (!host.copy_text) return;
   host.copy_text(write_scenario(shared_scenario()));
-  say_toast(std::string(t().scenario_copied), Tone::good);
+  say_toast(phrase("Copied the scenario as JSON."), Tone::good);
 }
 
 Scenario Workspace::shared_scenario() const {
@@ -108,7 +108,7 @@ ShareLink Workspace::link_of_run() const {
 }
 
 Result<std::string> Workspace::share_link() {
-  if (!open()) return Error{std::string(t().no_scenario)};
+  if (!open()) return Error{phrase("Nothing is open")};
   if (challenge.open) return encode_share_link(link_of_run());
   // Not further than who opens the link compares, however often it is shared.
   const std::uint64_t steps = timeline->head().steps();
@@ -119,7 +119,7 @@ Result<std::string> Workspace::share_link() {
 }
 
 void Workspace::share() {
-  if (!open()) return say_toast(std::string(t().no_scenario));
+  if (!open()) return say_toast(phrase("Nothing is open"));
   if (is_live()) {  // the link covers the run as far as it was played
     share_is_ready_ = true;
     return hand_out_link();
@@ -137,13 +137,15 @@ void Workspace::share() {
 void Workspace::hand_out_link() {
   if (!std::exchange(share_is_ready_, false)) return;
   const Result<std::string> link = share_link();
-  if (!link) return say_toast(link.error(), Tone::bad);
+  if (!link) return say_toast(link.error_phrase(), Tone::bad);
   last_link = link.value();
   keep();
   link_due_s = 1e18;  // the address must keep the hash that this link carries
   if (host.link_changed) host.link_changed(link.value());
   if (host.copy_text) host.copy_text(link.value());
-  say_toast(std::string(host.copy_text ? t().link_copied : t().link_ready), Tone::good);
+  say_toast(host.copy_text ? phrase("Share link copied. It reproduces this exact run.")
+                           : phrase("The share link is in the address bar."),
+            Tone::good);
 }
 
 }  // namespace netsplit::ui

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/run/generator_switch.h"
@@ -101,8 +102,7 @@ Result<Scenario> free_play_of(std::string_view protocol) {
   if (entry == nullptr) {
     std::vector<std::string> known;
     for (const ProtocolEntry& each : protocols()) known.push_back(each.info->name);
-    return Error{"There is no protocol \"" + std::string(protocol.substr(0, 60)) + "\"; " +
-                 expected_names(protocol, known)};
+    return Error{unknown_name(phrase("protocol"), protocol, known)};
   }
   Scenario free;
   if (const Scenario* playground = playground_of(protocol)) {
@@ -118,7 +118,7 @@ Result<Scenario> free_play_of(std::string_view protocol) {
       node.name = node.role = role.name;
     }
   }
-  free.title = say(t().free_title, {translated(entry->info->title)});
+  free.title = t("Free play: {}", {translated(entry->info->title)});
   free.summary = entry->info->sentence;
   free.setup.protocol = entry->info->name;
   free.setup.until_us = free_play_end_us;

@@ -60,7 +60,7 @@ std::string percent_text(std::int64_t ppm) {
 
 std::string field_text(const ParameterInfo& info, std::int64_t value) {
   if (info.unit == Unit::ppm) return percent_text(value);
-  if (info.unit == Unit::flag) return std::string(value != 0 ? t().on : t().off);
+  if (info.unit == Unit::flag) return std::string(value != 0 ? t("on") : t("off"));
   return with_decimal_sign(format_parameter(info, value));
 }
 

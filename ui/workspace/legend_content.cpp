@@ -184,10 +184,10 @@ void Legend::list(const Scene& scene) {
   LegendPart& marks = parts_[1];
   LegendPart& links = parts_[2];
   LegendPart& time = parts_[3];
-  nodes.title = t().nodes;
-  marks.title = t().legend_marks;
-  links.title = t().legend_links;
-  time.title = t().space_time;
+  nodes.title = t("Nodes");
+  marks.title = t("On a node");
+  links.title = t("Links and messages");
+  time.title = t("Space-time");
   for (const RoleInfo& role : protocol.roles) {
     const auto& groups = scene.session().setup().nodes;
     const bool occurs = std::any_of(groups.begin(), groups.end(), [&](const NodeGroup& group) {
@@ -211,40 +211,40 @@ void Legend::list(const Scene& scene) {
     part.rows.push_back({sign, 0, std::string(text), said ? std::string() : joined(names)});
   };
   if (shapes) {
-    add(nodes, Sign::paused, t().paused);
-    add(nodes, Sign::down, t().down);
-    add(nodes, Sign::absent, t().absent);
-    add(nodes, Sign::leader, t().legend_leader);
-    add(nodes, Sign::violating_node, t().legend_violating_node);
-    add(marks, Sign::token, t().legend_token, tokens_);
-    add(marks, Sign::epoch, t().legend_epoch, epochs_);
-    add(marks, Sign::lock_held, t().legend_lock_held, locks_);
-    add(marks, Sign::lock_free, t().legend_lock_free);
-    add(marks, Sign::lease, t().legend_lease);
-    add(marks, Sign::timer, t().legend_timer);
-    add(marks, Sign::log, t().legend_log, logs_);
-    add(marks, Sign::log_border, t().legend_log_border);
-    add(marks, Sign::log_place, t().legend_log_place, places_);
-    add(marks, Sign::clock, t().legend_clock);
-    add(marks, Sign::inbox, t().legend_inbox);
-    add(marks, Sign::spoken_of, t().legend_spoken_of);
+    add(nodes, Sign::paused, t("paused"));
+    add(nodes, Sign::down, t("down"));
+    add(nodes, Sign::absent, t("not joined"));
+    add(nodes, Sign::leader, t("leader (filled)"));
+    add(nodes, Sign::violating_node, t("involved in a violation"));
+    add(marks, Sign::token, t("token and its number"), tokens_);
+    add(marks, Sign::epoch, t("epoch, one colour each"), epochs_);
+    add(marks, Sign::lock_held, t("lock, held"), locks_);
+    add(marks, Sign::lock_free, t("lock, free"));
+    add(marks, Sign::lease, t("lease, time left"));
+    add(marks, Sign::timer, t("timer, time left"));
+    add(marks, Sign::log, t("log, latest entries"), logs_);
+    add(marks, Sign::log_border, t("bar: commit index"));
+    add(marks, Sign::log_place, t("position in the log"), places_);
+    add(marks, Sign::clock, t("skewed wall clock; thin hand: true time"));
+    add(marks, Sign::inbox, t("waiting in the inbox"));
+    add(marks, Sign::spoken_of, t("highlighted by the lesson"));
   }
-  add(links, Sign::link, t().kind_link);
-  add(links, Sign::cut, t().legend_cut);
-  add(links, Sign::cut_one_way, t().legend_cut_one_way);
-  add(links, Sign::region, t().legend_region);
+  add(links, Sign::link, t("link"));
+  add(links, Sign::cut, t("cut"));
+  add(links, Sign::cut_one_way, t("one-way cut; arrow: open direction"));
+  add(links, Sign::region, t("partition wall around isolated nodes"));
   for (std::size_t kind = 0; kind < protocol.messages.size(); ++kind) {
     const std::string name = message_name(protocol.messages[kind].name);
     links.rows.push_back({Sign::message, static_cast<std::uint16_t>(kind), name, {}});
   }
-  add(links, Sign::carried_token, t().legend_carried_token);
-  add(links, Sign::carried_vector, t().legend_carried_vector);
-  add(links, Sign::carried_timestamp, t().legend_carried_timestamp);
-  add(links, Sign::lost, t().legend_lost);
-  add(time, Sign::step_of_lesson, t().legend_step);
-  add(time, Sign::staging, t().legend_staging);
-  add(time, Sign::violation, t().legend_violation);
-  add(time, Sign::input, t().legend_input);
+  add(links, Sign::carried_token, t("message with a token"));
+  add(links, Sign::carried_vector, t("vector clock, one colour per node"));
+  add(links, Sign::carried_timestamp, t("the sender's timestamp"));
+  add(links, Sign::lost, t("a message was lost here"));
+  add(time, Sign::step_of_lesson, t("lesson step"));
+  add(time, Sign::staging, t("key moment"));
+  add(time, Sign::violation, t("property violated"));
+  add(time, Sign::input, t("fault or request"));
   std::erase_if(parts_, [](const LegendPart& part) { return part.rows.empty(); });
 }
 

@@ -32,7 +32,7 @@ std::string somewhere_else(const std::string& answer) {
   const char* end = answer.data() + answer.size();
   const auto read = std::from_chars(answer.data(), end, number);
   const bool whole = read.ec == std::errc() && read.ptr == end && number < INT64_MAX;
-  return whole ? std::to_string(number + 1) : std::string(t().own_lesson.something_else);
+  return whole ? std::to_string(number + 1) : std::string(t("something else"));
 }
 
 }  // namespace
@@ -72,7 +72,7 @@ std::vector<std::string> field_paths(const Session& session, const std::string& 
 
 Result<std::string> ask_run(Timeline& timeline, const LessonStep& step) {
   if (!timeline.run_ahead_to(step.reveal.at_us, ahead_steps_max))
-    return Error{std::string(t().own_lesson.too_far)};
+    return Error{phrase("Simulating that far ahead takes too many steps. Choose an earlier time.")};
   return answer_in(timeline, step);
 }
 
@@ -97,10 +97,10 @@ Status find_answers(Timeline& timeline, LessonStep& step) {
   step.explanations.clear();
   step.reveal.values.clear();
   const Result<std::string> truth = ask_run(timeline, step);
-  if (!truth) return Error{truth.error()};
+  if (!truth) return truth.failure();
   if (truth.value().empty()) {
-    return Error{
-        say(t().own_lesson.says_nothing, {step.reveal.node, duration_text(step.reveal.at_us)})};
+    return Error{phrase("{} has no such field at {}.",
+                        {step.reveal.node, duration_text(step.reveal.at_us)})};
   }
   step.answers.push_back(truth.value());
   const auto offer = [&](const std::string& answer) {

@@ -46,7 +46,7 @@ void finish_page(Scene& scene) {
   Task task = *steps[guide.reached - 1].wait;
   if (guide.moves.contains(guide.reached)) task.input = guide.moves.at(guide.reached);
   if (const Status done = carry_out(task, timeline); !done)
-    scene.say_toast(done.error(), Tone::bad);
+    scene.say_toast(done.error_phrase(), Tone::bad);
   guide.shown = moment_at_cursor(timeline);
   if (task.input) return;
   ++scene.generation;  // a changed parameter makes another run, which is played from its start
@@ -65,7 +65,7 @@ bool simulate_for(Timeline& timeline, const LessonStep& step) {
 // where the step before it was, with a notice.
 GuideMoment moment_of(Scene& scene, const LessonStep& step) {
   if (seek_begin(*scene.timeline, step)) return moment_at_cursor(*scene.timeline);
-  scene.say_toast(std::string(t().not_in_this_run), Tone::bad);
+  scene.say_toast(phrase("That does not happen in this run."), Tone::bad);
   return scene.guide.shown;
 }
 

@@ -78,8 +78,8 @@ void tell_variation(Scene& scene) {
   state.varied = step_that_varied(scene.scenario, scene.timeline->head().setup());
   if (!state.varied) return;
   state.varied_step = {};
-  state.varied_step.title = t().varied_title;
-  state.varied_step.text = t().varied_text;
+  state.varied_step.title = t("The same run with one change.");
+  state.varied_step.text = t("Play it from the start and look for the difference.");
   state.varied_step.wait = scene.scenario.lesson[*state.varied].wait;
   state.varied_step.button = scene.scenario.lesson[*state.varied].button;
 }
@@ -103,7 +103,7 @@ bool seek_moment(Workspace& workspace, Time at_us, const std::optional<Occurrenc
     if (!more) break;
     more = timeline.run_ahead(looked_slice);
   }
-  workspace.say_toast(std::string(t().not_in_this_run));
+  workspace.say_toast(phrase("That does not happen in this run."));
   return false;
 }
 
@@ -310,7 +310,7 @@ void restart_lesson(Workspace& workspace) {
   back_to_lesson(workspace);
   if (!(workspace.timeline->setup() == workspace.scenario.setup)) {
     const Status done = workspace.timeline->restart(workspace.scenario.setup);
-    if (!done) return workspace.say_toast(done.error(), Tone::bad);
+    if (!done) return workspace.say_toast(done.error_phrase(), Tone::bad);
     ++workspace.generation;
     workspace.selected_event = no_event;
     workspace.effects.clear();

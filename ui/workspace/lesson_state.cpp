@@ -64,8 +64,8 @@ std::optional<AnswerFeedback> answer_feedback(const Scene& scene, std::size_t in
   const bool skipped = picked == scene.lesson.picked.end();
   const std::size_t explained = skipped ? truth->right.value_or(SIZE_MAX) : picked->second;
   const std::string solution =
-      say(t().guide.skipped, {truth->right ? translated(scene.scenario, step.answers[*truth->right])
-                                           : std::string_view(truth->text)});
+      t("Answer: {}", {truth->right ? translated(scene.scenario, step.answers[*truth->right])
+                                    : std::string_view(truth->text)});
   AnswerFeedback feedback;
   feedback.explanation = explained < step.explanations.size()
                              ? std::string(translated(scene.scenario, step.explanations[explained]))
@@ -74,10 +74,10 @@ std::optional<AnswerFeedback> answer_feedback(const Scene& scene, std::size_t in
     feedback.kind = AnswerFeedback::Kind::skipped;
     feedback.heading = solution;
   } else if (explained == truth->right) {
-    feedback.heading = t().guide.right;
+    feedback.heading = t("Correct");
   } else {  // the explanation is about the reader's own answer, so the right one comes after it
     feedback.kind = AnswerFeedback::Kind::wrong;
-    feedback.heading = t().guide.wrong;
+    feedback.heading = t("Not quite");
     feedback.explanation += (feedback.explanation.empty() ? "" : "\n") + solution;
   }
   return feedback;

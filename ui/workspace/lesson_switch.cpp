@@ -30,7 +30,7 @@ Status Workspace::open_lesson(std::string_view address) {
 Status Workspace::return_to_lesson() {
   if (guide.open) return Done{};
   if (open() && scenario.lesson.empty() && has_exercise()) return open_closing_stage(*this), Done{};
-  if (!open() || scenario.lesson.empty()) return Error{std::string(t().guide.no_lesson)};
+  if (!open() || scenario.lesson.empty()) return Error{phrase("This experiment has no lesson.")};
   const Time now_us = timeline->cursor_us();
   const bool unmoved = lesson.opened == opened && guide.shown.time_us == now_us;
   const std::size_t page = unmoved ? guide.reached : now_us == 0 ? 0 : lesson.page;

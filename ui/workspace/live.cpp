@@ -166,7 +166,7 @@ void set_rate(Lab& lab, Action generator, Rate rate) {
 }
 
 std::string suggestion_label(const OpenRun& run, std::size_t index) {
-  if (run.live.waiting == index) return translated(phrase("Waiting for the right moment"));
+  if (run.live.waiting == index) return std::string(t("Waiting for the right moment"));
   return std::string(translated(run.scenario, run.scenario.playground->suggestions[index].title));
 }
 

@@ -14,21 +14,21 @@ namespace {
 Result<bool> on_or_off(std::string_view argument, bool now) {
   if (argument.empty()) return !now;
   if (argument == "on" || argument == "off") return argument == "on";
-  return Error{translated(phrase("Expected on or off, found {}.", {argument.substr(0, 60)}))};
+  return Error{phrase("Expected on or off, found {}.", {argument.substr(0, 60)})};
 }
 
 Status switch_generator(Workspace& w, Action generator, std::string_view argument) {
   if (!can_generate(w, generator)) {
-    return Error{translated(
+    return Error{
         w.manual()
             ? phrase("Traffic and Chaos need time to pass, so they do not work in manual mode.")
-            : phrase("This protocol has no requests, so it cannot have traffic."))};
+            : phrase("This protocol has no requests, so it cannot have traffic.")};
   }
   const Result<bool> on = on_or_off(argument, rate_at_cursor(w, generator).is_on());
   const Result<Rate> rate = !on          ? parse_rate(argument)
                             : on.value() ? default_rate(w, generator)
                                          : Rate{};
-  if (!rate) return Error{rate.error()};
+  if (!rate) return rate.failure();
   set_rate(w, generator, rate.value());
   return Done{};
 }
@@ -46,9 +46,9 @@ Status switch_chaos(Workspace& w, std::string_view argument) {
 Status suggest(Workspace& w, std::string_view argument) {
   const std::optional<Playground>& playground = w.scenario.playground;
   if (!playground || playground->suggestions.empty())
-    return Error{translated(phrase("This run has no suggestions."))};
+    return Error{phrase("This run has no suggestions.")};
   const auto index = parse_integer(argument, 0, std::ssize(playground->suggestions) - 1);
-  if (!index) return Error{index.error()};
+  if (!index) return index.failure();
   take_suggestion(w, static_cast<std::size_t>(index.value()));
   return Done{};
 }
@@ -60,7 +60,7 @@ Status rewind(Workspace& w, std::string_view) {
 
 Status show_details(Workspace& w, std::string_view argument) {
   const Result<bool> on = on_or_off(argument, w.details_open);
-  if (!on) return Error{on.error()};
+  if (!on) return on.failure();
   w.details_open = on.value();
   if (w.details_open && w.places.form == Form::medium) w.drawer_open = true;
   if (w.details_open && w.places.form == Form::narrow) w.sheet = Sheet::inspect;
@@ -69,8 +69,7 @@ Status show_details(Workspace& w, std::string_view argument) {
 
 Status show_chart(Workspace& w, std::string_view argument) {
   if (argument != "clients" && argument != "space_time") {
-    return Error{
-        translated(phrase("Expected clients or space_time, found {}.", {argument.substr(0, 60)}))};
+    return Error{phrase("Expected clients or space_time, found {}.", {argument.substr(0, 60)})};
   }
   w.chart = argument == "clients" ? LowerChart::clients : LowerChart::space_time;
   return Done{};
@@ -78,7 +77,7 @@ Status show_chart(Workspace& w, std::string_view argument) {
 
 Status show_heartbeats(Workspace& w, std::string_view argument) {
   const Result<bool> on = on_or_off(argument, w.shows_heartbeats());
-  if (!on) return Error{on.error()};
+  if (!on) return on.failure();
   w.heartbeats_shown = on.value();
   return Done{};
 }

@@ -33,13 +33,13 @@ bool Lab::push(Input input, Time for_us) {
   const std::uint64_t from = timeline->cursor_step();
   const Status pushed = timeline->push(std::move(input), for_us);
   if (!pushed) {
-    say_toast(pushed.error(), Tone::bad);
+    say_toast(pushed.error_phrase(), Tone::bad);
     return false;
   }
   undo_stack.push(std::move(was));
   if (timeline->branches().size() != before) {
     selected_event = no_event;
-    say_toast(std::string(t().new_branch));
+    say_toast(phrase("Created a new branch. The previous run is still available."));
   }
   note_effects(from);
   refresh();
@@ -72,7 +72,8 @@ void Lab::isolate(NodeId id) { push(on_nodes(Action::isolate, 0, {id})); }
 
 void Lab::partition(const std::vector<NodeId>& inside, Apart apart) {
   const std::vector<NodeId> others = all_but(session(), inside);
-  if (inside.empty() || others.empty()) return say_toast(std::string(t().nothing_apart));
+  if (inside.empty() || others.empty())
+    return say_toast(phrase("A partition needs nodes on both sides."));
   hints.cut = true;
   if (apart == Apart::each_alone) {
     push(on_nodes(Action::isolate, 0, inside));
@@ -154,8 +155,9 @@ void Lab::set_manual(bool on) {
   Setup setup = timeline->setup();
   setup.manual = on;
   const Status done = restart_with(setup);
-  if (!done) return say_toast(done.error(), Tone::bad);
-  say_toast(std::string(on ? t().manual_began : t().manual_over));
+  if (!done) return say_toast(done.error_phrase(), Tone::bad);
+  say_toast(on ? phrase("Restarted in manual mode. Click a message beside a node to deliver it.")
+               : phrase("Restarted with automatic message delivery."));
 }
 
 void Lab::move_node(NodeId id, ImVec2 place) {

@@ -53,17 +53,22 @@ std::string OpenRun::seek_text() const {
   if (!pending_seek) return {};
   const Session& head = timeline->head();
   if (!pending_seek->of_link() && head.now_us() == 0 && pending_seek->to_us == 0)
-    return say(t().starting,
-               {grouped(static_cast<std::uint64_t>(head.node_count())), grouped(head.steps())});
+    return t("starting {} nodes: {} so far",
+             {grouped(static_cast<std::uint64_t>(head.node_count())), grouped(head.steps())});
   if (!pending_seek->of_link())
-    return say(t().simulating, {clock_text(std::min(head.now_us(), pending_seek->to_us), 1),
-                                clock_text(pending_seek->to_us, 1)});
-  return say(pending_seek->compared ? t().comparing : t().linking,
-             {grouped(head.steps()), grouped(pending_seek->link_steps())});
+    return t("simulating: {} of {}", {clock_text(std::min(head.now_us(), pending_seek->to_us), 1),
+                                      clock_text(pending_seek->to_us, 1)});
+  return t(pending_seek->compared ? "verifying the share link: step {} of {}"
+                                  : "creating the share link: step {} of {}",
+           {grouped(head.steps()), grouped(pending_seek->link_steps())});
 }
 
-std::string dropped_parts_text(const ShareLink& link) {
-  return link.dropped.empty() ? std::string() : say(t().guide.dropped_parts, {link.dropped});
+Phrase dropped_parts_text(const ShareLink& link) {
+  return link.dropped.empty() ? Phrase()
+                              : phrase(
+                                    "The share link's changes do not fit these parts of the "
+                                    "experiment, so they were left out: {}.",
+                                    {link.dropped});
 }
 
 std::string speed_text(double speed) {

@@ -104,7 +104,7 @@ struct OpenRun {
 inline constexpr double speed_min = 0.00001;
 inline constexpr double speed_max = 1000;
 // A sentence about the parts of its experiment that a link has lost; empty when there are none.
-std::string dropped_parts_text(const ShareLink& link);
+Phrase dropped_parts_text(const ShareLink& link);
 std::string speed_text(double speed);
 // "7.412 s": always seconds, always as many decimals, so that a running clock does not dance.
 std::string clock_text(Time time_us, int decimals = 3);

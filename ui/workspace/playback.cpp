@@ -58,7 +58,7 @@ void Playback::play(bool on) {
   if (!open() || on == playing) return;
   hints.space = true;
   if (on && over()) {
-    say_toast(std::string(t().run_over));
+    say_toast(phrase("The run ends here."));
     return;
   }
   if (on) pass_step(*this);
@@ -76,7 +76,7 @@ void Playback::step() {
   const std::uint64_t from = timeline->cursor_step();
   timeline->step_forward();
   if (timeline->cursor_step() == from) {
-    say_toast(std::string(t().run_over));
+    say_toast(phrase("The run ends here."));
   } else {
     note_effects(from);
   }
@@ -93,7 +93,7 @@ void Playback::step_back() {
   // Between two steps it goes back to the earlier one.
   const bool between = timeline->cursor_us() > session().now_us();
   if (step == 0) {
-    say_toast(std::string(t().nothing_before));
+    say_toast(phrase("This is the start of the run."));
     return refresh();
   }
   seek_step(between ? step : step - 1);
@@ -162,7 +162,8 @@ void Playback::seek_step(std::uint64_t step) {
 void Playback::seek_event(EventIndex index) {
   if (!open()) return;
   const Trace& trace = timeline->trace();
-  if (index < trace.first() || index >= trace.size()) return say_toast(std::string(t().too_old));
+  if (index < trace.first() || index >= trace.size())
+    return say_toast(phrase("This event was discarded from the trace."));
   selected_event = index;
   seek_step(trace[index].step);
 }
@@ -187,7 +188,7 @@ bool Playback::pass_link() {
     const Comparison compared = compare_with_link(*goal.compared, timeline->head());
     const bool good = compared.outcome == Reproduction::reproduced;
     const bool bad = compared.outcome == Reproduction::differs;
-    const std::string dropped = dropped_parts_text(*goal.compared);
+    const Phrase dropped = dropped_parts_text(*goal.compared);
     say_toast(dropped.empty() ? compared.sentence : compared.sentence + " " + dropped,
               good  ? Tone::good
               : bad ? Tone::bad
@@ -222,7 +223,7 @@ double Playback::pace() {
   const double wait_s = static_cast<double>(idle_us) / 1e6 / speed;
   if (!skips_idle && wait_s > idle_s_max) {
     skips_idle = true;
-    say_toast(say(t().skips_idle, {roughly(idle_us)}));
+    say_toast(phrase("Fast-forwarding through {} of idle time.", {roughly(idle_us)}));
   }
   skips_idle = skips_idle && wait_s > idle_s_left;
   return skips_idle ? speed * wait_s / idle_s_left : speed;
@@ -269,7 +270,9 @@ void Playback::play_on(double dt_s) {
   playing = false;
   carry_us = 0;
   if (session().ending() == Ending::too_many_steps)
-    say_toast(say(t().stopped_steps, {std::to_string(session().steps())}), Tone::bad);
+    say_toast(phrase("The run was stopped at the limit of {} steps.",
+                     {std::to_string(session().steps())}),
+              Tone::bad);
 }
 
 // What happened between two steps that were played through shows for a moment.
@@ -289,7 +292,8 @@ void Playback::refresh() {
   if (staged()) return;
   follow_lesson(*this);
   if (timeline->divergence()) {
-    say_toast(say(t().diverged, {*timeline->divergence()}), Tone::bad);
+    say_toast(phrase("The replay diverged from the original run: {}", {*timeline->divergence()}),
+              Tone::bad);
   }
 }
 

@@ -115,13 +115,13 @@ std::string write_saved_session(const SavedSession& saved) {
 }
 
 Result<SavedSession> read_saved_session(std::string_view text) {
-  const Error damaged{std::string(t().kept_damaged)};
+  const Error damaged{std::string(t("Your saved session is damaged and was ignored."))};
   if (text.size() > bytes_max || text.substr(0, name.size()) != name) return damaged;
   text.remove_prefix(name.size());
   const std::string_view written_as = take_until(text, ' ');
   const bool first = written_as == "1";
   if (is_number(written_as) && written_as != version && !first)
-    return Error{std::string(t().kept_newer)};
+    return Error{phrase("Your saved session is from a newer version of Netsplit and was ignored.")};
   if (written_as != version && !first) return damaged;
   const std::string_view sum = take_until(text, '\n');
   if (sum != checksum(text)) return damaged;

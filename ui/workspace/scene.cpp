@@ -44,12 +44,13 @@ void Scene::close_overlay() {
 }
 
 // Error messages start in lower case to follow a prefix. A toast has none, so it is capitalised.
-void Scene::say_toast(std::string text, Tone tone) {
-  if (tone == Tone::bad) text = translated_refusal(text);
+std::string Toast::text() const {
+  const std::string text = translated(message);
   const bool names_file = text.find('.') < std::min(text.find(' '), text.size()) - 1;
-  if (!names_file) text = capitalized(std::move(text));
-  toast = {std::move(text), tone, now_s};
+  return names_file ? text : capitalized(text);
 }
+
+void Scene::say_toast(Phrase message, Tone tone) { toast = {std::move(message), tone, now_s}; }
 
 void Scene::refresh_views() {
   const std::vector<std::string>& of_lesson = moment.detail().views;

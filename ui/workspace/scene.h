@@ -27,7 +27,7 @@ struct Scene : OpenRun, ViewState {
   // A page that was opened from the first screen closes to that screen.
   void close_overlay();
 
-  void say_toast(std::string text, Tone tone = Tone::plain);
+  void say_toast(Phrase message, Tone tone = Tone::plain);
   // Whether the reader is writing a lesson. Changes to the run then become part of that lesson.
   bool writes_lesson() const { return editing && written == opened && open(); }
 };

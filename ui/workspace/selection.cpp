@@ -17,7 +17,7 @@ void Playback::select_next_node(bool back) {
 
 void Playback::select_next_message(bool back) {
   const std::vector<MessageView>& messages = moment.messages;
-  if (messages.empty()) return say_toast(std::string(t().no_messages));
+  if (messages.empty()) return say_toast(phrase("No messages are in flight."));
   const auto now = std::find_if(messages.begin(), messages.end(), [&](const MessageView& each) {
     return each.id == selected_message;
   });

@@ -164,7 +164,7 @@ Status add_node(Scenario& scenario, const std::string& role) {
 
 Status remove_group(Scenario& scenario, std::size_t index) {
   std::vector<NodeGroup> groups = scenario.setup.nodes;
-  if (groups.size() < 2) return Error{std::string(t().last_node)};
+  if (groups.size() < 2) return Error{phrase("A run needs at least one node.")};
   std::vector<std::size_t> origin = same_origin(groups.size());
   groups.erase(groups.begin() + static_cast<std::ptrdiff_t>(index));
   origin.erase(origin.begin() + static_cast<std::ptrdiff_t>(index));
@@ -336,13 +336,13 @@ Result<std::vector<NodeId>> parse_nodes(std::string_view text, const NodeIndex& 
     while (!word.empty() && word.back() == ' ') word.remove_suffix(1);
     if (word.empty()) continue;
     const auto span = index.span_of(word);
-    if (!span) return Error{span.error()};
+    if (!span) return span.failure();
     for (std::int32_t i = span.value().first.value; i <= span.value().second.value; ++i) {
       if (!seen[static_cast<std::size_t>(i)]) nodes.push_back({i});
       seen[static_cast<std::size_t>(i)] = true;
     }
   }
-  if (nodes.empty()) return Error{std::string(t().name_a_node)};
+  if (nodes.empty()) return Error{phrase("Name at least one node.")};
   return nodes;
 }
 

@@ -24,7 +24,7 @@ void Workspace::bring_back(const UndoState& what) {
   effects.clear();
   if (what.opened != opened) {
     Result<Timeline> again = open_timeline(what.scenario);
-    if (!again) return say_toast(again.error(), Tone::bad);
+    if (!again) return say_toast(again.error_phrase(), Tone::bad);
     show_run(what.scenario, std::move(again).value());
     document = what.document;
     leave_address();
@@ -36,7 +36,7 @@ void Workspace::bring_back(const UndoState& what) {
   } else {
     // It has got further inputs since, or is gone.
     const Status done = timeline->restart(what.scenario.setup);
-    if (!done) return say_toast(done.error(), Tone::bad);
+    if (!done) return say_toast(done.error_phrase(), Tone::bad);
     own_scenario(what.scenario);
   }
   scenario = what.scenario;
@@ -65,16 +65,16 @@ void Workspace::show_original() {
 void Workspace::undo() {
   if (!open()) return;
   const std::optional<UndoState> found = undo_stack.undo(work());
-  if (!found) return say_toast(std::string(t().nothing_to_undo));
-  say_toast(std::string(t().undone));
+  if (!found) return say_toast(phrase("There is nothing to undo."));
+  say_toast(phrase("Undone."));
   bring_back(*found);
 }
 
 void Workspace::redo() {
   if (!open()) return;
   const std::optional<UndoState> found = undo_stack.redo(work());
-  if (!found) return say_toast(std::string(t().nothing_to_redo));
-  say_toast(std::string(t().redone));
+  if (!found) return say_toast(phrase("There is nothing to redo."));
+  say_toast(phrase("Redone."));
   bring_back(*found);
 }
 

@@ -33,12 +33,13 @@ enum class Tone : std::uint8_t { plain, good, bad };
 
 inline constexpr double toast_life_s = 4.5;
 struct Toast {
-  std::string text;
+  Phrase message;  // translated when it is shown, because the page may still be fetching German
   Tone tone = Tone::plain;
   double born_s = -1e9;
   bool stays = false;  // until it is dismissed, as a warning about a link does
+  std::string text() const;
   bool is_shown(double now_s) const {
-    return !text.empty() && (stays || now_s - born_s <= toast_life_s);
+    return !message.empty() && (stays || now_s - born_s <= toast_life_s);
   }
 };
 

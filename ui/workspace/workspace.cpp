@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <utility>
 
+#include "core/base/error_text.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
@@ -57,7 +58,7 @@ void Workspace::leave_address() {
 
 bool Workspace::defers_opening(std::function<Status()> again) {
   return host.defers_opening && host.defers_opening([this, again = std::move(again)] {
-    if (const Status done = again(); !done) say_toast(done.error(), Tone::bad);
+    if (const Status done = again(); !done) say_toast(done.error_phrase(), Tone::bad);
   });
 }
 
@@ -66,7 +67,7 @@ Status Workspace::start(const Scenario& what) {
 }
 
 Status Workspace::start(const Scenario& what, Result<Timeline> started) {
-  if (!started) return Error{started.error()};
+  if (!started) return started.failure();
   note_finished_lesson();
   tell_link();
   toast = {};
@@ -91,7 +92,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started) {
 
 Status Workspace::replace_run(const Scenario& what, bool lost) {
   Result<Timeline> started = open_timeline(what);
-  if (!started) return Error{started.error()};
+  if (!started) return started.failure();
   if (what.speed_ppm != scenario.speed_ppm) set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   undo_stack.push_typed(work(), lost);
   show_run(what, std::move(started).value());
@@ -146,8 +147,7 @@ Status Workspace::open_scenario(std::string_view id) {
     std::vector<std::string> known;
     for (const Scenario& each : netsplit::catalogue()) known.push_back(each.id);
     for (const Scenario& each : playgrounds()) known.push_back(each.id);
-    return Error{"There is no scenario \"" + std::string(id.substr(0, 60)) + "\"; " +
-                 expected_names(id, known)};
+    return Error{unknown_name(phrase("scenario"), id, known)};
   }
   if (defers_opening([this, found] { return open_scenario(found->id); })) return Done{};
   if (found->challenge && open_draft(*this, found->id)) return Done{};
@@ -162,7 +162,7 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   if (challenge.open && is_javascript(text) && text.find("// BEGIN your code") != text.npos)
     return change_attempt_code(*this, std::string(text));
   const Result<Scenario> parsed = parse_scenario(text, name);
-  if (!parsed) return Error{parsed.error()};
+  if (!parsed) return parsed.failure();
   const Status started = start(parsed.value());
   if (!started) return started;
   begin_playground(*this);
@@ -173,7 +173,7 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
 
 Status Workspace::open_link(std::string_view text) {
   const Result<ShareLink> decoded = decode_share_link(text);
-  if (!decoded) return Error{decoded.error()};
+  if (!decoded) return decoded.failure();
   const ShareLink& link = decoded.value();
   if (link.scenario.challenge) {
     const bool has_cursor = link.cursor_us > 0 || link.cursor_step >= 0;
@@ -188,7 +188,8 @@ Status Workspace::open_link(std::string_view text) {
                   : start(link.scenario);
   if (!started) return started;
   for (const std::string& variant : link.compared) {
-    if (const Status added = compare_with(variant); !added) say_toast(added.error(), Tone::bad);
+    if (const Status added = compare_with(variant); !added)
+      say_toast(added.error_phrase(), Tone::bad);
   }
   PendingSeek goal;
   goal.to_us = std::clamp<Time>(link.cursor_us, 0, session().setup().until_us);
@@ -226,7 +227,7 @@ void Workspace::advance(double dt_s) {
   if (recording && !playing) {
     recording = false;
     host.record(false);
-    say_toast(std::string(t().recorded), Tone::good);
+    say_toast(phrase("The video was saved to your downloads."), Tone::good);
   }
   if (now_s >= link_due_s && !pending_seek) tell_link();
 }

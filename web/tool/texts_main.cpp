@@ -4,7 +4,9 @@
 #include <cstdio>
 #include <string_view>
 
-#include "ui/text/catalogues.h"
+#include "ui/text/page_english.h"
+#include "ui/text/page_german.h"
+#include "ui/text/strings.h"
 
 using namespace netsplit::ui;
 
@@ -31,10 +33,10 @@ int main() {
   std::puts("// Written when the site was built, from the catalogue in ui/text.");
   std::puts("'use strict';\nvar netsplit_texts = {");
   for (std::size_t i = 0; i < languages.size(); ++i) {
-    set_language(static_cast<Language>(i));
+    const PageStrings& page = i == 0 ? page_in_english : page_in_german;
     std::printf("  %.*s: {\n", static_cast<int>(languages[i].code.size()),
                 languages[i].code.data());
-#define NETSPLIT_PAGE_TEXT(name) text(#name, t().page.name);
+#define NETSPLIT_PAGE_TEXT(name) text(#name, page.name);
     NETSPLIT_PAGE_TEXTS(NETSPLIT_PAGE_TEXT)
 #undef NETSPLIT_PAGE_TEXT
     std::puts("  },");

@@ -42,7 +42,7 @@ class VirtualTimeHost final : public maelstrom::NodeHost {
     options.environment = {"JAVA_TOOL_OPTIONS=-XX:-UsePerfData"};
     options.before_exec = [&filter, parent = ::getpid()] { become_traced(parent, filter); };
     Result<Child> child = start_child(program_, options);
-    if (!child) return Error{child.error()};
+    if (!child) return child.failure();
     const pid_t pid = child.value().pid;
     if (!WIFSTOPPED(tracer_.wait(pid))) return Error{"ptrace is not permitted here"};
     trace(PTRACE_SETOPTIONS, pid, 0,
@@ -63,7 +63,7 @@ class VirtualTimeHost final : public maelstrom::NodeHost {
 Status check_virtual_time() {
   VirtualTimeHost host({"/bin/sh", {"-c", "read -r line; echo \"$line\"; read -r line"}, "/"});
   const Result<std::unique_ptr<maelstrom::NodeProcess>> shell = host.start(0, 0);
-  if (!shell) return Error{shell.error()};
+  if (!shell) return shell.failure();
   const maelstrom::NodeOutput output = shell.value()->run(0, "ready\n");
   if (output.failure == exit_text(W_EXITCODE(refused_status, 0)))
     return Error{"this system restricts ptrace or seccomp"};

@@ -94,11 +94,11 @@ class RealTimeHost final : public maelstrom::NodeHost {
     // SIGKILL, and it then kills the group.
     const Program shell{"/bin/sh", {"-c", "trap '' HUP TERM; read -r line; kill -KILL 0"}, "/"};
     Result<Child> guard = start_child(shell, {});
-    if (!guard) return Error{guard.error()};
+    if (!guard) return guard.failure();
     ChildOptions options;
     options.group = guard.value().pid;
     Result<Child> child = start_child(program_, options);
-    if (!child) return Error{child.error()};
+    if (!child) return child.failure();
     return std::unique_ptr<maelstrom::NodeProcess>(std::make_unique<RealTimeNode>(
         nodes_, node, std::move(guard).value(), std::move(child).value()));
   }

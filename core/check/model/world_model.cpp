@@ -28,8 +28,7 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
                                     std::shared_ptr<const HandlerRunner> handlers,
                                     const CheckOptions& options) {
   const std::int32_t count = topology->node_count();
-  if (const Status fits = fits_checker(handlers->protocol(), count); !fits)
-    return Error{fits.error()};
+  if (const Status fits = fits_checker(handlers->protocol(), count); !fits) return fits.failure();
   WorldModel model(std::move(topology), std::move(handlers));
   model.faults_ = options.faults;
   for (const NodeId node : options.never_crash) model.never_crash_ |= 1U << node.value;
@@ -73,7 +72,7 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
   }
   if (options.symmetry) {
     const Status found = model.find_renamings();
-    if (!found) return Error{found.error()};
+    if (!found) return found.failure();
   }
   const auto& properties = model.properties();
   NETSPLIT_ASSERT(properties.size() <= 64);

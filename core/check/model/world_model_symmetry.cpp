@@ -17,7 +17,7 @@ Status WorldModel::find_renamings() {
     if (same == known.end()) known.push_back(kind);
   }
   auto found = renamings_of(kinds, [&](const Permutation& renaming) { return fits(renaming); });
-  if (!found) return Error{found.error()};
+  if (!found) return found.failure();
   renamings_ = std::move(found).value();
   for (const Permutation& renaming : renamings_) inverses_.push_back(renaming.inverse());
   return Done{};

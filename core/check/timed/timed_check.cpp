@@ -243,7 +243,7 @@ Result<CheckReport> check_timed(const CheckedProtocol& protocol, const Setup& se
                  format_duration((setup.until_us + grid_points_max - 1) / grid_points_max)};
   }
   const Result<Timetable> timetable = Timetable::make(protocol, setup, topology);
-  if (!timetable) return Error{timetable.error()};
+  if (!timetable) return timetable.failure();
   return TimedCheck(protocol, setup, topology, timetable.value())
       .run(options, execute, on_progress);
 }

@@ -1,5 +1,5 @@
 // A protocol with the scenario's timing, as a model for the explorer (core/explorer/model.h).
-// docs/timed-checking.md describes which runs it contains.
+// docs/checking.md describes which runs it contains.
 #pragma once
 
 #include <cstdint>

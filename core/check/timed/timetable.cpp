@@ -82,7 +82,7 @@ Result<Timetable> Timetable::make(const CheckedProtocol& protocol, const Setup& 
       const auto request = make_value(protocol.types->request);
       const Status made = make_named(*protocol.types->request.schema, request.get(), input.name,
                                      input.arguments, topology.names());
-      if (!made) return Error{made.error()};
+      if (!made) return made.failure();
       entry.request = request;
     }
     for (const NodeId node : input.groups.empty() ? std::vector{nobody} : input.groups.front()) {

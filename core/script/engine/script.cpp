@@ -192,7 +192,7 @@ Result<Parameters> Script::parameters(const Setup& setup) const {
   for (const ParameterInfo& one : info_.parameters) parameters.values.push_back(one.usual);
   for (const auto& [name, value] : setup.parameters) {
     const Result<std::size_t> found = find_parameter(info_.parameters, name, value);
-    if (!found) return Error{found.error()};
+    if (!found) return found.failure();
     parameters.values[found.value()] = value;
   }
   return parameters;

@@ -11,7 +11,7 @@ void run_scripts(ReadInterpreter read) {
   Script::read_with(read);
   read_scripts_with([](const Setup& setup) -> Result<ProtocolEntry> {
     const auto script = Script::of(setup);
-    if (!script) return Error{script.error()};
+    if (!script) return script.failure();
     const check::CheckedProtocol& checked = script.value()->checked();
     return ProtocolEntry{checked.info, &checked};
   });

@@ -11,15 +11,15 @@ namespace netsplit::script {
 
 Result<std::unique_ptr<Session>> ScriptSession::make(const Setup& setup) {
   const auto script = Script::of(setup);
-  if (!script) return Error{script.error()};
+  if (!script) return script.failure();
   auto topology = topology_of(*script.value()->checked().info, setup, INT32_MAX);
-  if (!topology) return Error{topology.error()};
+  if (!topology) return topology.failure();
   const auto parameters = script.value()->parameters(setup);
-  if (!parameters) return Error{parameters.error()};
+  if (!parameters) return parameters.failure();
   std::unique_ptr<ScriptSession> session(
       new ScriptSession(topology.value(), parameters.value(), setup));
   const Status known = session->check_script();
-  if (!known) return Error{known.error()};
+  if (!known) return known.failure();
   return std::unique_ptr<Session>(std::move(session));
 }
 

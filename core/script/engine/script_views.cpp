@@ -107,7 +107,7 @@ void read_unsaved(const JsonCursor& at, const Session& session, viz::Views& view
   std::vector<std::string> roles;
   for (const RoleInfo& one : session.protocol().roles) roles.push_back(one.name);
   if (std::find(roles.begin(), roles.end(), role) == roles.end())
-    given->fail("there is no role " + in_quotes(role) + "; " + expected_names(role, roles));
+    given->fail(unknown_name(phrase("role"), role, roles));
   views.unsaved.push_back({role, snake_case(text_at(at, "unsaved"))});
 }
 
@@ -142,7 +142,7 @@ void read_stamps(const JsonCursor& at, const Session& session, viz::Views& views
   for (const JsonCursor& message : items_at(at, "onMessages")) {
     const std::string name = message.text(view_text_max);
     if (std::find(names.begin(), names.end(), name) == names.end())
-      message.fail("there is no message " + in_quotes(name) + "; " + expected_names(name, names));
+      message.fail(unknown_name(phrase("message"), name, names));
     views.stamped_messages->push_back(name);
   }
 }
@@ -185,7 +185,7 @@ std::string read_views(const ViewsJson& returned, const Session& session, viz::V
   netsplit::Fault fault{"views", {}};
   for (const JsonCursor& view : JsonCursor(json.value(), "", fault).items(views_max))
     read_view(view, session, views);
-  return fault.message;
+  return fault.message.english();
 }
 
 }  // namespace

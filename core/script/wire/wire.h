@@ -88,8 +88,8 @@ void get(ByteReader& in, T& value) {
   } else if constexpr (std::is_same_v<T, std::shared_ptr<const Phrase>>) {
     const std::string_view encoded = in.text();
     if (encoded.empty()) return;
-    if (Result<Phrase> decoded = decode_phrase(encoded))
-      value = std::make_shared<const Phrase>(std::move(decoded).value());
+    if (std::optional<Phrase> decoded = decode_phrase(encoded))
+      value = std::make_shared<const Phrase>(std::move(*decoded));
   } else if constexpr (netsplit::detail::is_optional<T>::value) {
     if (in.integer() != 0) get(in, value.emplace());
   } else if constexpr (netsplit::detail::is_vector<T>::value) {
