@@ -84,17 +84,11 @@ netsplit_write_scenarios(page_scenarios ${NETSPLIT_SITE}/scenarios.txt)
 netsplit_write_scenarios(page_scripted ${NETSPLIT_SITE}/scripted.txt)
 netsplit_write_translations(page_translations ${NETSPLIT_SITE}/german.txt)
 list(APPEND copied ${NETSPLIT_SITE}/scenarios.txt ${NETSPLIT_SITE}/scripted.txt ${NETSPLIT_SITE}/german.txt)
-# The page's texts come out of the window's catalogue, printed by a little program under Node.
-add_executable(netsplit-page-texts web/tool/texts_main.cpp)
-target_link_libraries(netsplit-page-texts PRIVATE netsplit_ui)
-target_compile_options(netsplit-page-texts PRIVATE -O0)
-target_link_options(netsplit-page-texts PRIVATE -sENVIRONMENT=node -O1)
 # shell.html becomes index.html, and service.js.in service.js, once everything they name is there.
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
   COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE}
-    -D "TEXTS=${CMAKE_CROSSCOMPILING_EMULATOR};$<TARGET_FILE:netsplit-page-texts>"
     -P ${PROJECT_SOURCE_DIR}/web/index.cmake
-  DEPENDS shell.html web/index.cmake web/service.js.in netsplit-web netsplit-worker netsplit-interpreter netsplit-page-texts
+  DEPENDS shell.html web/index.cmake web/service.js.in web/german.json netsplit-web netsplit-worker netsplit-interpreter
     ${copied} ${NETSPLIT_SITE}/editor.js VERBATIM)
 # The lessons as static pages, written by another program under Node. Linking with -O1 skips wasm-opt.
 add_executable(netsplit-learn-pages web/tool/learn_main.cpp)

@@ -46,7 +46,7 @@
       await navigator.clipboard.writeText(whole);
     } catch {
       if (copy_by_selection(whole)) return;
-      netsplit.say(words('no_copy'), whole);
+      netsplit.say(words('The browser blocked access to the clipboard. Copy the link from here:'), whole);
     }
   };
 
@@ -165,7 +165,16 @@
     button.dataset.argument = argument;
   }
 
-  const standing_words = { open: 'undecided', holds: 'holds', violated: 'violated', withheld: 'guess_first' };
+  const status_text = (key) =>
+    ({ open: words('Undecided'), holds: words('Holds'), violated: words('Violated'), withheld: words('Predict first') })[key];
+  const kind_text = (key) =>
+    ({ always: words('safety'), finally: words('liveness'), sometimes: words('reachability'), budget: words('budget') })[key];
+  const condition_text = (key) =>
+    ({ up: words('up'), paused: words('paused'), down: words('down'), absent: words('not joined') })[key];
+  const link_text = (key) =>
+    ({ open: words('connected'), cut: words('cut'), one_way: words('cut in one direction') })[key];
+  const outcome_text = (key) =>
+    ({ ok: words('OK'), failed: words('failed'), unknown: words('unknown'), pending: words('pending') })[key];
   const seconds = (us) => (us / 1e6).toFixed(3) + ' s';
 
   function show_properties(properties) {
@@ -175,30 +184,32 @@
       return item;
     }, (item, property) => {
       item.dataset.standing = property.standing;
-      set_text(item.children[0], words(standing_words[property.standing]) + ', ' + words(property.kind) + ': ');
+      set_text(item.children[0], status_text(property.standing) + ', ' + kind_text(property.kind) + ': ');
       const violated = property.standing === 'violated';
-      const later = !violated && property.ahead === 'violated' ? ' ' + words('breaks_later') : '';
+      const later = !violated && property.ahead === 'violated' ? ' ' + words('The property is violated later in this run.') : '';
       set_text(item.children[1], property.sentence);
-      set_text(item.children[2], violated && property.why ? ' ' + words('why', property.why) : later);
+      set_text(item.children[2], violated && property.why ? ' ' + words('Why: {}', property.why) : later);
     });
   }
 
   function show_nodes(nodes) {
     set_list(by_id('mirror-nodes'), nodes, () => row(1, 2), (item, node) => {
       const paused = node.condition === 'paused', is_down = node.condition === 'down';
-      set_text(item.children[0], node.name + ', ' + node.role.replaceAll('_', ' ') + ', ' + words(node.condition) +
+      set_text(item.children[0], node.name + ', ' + node.role.replaceAll('_', ' ') + ', ' + condition_text(node.condition) +
         (node.caption ? ': ' + node.caption : ''));
-      set_button(item.children[1], words(paused ? 'resume_node' : 'pause_node', node.name), paused ? 'resume_node' : 'pause_node', node.name);
-      set_button(item.children[2], words(is_down ? 'restart_node' : 'crash_node', node.name), is_down ? 'restart_node' : 'crash_node', node.name);
+      set_button(item.children[1], words(paused ? 'Resume {}' : 'Pause {}', node.name), paused ? 'resume_node' : 'pause_node', node.name);
+      set_button(item.children[2], words(is_down ? 'Restart {}' : 'Crash {}', node.name), is_down ? 'restart_node' : 'crash_node',
+        node.name);
     });
   }
 
   function show_links(links) {
     set_list(by_id('mirror-links'), links.slice(0, links_listed), () => row(1), (item, link) => {
-      set_text(item.children[0], words('between', link.from, link.to, words('link_' + link.state)));
+      set_text(item.children[0], words('Between {} and {}: {}', link.from, link.to, link_text(link.state)));
       const open = link.state === 'open';
-      set_button(item.children[1], words(open ? 'cut' : 'heal'), open ? 'cut' : 'heal', link.from + ',' + link.to);
-      item.children[1].setAttribute('aria-label', words(open ? 'cut_between' : 'heal_between', link.from, link.to));
+      set_button(item.children[1], words(open ? 'Cut' : 'Heal'), open ? 'cut' : 'heal', link.from + ',' + link.to);
+      item.children[1].setAttribute('aria-label',
+        words(open ? 'Cut the link between {} and {}' : 'Heal the link between {} and {}', link.from, link.to));
     });
   }
 
@@ -220,8 +231,8 @@
     const button = (label, command) => ({ name: command, label, command });
     const answers = lesson.question && lesson.picked === undefined ? lesson.answers : [];
     return [...answers.map((answer, i) => button(answer, `answer:${i}`)),
-      ...(lesson.task && !lesson.task_done ? [button(words('show_me'), 'lesson_show')] : []),
-      button(words('previous_step'), 'lesson_previous'), button(words('next_step'), 'lesson_next')];
+      ...(lesson.task && !lesson.task_done ? [button(words('Show me'), 'lesson_show')] : []),
+      button(words('Previous step'), 'lesson_previous'), button(words('Next step'), 'lesson_next')];
   }
 
   function show_lesson(state) {
@@ -230,12 +241,12 @@
     if (!lesson) return;
     const { page_kind = 'step', closing_stage } = lesson;
     const told = page_kind === 'introduction' ? { title: scenario.title, text: scenario.summary } : lesson;
-    const position = page_kind === 'step' ? words('lesson_step', lesson.step + 1, lesson.steps) : '';
-    set_text(by_id('mirror-lesson-title'), told.title || words('lesson'));
+    const position = page_kind === 'step' ? words('Step {} of {}', lesson.step + 1, lesson.steps) : '';
+    set_text(by_id('mirror-lesson-title'), told.title || words('Lesson'));
     set_text(by_id('mirror-lesson-step'), `${position} ${lesson.note}`.trim());
     set_text(by_id('mirror-lesson-text'), closing_stage?.answer || told.text);
     set_text(by_id('mirror-question'), lesson.question || '');
-    set_text(by_id('mirror-task'), lesson.task ? words(lesson.task_done ? 'task_done' : 'your_turn', lesson.task) : '');
+    set_text(by_id('mirror-task'), lesson.task ? words(lesson.task_done ? 'Done: {}' : 'Your turn: {}', lesson.task) : '');
     set_text(by_id('mirror-violations'), closing_stage?.violations ?? '');
     set_list(by_id('mirror-evidence'), lesson.evidence ?? [], () => element('li'), set_text);
     set_list(by_id('mirror-terms'), lesson.terms ?? [], () => element('li'), set_text);
@@ -248,7 +259,7 @@
       return item;
     }, (item, { question, picked, truth, right }) => {
       set_text(item.children[0], question + ' ');
-      set_text(item.children[1], right ? words('guessed_right', truth) : words('guessed_wrong', picked, truth));
+      set_text(item.children[1], right ? words('Correct: {}', truth) : words('You answered {}. The correct answer: {}', picked, truth));
     });
   }
 
@@ -290,7 +301,7 @@
 
   function show_operations(operations) {
     set_list(by_id('mirror-operations'), operations, () => element('li'), (item, { client, text, outcome, answer }) =>
-      set_text(item, client + ': ' + text + ', ' + words('outcome_' + outcome) + (answer ? ': ' + answer : '')));
+      set_text(item, client + ': ' + text + ', ' + outcome_text(outcome) + (answer ? ': ' + answer : '')));
   }
 
   // What the picture has shapes and signs for, a line for each part of it.
@@ -343,7 +354,7 @@
     const select = by_id('mirror-branch');
     set_list(select, branches, () => element('option'), (option, branch) => {
       option.value = String(branch.id);
-      set_text(option, branch.parent < 0 ? branch.name : words('branch_from', branch.name, seconds(branch.fork_us)));
+      set_text(option, branch.parent < 0 ? branch.name : words('{}, from {}', branch.name, seconds(branch.fork_us)));
     });
     set_value(select, String(current));
   }
@@ -354,7 +365,7 @@
     const offered = usual.includes(speed_ppm) ? usual : [...usual, speed_ppm].sort((a, b) => a - b);
     set_list(select, offered, () => element('option'), (option, ppm) => {
       option.value = String(ppm);
-      set_text(option, words('times_real', (ppm / 1e6).toLocaleString(netsplit.language)));
+      set_text(option, words('{} times real time', (ppm / 1e6).toLocaleString(netsplit.language)));
     });
     set_value(select, String(speed_ppm));
   }
@@ -364,10 +375,13 @@
     const task = checker.tasks.find((one) => one.kind === checker.shown);
     const status = by_id('mirror-check-status');
     set_live(status.id, !task.running);
-    const more = { explore: [task.depth], sweep: [task.total, task.failing], fuzz: [], verify: [], shrink: [], judge: [] }[task.kind];
-    const done = () => words('done_' + (task.kind === 'verify' ? 'fuzz' : task.kind), task.done, ...more);
-    set_text(status, task.running ? words('working', done(), seconds(task.elapsed_ms * 1000)) :
-      task.error || [task.cancelled ? words('cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
+    const done = () => ({
+      explore: words('{} states, depth {}', task.done, task.depth),
+      sweep: words('{} of {} seeds, {} failing', task.done, task.total, task.failing),
+      judge: words('{} steps run', task.done),
+    })[task.kind] ?? words('{} runs tried', task.done);
+    set_text(status, task.running ? words('Running: {}, {}', done(), seconds(task.elapsed_ms * 1000)) :
+      task.error || [task.cancelled ? words('Cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
         .filter(Boolean).join('. '));
     by_id('mirror-check-cancel').hidden = !task.running;
     by_id('mirror-check-back').hidden = !checker.found;
@@ -375,10 +389,10 @@
     set_list(by_id('mirror-findings'), task.findings, () => row(1, 2), (item, finding) => {
       const index = task.findings.indexOf(finding);
       set_text(item.children[0], finding.name + ': ' + finding.verdict + '. ' + finding.sentence +
-        (finding.why ? ' ' + words('why', finding.why) : ''));
-      set_button(item.children[1], finding.opens ? words('open_found', finding.name) : words('show_moment'),
+        (finding.why ? ' ' + words('Why: {}', finding.why) : ''));
+      set_button(item.children[1], finding.opens ? words('Open {}', finding.name) : words('Go to the event'),
         finding.opens ? 'check_open' : 'check_moment', String(index));
-      set_button(item.children[2], words('copy_found', finding.name), 'check_share', String(index));
+      set_button(item.children[2], words('Copy a share link to {}', finding.name), 'check_share', String(index));
       item.children[1].hidden = !finding.opens && finding.at_us < 0;
       item.children[2].hidden = !finding.opens;
     });
@@ -401,8 +415,8 @@
   function show_run(state) {
     by_id('mirror-code').hidden = !state.code;
     set_text(by_id('mirror-summary'), state.scenario.summary);
-    set_text(by_id('mirror-moment'), words(state.playing ? 'playing_at' : 'stands_at', seconds(state.time_us), state.step,
-      state.steps_known, state.seed_text));
+    set_text(by_id('mirror-moment'), words(state.playing ? 'Playing, {}, event {} of {}, seed {}' : 'At {}, event {} of {}, seed {}',
+      seconds(state.time_us), state.step, state.steps_known, state.seed_text));
     set_value(by_id('mirror-seed'), state.seed_text);
     show_speed(state.speed_ppm);
     show_parameters(state.parameters);
@@ -437,14 +451,14 @@
     if (state.language !== netsplit.language) netsplit.speak(state.language);
     if (state.told_in !== listed_in) fill_library(state.told_in);
     set_text(by_id('mirror-status'), state.toast);
-    set_text(by_id('mirror-play'), words(state.playing ? 'pause' : 'play'));
+    set_text(by_id('mirror-play'), words(state.playing ? 'Pause' : 'Play'));
     netsplit.keep_text_size(state.text_size);
     if (!state.open) return;
     netsplit.editor?.follow(state);
     const view = state.overlay === 'start' ? 'start' : state.view;
     const start_title = view === 'start' && state.outline.find(({ role }) => role === 'title')?.label;
     const title = start_title || state.scenario.title || state.scenario.id;
-    const whole_title = words('title', title);
+    const whole_title = words('{} – Netsplit', title);
     if (document.title !== whole_title) document.title = whole_title;
     const successor = { lesson: 'mirror-lesson-title', challenge: 'mirror-challenge-goal' }[view] ?? 'mirror-title';
     netsplit.keep_focus(view === 'lab' ? view : `${view} ${title}`, successor, () => {

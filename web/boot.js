@@ -27,7 +27,8 @@ var Module = {};
     by_id('again').focus();
   };
 
-  netsplit.no_webgl = () => netsplit.fail(words('no_webgl'), words('no_webgl_remedy'));
+  netsplit.no_webgl = () => netsplit.fail(words('Netsplit needs WebGL2, which this browser does not support.'),
+    words('Use a current Firefox, Chrome, Edge or Safari, with graphics acceleration enabled in its settings.'));
 
   netsplit.uncover = function () {
     if (over || !covered || netsplit.translating || netsplit.awaits_code) return;
@@ -38,8 +39,8 @@ var Module = {};
 
   // What brings the program down while it runs. The run itself is kept in the address.
   function stopped(reason) {
-    netsplit.fail(words('stopped'),
-      words('stopped_remedy') + (reason ? ' ' + words('stopped_fault', String(reason).slice(0, 160)) : ''));
+    netsplit.fail(words('Netsplit stopped because of an internal error.'),
+      words('Trying again reopens the run in the address bar.') + (reason ? ' ' + words('Error: {}.', String(reason).slice(0, 160)) : ''));
     by_id('other').hidden = false;  // the same run may bring it down once more
   }
 
@@ -48,13 +49,13 @@ var Module = {};
     if (total) by_id('progress').value = Math.min(1, received / total);
     else by_id('progress').removeAttribute('value');
     by_id('loading').textContent =
-      total ? words('loaded_of', kilobytes(Math.min(received, total)), kilobytes(total)) : words('loaded', kilobytes(received));
+      total ? words('{} of {} kB', kilobytes(Math.min(received, total)), kilobytes(total)) : words('{} kB', kilobytes(received));
   }
 
   // The bytes of a file of this build; `progress` is told how many there are so far.
   netsplit.load = async function (name, progress) {
     const response = await fetch(name + version, { credentials: 'same-origin' });
-    if (!response.ok) throw new Error(words('server_answered', response.status));
+    if (!response.ok) throw new Error(words('the server responded with {}', response.status));
     if (!progress || !response.body) return response.arrayBuffer();
     const chunks = [];
     const reader = response.body.getReader();
@@ -76,21 +77,24 @@ var Module = {};
   }
 
   function not_loaded(error) {
-    netsplit.fail(words('not_loaded', error && error.message || words('connection_lost')), words('not_loaded_remedy'));
+    netsplit.fail(words('The program could not be loaded: {}.', error && error.message || words('the connection was lost')),
+      words('The problem is probably temporary.'));
   }
 
   function start() {
-    if (!window.netsplit_texts) return netsplit.fail('', '');  // the sentence in the HTML is all there is
     if (netsplit.froze) {
-      netsplit.fail(words('froze'), words('stopped_remedy'));
+      netsplit.fail(words('Netsplit stopped responding before this page was reloaded.'),
+        words('Trying again reopens the run in the address bar.'));
       by_id('other').hidden = false;
       return by_id('other').focus();
     }
     if (location.protocol === 'file:') {
-      return netsplit.fail(words('from_file'), words('from_file_remedy'));
+      return netsplit.fail(words('Netsplit cannot start from a local file. Serve this page from a web server.'),
+        words('To start one, run ./dev run in the project folder.'));
     }
     if (typeof WebAssembly !== 'object' || !WebAssembly.instantiate) {
-      return netsplit.fail(words('no_wasm'), words('no_wasm_remedy'));
+      return netsplit.fail(words('Netsplit needs WebAssembly, which this browser does not support.'),
+        words('Use a current Firefox, Chrome, Edge or Safari. Some lockdown modes disable WebAssembly.'));
     }
     // The program asks for the same context again and gets this one; asked here, nobody downloads in vain.
     const wanted = { alpha: false, depth: false, stencil: false, antialias: false, preserveDrawingBuffer: true };
@@ -110,7 +114,7 @@ var Module = {};
     addEventListener('DOMContentLoaded', () => {
       const script = document.createElement('script');
       script.src = 'netsplit.js' + version;
-      script.onerror = () => not_loaded(new Error(words('part_missing')));
+      script.onerror = () => not_loaded(new Error(words('a file is missing on the server')));
       document.head.append(script);
     });
   }

@@ -7,7 +7,7 @@
   /** @param {string} name */
   function load_script(name) {
     return new Promise((loaded, failed) => document.head.append(Object.assign(document.createElement('script'), {
-      src: name + netsplit.version, onload: loaded, onerror: () => failed(new Error(netsplit.words('connection_lost'))),
+      src: name + netsplit.version, onload: loaded, onerror: () => failed(new Error(netsplit.words('the connection was lost'))),
     })));
   }
 
@@ -35,7 +35,7 @@
   });
 
   /** @param {Error} error */
-  const not_loaded = (error) => netsplit.words('code_not_loaded', error.message);
+  const not_loaded = (error) => netsplit.words('The JavaScript interpreter could not be loaded: {}.', error.message);
 
   // What the editor keeps for the next visit (web/editor/draft.js).
   netsplit.draft_key = 'netsplit code ' + new URL('.', location.href).pathname;
@@ -52,7 +52,7 @@
       await load_interpreter();
     } catch (error) {
       const sentence = not_loaded(/** @type {Error} */ (error));
-      return first ? netsplit.fail(sentence, netsplit.words('not_loaded_remedy')) : netsplit.say(sentence);
+      return first ? netsplit.fail(sentence, netsplit.words('The problem is probably temporary.')) : netsplit.say(sentence);
     }
     netsplit.awaits_code = false;
     Module._page_interpreter_loaded();

@@ -1,7 +1,8 @@
 # Writes what depends on the whole site (cmake -P): texts.js; index.html from shell.html, with the size of the program
 # (for the progress bar; compressed transfers hide it) and with a name for this very build, which every file's address
 # carries, so that no cache mixes two builds; and service.js, with that name and the list of the files.
-execute_process(COMMAND ${TEXTS} OUTPUT_FILE ${SITE}/texts.js COMMAND_ERROR_IS_FATAL ANY)
+file(READ ${SOURCE}/web/german.json german)
+file(WRITE ${SITE}/texts.js "var netsplit_german = ${german}")
 
 set(of_this_build boot.js input.js jobs.js keep.js record.js print.js accessibility.js netsplit.js netsplit.wasm netsplit-worker.js
   netsplit-worker.wasm scenarios.txt style.css texts.js words.js worker.js code.js)

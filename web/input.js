@@ -27,7 +27,8 @@
 
   netsplit.open_file = async function (file) {
     if (file.size > file_longest) {
-      return netsplit.say(netsplit.words('too_large', file.name, Math.ceil(file.size / 1024), file_longest / 1024));
+      return netsplit.say(netsplit.words('“{}” is too large for the browser: it is {} kB, and the limit is {} kB. ' +
+        'The “netsplit” command can open larger files.', file.name, Math.ceil(file.size / 1024), file_longest / 1024));
     }
     // As it is: a history may be packed, or in another encoding. The program takes it.
     netsplit.file = new Uint8Array(await file.arrayBuffer());
@@ -229,7 +230,7 @@
       event.preventDefault();
       if (Module._page_wants_text()) string_call('paste', text.slice(0, 10000));
       else if (/(^|#)v\d+\./.test(text)) netsplit.open_link(text);
-      else if (text.startsWith('{') || /^export /m.test(text)) netsplit.open_file(new File([text], netsplit.words('pasted')));
+      else if (text.startsWith('{') || /^export /m.test(text)) netsplit.open_file(new File([text], netsplit.words('pasted text')));
     });
   }
 
@@ -281,7 +282,8 @@
     canvas.addEventListener('webglcontextlost', (event) => {
       event.preventDefault();  // or it would never come back
       Module._page_context(1);
-      lost = setTimeout(() => netsplit.say(netsplit.words('graphics_lost')), 1500);
+      lost = setTimeout(() => netsplit.say(netsplit.words('The graphics context was lost. The picture returns when the browser restores it.')),
+        1500);
     });
     canvas.addEventListener('webglcontextrestored', () => {
       clearTimeout(lost);

@@ -36,18 +36,18 @@
       if (data.over) over(number);
       if (wanted) news(data.text);
     };
-    worker.onmessageerror = () => fail(netsplit.words('no_worker'));
+    worker.onmessageerror = () => fail(netsplit.words('This browser cannot run Netsplit in a Web Worker.'));
     worker.onerror = (event) => {
       event.preventDefault();
       const memory = /memory|alloc|OOM/i.test(event.message || '');
-      fail(memory ? netsplit.words('no_memory') :
-        netsplit.words('work_fault', String(event.message || '?').slice(0, 160)));
+      fail(memory ? netsplit.words('The check needed more memory than the browser allows.') :
+        netsplit.words('The check stopped because of an error: {}.', String(event.message || '?').slice(0, 160)));
     };
     let compiled;
     try {
       compiled = await load_program();
     } catch (error) {
-      return fail(netsplit.words('not_loaded', error.message || netsplit.words('connection_lost')));
+      return fail(netsplit.words('The program could not be loaded: {}.', error.message || netsplit.words('the connection was lost')));
     }
     worker.postMessage({
       compiled, interpreter: Module.interpreter?.compiled, scripted: Module.scripted, version: netsplit.version, request,

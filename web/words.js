@@ -1,28 +1,28 @@
-// The page's words, from texts.js, in the window's language: what stands in the HTML, and sentences with values in them.
+// Translates the page's own text. texts.js defines netsplit_german, which the build copies from web/german.json.
 'use strict';
 
 // What the page offers to its own console: running, mirror(), command(name, argument), frames().
 var netsplit = { running: false };
 
 (function () {
-  const texts = window.netsplit_texts || {};
-  let words = {};
+  let catalogue = {};
 
-  // The text of that name, each {} replaced in turn.
-  netsplit.words = function (name, ...values) {
-    return (words[name] || '').replace(/\{\}/g, () => String(values.shift()));
+  // Translates an English literal, and replaces each {} in turn. tests/web/texts_test.mjs finds the literals.
+  netsplit.words = function (english, ...values) {
+    let next = 0;
+    return (catalogue[english] ?? english).replace(/\{(\d?)\}/g, (_, number) => String(values[number ? number - 1 : next++]));
   };
 
-  // data-text names an element's text, data-label its label for those who do not see it.
+  // data-text has an element's English text, and data-label its accessible name.
   netsplit.speak = function (language) {
-    netsplit.language = texts[language] ? language : 'en';
-    words = texts[netsplit.language] || {};
+    netsplit.language = language === 'de' && window.netsplit_german ? 'de' : 'en';
+    catalogue = netsplit.language === 'de' ? window.netsplit_german : {};
     document.documentElement.lang = netsplit.language;
     for (const element of document.querySelectorAll('[data-text]')) element.textContent = netsplit.words(element.dataset.text);
     for (const element of document.querySelectorAll('[data-label]')) {
       element.setAttribute('aria-label', netsplit.words(element.dataset.label));
     }
-    document.body.dataset.drop = netsplit.words('drop_here');
+    document.body.dataset.drop = netsplit.words('Drop a scenario or a recorded history to open it');
   };
 
   // What experiments and protocols say in German: a file of its own, for who chooses German. Until it is there, or late,

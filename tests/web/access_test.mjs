@@ -78,7 +78,7 @@ lab.test('the page speaks German as soon as German is chosen, and English again'
   const german = await texts(at);
   assert.equal(german.length, english.length);
   const same = german.filter(([, text], i) => text === english[i][1]).map(([name]) => name);
-  assert.deepEqual(same, ['seed', 'experiment', 'link'].filter((name) => same.includes(name)), 'all but what is the same word');
+  assert.deepEqual(same, ['Seed', 'Experiment', 'Link'].filter((name) => same.includes(name)), 'all but what is the same word');
   await at.command('language', 'en');
   await at.until(async () => (await texts(at)).join() === english.join(), 'all of it is English again');
 });

@@ -61,13 +61,12 @@ lab.test('a program without its scenarios is told', async (at) => {
   await says(at, /could not be loaded.*404/, 'scenarios');
 }, { closed: true, expected: /404/ });
 
-lab.test('a page without its words still says that a part is missing', async (at) => {
+lab.test('a page whose German texts are missing still starts', async (at) => {
   await at.page.route('**/texts.js*', (route) => route.fulfill({ status: 404, body: 'no' }));
   await at.page.goto(at.url);
-  const failure = at.page.locator('#failure');
-  await failure.waitFor();
-  assert.match(await failure.textContent(), /could not be loaded/);
-}, { closed: true, expected: /404|texts\.js/ });
+  await at.page.waitForFunction(() => netsplit.running);
+  assert.equal(await at.page.textContent('#mirror-leave'), 'Back to the picture');
+}, { closed: true, locale: 'de-DE', expected: /404|texts\.js/ });
 
 lab.test('a German browser is told in German', async (at) => {
   await at.page.route('**/netsplit.wasm*', (route) => route.fulfill({ status: 404, body: 'no' }));

@@ -27,7 +27,7 @@ const typing_over_selection = EditorView.domEventHandlers({
 
 /** @type {(doc: string, ...more: import('@codemirror/state').Extension[]) => EditorState} */
 export function code_state(doc, ...more) {
-  const said = words('code_search').split('|');
+  const said = words('Find|Replace|next|previous|all|match case|pattern|whole word|replace|replace all').split('|');
   return EditorState.create({
     doc,
     extensions: [
@@ -37,7 +37,7 @@ export function code_state(doc, ...more) {
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap, ...lintKeymap,
         { key: 'Tab', run: acceptCompletion }, indentWithTab]),
       EditorView.lineWrapping, typing_over_selection,
-      EditorView.contentAttributes.of({ 'aria-label': words('code_editor'), 'aria-description': words('code_keys'), tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': words('The protocol\'s code'), 'aria-description': words('Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.'), tabindex: '0' }),
       EditorState.phrases.of(Object.fromEntries(phrases.map((phrase, i) => [phrase, said[i]]))),
     ],
   });

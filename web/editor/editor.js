@@ -183,10 +183,10 @@ function resume(address) {
 }
 
 function show_bar() {
-  fill(offers.opener, element('span', {}, words('code_begin')));
+  fill(offers.opener, element('span', {}, words('Start from …')));
   const reference = running.includes('netsplit/parts')
-    ? [button('reference', words('code_reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
-  fill(actions, ...reference, button('download', words('code_download'), download, 'plain'), button('close', words('close'), close, 'plain'));
+    ? [button('reference', words('Reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
+  fill(actions, ...reference, button('download', words('Download'), download, 'plain'), button('close', words('Close'), close, 'plain'));
 }
 
 /** @type {(sentence: string, name: string) => HTMLElement} The sentence, with a link to the place that it names. */
@@ -197,7 +197,7 @@ function located(sentence, name) {
     view.focus();
   };
   const said = element('p', {}, element('span', { lang: 'en' }, message));
-  if (place) said.prepend(button(name, words('code_place', place.line, place.column), go_there, 'link'), ' ');
+  if (place) said.prepend(button(name, words('Line {}, column {}:', place.line, place.column), go_there, 'link'), ' ');
   return said;
 }
 
@@ -223,10 +223,11 @@ function show_fault(marks) {
   const { message, place } = fault_in(view.state, sentence);
   if (shown.fault !== sentence) view.dispatch(setDiagnostics(view.state, place ? [{ ...place, severity: 'error', message }] : []));
   shown.fault = sentence;
-  const remedy = refusal.startsWith('run: ') ? button('own', words('code_own_scenario'), () => run(change.begun), 'link') :
-    !thrown ? words('code_last_good') :
-      thrown.event < 0 ? words('code_no_result') :
-        button(`thrown-${thrown.event}`, words('code_thrown', thrown.at), () => netsplit.command('event', thrown.event), 'link');
+  const remedy = refusal.startsWith('run: ') ? button('own', words('This run no longer matches the code. Use the code\'s scenario.'),
+    () => run(change.begun), 'link') :
+    !thrown ? words('The run still uses the last working version.') :
+      thrown.event < 0 ? words('The result is not meaningful until this error is fixed.') :
+        button(`thrown-${thrown.event}`, words('Go to the event at {}', thrown.at), () => netsplit.command('event', thrown.event), 'link');
   fill(status, located(sentence, 'fault'), element('p', { className: 'muted' }, remedy));
 }
 
@@ -234,9 +235,11 @@ function show_fault(marks) {
 function show_calls(marks) {
   const method = method_at_cursor();
   if (!method || method.handlers.join() !== marks.listed) {
-    return fill(calls, element('p', {}, challenge ? '' : `${words('code_hint')} `, element('span', { className: 'keys' }, words('code_keys'))));
+    return fill(calls, element('p', {}, challenge ? '' : `${words('The run updates as you type. Click a handler for its events.')} `,
+      element('span', { className: 'keys' }, words('Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.'))));
   }
-  const count = words(['code_no_event', 'code_one_event'][marks.count] ?? 'code_events', method.name, marks.count);
+  const count = words(marks.count === 0 ? '{} has not run yet.' : marks.count === 1 ? '{} ran once:' : '{} ran {} times:',
+    method.name, marks.count);
   fill(calls, element('p', {}, count), ...marks.calls.map(({ event, at, node, now }) => Object.assign(
     button(`event-${event}`, `${at} · ${node}`, () => netsplit.command('event', event)), { ariaCurrent: String(now) })));
 }

@@ -1,5 +1,5 @@
 // The lesson "Write your first protocol": a counter that is read and then written loses an update. A step is done when the
-// run or its check says so, however the reader wrote it. The words are the catalogue's, first_1 and so on.
+// run or its check says so, however the reader wrote it. Its text is in first_protocol_texts.js.
 
 export const beginning = `export const title = "My first protocol";
 

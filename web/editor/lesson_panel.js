@@ -1,6 +1,7 @@
 // The first protocol's lesson, above the code: one step at a time, and what came of it.
 import { button, element, fill, words } from './elements.js';
 import { source_after, steps } from './first_protocol.js';
+import { step_texts } from './first_protocol_texts.js';
 
 export class LessonPanel {
   element = element('div', { id: 'lesson', hidden: true });
@@ -37,14 +38,14 @@ export class LessonPanel {
     this.element.hidden = !step;
     if (!step) return;
     this.#done ||= step.done(state);
-    const [title, task, outcome] = words(`first_${this.step + 1}`).split('\n');
+    const [title, task, outcome] = step_texts(this.step);
     fill(this.#told, element('h3', {}, element('span', {}, `${this.step + 1}/${steps.length}`), title),
       ...this.#done ? [element('p', { className: 'done' }, outcome)] :
         [element('p', {}, task), ...step.snippet ? [element('pre', {}, step.snippet)] : []]);
     const last = this.step + 1 === steps.length;
     fill(this.#buttons,
-      ...this.#done ? [] : [button('show-me', words('show_me'), () => this.#show_me())],
-      button('next', words(last ? 'first_end' : this.#done ? 'first_next' : 'first_skip'), () => this.go_to(this.step + 1),
+      ...this.#done ? [] : [button('show-me', words('Show me'), () => this.#show_me())],
+      button('next', words(last ? 'End the lesson' : this.#done ? 'Next' : 'Skip'), () => this.go_to(this.step + 1),
         this.#done ? 'loud' : 'plain'));
   }
 }

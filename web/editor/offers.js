@@ -2,6 +2,23 @@
 import { kept_drafts } from './draft.js';
 import { button, element, words } from './elements.js';
 
+/** @type {() => Record<string, string>} The titles of the starting points, in the page's language. */
+const titles = () => ({
+  new: words('New protocol'),
+  lesson: words('Write your first protocol'),
+  gossip: words('Gossip'),
+  lease_lock: words('Lease lock'),
+  raft: words('Raft'),
+  two_phase_commit: words('Two-phase commit'),
+  checkout: words('Design: checkout'),
+  early_job: words('Design: a job that runs before the commit'),
+  mailing: words('Design: a long mailing job'),
+  offsets: words('Design: concurrent records and one offset'),
+  recharge: words('Design: automatic recharge'),
+  stock: words('Design: the last item in stock'),
+  webhooks: words('Design: subscription webhooks'),
+});
+
 export class Offers {
   list = element('div', { id: 'offers', hidden: true });
   opener = element('button', { id: 'begin', ariaExpanded: 'false', onclick: () => this.#show(Boolean(this.list.hidden)) });
@@ -36,9 +53,9 @@ export class Offers {
     if (!shown) return;
     const time = new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: 'medium', timeStyle: 'short' });
     this.list.replaceChildren(
-      ...['new', 'lesson', ...Object.keys(BUNDLED.sources).slice(1)].map((name) => this.#offer(name, words(`code_${name}`), name)),
+      ...['new', 'lesson', ...Object.keys(BUNDLED.sources).slice(1)].map((name) => this.#offer(name, titles()[name] ?? name, name)),
       ...kept_drafts().map((draft, i) => this.#offer(String(i),
-        [words('code_kept'), ...draft.at_ms ? [draft.title, time.format(draft.at_ms)] : []].join(' · '), draft)));
+        [words('Your draft'), ...draft.at_ms ? [draft.title, time.format(draft.at_ms)] : []].join(' · '), draft)));
     this.list.querySelector('button')?.focus();
   }
 }
