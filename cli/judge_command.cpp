@@ -12,7 +12,7 @@
 #include "core/linearizability/history_from_run.h"
 #include "core/linearizability/object_names.h"
 #include "core/picture/system_fonts.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/report/judged_history.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"

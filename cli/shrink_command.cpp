@@ -7,7 +7,7 @@
 #include "cli/status_line.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/report/run_report.h"
 #include "core/report/shrink_report.h"
 #include "core/scenario/registry.h"

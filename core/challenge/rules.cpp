@@ -6,7 +6,7 @@
 #include "core/challenge/editable_code.h"
 #include "core/challenge/moves.h"
 #include "core/library/library.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/setup_json.h"

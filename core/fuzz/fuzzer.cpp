@@ -9,7 +9,7 @@
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/corpus.h"
 #include "core/fuzz/observer.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/run/faulty_property.h"
 
 namespace netsplit::fuzz {

@@ -243,23 +243,6 @@ std::vector<OperationRecord> ReplaySession::history() const {
 
 }  // namespace
 
-const ProtocolInfo& recording_info() {
-  static const ProtocolInfo info = [] {
-    ProtocolInfo made;
-    made.name = recording_protocol;
-    made.title = "Recorded test";
-    made.sentence = "A recorded run of real programs.";
-    made.roles = {{"node", Shape::server}, {"service", Shape::storage}, {"client", Shape::client}};
-    made.timers = {{"wake", false, {}}};
-    return made;
-  }();
-  return info;
-}
-
-Error recording_is_fixed() {
-  return Error{phrase("a recording contains no program, so its run cannot be changed or searched")};
-}
-
 Result<std::unique_ptr<Session>> replay_recording(const Setup& setup) {
   if (!setup.script.empty() || !setup.links.empty() || setup.network != NetworkSpec{} ||
       setup.manual)

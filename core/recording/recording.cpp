@@ -7,7 +7,6 @@
 #include "core/base/bytes.h"
 #include "core/base/names.h"
 #include "core/history/edn.h"
-#include "core/recording/recorded_run.h"
 
 namespace netsplit::recording {
 namespace {
@@ -342,3 +341,24 @@ Result<Recording> read_recording(const Setup& setup) {
 }
 
 }  // namespace netsplit::recording
+
+namespace netsplit {
+
+const ProtocolInfo& recording_info() {
+  static const ProtocolInfo info = [] {
+    ProtocolInfo made;
+    made.name = recording_protocol;
+    made.title = "Recorded test";
+    made.sentence = "A recorded run of real programs.";
+    made.roles = {{"node", Shape::server}, {"service", Shape::storage}, {"client", Shape::client}};
+    made.timers = {{"wake", false, {}}};
+    return made;
+  }();
+  return info;
+}
+
+Error recording_is_fixed() {
+  return Error{phrase("a recording contains no program, so its run cannot be changed or searched")};
+}
+
+}  // namespace netsplit

@@ -1,11 +1,33 @@
-// A recording's events, checked and linked to each other, ready to be replayed.
+// A recording: a run of real programs (`netsplit test`), saved as a list of events in a scenario
+// file. It is data only, and recorded_run.h replays it. docs/testing-programs.md has the format.
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/run/session.h"
 #include "core/run/topology.h"
+
+namespace netsplit {
+
+// The protocol of a recording's setup. Setup::code then holds the events as JSON, not a script.
+inline constexpr std::string_view recording_protocol = "recording";
+
+// The one property of a recording, which has the verdict of the test.
+inline constexpr std::string_view recording_property = "valid";
+inline constexpr std::string_view recording_property_sentence =
+    "The programs pass the checks of the test.";
+
+inline bool is_recording(const Setup& setup) { return setup.protocol == recording_protocol; }
+
+// The roles of every recording. A session's own protocol() also has the message types.
+const ProtocolInfo& recording_info();
+
+// Why a recording takes no faults, requests or searches.
+Error recording_is_fixed();
+
+}  // namespace netsplit
 
 namespace netsplit::recording {
 
@@ -28,6 +50,7 @@ struct RecordedCall {
   std::string request, result;
 };
 
+// The events, checked and linked to each other.
 struct Recording {
   Topology topology;
   ProtocolInfo info;

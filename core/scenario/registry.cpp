@@ -8,6 +8,7 @@
 #include "core/base/hash.h"
 #include "core/check/run_check.h"
 #include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/run/code_identity.h"
 #include "core/scenario/own_protocol.h"
 #include "declared_protocols.h"  // by the build, from the names of the headers

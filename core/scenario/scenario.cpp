@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/base/plain_text.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/run/generator_switch.h"
 #include "core/run/random_requests.h"
 #include "core/scenario/challenge_json.h"

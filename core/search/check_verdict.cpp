@@ -3,7 +3,7 @@
 
 #include "core/base/names.h"
 #include "core/check/checked_protocol.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"

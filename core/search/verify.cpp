@@ -8,7 +8,7 @@
 #include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/faults/fault_entries.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/verify_findings.h"

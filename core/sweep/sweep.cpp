@@ -6,7 +6,7 @@
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/sweep/varied_script.h"
 
 namespace netsplit::check {

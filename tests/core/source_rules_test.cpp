@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <regex>
 #include <set>
 #include <string>
@@ -201,6 +202,30 @@ TEST_CASE("sources: every file is in a folder that has its place, and includes p
         if (from.empty() || !quoted || to.empty() || to == from) return;
         CHECK_MESSAGE(floor_of(to) < floor_of(from), where(source, line));
       });
+}
+
+// A module is a header together with its source file. Other folders let a module's implementation
+// use helpers that include the module's header.
+TEST_CASE("sources: the modules of core/recording and core/platform form no dependency cycle") {
+  const auto module_of = [](const std::string& path) { return path.substr(0, path.rfind('.')); };
+  std::map<std::string, std::set<std::string>> uses;
+  for (const char* folder : {"core/recording/", "core/platform/"}) {
+    for_each_include(folder, [&](const Source& source, std::size_t, const std::string& name, bool) {
+      if (name.starts_with(folder) && module_of(name) != module_of(source.path))
+        uses[module_of(source.path)].insert(module_of(name));
+    });
+  }
+  REQUIRE(uses.contains("core/recording/recorded_run"));
+  // Repeatedly removing the modules that use no remaining module stops only at a cycle.
+  const auto is_leaf = [&](const auto& entry) {
+    return std::none_of(entry.second.begin(), entry.second.end(),
+                        [&](const std::string& used) { return uses.contains(used); });
+  };
+  while (!uses.empty()) {
+    const auto leaf = std::find_if(uses.begin(), uses.end(), is_leaf);
+    REQUIRE_MESSAGE(leaf != uses.end(), uses.begin()->first << " leads to a dependency cycle");
+    uses.erase(leaf);
+  }
 }
 
 TEST_CASE("sources: only protocols and what judges their states see the simulator") {

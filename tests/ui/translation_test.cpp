@@ -1,7 +1,7 @@
 // What the window tells of experiments and protocols is told in German too. Whoever adds an
 // experiment reads here which lines ui/text/german lacks.
 #include "ui/text/translation.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 
 #include <doctest/doctest.h>
 

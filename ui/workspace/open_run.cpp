@@ -6,7 +6,7 @@
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
-#include "core/recording/recorded_run.h"
+#include "core/recording/recording.h"
 #include "core/run/generator_switch.h"
 #include "ui/text/strings.h"
 
