@@ -79,10 +79,6 @@ inline constexpr Action move_actions[] = {
     Action::drop,  Action::duplicate, Action::delay,   Action::alter,      Action::pause,
     Action::crash, Action::cut,       Action::isolate, Action::clock_step, Action::clock_drift};
 
-constexpr bool is_message_move(Action action) {
-  return action >= Action::drop && action <= Action::alter;
-}
-
 SharedChallenge share_challenge(Challenge challenge);
 
 }  // namespace netsplit

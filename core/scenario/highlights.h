@@ -1,4 +1,4 @@
-// Reads the options of a lesson's highlights, which lesson_json.cpp stores in a Highlight's fields.
+// Questions about a lesson's highlights.
 #pragma once
 
 #include <algorithm>
@@ -12,12 +12,7 @@
 
 namespace netsplit {
 
-// {"view": TITLE} is stored as this panel, with the English title in Highlight::other.
-inline constexpr std::string_view view_panel = "view";
-
-inline bool is_view(const Highlight& highlight) {
-  return highlight.kind == Highlight::Kind::panel && highlight.name == view_panel;
-}
+inline bool is_view(const Highlight& highlight) { return highlight.kind == Highlight::Kind::view; }
 
 // For a lesson whose protocol is replaced by its JavaScript port, which has views of its own.
 inline void remove_view_highlights(std::vector<LessonStep>& lesson) {
@@ -35,8 +30,7 @@ inline const Highlight* find_panel(const LessonStep& step, std::string_view pane
 // Where the step's space-time diagram begins, if the step says so with "since".
 inline std::optional<Time> diagram_start_us(const LessonStep& step) {
   const Highlight* diagram = find_panel(step, "space_time");
-  if (diagram == nullptr || diagram->other.empty()) return std::nullopt;
-  return parse_duration(diagram->other).value();
+  return diagram == nullptr ? std::nullopt : diagram->since_us;
 }
 
 // Whether this highlights messages, and names their sender or receiver.

@@ -116,7 +116,6 @@ Json occurrence_json(const Occurrence& occurrence) {
   return json;
 }
 
-// Highlight::node and Highlight::other hold the sender and the receiver.
 Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
                                  const SetupNames& names) {
   static const std::vector<std::string> keys = {"message", "from", "to"};
@@ -128,7 +127,6 @@ Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
   return highlight;
 }
 
-// Highlight::other holds the time at which the diagram begins, as a duration.
 Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
   static const std::vector<std::string> keys = {"panel", "since"};
   at.only_keys(keys);
@@ -136,7 +134,7 @@ Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
       Highlight::Kind::panel, {}, {}, read_known(panel, phrase("panel"), panel_names())};
   if (const auto since = at.find("since")) {
     if (highlight.name != "space_time") since->fail("applies only to the panel \"space_time\"");
-    highlight.other = format_duration(since->duration(0, until_max_us));
+    highlight.since_us = since->duration(0, until_max_us);
   }
   return highlight;
 }
@@ -171,7 +169,7 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
   } else if (const auto property = at.find("property")) {
     highlight = {Kind::property, {}, {}, property->text(name_bytes_max)};
   } else if (const auto view = at.find("view")) {
-    highlight = {Kind::panel, {}, view->text(title_bytes_max), std::string(view_panel)};
+    highlight = {Kind::view, {}, {}, view->text(title_bytes_max)};
   } else if (const auto node = at.find("node")) {
     highlight = {Kind::node, read_node_name(*node, names), {}, {}};
   }
@@ -194,10 +192,11 @@ Json highlight_json(const Highlight& highlight) {
       if (!highlight.node.empty()) json["from"] = highlight.node;
       if (!highlight.other.empty()) json["to"] = highlight.other;
       break;
+    case Highlight::Kind::view:
+      return {{"view", highlight.name}};
     case Highlight::Kind::panel:
-      if (is_view(highlight)) return {{"view", highlight.other}};
       json["panel"] = highlight.name;
-      if (!highlight.other.empty()) json["since"] = highlight.other;
+      if (highlight.since_us) json["since"] = format_duration(*highlight.since_us);
       break;
   }
   return json;

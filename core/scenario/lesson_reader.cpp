@@ -180,8 +180,8 @@ class LessonReader {
           session.views(&timeline_.trace(), own.empty() ? scenario_.views : own);
       std::vector<std::string> titles;
       for (const viz::DataView& view : views.all) titles.push_back(view.title);
-      if (std::find(titles.begin(), titles.end(), highlight.other) == titles.end())
-        add(where + ".view", unknown_name(phrase("view"), highlight.other, titles).english());
+      if (std::find(titles.begin(), titles.end(), highlight.name) == titles.end())
+        add(where + ".view", unknown_name(phrase("view"), highlight.name, titles).english());
     } else if (is_directed(highlight) && find_panel(step, "space_time") != nullptr) {
       // The diagram also shows the messages that have arrived.
       const Trace& trace = timeline_.trace();

@@ -36,11 +36,12 @@ struct Task {
 
 // What a step speaks of.
 struct Highlight {
-  enum class Kind : std::uint8_t { node, link, field, property, message, panel };
+  enum class Kind : std::uint8_t { node, link, field, property, message, panel, view };
   Kind kind{};
-  std::string node;   // of a node, a field, a link's first end
-  std::string other;  // a link's second end
-  std::string name;   // of a field ("disk.value"), a property, a message's type, a panel
+  std::string node;   // of a node or a field; a link's first end; a message's sender
+  std::string other;  // a link's second end; a message's receiver
+  std::string name;   // a field ("disk.value"), a property, a message's type, a panel, a view
+  std::optional<Time> since_us = {};  // where the space-time diagram begins
   friend bool operator==(const Highlight&, const Highlight&) = default;
 };
 

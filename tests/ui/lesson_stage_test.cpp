@@ -210,7 +210,7 @@ TEST_CASE("lesson stage: a highlight's options survive a file, and wrong ones ar
   CHECK(parse_scenario(write_scenario(scenario), "file").value() == scenario);
   for (Highlight& highlight : scenario.lesson[3].highlight) {
     if (highlight.kind == Highlight::Kind::message) highlight.node = highlight.other;
-    if (highlight.name == "view") highlight.other = "Wall clock";
+    if (highlight.kind == Highlight::Kind::view) highlight.name = "Wall clock";
   }
   const std::vector<std::string> flaws = lesson_flaws(scenario).value();
   REQUIRE(flaws.size() == 2);

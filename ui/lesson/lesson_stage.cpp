@@ -60,7 +60,8 @@ StagePlaces stage_places(const Scene& scene, Rect rest, float time_line_height) 
   at.time_line = {rest.x, rest.bottom(), rest.w, time_line_height};
   if (diagram && !roomy) {
     at.diagram = rest;
-    const bool names_card = has_evidence(*step) || find_panel(*step, view_panel) != nullptr;
+    const bool names_card =
+        has_evidence(*step) || std::any_of(step->highlight.begin(), step->highlight.end(), is_view);
     if (names_card && upright && rest.h >= px(400)) {
       at.diagram.h = std::round(rest.h * 0.6f);
       at.data = {rest.x, at.diagram.bottom(), rest.w, rest.h - at.diagram.h};

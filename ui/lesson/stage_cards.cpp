@@ -33,7 +33,7 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
   if (step == nullptr) return named;
   for (const Highlight& highlight : step->highlight) {
     for (const viz::DataView& view : scene.views.shown().all) {
-      if (is_view(highlight) && view.title == translated_view_text(highlight.other))
+      if (is_view(highlight) && view.title == translated_view_text(highlight.name))
         named.push_back(&view);
     }
   }

@@ -84,7 +84,6 @@ struct Names {
 
 void follow(LessonStep& step, const Names& names) {
   std::erase_if(step.highlight, [&](Highlight& highlight) {
-    if (highlight.kind == Highlight::Kind::panel) return false;  // it names no node
     return !names.follow(highlight.node) || !names.follow(highlight.other);
   });
   if (step.when && !names.follow(*step.when)) step.when.reset();
