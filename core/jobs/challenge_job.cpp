@@ -17,6 +17,8 @@ Result<JobResult> grade_attempt(const JobRequest& request, Teller& teller) {
                                                                      : PropertyStatus::violated;
   result.headline = std::move(grade.reason);
   JobFinding& finding = result.findings.emplace_back();
+  finding.name = grade.property;
+  finding.expected = !grade.refutes_answer;
   finding.why = std::move(grade.witness);
   finding.remark = std::move(grade.coverage);
   if (grade.counterexample) {

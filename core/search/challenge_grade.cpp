@@ -34,8 +34,11 @@ std::optional<check::CheckOptions> bounds_covering_moves(const Scenario& scenari
 // The answer "impossible" is about the challenge, not about what is left after some moves.
 Grade grade_impossibility(const Scenario& reference, const std::function<bool()>& should_stop) {
   const Challenge& challenge = *reference.challenge;
-  if (challenge.solution || search_moves(reference, solver_steps_max).solution)
-    return graded_as(Outcome::failed, phrase("There is a solution."));
+  if (challenge.solution || search_moves(reference, solver_steps_max).solution) {
+    Grade refuted = graded_as(Outcome::failed, phrase("There is a solution."));
+    refuted.refutes_answer = true;
+    return refuted;
+  }
   Grade grade = graded_as(Outcome::failed,
                           phrase("The model checker cannot confirm that this is impossible."));
   Scenario scenario;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 
 #include "core/challenge/rules.h"
 
@@ -20,6 +21,8 @@ struct Grade {
   Phrase witness;
   Phrase coverage;  // of the searches that found nothing
   std::optional<Setup> counterexample;
+  std::string property;         // the requirement that the counterexample violates
+  bool refutes_answer = false;  // the answer was "impossible", but there is a solution
 };
 
 Grade graded_as(Outcome outcome, Phrase reason);

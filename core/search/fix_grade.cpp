@@ -25,6 +25,7 @@ Grade failure_with(Phrase reason, const PropertyState& violated, Setup counterex
   grade.witness =
       phrase("{} That violates the requirement “{}”", {why, supplied(violated.sentence)});
   grade.counterexample = std::move(counterexample);
+  grade.property = violated.name;
   return grade;
 }
 

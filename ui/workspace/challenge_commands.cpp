@@ -129,7 +129,7 @@ void show_tested_run(Workspace& workspace) {
     const Setup& setup = found.value().setup;
     put_on_stage(workspace, ShownRun::counterexample, setup, 0);
     play.counterexample = std::make_shared<const Explanation>(
-        explain_counterexample(play.rules(), setup, finding.why.english()));
+        explain_counterexample(play.rules(), setup, finding.name.text()));
     const bool has_code = has_editable_code(workspace);
     if (has_code && workspace.host.edit_code && !workspace.coding &&
         workspace.places.form == Form::wide)
@@ -326,8 +326,8 @@ bool move_cursor(Workspace& workspace, std::string_view verb, std::string_view v
 // An answer that the searches can neither confirm nor refute costs nothing.
 void penalize_wrong_answer(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
-  if (!play.answers_impossible || !play.earns_credit || !play.searched ||
-      play.searched->headline.english() != phrase("There is a solution.").english())
+  if (!play.earns_credit || !play.searched || play.searched->findings.empty() ||
+      play.searched->findings.front().expected)
     return;
   play.has_penalty = true;
   if (unit_of_challenge(play.reference.id) != nullptr)

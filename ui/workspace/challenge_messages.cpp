@@ -83,13 +83,12 @@ std::string stage_label(const Scene& scene, std::size_t message_kind, Row conten
 }
 
 Explanation explain_counterexample(const Challenge& rules, const Setup& setup,
-                                   std::string_view verdict) {
+                                   std::string_view property) {
   const std::unique_ptr<Session> initial = make_session(setup).value();
   const std::unique_ptr<Session> run = initial->clone();
   const Trace trace = simulate_for_view(*run);
   const auto rank = [&](const PropertyState& state) {
-    return std::tuple(verdict.find(state.sentence) == verdict.npos,
-                      state.kind != PropertyKind::always, state.first_step);
+    return std::tuple(state.name != property, state.kind != PropertyKind::always, state.first_step);
   };
   const PropertyState* violated = nullptr;
   for (const PropertyState& state : run->properties()) {

@@ -18,10 +18,10 @@ struct Scene;
 // A message as the stage names it, without the fields that the challenge hides.
 std::string stage_label(const Scene& scene, std::size_t message_kind, Row content);
 
-// Explains the violation that the grader's `verdict` quotes, or else the first violation of a
-// requirement. Requires: the setup is valid.
+// Explains the violation of `property`, or else the first violation of a requirement.
+// Requires: the setup is valid.
 Explanation explain_counterexample(const Challenge& rules, const Setup& setup,
-                                   std::string_view verdict);
+                                   std::string_view property);
 
 // Updates ChallengePlay::messages while they are shown. Call this once in each frame.
 void follow_messages(Scene& scene);
