@@ -1,5 +1,6 @@
 // The desktop app's files, questions and settings, with real files but without a window system.
 #include "ui/desktop/desktop.h"
+#include "core/platform/files.h"
 
 #include <doctest/doctest.h>
 
@@ -12,7 +13,6 @@
 #include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 #include "ui/desktop/jobs.h"
-#include "ui/desktop/whole_file.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::desktop_test {
@@ -40,11 +40,11 @@ struct Folder {
 // Every write gets a later time, however coarse the file system's clock is.
 void put(const std::string& path, const std::string& text) {
   static auto time = fs::file_time_type::clock::now();
-  REQUIRE(write_file(path, text));
+  REQUIRE(platform::write_file(path, text));
   fs::last_write_time(path, time += std::chrono::seconds(2));
 }
 
-std::string text_of(const std::string& path) { return read_file(path).value(); }
+std::string text_of(const std::string& path) { return platform::read_file(path).value(); }
 
 std::string protocol_with_caption(const std::string& expression) {
   std::string source(script::starter_text());
@@ -336,7 +336,7 @@ TEST_CASE("desktop: unsaved work is not replaced without a question") {
   CHECK(window.question().starts_with("“a.json” has changed on disk"));
   window.answer("save");
   window.submit("no/such/folder.json");
-  CHECK(window.error().ends_with("cannot be written."));
+  CHECK(window.error().find(": cannot be written: ") != std::string::npos);
   CHECK_FALSE(window.desktop->is_closed());
   window.close();
   window.answer("save");

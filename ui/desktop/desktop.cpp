@@ -7,7 +7,7 @@
 
 #include "core/platform/platform.h"
 #include "core/script/embedded_texts.h"
-#include "ui/desktop/whole_file.h"
+#include "ui/desktop/followed_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"

@@ -1,15 +1,16 @@
 #include "ui/desktop/documents.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 #include <utility>
 
 #include "core/library/library.h"
 #include "core/library/share_link.h"
+#include "core/platform/files.h"
 #include "core/scenario/script_file.h"
 #include "core/script/sandbox/sandbox.h"
 #include "ui/desktop/unsaved_work.h"
-#include "ui/desktop/whole_file.h"
 #include "ui/history/open_history.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -203,7 +204,8 @@ void Documents::open_guarded(const std::function<Status()>& open) {
 void Documents::open_argument(const std::string& argument) {
   const std::string lesson = lesson_in_address(argument);
   const bool names_file = argument.ends_with(".js") || argument.ends_with(".json");
-  if (names_file || is_file(argument)) return open_path(argument);
+  if (names_file || (platform::exists(argument) && !platform::is_folder(argument)))
+    return open_path(argument);
   if (!lesson.empty()) return open_guarded([this, lesson] { return app_.open_lesson(lesson); });
   if (has_share_link(argument) || argument.find('#') != argument.npos)
     return open_guarded([this, argument] { return app_.open_link(argument); });
@@ -241,7 +243,7 @@ void Documents::open_pasted(const std::string& text, const Continuation& opened)
 void Documents::open_path(const std::string& path) { load(FollowedFile(path), false); }
 
 void Documents::open_recent(const std::string& path) {
-  if (file_exists(path)) return open_path(path);
+  if (platform::exists(path)) return open_path(path);
   prompts_.show_error(t("{} no longer exists, and was removed from the recent files.", {path}));
   settings_.set_recent(path, false);
 }
@@ -316,13 +318,14 @@ Status Documents::show_file(const FollowedFile& file, const std::string& text, b
 
 std::string Documents::suggested_folder() {
   const std::string& path = shown_file().path();
-  return folder_of(path.empty() ? absolute_path("any") : path);
+  return (std::filesystem::path(path.empty() ? absolute_path("any") : path).parent_path() / "")
+      .string();
 }
 
 std::string Documents::unused_name(const std::string& name) {
   const std::size_t dot = std::min(name.rfind('.'), name.size());
   std::string unused = name;
-  for (int number = 2; file_exists(suggested_folder() + unused); ++number)
+  for (int number = 2; platform::exists(suggested_folder() + unused); ++number)
     unused = name.substr(0, dot) + "-" + std::to_string(number) + name.substr(dot);
   return unused;
 }
@@ -338,7 +341,7 @@ void Documents::save(const std::string& name, const std::string& bytes, const Co
   const std::string suggestion = suggests_own ? own_path : suggested_folder() + unused_name(name);
   const bool is_script = name.ends_with(".js");
   const auto write = [=, this](const std::string& path) {
-    if (const Status written = write_file(path, bytes); !written)
+    if (const Status written = platform::write_file(path, bytes); !written)
       return prompts_.show_error(translated(written.error_phrase()));
     if (is_work || is_script) settings_.set_recent(absolute_path(path), true);
     if (is_script) load(FollowedFile(path), app_.code() != nullptr && *app_.code() == bytes);

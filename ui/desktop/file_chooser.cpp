@@ -5,7 +5,8 @@
 #include <memory>
 #include <utility>
 
-#include "ui/desktop/whole_file.h"
+#include "core/platform/files.h"
+#include "ui/desktop/followed_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -63,12 +64,12 @@ void FileChooser::ask_for_typed_path(const Request& request) {
 void FileChooser::accept(const Request& request, const std::string& chosen) {
   if (chosen.empty()) return;
   // The extension says what a file contains, and the dialogs do not add one.
-  const bool lacks_extension = request.kind == FileDialogKind::save && !file_exists(chosen) &&
+  const bool lacks_extension = request.kind == FileDialogKind::save && !platform::exists(chosen) &&
                                file_name(chosen).find('.') == std::string::npos;
   const std::string extension = std::filesystem::path(request.suggestion).extension().string();
   const std::string path = lacks_extension ? chosen + extension : chosen;
   // SDL's dialog for Windows does not ask before it returns an existing file.
-  if (request.kind == FileDialogKind::open || !file_exists(path)) return request.chosen(path);
+  if (request.kind == FileDialogKind::open || !platform::exists(path)) return request.chosen(path);
   prompts_.ask(
       {t("Replace {}?", {file_name(path)}),
        t("{} already exists. Its contents will be lost.", {path}),

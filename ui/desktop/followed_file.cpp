@@ -5,11 +5,24 @@
 #include <system_error>
 #include <utility>
 
+#include "core/platform/files.h"
 #include "core/report/judged_history.h"
 #include "core/scenario/script_file.h"
-#include "ui/desktop/whole_file.h"
 
 namespace netsplit::ui {
+
+std::string absolute_path(const std::string& path) {
+  std::error_code error;
+  const std::filesystem::path whole = std::filesystem::absolute(path, error);
+  if (error) return path;
+  // Only the folder is resolved, so that a symbolic link to a file keeps its own name.
+  const std::filesystem::path folder = std::filesystem::canonical(whole.parent_path(), error);
+  return (error ? whole : folder / whole.filename()).string();
+}
+
+std::string file_name(const std::string& path) {
+  return std::filesystem::path(path).filename().string();
+}
 
 FollowedFile::FollowedFile(const std::string& path) : path_(absolute_path(path)) {
   stamps_[path_] = stamp_of(path_);
@@ -23,7 +36,7 @@ FollowedFile::Stamp FollowedFile::stamp_of(const std::string& path) {
   stamp.exists = !error;
   const auto recently = std::filesystem::file_time_type::clock::now() - std::chrono::seconds(3);
   if (!stamp.exists || stamp.size > (1 << 20) || stamp.time < recently) return stamp;
-  if (const Result<std::string> text = read_file(path))
+  if (const Result<std::string> text = platform::read_file(path))
     stamp.hash = std::hash<std::string>()(text.value());
   return stamp;
 }
@@ -32,7 +45,7 @@ Result<std::string> FollowedFile::read() {
   stamps_.clear();
   const auto read_and_follow = [&](const std::string& path) {
     stamps_[path] = stamp_of(path);  // first, so that a write during the read is not missed
-    return read_file(path);
+    return platform::read_file(path);
   };
   const std::string name = file_name(path_);
   Result<std::string> text = read_and_follow(path_);

@@ -11,6 +11,9 @@
 
 namespace netsplit::ui {
 
+std::string absolute_path(const std::string& path);
+std::string file_name(const std::string& path);
+
 class FollowedFile {
  public:
   FollowedFile() = default;

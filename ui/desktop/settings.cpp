@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "ui/desktop/whole_file.h"
+#include "core/platform/files.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/saved_session.h"
 
@@ -22,7 +22,7 @@ std::string Settings::path_of(std::string_view name) const {
 
 std::string Settings::read(std::string_view name) const {
   if (folder_.empty()) return {};
-  const Result<std::string> text = read_file(path_of(name));
+  const Result<std::string> text = platform::read_file(path_of(name));
   return text ? text.value() : "";
 }
 
@@ -30,7 +30,7 @@ void Settings::write(std::string_view name, const std::string& text) {
   if (folder_.empty() || read(name) == text) return;
   std::error_code error;
   std::filesystem::create_directories(folder_, error);
-  const Status written = write_file(path_of(name), text);
+  const Status written = platform::write_file(path_of(name), text);
   if (!written && !std::exchange(has_failed_, true)) report_(translated(written.error_phrase()));
 }
 
@@ -38,7 +38,7 @@ std::string Settings::read_session() {
   std::string text = read("session");
   if (text.empty() || read_saved_session(text)) return text;
   std::string aside = path_of("session.unreadable");
-  for (int number = 2; file_exists(aside); ++number)
+  for (int number = 2; platform::exists(aside); ++number)
     aside = path_of("session.unreadable-" + std::to_string(number));
   std::error_code error;
   std::filesystem::rename(path_of("session"), aside, error);

@@ -11,7 +11,7 @@
 
 #include "core/base/time.h"
 #include "core/picture/picture.h"
-#include "ui/desktop/whole_file.h"
+#include "core/platform/files.h"
 #include "ui/desktop/window/event_loop.h"
 
 namespace netsplit::ui {
@@ -96,7 +96,7 @@ int take_screenshot(GLFWwindow* window, Desktop& desktop, const Options& options
   glfwGetFramebufferSize(window, &width, &height);
   const auto bytes = picture::to_png({width, height, read_pixels(width, height)});
   const Status written =
-      bytes ? write_file(options.screenshot, bytes.value()) : Status(bytes.failure());
+      bytes ? platform::write_file(options.screenshot, bytes.value()) : Status(bytes.failure());
   if (written) return 0;
   std::fprintf(stderr, "%s\n", written.error().c_str());
   return 1;
