@@ -1,7 +1,6 @@
 #include "ui/editor/editor.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 #include "core/base/names.h"
@@ -117,7 +116,7 @@ std::string_view section_title(Section section) {
 }
 
 void editor_drawer(Workspace& workspace, EditorState& state, float width, float height) {
-  if (!workspace.editing || !workspace.open()) return;
+  if (!workspace.editing) return;
   if (state.opened != workspace.opened) {
     state = {};
     state.opened = workspace.opened;
@@ -241,10 +240,7 @@ void edit_parameters(Editing& edit) {
     const std::int64_t value = edit.workspace.session().parameter(static_cast<std::int64_t>(i));
     const std::string name = "parameter." + std::string(info.name) + ".value";
     const auto wanted = value_row(edit, {name, translated_name(info.name), info, value});
-    if (!wanted) continue;
-    Setup& setup = edit.change(name, field_text(info, *wanted)).setup;
-    std::erase_if(setup.parameters, [&](const auto& each) { return each.first == info.name; });
-    if (*wanted != info.usual) setup.parameters.emplace_back(info.name, *wanted);
+    if (wanted) set_setting(edit.change(name, field_text(info, *wanted)).setup, info, *wanted);
   }
 }
 
@@ -255,31 +251,24 @@ void edit_run(Editing& edit) {
     edit.change("run.title", entered).title = entered;
   edit.column.skip(6);
   if (text_row(edit, "run.seed", t("Seed"), std::to_string(setup.seed), entered)) {
-    std::uint64_t seed = 0;
-    const char* end = entered.data() + entered.size();
-    const auto read = std::from_chars(entered.data(), end, seed);
-    if (read.ec == std::errc() && read.ptr == end)
-      set_seed(edit.change("run.seed", entered).setup, seed);
+    if (const Result<std::uint64_t> seed = read_seed(entered))
+      set_seed(edit.change("run.seed", entered).setup, seed.value());
     else
-      edit.fields.refuse("run.seed", entered,
-                         phrase("Expected a whole number from 0 to 18446744073709551615."));
+      edit.fields.refuse("run.seed", entered, seed.error_phrase());
   }
   edit.column.paragraph(
       Type::caption, palette().muted,
       as_sentence(
           std::string(t("The seed determines all random latencies, message losses and choices"))));
   edit.column.skip(10);
-  const ParameterInfo until{
-      "until", t("The run ends at this time."), Unit::time, 1, time_max_us / 1000, setup.until_us,
-      {}};
+  const ParameterInfo until = value_info(Unit::time, t("The run ends at this time."), 1,
+                                         time_max_us / 1000, setup.until_us);
   if (const auto value =
           value_row(edit, {"run.until", std::string(t("Ends at")), until, setup.until_us}))
     edit.change("run.until", field_text(until, *value)).setup.until_us = *value;
-  const ParameterInfo manual{
-      "manual",   t("Messages are delivered and timers fire only when the schedule says so."),
-      Unit::flag, 0,
-      1,          setup.manual,
-      {}};
+  const ParameterInfo manual = value_info(
+      Unit::flag, t("Messages are delivered and timers fire only when the schedule says so."), 0, 1,
+      setup.manual);
   if (const auto value = value_row(
           edit, {"run.manual", std::string(t("Manual mode")), manual, setup.manual ? 1 : 0}))
     edit.change("run.manual").setup.manual = *value != 0;

@@ -61,6 +61,9 @@ struct ValueRow {
   std::int64_t value = 0;
   bool explained = true;
 };
+// Describes a value that is not a parameter of the protocol. The default range suits a flag.
+ParameterInfo value_info(Unit unit, std::string_view sentence, std::int64_t low = 0,
+                         std::int64_t high = 1, std::int64_t usual = 0);
 // The new value when another one was entered.
 std::optional<std::int64_t> value_row(Editing& edit, const ValueRow& row);
 // A label with a text field; true when another text was entered.
@@ -77,6 +80,7 @@ bool wide_button(Editing& edit, const std::string& name, Icon icon, std::string_
 std::string told_text(const ParameterInfo& info, std::int64_t value);
 // The inverse of field_text(). An error says what is expected, in the language of the window.
 Result<std::int64_t> read_field(const ParameterInfo& info, std::string_view text);
+Result<std::uint64_t> read_seed(std::string_view text);
 
 // An input of the script in words: "Cut · alice – lock".
 std::string_view action_word(Action action);

@@ -10,15 +10,6 @@ std::vector<std::string> latency_words() {
           std::string(t("long tail"))};
 }
 
-// A link's number, with how the editor offers it.
-struct LinkField {
-  const char* name;
-  std::string_view label, sentence;
-  Unit unit;
-  std::int64_t high;
-  std::int64_t LinkSpec::*member;
-};
-
 void exception_details(Editing& edit, std::size_t at) {
   const LinkException& shown = edit.setup().links[at];
   const std::string prefix = "link." + std::to_string(at);
@@ -75,70 +66,50 @@ void exceptions(Editing& edit) {
 
 bool link_rows(Editing& edit, const std::string& prefix, LinkSpec& link, bool explained) {
   bool changed = false;
-  const auto take = [&](const std::string& name, const ParameterInfo& info, std::int64_t value) {
-    edit.by = name;
-    edit.typed = field_text(info, value);
-    changed = true;
-    return value;
-  };
-  const auto row = [&](const char* what, std::string_view label, const ParameterInfo& info,
-                       std::int64_t value) {
+  const auto row = [&]<class Value>(const char* what, std::string_view label, Value& value,
+                                    const ParameterInfo& info) {
     const std::string name = prefix + "." + what;
-    const auto wanted = value_row(edit, {name, std::string(label), info, value, explained});
-    return wanted ? take(name, info, *wanted) : value;
+    const auto wanted = value_row(
+        edit, {name, std::string(label), info, static_cast<std::int64_t>(value), explained});
+    if (!wanted) return;
+    edit.by = name;
+    edit.typed = field_text(info, *wanted);
+    value = static_cast<Value>(*wanted);
+    changed = true;
   };
-  const ParameterInfo model{
-      "latency", t("How long a message is in flight."), Unit::choice, 0, 3, 0, latency_words()};
-  link.latency.model = static_cast<LatencyModel>(
-      row("latency", t("Latency"), model, static_cast<std::int64_t>(link.latency.model)));
+  row("latency", t("Latency"), link.latency.model,
+      {"latency", t("How long a message is in flight."), Unit::choice, 0, 3, 0, latency_words()});
   const bool fixed = link.latency.model == LatencyModel::fixed;
-  const ParameterInfo base{
-      "base",
-      fixed ? t("Every message takes this long.") : t("The lowest latency of any message."),
-      Unit::time,
-      0,
-      latency_max_us,
-      link.latency.base_us,
-      {}};
-  link.latency.base_us =
-      row("base", fixed ? t("Duration") : t("Minimum"), base, link.latency.base_us);
-  if (link.latency.model != LatencyModel::fixed) {
+  row("base", fixed ? t("Duration") : t("Minimum"), link.latency.base_us,
+      value_info(
+          Unit::time,
+          fixed ? t("Every message takes this long.") : t("The lowest latency of any message."), 0,
+          latency_max_us, link.latency.base_us));
+  if (!fixed) {
     const std::array<std::string_view, 4> about{
         "", t("Maximum extra latency, uniformly distributed."),
         t("Mean extra latency, exponentially distributed."),
         t("Median extra latency. A few messages take much longer.")};
-    const ParameterInfo spread{"spread",
-                               about[static_cast<std::size_t>(link.latency.model)],
-                               Unit::time,
-                               0,
-                               latency_max_us,
-                               link.latency.spread_us,
-                               {}};
-    link.latency.spread_us = row("spread", t("Jitter"), spread, link.latency.spread_us);
+    row("spread", t("Jitter"), link.latency.spread_us,
+        value_info(Unit::time, about[static_cast<std::size_t>(link.latency.model)], 0,
+                   latency_max_us, link.latency.spread_us));
   }
-  const std::array<LinkField, 5> numbers{{
-      {"loss", t("Lost"), t("The fraction of messages that are lost."), Unit::ppm, 1'000'000,
-       &LinkSpec::loss_ppm},
-      {"duplicate", t("Duplicated"), t("The fraction of messages that are delivered twice."),
-       Unit::ppm, 1'000'000, &LinkSpec::duplicate_ppm},
-      {"tamper", t("Altered"), t("The fraction of messages that arrive with a corrupted field."),
-       Unit::ppm, 1'000'000, &LinkSpec::tamper_ppm},
-      {"bandwidth", t("Bytes per second"),
-       t("Bandwidth of the link; excess messages queue. 0 means unlimited."), Unit::count,
-       1'000'000'000'000, &LinkSpec::bytes_per_second},
-      {"price", t("Cost"), t("Transfer cost, in billionths of a cent per byte."), Unit::count,
-       1'000'000'000, &LinkSpec::nanocents_per_byte},
-  }};
-  for (const LinkField& each : numbers) {
-    const ParameterInfo info{each.name, each.sentence, each.unit, 0, each.high, 0, {}};
-    link.*each.member = row(each.name, each.label, info, link.*each.member);
-  }
-  const ParameterInfo fifo{
-      "fifo",     t("When on, each link delivers messages in the order they were sent."),
-      Unit::flag, 0,
-      1,          0,
-      {}};
-  link.fifo = row("fifo", t("FIFO"), fifo, link.fifo ? 1 : 0) != 0;
+  row("loss", t("Lost"), link.loss_ppm,
+      value_info(Unit::ppm, t("The fraction of messages that are lost."), 0, 1'000'000));
+  row("duplicate", t("Duplicated"), link.duplicate_ppm,
+      value_info(Unit::ppm, t("The fraction of messages that are delivered twice."), 0, 1'000'000));
+  row("tamper", t("Altered"), link.tamper_ppm,
+      value_info(Unit::ppm, t("The fraction of messages that arrive with a corrupted field."), 0,
+                 1'000'000));
+  row("bandwidth", t("Bytes per second"), link.bytes_per_second,
+      value_info(Unit::count, t("Bandwidth of the link; excess messages queue. 0 means unlimited."),
+                 0, 1'000'000'000'000));
+  row("price", t("Cost"), link.nanocents_per_byte,
+      value_info(Unit::count, t("Transfer cost, in billionths of a cent per byte."), 0,
+                 1'000'000'000));
+  row("fifo", t("FIFO"), link.fifo,
+      value_info(Unit::flag,
+                 t("When on, each link delivers messages in the order they were sent.")));
   return changed;
 }
 

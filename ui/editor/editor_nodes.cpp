@@ -33,68 +33,35 @@ void take(Editing& edit, std::size_t at, const std::string& field, const std::st
 }
 
 void details(Editing& edit, std::size_t at, const NodeGroup& shown) {
-  const std::string prefix = "node." + std::to_string(at) + ".";
   NodeGroup group = shown;
-  const auto number = [&](const char* what, std::string_view label, const ParameterInfo& info,
-                          std::int64_t value) {
-    const std::string name = prefix + what;
+  const auto row = [&]<class Value>(const char* what, std::string_view label, Value& value,
+                                    const ParameterInfo& info) {
+    const std::string name = "node." + std::to_string(at) + "." + what;
     const auto wanted = value_row(edit, {name, std::string(label), info, value});
-    return std::pair{wanted.has_value(), wanted.value_or(value)};
+    if (!wanted) return;
+    value = static_cast<Value>(*wanted);
+    take(edit, at, name, "", group);
   };
-  const auto apply = [&](const char* what) { take(edit, at, prefix + what, "", group); };
-
-  const ParameterInfo later{"joins_later",
-                            t("The node is absent until a join in the schedule adds it."),
-                            Unit::flag,
-                            0,
-                            1,
-                            0,
-                            {}};
-  if (const auto [is, v] = number("later", t("Joins later"), later, shown.joins_later); is)
-    group.joins_later = v != 0, apply("later");
-  const ParameterInfo drift{
-      "drift",
-      t("How much faster than true time the wall and monotonic clocks run, in parts per million."),
-      Unit::count,
-      -drift_max_ppm,
-      drift_max_ppm,
-      0,
-      {}};
-  if (const auto [is, v] = number("drift", t("Drift, ppm"), drift, shown.clock.drift_ppm); is)
-    group.clock.drift_ppm = v, apply("drift");
-  const ParameterInfo offset{"offset",
-                             t("Wall clock minus true time at the start."),
-                             Unit::time,
-                             -hours(24 * 365),
-                             hours(24 * 365),
-                             0,
-                             {}};
-  if (const auto [is, v] = number("offset", t("Offset"), offset, shown.clock.offset_us); is)
-    group.clock.offset_us = v, apply("offset");
-  const ParameterInfo ntp{"ntp", t("Whether NTP disciplines the wall clock."), Unit::flag, 0, 1, 0,
-                          {}};
-  if (const auto [is, v] = number("ntp", "NTP", ntp, shown.clock.ntp); is)
-    group.clock.ntp = v != 0, apply("ntp");
+  row("later", t("Joins later"), group.joins_later,
+      value_info(Unit::flag, t("The node is absent until a join in the schedule adds it.")));
+  row("drift", t("Drift, ppm"), group.clock.drift_ppm,
+      value_info(Unit::count,
+                 t("How much faster than true time the wall and monotonic clocks run, in parts "
+                   "per million."),
+                 -drift_max_ppm, drift_max_ppm));
+  row("offset", t("Offset"), group.clock.offset_us,
+      value_info(Unit::time, t("Wall clock minus true time at the start."), -hours(24 * 365),
+                 hours(24 * 365)));
+  row("ntp", "NTP", group.clock.ntp,
+      value_info(Unit::flag, t("Whether NTP disciplines the wall clock.")));
   if (!shown.clock.ntp) return;
   const ClockSpec usual;
-  const ParameterInfo every{"ntp_interval",
-                            t("How often NTP synchronizes the clock."),
-                            Unit::time,
-                            milliseconds(10),
-                            hours(24),
-                            usual.ntp_interval_us,
-                            {}};
-  if (const auto [is, v] =
-          number("ntp_interval", t("Poll interval"), every, shown.clock.ntp_interval_us);
-      is)
-    group.clock.ntp_interval_us = v, apply("ntp_interval");
-  const ParameterInfo error{
-      "ntp_error", t("Maximum error of one synchronization, in either direction."),
-      Unit::time,  0,
-      hours(1),    usual.ntp_error_us,
-      {}};
-  if (const auto [is, v] = number("ntp_error", t("Error"), error, shown.clock.ntp_error_us); is)
-    group.clock.ntp_error_us = v, apply("ntp_error");
+  row("ntp_interval", t("Poll interval"), group.clock.ntp_interval_us,
+      value_info(Unit::time, t("How often NTP synchronizes the clock."), milliseconds(10),
+                 hours(24), usual.ntp_interval_us));
+  row("ntp_error", t("Error"), group.clock.ntp_error_us,
+      value_info(Unit::time, t("Maximum error of one synchronization, in either direction."), 0,
+                 hours(1), usual.ntp_error_us));
 }
 
 void group_row(Editing& edit, std::size_t at, const NodeGroup& shown) {

@@ -159,53 +159,27 @@ void named_rows(Editing& edit, std::size_t at, const Input& shown, ActionForm::N
 }
 
 void number_rows(Editing& edit, std::size_t at, const Input& shown, const ActionForm& form) {
-  const auto row = [&](const char* what, std::string_view label, const ParameterInfo& info,
-                       std::int64_t value) -> std::optional<std::int64_t> {
-    return value_row(edit, {prefix_of(at) + what, std::string(label), info, value, false});
-  };
   Input input = shown;
-  if (form.duration) {
-    const bool step = shown.action == Action::clock_step;
-    const ParameterInfo info{"by",
-                             "",
-                             Unit::time,
-                             step ? -hours(24 * 365) : 0,
-                             step ? hours(24 * 365) : time_max_us / 1000,
-                             0,
-                             {}};
-    if (const auto value = row("by", t("By"), info, shown.duration_us)) {
-      input.duration_us = *value;
-      return take(edit, at, prefix_of(at) + "by", field_text(info, *value), std::move(input));
-    }
-  }
-  if (form.ppm) {
-    const bool random = shown.action == Action::cut_random;
-    const ParameterInfo info{"ppm",
-                             "",
-                             random ? Unit::ppm : Unit::count,
-                             random ? 0 : -drift_max_ppm,
-                             random ? 1'000'000 : drift_max_ppm,
-                             0,
-                             {}};
-    const std::string_view label = random ? t("Probability") : t("Drift, ppm");
-    if (const auto value = row("ppm", label, info, shown.ppm)) {
-      input.ppm = *value;
-      return take(edit, at, prefix_of(at) + "ppm", field_text(info, *value), std::move(input));
-    }
-  }
-  const ParameterInfo flag{"on", "", Unit::flag, 0, 1, 0, {}};
-  if (form.on_off) {
-    if (const auto value = row("on", "NTP", flag, shown.ppm)) {
-      input.ppm = *value;
-      return take(edit, at, prefix_of(at) + "on", "", std::move(input));
-    }
-  }
-  if (form.one_way) {
-    if (const auto value = row("one_way", t("One way"), flag, shown.one_way)) {
-      input.one_way = *value != 0;
-      return take(edit, at, prefix_of(at) + "one_way", "", std::move(input));
-    }
-  }
+  const auto row = [&]<class Value>(const char* what, std::string_view label, Value& value,
+                                    const ParameterInfo& info) {
+    const std::string name = prefix_of(at) + what;
+    const auto wanted = value_row(edit, {name, std::string(label), info, value, false});
+    if (!wanted) return;
+    value = static_cast<Value>(*wanted);
+    take(edit, at, name, field_text(info, *wanted), input);
+  };
+  if (shown.action == Action::clock_step)
+    row("by", t("By"), input.duration_us,
+        value_info(Unit::time, "", -hours(24 * 365), hours(24 * 365)));
+  else if (form.duration)
+    row("by", t("By"), input.duration_us, value_info(Unit::time, "", 0, time_max_us / 1000));
+  if (shown.action == Action::cut_random)
+    row("ppm", t("Probability"), input.ppm, value_info(Unit::ppm, "", 0, 1'000'000));
+  else if (form.ppm)
+    row("ppm", t("Drift, ppm"), input.ppm,
+        value_info(Unit::count, "", -drift_max_ppm, drift_max_ppm));
+  if (form.on_off) row("on", "NTP", input.ppm, value_info(Unit::flag, ""));
+  if (form.one_way) row("one_way", t("One way"), input.one_way, value_info(Unit::flag, ""));
   if (form.link && link_rows(edit, prefix_of(at) + "link", input.link, false)) {
     const std::string by = edit.by;
     const std::string typed = edit.typed;
@@ -280,7 +254,7 @@ void line(Editing& edit, std::size_t at, const Input& shown, const std::string& 
   for (const bool up : {true, false}) {
     const bool can = up ? at > 0 : at + 1 < edit.setup().script.size();
     if (button(controls, prefix + (up ? "up" : "down"), {x, r.y, side, r.h},
-               {.icon = up ? Icon::up : Icon::down,
+               {.icon = up ? Icon::chevron_up : Icon::chevron_down,
                 .tip = up ? t("Move up") : t("Move down"),
                 .plain = true,
                 .enabled = can})) {

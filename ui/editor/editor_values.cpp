@@ -1,5 +1,6 @@
 // Values as a field of the editor shows and reads them.
 #include <algorithm>
+#include <charconv>
 
 #include "core/scenario/workload_json.h"
 #include "ui/editor/editor.h"
@@ -32,6 +33,19 @@ std::optional<std::int64_t> read_percent(std::string_view text) {
 }
 
 }  // namespace
+
+ParameterInfo value_info(Unit unit, std::string_view sentence, std::int64_t low, std::int64_t high,
+                         std::int64_t usual) {
+  return {{}, sentence, unit, low, high, usual, {}};
+}
+
+Result<std::uint64_t> read_seed(std::string_view text) {
+  std::uint64_t seed = 0;
+  const char* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, seed);
+  if (read.ec == std::errc() && read.ptr == end) return seed;
+  return Error{phrase("Expected a whole number from 0 to 18446744073709551615.")};
+}
 
 std::string told_text(const ParameterInfo& info, std::int64_t value) {
   std::string text = with_grouped_numbers(field_text(info, value));
