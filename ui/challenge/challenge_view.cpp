@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "ui/challenge/challenge_text.h"
+#include "ui/lesson/stage_targets.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/symbols.h"
 #include "ui/workspace/challenge_messages.h"
@@ -72,24 +73,23 @@ std::string challenge_keys(const Workspace& workspace, const ChallengePage& page
 }
 
 // Where the move's message, node or link is drawn.
-std::optional<ImVec2> place_of_move(const Scene& scene, const ChallengeTarget& target) {
+std::optional<Rect> rect_of_move(const Scene& scene, const ChallengeTarget& target) {
   if (!target.move) return std::nullopt;
-  const Input& move = *target.move;
-  const NetworkPlaces& places = scene.network;
-  if (move.groups.empty()) {
-    for (const NetworkPlaces::Message& message : places.messages) {
-      if (message.id == move.message.id) return message.at;
+  const std::vector<std::vector<NodeId>>& groups = target.move->groups;
+  if (groups.empty()) {
+    for (std::size_t i = 0; i < scene.network.messages.size(); ++i) {
+      if (scene.network.messages[i].id == target.move->message.id)
+        return target_rect(scene, ToolTarget::message, i);
     }
     return std::nullopt;
   }
-  const NodeId node = move.groups[0][0];
-  if (move.groups.size() == 1 || move.groups[1].size() > 1)
-    return places.nodes.at(static_cast<std::size_t>(node.value));
-  const NodeId other = move.groups[1][0];
-  for (std::size_t i = 0; i < std::min(scene.moment.links.size(), places.links.size()); ++i) {
+  if (groups.size() == 1 || groups[1].size() > 1)
+    return target_rect(scene, ToolTarget::node, static_cast<std::size_t>(groups[0][0].value));
+  for (std::size_t i = 0; i < scene.moment.links.size(); ++i) {
     const LinkShown& link = scene.moment.links[i];
-    if ((link.a == node && link.b == other) || (link.a == other && link.b == node))
-      return places.links[i];
+    if (std::minmax(link.a.value, link.b.value) ==
+        std::minmax(groups[0][0].value, groups[1][0].value))
+      return target_rect(scene, ToolTarget::link, i);
   }
   return std::nullopt;
 }
@@ -98,18 +98,17 @@ std::optional<ImVec2> place_of_move(const Scene& scene, const ChallengeTarget& t
 std::string draw_targets(const Scene& scene, Controls& controls, const ChallengePage& page) {
   std::string command;
   for (const ChallengeTarget& target : page.targets) {
-    const std::optional<ImVec2> place = place_of_move(scene, target);
+    const std::optional<Rect> rect = rect_of_move(scene, target);
     const auto is_rival = [&](const ChallengeTarget& other) {
-      const std::optional<ImVec2> other_place = place_of_move(scene, other);
-      return &other != &target && other_place && length(*other_place - *place) < px(8);
+      const std::optional<Rect> rival = rect_of_move(scene, other);
+      return &other != &target && rival && length(rival->center() - rect->center()) < px(8);
     };
-    if (!place || std::any_of(page.targets.begin(), page.targets.end(), is_rival)) continue;
+    if (!rect || std::any_of(page.targets.begin(), page.targets.end(), is_rival)) continue;
     const bool is_node = target.move && target.move->groups.size() == 1;
-    const float radius = std::max(px(22), is_node ? scene.network.node_radius : 0);
-    const Touch touch = touch_area(controls, "stage." + target.button.name,
-                                   Rect{place->x, place->y, 0, 0}.grown(radius));
+    const Touch touch = touch_area(controls, "stage." + target.button.name, *rect);
     if (scene.challenge.tool)
-      symbols::spoken_of(ImGui::GetWindowDrawList(), *place, radius + px(is_node ? 13 : 0));
+      symbols::spoken_of(ImGui::GetWindowDrawList(), rect->center(),
+                         rect->w / 2 + px(is_node ? 13 : 0));
     if (touch.hovered) {
       ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
       tip(target.button.label);
@@ -217,6 +216,27 @@ std::string draw_pane_bar(const Scene& scene, Controls& controls, const Challeng
   return command;
 }
 
+// `position` is the number of steps up to the cursor. Without it no row can be selected, and the
+// diagram opens at its end.
+std::string draw_diagram_pane(Controls& controls, SequenceRows& rows, const ChallengePage& page,
+                              std::optional<std::size_t> position, const Rect& rect) {
+  begin_region("challenge diagram", rect, palette().ground);
+  // The diagram shrinks a little if that lets all columns fit, as five do on a phone.
+  const float needed = px(36 + 78 * static_cast<float>(page.diagram->nodes.size()));
+  const Zoom zoom(rect.w < needed && rect.w > 0.88f * needed ? rect.w / needed : 1);
+  const std::size_t steps = page.diagram->steps.size();
+  const SequenceRows::Focus focus{std::max<std::size_t>(position.value_or(steps), 1) - 1,
+                                  position.value_or(0) > 0};
+  const auto row = rows.frame(controls, "challenge.diagram", page.diagram, focus, rect);
+  if (steps == 0 && page.diagram->property.empty()) {
+    Column note(rect.x + px(12), rect.y + SequenceDrawing::names_height() + px(12),
+                rect.w - px(24));
+    note.paragraph(Type::body, palette().muted, t("Nothing has been sent yet. Step forward."));
+  }
+  end_region();
+  return position && row && *row < steps ? "challenge:row=" + std::to_string(*row + 1) : "";
+}
+
 void draw_rules_pane(Controls& controls, const ChallengePage& page, const Rect& rect) {
   begin_region("challenge rules", rect, palette().ground, Region::scrolls);
   const bool compact = rect.w < px(700);
@@ -248,7 +268,7 @@ std::string ChallengeView::draw_pane(Workspace& workspace, const ChallengePage& 
       body.h -= px(44);
       time_line = {body.x, body.bottom(), body.w, px(44)};
     }
-    command = diagram_.frame(workspace.controls, page.diagram, position, body);
+    command = draw_diagram_pane(workspace.controls, diagram_, page, position, body);
   } else {
     time_line = stage_.draw(workspace, workspace.controls, body,
                             [&] { command = draw_targets(workspace, workspace.controls, page); });

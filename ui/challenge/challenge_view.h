@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <string>
 
-#include "ui/challenge/challenge_diagram.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/lesson_stage.h"
+#include "ui/sequence/sequence_rows.h"
 #include "ui/workspace/challenge_page.h"
 
 namespace netsplit::ui {
@@ -26,7 +26,7 @@ class ChallengeView {
                               const ChallengePlaces& at);
 
   LessonStage stage_;
-  ChallengeDiagram diagram_;
+  SequenceRows diagram_;
   float parameters_height_ = 0;  // in the previous frame
   // What the text showed at its last automatic scroll.
   std::string scrolled_for_;

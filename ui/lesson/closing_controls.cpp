@@ -16,8 +16,8 @@ namespace {
 
 constexpr std::string_view slider_name = "guide.slider";
 
-ButtonLook reveal_look(const ClosingStagePage& page) {
-  return {.icon = Icon::question, .label = page.reveal.label, .plain = true, .left = true};
+ButtonLook reveal_look(const StageAction& reveal) {
+  return {.icon = Icon::question, .label = reveal.label, .plain = true, .left = true};
 }
 
 class ClosingControls {
@@ -25,7 +25,7 @@ class ClosingControls {
   ClosingControls(Controls& controls, Column& column)
       : controls_(controls), column_(column), row_height_(px(44)), gap_(px(6)) {}
 
-  std::string draw(const ClosingStagePage& page, bool compact) {
+  std::string draw(const ClosingStagePage& page, const StageAction& reveal, bool compact) {
     const Zoom zoom(large_type);
     if (page.has_slider) {
       slider(page);
@@ -43,8 +43,8 @@ class ClosingControls {
     wrapped_buttons(page.suggestions, palette().orange);
     if (!compact) wrapped_buttons(page.repairs, palette().green);
     if (compact) return command_;
-    if (button(controls_, page.reveal.name, column_.take(row_height_), reveal_look(page)))
-      command_ = page.reveal.command;
+    if (button(controls_, reveal.name, column_.take(row_height_), reveal_look(reveal)))
+      command_ = reveal.command;
     column_.advance(gap_);
     return command_;
   }
@@ -113,9 +113,9 @@ class ClosingControls {
 
 bool is_slider_focused(const Controls& controls) { return controls.focus == slider_name; }
 
-std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
-                                  bool compact) {
-  return ClosingControls(controls, column).draw(page, compact);
+std::string draw_closing_controls(const Scene& scene, Controls& controls,
+                                  const ClosingStagePage& page, Column& column, bool compact) {
+  return ClosingControls(controls, column).draw(page, reveal_action(scene), compact);
 }
 
 std::string draw_closing_transport(const Scene& scene, Controls& controls, const Rect& rect) {
@@ -146,11 +146,11 @@ std::string draw_closing_transport(const Scene& scene, Controls& controls, const
        .plain = true},
       "lesson_restart");
   if (compact) {
-    const ClosingStagePage page = closing_stage_page(scene);
-    ButtonLook look = reveal_look(page);
+    const StageAction reveal = reveal_action(scene);
+    ButtonLook look = reveal_look(reveal);
     look.left = false;
     place.x = rect.right() - px(4) - button_width(look);
-    add(page.reveal.name, look, page.reveal.command.c_str());
+    add(reveal.name, look, reveal.command.c_str());
   } else {
     draw::text_in(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w - px(12), place.h},
                   Type::mono, palette().muted,

@@ -10,8 +10,8 @@
 namespace netsplit::ui {
 
 // In a compact window the column may scroll, so the button for the answer is in the transport row.
-std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
-                                  bool compact);
+std::string draw_closing_controls(const Scene& scene, Controls& controls,
+                                  const ClosingStagePage& page, Column& column, bool compact);
 std::string draw_closing_transport(const Scene& scene, Controls& controls, const Rect& rect);
 
 // Whether the slider has the keyboard. The arrow keys then move it, and do not turn the page.

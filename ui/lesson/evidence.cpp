@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/scenario/meters.h"
+#include "ui/panels/lesson_prompts.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/knobs.h"
@@ -64,21 +65,11 @@ void add_costs(const Timeline& timeline, std::vector<Evidence>& lines) {
 
 void draw_verdict_card(const Evidence& line, Column& column) {
   const Palette& p = palette();
-  const bool bad = line.tone == Tone::bad;
-  const bool good = line.tone == Tone::good;
-  const ImU32 ink = bad ? p.vermilion : good ? p.green : p.orange;
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  column.begin_card(ink);
-  const Rect row = column.take(face(Type::strong).line);
-  draw_icon(list,
-            bad    ? Icon::cross
-            : good ? Icon::check
-                   : Icon::question,
-            {row.x + px(6), row.center().y}, px(12), ink);
-  draw::text_in(list, {row.x + px(19), row.y, row.w - px(19), row.h}, Type::strong, ink,
-                line.label);
-  column.paragraph(Type::body, p.text, line.value);
-  column.end_card();
+  if (line.tone == Tone::plain)
+    return draw_titled_card(column, Icon::question, p.orange, line.label, line.value);
+  const bool is_bad = line.tone == Tone::bad;
+  draw_titled_card(column, is_bad ? Icon::cross : Icon::check, is_bad ? p.vermilion : p.green,
+                   line.label, line.value);
 }
 
 bool fits_one_line(const Evidence& line, float width) {

@@ -50,8 +50,8 @@ void write_closing_stage(JsonBuilder& out, const Scene& scene) {
   for (const StageAction& value : page.values) add(value, page.setting + ": ");
   for (const StageAction& suggestion : page.suggestions) add(suggestion, "");
   for (const StageAction& repair : page.repairs) add(repair, "");
-  add(page.reveal, "");
-  for (const StageTarget& target : page.targets) add(target.action, "");
+  add(reveal_action(scene), "");
+  for (const StageTarget& target : closing_stage_targets(scene)) add(target.action, "");
   out.close(']').close('}');
 }
 

@@ -136,7 +136,7 @@ class PageText {
       const std::string hint = page.tools_hint.empty() ? "" : " " + page.tools_hint;
       body(std::string(said(prompt.text)) + hint, prompt.terms);
     }
-    command_ = draw_closing_controls(controls_, page, column_, compact_);
+    command_ = draw_closing_controls(scene_, controls_, page, column_, compact_);
     challenge_button();
   }
 

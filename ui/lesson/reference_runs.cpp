@@ -38,8 +38,8 @@ std::optional<Setup> setup_before_change(const Scene& scene) {
   Setup setup = scene.timeline->setup();
   setup.parameters = scene.scenario.setup.parameters;
   for (const Task* task : tasks) {
-    std::erase_if(setup.parameters, [&](const auto& one) { return one.first == task->parameter; });
-    setup.parameters.emplace_back(task->parameter, task->value);
+    if (const ParameterInfo* info = find_setting(scene.session().protocol(), task->parameter))
+      set_setting(setup, *info, task->value);
   }
   return setup;
 }

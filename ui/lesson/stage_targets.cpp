@@ -12,20 +12,6 @@
 namespace netsplit::ui {
 namespace {
 
-std::optional<Rect> target_rect(const Scene& scene, ToolTarget kind, std::size_t index) {
-  const NetworkPlaces& places = scene.network;
-  const auto around = [](ImVec2 center, float radius) {
-    return Rect{center.x, center.y, 0, 0}.grown(std::max(radius, px(22)));
-  };
-  if (kind == ToolTarget::node && index < places.nodes.size())
-    return around(places.nodes[index], places.node_radius);
-  if (kind == ToolTarget::link && index < places.links.size())
-    return around(places.links[index], 0);
-  if (kind == ToolTarget::message && index < places.messages.size())
-    return around(places.messages[index].at, 0);
-  return {};
-}
-
 // A target reacts when the button goes down, because a message has moved on before it comes up.
 bool is_target_hit(Controls& controls, const std::string& name, const Rect& rect,
                    std::string_view label) {
@@ -105,10 +91,11 @@ bool is_network_clicked() {
 }
 
 // A moving message is hard to hit, so a click near it counts too.
-std::string command_of_nearest_message(const Scene& scene, const ClosingStagePage& page) {
+std::string command_of_nearest_message(const Scene& scene,
+                                       const std::vector<StageTarget>& targets) {
   float least = px(80);
   std::string command;
-  for (const StageTarget& target : page.targets) {
+  for (const StageTarget& target : targets) {
     const std::optional<Rect> rect = target_rect(scene, target.kind, target.index);
     if (target.kind != ToolTarget::message || !rect) continue;
     const float distance = length(rect->center() - ImGui::GetIO().MousePos);
@@ -122,10 +109,10 @@ std::string command_of_nearest_message(const Scene& scene, const ClosingStagePag
 // Messages come first, because the first control under the pointer gets the click.
 std::string draw_tool_targets(const Scene& scene, Controls& controls,
                               const NetworkDrawing& network) {
-  const ClosingStagePage page = closing_stage_page(scene);
+  const std::vector<StageTarget> targets = closing_stage_targets(scene);
   std::string command;
   for (const ToolTarget kind : {ToolTarget::message, ToolTarget::node, ToolTarget::link}) {
-    for (const StageTarget& target : page.targets) {
+    for (const StageTarget& target : targets) {
       if (target.kind != kind) continue;
       // The stage does not draw the other links.
       if (kind == ToolTarget::link && !network.is_used(scene.moment.links[target.index])) continue;
@@ -135,7 +122,7 @@ std::string draw_tool_targets(const Scene& scene, Controls& controls,
     }
   }
   const bool has_missed = command.empty() && scene.playing && is_network_clicked();
-  return has_missed ? command_of_nearest_message(scene, page) : command;
+  return has_missed ? command_of_nearest_message(scene, targets) : command;
 }
 
 // Returns true if the click was on a node or a message.
@@ -158,6 +145,20 @@ bool select_under_pointer(Scene& scene) {
 }
 
 }  // namespace
+
+std::optional<Rect> target_rect(const Scene& scene, ToolTarget kind, std::size_t index) {
+  const NetworkPlaces& places = scene.network;
+  const auto around = [](ImVec2 center, float radius) {
+    return Rect{center.x, center.y, 0, 0}.grown(std::max(radius, px(22)));
+  };
+  if (kind == ToolTarget::node && index < places.nodes.size())
+    return around(places.nodes[index], places.node_radius);
+  if (kind == ToolTarget::link && index < places.links.size())
+    return around(places.links[index], 0);
+  if (kind == ToolTarget::message && index < places.messages.size())
+    return around(places.messages[index].at, 0);
+  return {};
+}
 
 std::string draw_stage_targets(Scene& scene, Controls& controls, const NetworkDrawing& network) {
   const LessonStep* step = step_told(scene);

@@ -191,7 +191,6 @@ ClosingStagePage closing_stage_page(const Scene& scene) {
   ClosingStagePage page;
   for (const Action tool : playground.exercise->tools) {
     page.tools_hint += (page.tools_hint.empty() ? "" : " ") + translated(hint_of_tool(tool));
-    add_stage_targets(scene, tool, page.targets);
   }
   for (std::size_t i = 0; i < playground.suggestions.size(); ++i) {
     const std::string index = std::to_string(i);
@@ -199,13 +198,22 @@ ClosingStagePage closing_stage_page(const Scene& scene) {
                                 "suggestion:" + index, scene.live.waiting == i});
   }
   add_stage_setting(scene, page);
-  page.reveal = {
-      "guide.reveal",
-      translated(scene.guide.shows_answer ? phrase("Hide the answer") : phrase("Show the answer")),
-      "lesson_show", scene.guide.shows_answer};
   page.repairs = stage_repairs(scene);
   page.violations = violations_text(scene);
   return page;
+}
+
+std::vector<StageTarget> closing_stage_targets(const Scene& scene) {
+  std::vector<StageTarget> targets;
+  for (const Action tool : scene.scenario.playground->exercise->tools)
+    add_stage_targets(scene, tool, targets);
+  return targets;
+}
+
+StageAction reveal_action(const Scene& scene) {
+  const bool is_shown = scene.guide.shows_answer;
+  return {"guide.reveal", std::string(is_shown ? t("Hide the answer") : t("Show the answer")),
+          "lesson_show", is_shown};
 }
 
 std::string address_before_closing_stage(const Scene& scene) {

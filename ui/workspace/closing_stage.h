@@ -32,9 +32,7 @@ struct ClosingStagePage {
   std::string tools_hint;
   std::vector<StageAction> suggestions;
   std::vector<StageAction> repairs;  // of the faults that are in effect
-  std::vector<StageTarget> targets;
-  StageAction reveal;      // shows or hides the answer
-  std::string violations;  // the present one, or the parameter's values in earlier ones
+  std::string violations;            // the present one, or the parameter's values in earlier ones
 };
 
 // Requires for all these: the open scenario has an exercise.
@@ -46,6 +44,9 @@ Status restart_closing_stage(Lab& lab, Setup setup);
 void follow_closing_stage(Scene& scene);
 
 ClosingStagePage closing_stage_page(const Scene& scene);
+std::vector<StageTarget> closing_stage_targets(const Scene& scene);
+// Shows or hides the answer.
+StageAction reveal_action(const Scene& scene);
 
 // Addresses for Workspace::open_lesson. They are empty if the stage is not part of the course.
 std::string address_before_closing_stage(const Scene& scene);

@@ -45,10 +45,6 @@ bool simulate_ahead(Scene& scene) {
   return true;
 }
 
-std::size_t sequence_row_count(const Explanation& explanation) {
-  return explanation.steps.size() + (explanation.property.empty() ? 0 : 1);
-}
-
 }  // namespace
 
 Explanation explanation_of(const Scene& scene) {
@@ -82,7 +78,7 @@ void open_on_violation(Workspace& workspace) {
 
 void follow_sequence(Workspace& workspace) {
   SequenceState& sequence = workspace.sequence;
-  if (!workspace.open() || workspace.playing || workspace.staged()) sequence.is_open = false;
+  if (workspace.playing || workspace.staged()) sequence.is_open = false;
   if (!sequence.is_open || workspace.pending_seek) return;
   const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
                                   workspace.timeline->head().setup().script.size()};
@@ -102,6 +98,10 @@ void follow_sequence(Workspace& workspace) {
   const std::size_t rows = sequence_row_count(*sequence.explanation);
   sequence.row = 0;
   if (rows > 0) select_sequence_row(workspace, rows - 1);
+}
+
+std::size_t sequence_row_count(const Explanation& explanation) {
+  return explanation.steps.size() + (explanation.property.empty() ? 0 : 1);
 }
 
 void select_sequence_row(Workspace& workspace, std::size_t row) {

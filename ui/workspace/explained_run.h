@@ -14,7 +14,6 @@ struct Scene;
 struct Workspace;
 
 // Explains the violation that the run is about, or else the run up to the cursor.
-// Requires: a run is open.
 Explanation explanation_of(const Scene& scene);
 
 // Opens the sequence diagram if the run is a counterexample or a failing recording.
@@ -22,6 +21,7 @@ void open_on_violation(Workspace& workspace);
 void open_sequence(Workspace& workspace);
 // Keeps an open diagram in step with the run. Call this once in each frame.
 void follow_sequence(Workspace& workspace);
+std::size_t sequence_row_count(const Explanation& explanation);
 // Moves the cursor to the step. The row after the last step is the violation.
 void select_sequence_row(Workspace& workspace, std::size_t row);
 
