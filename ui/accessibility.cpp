@@ -21,34 +21,25 @@
 namespace netsplit::ui {
 namespace {
 
-std::string_view condition_word(Condition condition) {
-  constexpr std::array<std::string_view, 4> words{"up", "paused", "down", "absent"};
-  return words[static_cast<std::size_t>(condition)];
-}
-
 constexpr std::size_t listed_max = 200;
 constexpr EventIndex events_listed = 30;
 
 void write_properties(JsonBuilder& out, const Workspace& workspace) {
-  constexpr std::array<std::string_view, 4> kinds{"always", "finally", "sometimes", "budget"};
-  constexpr std::array<std::string_view, 3> standings{"open", "holds", "violated"};
   const auto& ahead = workspace.timeline->head().properties();
   const auto& here = workspace.session().properties();
   out.key("properties").open('[');
   for (std::size_t i = 0; i < here.size(); ++i) {
     const PropertyState& state = here[i];
     out.open('{').key("name").text(state.name).key("sentence").text(translated(state.sentence));
-    out.key("kind").text(kinds[static_cast<std::size_t>(state.kind)]);
+    out.key("kind").text(enumerator_name_of(state.kind));
     const bool withheld = workspace.withheld.covers(i, state);
-    out.key("standing")
-        .text(withheld ? "withheld" : standings[static_cast<std::size_t>(state.standing)]);
+    out.key("standing").text(withheld ? "withheld" : enumerator_name_of(state.standing));
     out.key("why").text(withheld ? std::string() : translated(state.witness.why_phrase()));
     if (state.first_event != no_event && !withheld)
       out.key("event").number(state.first_event).key("at_us").number(state.first_us);
     const bool known = i < ahead.size() && !workspace.withheld.covers_ahead(i, ahead[i]);
     out.key("ahead").text(
-        withheld ? "withheld"
-                 : standings[static_cast<std::size_t>(known ? ahead[i].standing : state.standing)]);
+        withheld ? "withheld" : enumerator_name_of(known ? ahead[i].standing : state.standing));
     out.close('}');
   }
   out.close(']');
@@ -65,7 +56,7 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
     out.open('{').key("name").text(node.name.empty() ? session.node_name(id) : node.name);
     out.key("role").text(
         session.protocol().roles[static_cast<std::size_t>(session.node_role(id))].name);
-    out.key("condition").text(condition_word(node.condition)).key("caption").text(node.caption);
+    out.key("condition").text(enumerator_name_of(node.condition)).key("caption").text(node.caption);
     if (const viz::Cell* state = workspace.views.state_of(id))
       out.key("state").text(cell_text(*state, 0));
     out.key("drift_ppm").number(node.drift_ppm).key("wall_error_us").number(node.wall_error_us);
@@ -98,7 +89,6 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
   for (const Island& island : moment.islands) out.text(island.caption);
   out.close(']').key("manual").flag(workspace.manual());
   out.key("messages").open('[');
-  constexpr std::array<std::string_view, 3> statuses{"in_flight", "held", "waiting"};
   for (std::size_t i = 0;
        i < std::min({moment.messages.size(), workspace.network.messages.size(), listed_max}); ++i) {
     const MessageView& message = moment.messages[i];
@@ -111,7 +101,7 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
         .key("to")
         .text(session.node_name(message.to));
     out.key("status")
-        .text(statuses[static_cast<std::size_t>(message.status)])
+        .text(enumerator_name_of(message.status))
         .at(workspace.network.messages[i].at)
         .close('}');
   }
@@ -286,14 +276,13 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   }
   out.close(']').key("findings").open('[');
   if (task.result) {
-    constexpr std::array<std::string_view, 3> standings{"open", "holds", "violated"};
     for (const JobFinding& one : task.result->findings) {
       out.open('{')
           .key("name")
           .text(one.name.english())
           .key("verdict")
           .text(translated(one.verdict));
-      out.key("standing").text(standings[static_cast<std::size_t>(one.standing)]);
+      out.key("standing").text(enumerator_name_of(one.standing));
       out.key("expected").flag(one.expected).key("sentence").text(translated(one.sentence));
       out.key("why")
           .text(translated(joined(std::array{one.why, one.remark}, " ")))
@@ -412,7 +401,6 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
 }  // namespace
 
 void write_live_state(JsonBuilder& out, Workspace& workspace) {
-  if (!workspace.open()) return;
   out.key("live").open('{').key("open_ended").flag(workspace.is_live());
   out.key("at_violation").flag(is_paused_at_violation(workspace));
   out.key("chart").text(workspace.shows_clients_chart() ? "clients" : "space_time");
@@ -467,8 +455,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("tool").text(tool_names[static_cast<std::size_t>(workspace.tool)]);
   out.key("theme").text(theme() == Theme::dark ? "dark" : "light");
   out.key("language").text(languages[static_cast<std::size_t>(language())].code);
-  constexpr std::array<std::string_view, 4> forms{"wide", "medium", "narrow", "embedded"};
-  out.key("form").text(forms[static_cast<std::size_t>(workspace.places.form)]);
+  out.key("form").text(enumerator_name_of(workspace.places.form));
   out.key("view").text(workspace.guide.open       ? "lesson"
                        : workspace.challenge.open ? "challenge"
                                                   : "lab");
@@ -478,12 +465,10 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
     out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
     out.key("moving").flag(is_guide_moving(workspace));
   }
-  constexpr std::array<std::string_view, 3> tones{"plain", "good", "bad"};
   const bool toasting = workspace.toast.is_shown(workspace.now_s);
   out.key("toast").text(toasting ? workspace.toast.text() : "");
-  out.key("toast_tone").text(tones[static_cast<std::size_t>(workspace.toast.tone)]);
-  constexpr std::array<std::string_view, 5> overlays{"none", "palette", "keys", "start", "share"};
-  out.key("overlay").text(overlays[static_cast<std::size_t>(workspace.overlay)]);
+  out.key("toast_tone").text(enumerator_name_of(workspace.toast.tone));
+  out.key("overlay").text(enumerator_name_of(workspace.overlay));
   out.key("editing").text(
       workspace.editing ? section_names[static_cast<std::size_t>(workspace.section)] : "");
   out.key("focus").text(workspace.controls.focus);
@@ -501,29 +486,27 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("link").text(workspace.last_link);
   out.key("told_in").text(has_translations() ? languages[static_cast<std::size_t>(language())].code
                                              : "en");
-  if (workspace.open()) {
-    out.key("scenario")
-        .open('{')
-        .key("id")
-        .text(workspace.scenario.id)
-        .key("title")
-        .text(translated(workspace.scenario, workspace.scenario.title));
-    out.key("chapter")
-        .text(translated(workspace.scenario, workspace.scenario.chapter))
-        .key("summary")
-        .text(translated(workspace.scenario, workspace.scenario.summary))
-        .close('}');
-    write_time(out, workspace);
-    write_lesson(out, workspace);
-    write_compared(out, workspace);
-    write_properties(out, workspace);
-    write_network(out, workspace);
-    write_views(out, workspace);
-    write_operations(out, workspace);
-    write_checker(out, workspace);
-    if (code_of(workspace) != nullptr) write_code_marks(out, workspace);
-    write_legend(out, workspace.legend);
-  }
+  out.key("scenario")
+      .open('{')
+      .key("id")
+      .text(workspace.scenario.id)
+      .key("title")
+      .text(translated(workspace.scenario, workspace.scenario.title));
+  out.key("chapter")
+      .text(translated(workspace.scenario, workspace.scenario.chapter))
+      .key("summary")
+      .text(translated(workspace.scenario, workspace.scenario.summary))
+      .close('}');
+  write_time(out, workspace);
+  write_lesson(out, workspace);
+  write_compared(out, workspace);
+  write_properties(out, workspace);
+  write_network(out, workspace);
+  write_views(out, workspace);
+  write_operations(out, workspace);
+  write_checker(out, workspace);
+  if (code_of(workspace) != nullptr) write_code_marks(out, workspace);
+  write_legend(out, workspace.legend);
   out.key("controls").open('[');
   for (const Control& control : workspace.controls.list) {
     out.open('{').key("name").text(control.name).at(control.rect.min());

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/assert.h"
 #include "core/base/plain_text.h"
 #include "core/library/library.h"
 #include "core/scenario/script_file.h"
@@ -64,7 +65,6 @@ void network(Workspace& workspace, Panels& panels, const Rect& rect) {
 
 void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
   panels.canvas.overlay(workspace, rect);
-  if (!workspace.open()) return;
   const float views = workspace.places.views.w;
   panels.compare.overlay(workspace, {rect.x, rect.y, rect.w - views, rect.h},
                          panels.canvas.view_bar(workspace, rect));
@@ -79,7 +79,7 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   network(workspace, panels, at.canvas);
   network_overlays(workspace, panels, at.canvas);
   network_stops(workspace);
-  play_row(workspace, panels.transport, at.play);
+  play_row(workspace, at.play);
 
   const Rect& tabs = at.tabs;
   begin_region("tabs", tabs, palette().panel);
@@ -237,6 +237,7 @@ App::App(Host host)
   } else if (!library().empty()) {
     (void)workspace_->open_scenario(library().front().id);
   }
+  NETSPLIT_ASSERT(workspace_->open());
   workspace_->link_due_s = 1e18;
   workspace_->touched_s = 0;
 }
@@ -358,7 +359,7 @@ void App::frame(double dt_seconds) {
   } else if (form == Form::embedded) {
     embedded_frame(workspace, *panels_);
   } else {
-    top_bar(workspace, panels_->transport, workspace.places.top);
+    top_bar(workspace, panels_->seed_field, workspace.places.top);
     if (form == Form::narrow)
       narrow_frame(workspace, *panels_);
     else
@@ -408,7 +409,7 @@ void App::keep() { workspace_->keep(); }
 
 void App::leave(bool for_another_run) {
   // Playing does not update the address, and a reload should return to the same moment.
-  if (workspace_->open() && workspace_->is_live()) workspace_->changed();
+  if (workspace_->is_live()) workspace_->changed();
   workspace_->tell_link();
   if (for_another_run) panels_->history.close(*workspace_);
 }
@@ -424,7 +425,6 @@ std::string App::mirror() const {
 }
 
 std::string App::picture() {
-  if (!workspace_->open()) return {};
   const Theme before = theme();
   apply_theme(Theme::light);
   std::string svg = picture::to_svg(workspace_->draw_run(*workspace_));

@@ -42,7 +42,7 @@ bool enters_network(Workspace& workspace) {
   std::string& focus = workspace.controls.focus;
   const bool enter = ImGui::IsKeyPressed(ImGuiKey_Enter, false) ||
                      ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false);
-  if (!enter || !workspace.open() || menu_open()) return false;
+  if (!enter || menu_open()) return false;
   if (focus.starts_with("node.")) {
     const NodeId id = workspace.session().find_node(focus.substr(5));
     if (id == nobody) return false;
@@ -125,7 +125,7 @@ void keyboard(Workspace& workspace) {
 }
 
 void network_stops(Workspace& workspace) {
-  if (!workspace.open() || !workspace.moment.detailed()) return;
+  if (!workspace.moment.detailed()) return;
   begin_region("network stops", {0, 0, 1, 1}, IM_COL32(0, 0, 0, 0));
   const float r = workspace.network.node_radius;
   for (std::size_t i = 0;

@@ -27,7 +27,7 @@ TEST_CASE("slips: what is typed into the opened library is looked for") {
   window.frames(3);
   ImGui::GetIO().AddInputCharactersUTF8("raft consensus algorithm");
   window.frames(3);
-  CHECK(window.press("scenario.raft-election"));
+  CHECK(window.press("start.found.raft-election"));
 }
 
 TEST_CASE("slips: a node that is dropped on another steps aside") {

@@ -98,10 +98,10 @@ TEST_CASE("window: the phone's tabs show time, lesson and inspector") {
   CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
 }
 
-TEST_CASE("window: the drawer opens at medium width, where the library takes the room") {
+TEST_CASE("window: the drawer opens at medium width, where the lesson takes the room") {
   Harness window(1024, 768);
   CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
-  window.app->command("library");
+  window.app->command("compare");
   window.frames(2);
   CHECK(Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
   CHECK(window.press("drawer"));
@@ -109,8 +109,7 @@ TEST_CASE("window: the drawer opens at medium width, where the library takes the
   CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
 }
 
-TEST_CASE(
-    "library: an open experiment shows its lesson; the list unfolds above it and folds again") {
+TEST_CASE("library: it opens at the current chapter, and opens an experiment in the lab") {
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 800}, ImVec2{1024, 768}}) {
     const float width = size.x;
     const float height = size.y;
@@ -128,11 +127,15 @@ TEST_CASE(
     REQUIRE(window.press("library"));
     window.frames(2);
     CHECK(!control("scenario.lock-fenced").is_null());
-    REQUIRE(window.press("chapter.8 Eventual consistency and ordering"));
+    REQUIRE(window.press("chapter.5 Fencing"));
+    window.frames(2);
+    CHECK(control("scenario.lock-fenced").is_null());
+    REQUIRE(window.press("chapter.5 Fencing"));
     window.frames(2);
     CHECK(window.press("scenario.lock-fenced"));
     window.frames(3);
     CHECK(window.seen()["scenario"]["id"] == "lock-fenced");
+    CHECK(window.seen()["view"] == "lab");
     CHECK(control("scenario.lock-gc-pause").is_null());
     CHECK(step_in_view());
     window.app->command("library");
@@ -140,6 +143,10 @@ TEST_CASE(
     CHECK(!control("scenario.lock-gc-pause").is_null());
     window.key(ImGuiKey_Escape);
     CHECK(control("scenario.lock-gc-pause").is_null());
+    for (const char* overlay : {"start", "none"}) {
+      window.app->command("library");
+      CHECK(window.seen()["overlay"] == overlay);
+    }
   }
 }
 

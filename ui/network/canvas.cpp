@@ -10,32 +10,24 @@ namespace netsplit::ui {
 void Canvas::frame(Workspace& workspace, const Rect& rect) {
   begin_region(region.c_str(), rect, palette().ground);
   const Surface surface = ImGui::GetWindowDrawList();
-  if (workspace.open()) {
-    grant(workspace);
-    const bool fit = std::exchange(workspace.fit_wanted, false);
-    if (arrange(workspace, rect, workspace.network, fit)) lasso_.clear();
-    act(workspace, rect);
-    // A gesture may have changed what waits and what is on its way.
-    {
-      const Zoom zoom(magnification_);
-      measure(workspace, workspace.network);
-    }
-    gesture_ = gesture();
-    draw(workspace, surface, workspace.network);
-    for (const InboxRow& row : rows_) workspace.controls.add(row.control, row.rect);
-    if (!bare) draw_narration(workspace, rect);
-    draw_knife(workspace);
-    draw_lasso(workspace);
-    if (!bare) draw_hints(workspace, rect);
-    explain(workspace);
-    menus(workspace);
-  } else {
-    const ImVec2 c = rect.center();
-    draw_ground(rect, surface);
-    surface.text(c.x, c.y, Type::title, palette().text, t("Nothing is open"), Align::center);
-    surface.text(c.x, c.y + px(24), Type::body, palette().muted,
-                 t("Choose an experiment from the library on the left."), Align::center);
+  grant(workspace);
+  const bool fit = std::exchange(workspace.fit_wanted, false);
+  if (arrange(workspace, rect, workspace.network, fit)) lasso_.clear();
+  act(workspace, rect);
+  // A gesture may have changed what waits and what is on its way.
+  {
+    const Zoom zoom(magnification_);
+    measure(workspace, workspace.network);
   }
+  gesture_ = gesture();
+  draw(workspace, surface, workspace.network);
+  for (const InboxRow& row : rows_) workspace.controls.add(row.control, row.rect);
+  if (!bare) draw_narration(workspace, rect);
+  draw_knife(workspace);
+  draw_lasso(workspace);
+  if (!bare) draw_hints(workspace, rect);
+  explain(workspace);
+  menus(workspace);
   end_region();
 }
 

@@ -58,9 +58,8 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
     }
   };
   // The view's buttons, of which one has words while it is on.
-  const float words_by_hand = workspace.open() && workspace.manual()
-                                  ? draw::text_width(Type::body, t("Manual mode")) + px(16)
-                                  : 0;
+  const float words_by_hand =
+      workspace.manual() ? draw::text_width(Type::body, t("Manual mode")) + px(16) : 0;
   const float beside = px(202) + words_by_hand + compare_room_in_tool_row(workspace);
   const float room = rect.w - px(28) - beside;
   measure_with(true, true);
@@ -119,7 +118,6 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
     draw_recording_label(workspace, rect);
   else
     draw_tools(workspace, rect);
-  if (!workspace.open()) return;
   draw_view_buttons(workspace, rect);
   if (workspace.seeks_long() && workspace.places.form == Form::narrow)
     draw_long_seek(workspace, rect);

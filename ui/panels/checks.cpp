@@ -438,7 +438,6 @@ void checker_panel(Workspace& workspace, Column& column) {
     if (button(workspace.controls, "check.close", r, {.icon = Icon::close, .plain = true}))
       toggle_checks(workspace);
   }
-  if (!workspace.open()) return;
   way_back(workspace, column);
   if (workspace.checker.shown == JobKind::verify) return verify_view(workspace, column);
   advanced_switch(workspace, column);

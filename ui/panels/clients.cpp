@@ -282,7 +282,6 @@ void details(Playback& playback, ClientsState& state, Column& column) {
 }  // namespace
 
 void clients_panel(Playback& playback, ClientsState& state, Column& column) {
-  if (!playback.open()) return;
   take(state, playback);
   if (state.history.empty()) return;
   panel_heading(playback, column, "clients", t("Clients"));

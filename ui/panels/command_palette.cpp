@@ -106,7 +106,7 @@ std::vector<Item> found(const Scene& scene, PaletteState& state) {
   const std::string_view query = state.query;
   std::vector<Item> items;
   add_commands(scene, items);
-  if (scene.open()) add_run(scene, items);
+  add_run(scene, items);
   std::vector<std::pair<int, std::size_t>> ranked;
   for (std::size_t i = 0; i < items.size(); ++i) {
     const int rank = match_rank(query, items[i].title, items[i].kind);

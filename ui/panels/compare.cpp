@@ -234,7 +234,7 @@ void Compare::make(Workspace& workspace) {
 }
 
 void Compare::follow(Workspace& workspace) {
-  if (!workspace.open() || workspace.compared.empty()) {
+  if (workspace.compared.empty()) {
     variants_.clear();
     source_ = {};
     return;

@@ -32,7 +32,6 @@ bool always_shown(std::string_view name) { return name == "sent" || name == "byt
 void costs_panel(Workspace& workspace, CostsState& state, Column& column) {
   const Scene& scene = workspace;
   Controls& controls = workspace.controls;
-  if (!scene.open()) return;
   take(state, scene);
   const Palette& p = palette();
   panel_heading(scene, column, "price", t("Metrics"));

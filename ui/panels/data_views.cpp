@@ -54,7 +54,7 @@ void views_region(Scene& scene, Controls& controls, Panels& panels) {
 }
 
 void views_panel(Scene& scene, Controls& controls, Panels& panels, Column& column, float height) {
-  if (!scene.open() || scene.views.empty()) return;
+  if (scene.views.empty()) return;
   const Rect room{column.x(), column.y(), column.width(), height};
   const float used =
       panels.views.draw(scene, ImGui::GetWindowDrawList(), room, panels.compare.overlaid(scene));

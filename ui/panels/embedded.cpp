@@ -59,7 +59,6 @@ void told_line(const Scene& scene, const Rect& rect) {
 
 void short_play_row(Workspace& workspace, const Rect& rect) {
   begin_region("short play row", rect, palette().panel);
-  if (!workspace.open()) return end_region();
   const float side = px(36);
   const float y = std::round(rect.y + (rect.h - side) / 2);
   const bool playing = workspace.playing;

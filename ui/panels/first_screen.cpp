@@ -8,6 +8,7 @@
 #include "core/library/library.h"
 #include "core/library/topics.h"
 #include "ui/panels/challenges.h"
+#include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/toolkit/inputs.h"
@@ -16,8 +17,6 @@ namespace netsplit::ui {
 namespace {
 
 using Page = StartPage;
-
-constexpr float card_margin_css = 24;
 
 // The first lesson of the course that was not read yet; null when all were.
 const CourseStep* next_lesson(const Workspace& workspace) {
@@ -36,7 +35,7 @@ std::size_t lessons_done(const Workspace& workspace) {
 
 void open(Workspace& workspace, std::string_view id) {
   workspace.overlay = Overlay::none;
-  workspace.command("learn", id);
+  workspace.command(workspace.start_page == Page::library ? "open" : "learn", id);
 }
 
 struct Entry {
@@ -149,13 +148,59 @@ void course_page(Workspace& workspace, Column& column) {
   }
 }
 
-void topics_page(Workspace& workspace, StartState& state, Column& column) {
+void chapter_experiment(Workspace& workspace, Column& column, const Scenario& scenario) {
+  const Rect top = column.take(0);
+  Column inner(top.x + px(34), top.y, top.w - px(34));
+  const bool pressed =
+      entry(workspace, inner,
+            {"scenario." + scenario.id, Icon::none, translated(scenario, scenario.title), {}});
+  if (!scenario.summary.empty()) tip(translated(scenario, scenario.summary));
+  const Rect row = column.take(inner.y() - top.y);
+  const bool is_open = scenario.id == workspace.scenario.id;
+  if (is_open || workspace.saved.has_read(scenario.id)) {
+    draw_icon(ImGui::GetWindowDrawList(), is_open ? Icon::dot : Icon::check,
+              {row.x + px(26), row.center().y}, px(10), is_open ? palette().sky : palette().green);
+  }
+  if (pressed) open(workspace, scenario.id);
+}
+
+// Requires: the experiments of a chapter are adjacent.
+void chapter_list(Workspace& workspace, StartState& state, Column& column,
+                  std::span<const Scenario> scenarios) {
+  const Scenario* previous = nullptr;
+  for (const Scenario& scenario : scenarios) {
+    const bool is_unfolded = state.unfolded.contains(scenario.chapter);
+    if (previous == nullptr || previous->chapter != scenario.chapter) {
+      const ButtonLook look{.icon = is_unfolded ? Icon::chevron_down : Icon::chevron_right,
+                            .label = translated(scenario, scenario.chapter),
+                            .plain = true,
+                            .on = is_unfolded,
+                            .left = true};
+      const Rect row =
+          column.take(button_height(look, column.width(), px(workspace.touch ? 44 : 30)));
+      if (button(workspace.controls, "chapter." + scenario.chapter, row, look) &&
+          state.unfolded.erase(scenario.chapter) == 0)
+        state.unfolded.insert(scenario.chapter);
+    }
+    if (is_unfolded) chapter_experiment(workspace, column, scenario);
+    previous = &scenario;
+  }
+}
+
+// The search field, and below it the matches, or else the chapters or the topics.
+void experiments_page(Workspace& workspace, StartState& state, Column& column) {
   if (std::exchange(state.takes_keys, false)) ImGui::SetKeyboardFocusHere();
   const bool entered =
       search_field(workspace.controls, "start.query", column.take(px(workspace.touch ? 44 : 38)),
                    t("A topic, a protocol, an author"), state.query);
   column.skip(10);
   const std::string query = state.query;
+  if (query.empty() && workspace.start_page == Page::library) {
+    chapter_list(workspace, state, column, playgrounds());
+    chapter_list(workspace, state, column, catalogue());
+    column.skip(8);
+    return new_protocol_buttons(workspace, column);
+  }
   if (query.empty()) {
     // As many side by side as have room.
     const float gap = px(8);
@@ -262,39 +307,28 @@ void enter_course(Workspace& workspace) {
 }
 
 void start_overlay(Workspace& workspace, StartState& state, float width, float height) {
-  const float w = std::min(width - px(24), px(680));
-  const float wanted = state.height > 0 ? state.height : px(430);
-  const float h = std::min(wanted, height - px(24));
-  const Rect card{std::round((width - w) / 2), std::round((height - h) / 2), w, h};
-  begin_region("start", card.grown(-px(5)), IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
-  if (ImGui::IsWindowAppearing()) {
-    ImGui::SetWindowFocus();
+  const Page page = workspace.start_page;
+  float wanted = state.height > 0 ? state.height : px(430);
+  if (page == Page::library) wanted = px(800);  // so that unfolding a chapter does not move it
+  const Dialog dialog = begin_dialog(workspace, "start", {px(680), wanted}, {width, height});
+  if (dialog.appears) {
     state = {};
+    state.unfolded = {workspace.scenario.chapter};
     state.takes_keys = !workspace.touch;  // a phone's keyboard would cover the topics
   }
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  list->PushClipRectFullScreen();
-  draw::card(list, card, palette().strong_line, palette().panel, px(12));
-  list->PopClipRect();
-  const Page page = workspace.start_page;
-  const float top = card.y - ImGui::GetScrollY();
-  const float side = px(workspace.touch ? 44 : 34);
-  const float head = top + px(14);
-  const float x = card.x + px(card_margin_css);
+  const Rect& head = dialog.title;
   const ButtonLook back{.icon = Icon::step_back, .label = t("Back"), .plain = true};
-  if (button(workspace.controls, "start.back", {x - px(10), head, button_width(back), side},
-             back) &&
+  if (page != Page::library &&
+      button(workspace.controls, "start.back",
+             {head.x - px(10), head.y, button_width(back), head.h}, back) &&
       std::exchange(state.protocol, nullptr) == nullptr)
     workspace.start_page = Page::ways;
-  const std::string_view titles[] = {"", t("Course"), t("All experiments"), t("Free play"),
-                                     t("Challenges")};
-  draw::text_in(list, {x, head, w - px(2 * card_margin_css), side}, Type::title, palette().text,
+  const std::string_view titles[] = {
+      "", t("Course"), t("All experiments"), t("Free play"), t("Challenges"), t("Library")};
+  draw::text_in(ImGui::GetWindowDrawList(), head, Type::title, palette().text,
                 titles[static_cast<std::size_t>(page)], draw::Align::center);
   workspace.controls.add_text(OutlineRole::title, titles[static_cast<std::size_t>(page)]);
-  if (button(workspace.controls, "start.close", {card.right() - side - px(14), head, side, side},
-             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
-    workspace.close_overlay();
-  Column column(x, head + side + px(12), w - px(2 * card_margin_css));
+  Column column(head.x, head.bottom() + px(12), head.w);
   switch (page) {
     case Page::ways:  // the first screen itself is in home.cpp
       break;
@@ -305,17 +339,15 @@ void start_overlay(Workspace& workspace, StartState& state, float width, float h
       challenge_map(workspace, column);
       break;
     case Page::topics:
-      topics_page(workspace, state, column);
+    case Page::library:
+      experiments_page(workspace, state, column);
       break;
     case Page::free_play:
       free_play_page(workspace, state, column);
       break;
   }
   if (workspace.start_page != page) ImGui::SetScrollY(0);
-  state.height = std::round(column.y() + px(22) - top);
-  ImGui::SetCursorScreenPos({x, column.y() + px(10)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  state.height = end_dialog(dialog, column.y());
 }
 
 }  // namespace netsplit::ui

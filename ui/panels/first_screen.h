@@ -1,6 +1,8 @@
 // The pages that the first screen opens: the course, the topics, free play and the challenges.
+// The lab's library is another such page.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "core/library/search.h"
@@ -12,6 +14,7 @@ struct StartState {
   char query[128] = "";
   LiveSearch search;
   bool takes_keys = false;                 // the search field does, in the next frame
+  std::set<std::string> unfolded;          // the chapters whose experiments the library lists
   const ProtocolInfo* protocol = nullptr;  // chosen for free play
   float height = 0;                        // of the page's contents, in the last frame
 };

@@ -182,7 +182,6 @@ void clock_rows(const Scene& scene, Column& column, float share, const NodeView&
 void inspector_panel(Workspace& workspace, Column& column) {
   const Scene& scene = workspace;
   const Palette& p = palette();
-  if (!scene.open()) return;
   if (scene.selected_node == nobody || scene.moment.inspected != scene.selected_node) return;
   const NodeView& view = scene.moment.view;
   panel_heading(scene, column, "inspector", t("Inspector"), view.name);

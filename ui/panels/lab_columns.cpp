@@ -127,7 +127,6 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (std::exchange(panels.opened, workspace.opened) != workspace.opened &&
       step_index(workspace) == 0)
     ImGui::SetScrollY(0);
-  const bool lesson_is_here = !has_left_column(workspace) || workspace.library_open;
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
     if (workspace.has_exercise()) {
       if (text_link(workspace.controls, "learn", column.x(), column.y() + px(14),
@@ -143,13 +142,13 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
     // Once the run is no longer the lesson's, the feed explains it.
     const bool feed_leads = workspace.scenario.lesson.empty() || workspace.lesson.left;
     if (feed_leads) linked_feed(workspace, column);
-    if (lesson_is_here) lesson_and_code(workspace, column);
+    lesson_and_code(workspace, column);
     if (!feed_leads) linked_feed(workspace, column);
   }
   views_if_not_beside(workspace, panels, column);
 }
 
-void phone_overview(Workspace& workspace, Panels& panels, Column& column) {
+void phone_overview(Workspace& workspace, Column& column) {
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
     status_line(workspace, column);
     // The first suggestion and the first controls fit on the screen without scrolling.
@@ -166,7 +165,6 @@ void phone_overview(Workspace& workspace, Panels& panels, Column& column) {
   } else {
     lesson_and_code(workspace, column);
   }
-  library_panel(workspace, panels.library, column);
 }
 
 }  // namespace
@@ -176,15 +174,13 @@ bool shows_details(const Scene& scene) {
 }
 
 bool has_left_column(const Scene& scene) {
-  if (shows_code(scene) || scene.editing || scene.library_open || !scene.open()) return true;
+  if (shows_code(scene) || scene.editing) return true;
   return !scene.scenario.lesson.empty() && (shows_details(scene) || scene.check_open);
 }
 
 void left_column(Workspace& workspace, Panels& panels, const Rect& rect) {
   scrolling_column("left", rect, Edge::right, 14, [&](Column& column) {
     if (leave_to_code(workspace, {rect.x, rect.y, rect.w - px(4), rect.h})) return;
-    if (workspace.library_open || !workspace.open())
-      return library_panel(workspace, panels.library, column);
     lesson_and_code(workspace, column);
     if (!workspace.editing) return;
     properties_panel(workspace, column);  // the editor covers the right column
@@ -194,10 +190,9 @@ void left_column(Workspace& workspace, Panels& panels, const Rect& rect) {
 
 // The status line stays at the top and the controls at the bottom, while the middle scrolls.
 void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
-  if (workspace.check_open || !workspace.open()) {
-    return scrolling_column("right", rect, Edge::left, 14, [&](Column& column) {
-      if (workspace.check_open) checker_panel(workspace, column);
-    });
+  if (workspace.check_open) {
+    return scrolling_column("right", rect, Edge::left, 14,
+                            [&](Column& column) { checker_panel(workspace, column); });
   }
   const bool details = shows_details(workspace);
   const std::vector<Knob> knobs = key_knobs(workspace.scenario, workspace.session().protocol());
@@ -245,11 +240,10 @@ void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
 }
 
 void phone_sheet(Workspace& workspace, Panels& panels, const Rect& rect) {
-  if (!workspace.open()) return;
   switch (workspace.sheet) {
     case Sheet::lesson:
       return scrolling_column("sheet lesson", rect, Edge::none, 10, [&](Column& column) {
-        if (!leave_to_code(workspace, rect)) phone_overview(workspace, panels, column);
+        if (!leave_to_code(workspace, rect)) phone_overview(workspace, column);
       });
     case Sheet::data:
       return scrolling_column("sheet data", rect, Edge::none, 6, [&](Column& column) {

@@ -7,7 +7,7 @@ namespace netsplit::ui {
 
 // The right column lists every property, parameter and cost, instead of the overview.
 bool shows_details(const Scene& scene);
-// The left column exists only for code, the editor, the library, or a lesson beside the details.
+// The left column exists only for code, the editor, or a lesson beside the details.
 bool has_left_column(const Scene& scene);
 
 void left_column(Workspace& workspace, Panels& panels, const Rect& rect);

@@ -299,7 +299,6 @@ void next_panel(Workspace& workspace, Column& column) {
 }  // namespace
 
 void lesson_panel(Workspace& workspace, Column& column) {
-  if (!workspace.open()) return;
   const Palette& p = palette();
   const Scenario& scenario = workspace.scenario;
   if (workspace.lesson.left) {

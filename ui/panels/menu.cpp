@@ -56,7 +56,7 @@ std::size_t choice(Workspace& workspace, const std::string& name, std::string_vi
 void contents(Workspace& workspace) {
   entry(workspace, "start");
   entry(workspace, "palette");
-  entry(workspace, "edit", {}, workspace.open());
+  entry(workspace, "edit");
   rule();
   entry(workspace, "undo", {}, workspace.undo_stack.can_undo());
   entry(workspace, "redo", {}, workspace.undo_stack.can_redo());

@@ -82,6 +82,34 @@ void overlays(Workspace& workspace, Panels& panels, float width, float height) {
   workspace.controls.layer = 0;
 }
 
+Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 window) {
+  const float w = std::min(size.x, window.x - px(24));
+  const float h = std::min(size.y, window.y - px(24));
+  const Rect card{std::round((window.x - w) / 2), std::round((window.y - h) / 2), w, h};
+  // The contents and the scroll bar end before the card's corners.
+  begin_region(name, card.grown(-px(5)), IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
+  if (ImGui::IsWindowAppearing()) ImGui::SetWindowFocus();
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  list->PushClipRectFullScreen();
+  draw::card(list, card, palette().strong_line, palette().panel, px(12));
+  list->PopClipRect();
+  const float top = card.y - ImGui::GetScrollY();
+  const float side = px(workspace.touch ? 44 : 34);
+  const Rect title{card.x + px(22), top + px(12), w - px(44), side};
+  if (button(workspace.controls, std::string(name) + ".close",
+             {card.right() - side - px(14), title.y, side, side},
+             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
+    workspace.close_overlay();
+  return {card, title, top, ImGui::IsWindowAppearing()};
+}
+
+float end_dialog(const Dialog& dialog, float bottom) {
+  ImGui::SetCursorScreenPos({dialog.title.x, bottom + px(6)});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return std::round(bottom + px(20) - dialog.top);
+}
+
 void keys_overlay(Workspace& workspace, float width, float height) {
   const std::vector<KeyRow> rows = key_rows(workspace);
   const bool two = width > px(720);
@@ -94,24 +122,13 @@ void keys_overlay(Workspace& workspace, float width, float height) {
   float heights[2] = {0, 0};
   for (std::size_t i = 0; i < rows.size(); ++i)
     heights[i / half] += height_of(rows[i], column_w - key_width);
-  const float h = std::min(px(52) + std::max(heights[0], heights[1]) + px(18), height - px(24));
-  const Rect card{std::round((width - w) / 2), std::round((height - h) / 2), w, h};
-  // What scrolls ends before the card's corners, its bar too.
-  begin_region("keys", card.grown(-px(5)), IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
-  if (ImGui::IsWindowAppearing()) ImGui::SetWindowFocus();
+  const float rows_height = std::max(heights[0], heights[1]);
+  const Dialog dialog =
+      begin_dialog(workspace, "keys", {w, px(52) + rows_height + px(18)}, {width, height});
+  const Rect& card = dialog.card;
+  const float top = dialog.top;
   ImDrawList* list = ImGui::GetWindowDrawList();
-  list->PushClipRectFullScreen();
-  draw::card(list, card, palette().strong_line, palette().panel, px(12));
-  list->PopClipRect();
-  const float top = card.y - ImGui::GetScrollY();
-  draw::text_in(list, {card.x + px(20), top + px(8), w - px(80), px(40)}, Type::title,
-                palette().text, t("Keyboard shortcuts"));
-  const float side = px(workspace.touch ? 44 : 34);
-  if (button(workspace.controls, "keys.close",
-             {card.right() - side - px(14), top + px(10), side, side},
-             {.icon = Icon::close, .tip = t("Close"), .plain = true})) {
-    workspace.overlay = Overlay::none;
-  }
+  draw::text_in(list, dialog.title, Type::title, palette().text, t("Keyboard shortcuts"));
   for (std::size_t part = 0; part < (two ? 2u : 1u); ++part) {
     Column column(card.x + px(20) + static_cast<float>(part) * (column_w + px(20)), top + px(52),
                   column_w);
@@ -120,13 +137,10 @@ void keys_overlay(Workspace& workspace, float width, float height) {
   }
   if (two) {
     const float x = card.center().x;
-    draw::line(list, {x, top + px(52)}, {x, top + px(52) + std::max(heights[0], heights[1])},
-               palette().strong_line, px(1));
+    draw::line(list, {x, top + px(52)}, {x, top + px(52) + rows_height}, palette().strong_line,
+               px(1));
   }
-  const float bottom = top + px(52) + std::max(heights[0], heights[1]);
-  ImGui::SetCursorScreenPos({card.x + px(20), bottom + px(6)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_dialog(dialog, top + px(52) + rows_height);
 }
 
 }  // namespace netsplit::ui

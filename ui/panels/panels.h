@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +16,7 @@
 #include "ui/panels/share.h"
 #include "ui/sequence/sequence_view.h"
 #include "ui/space_time/space_time.h"
+#include "ui/toolkit/inputs.h"
 #include "ui/views/stage.h"
 #include "ui/workspace/workspace.h"
 
@@ -43,19 +43,6 @@ struct CostsState {
   std::uint64_t step = UINT64_MAX;
 };
 
-struct LibraryState {
-  char query[128] = "";
-  LiveSearch search;
-  std::set<std::string> toggled;  // chapters opened or shut by hand
-  int drawn_frame = -2;           // the last frame in which the list was drawn
-};
-
-struct TopBarState {
-  char seed[24] = "";
-  bool editing_seed = false;
-  float speed_grab = 0;
-};
-
 struct PaletteState {
   char query[128] = "";
   LiveSearch search;
@@ -72,8 +59,7 @@ struct Panels {
   ClientsState clients;
   CostsState price;
   ViewStack views;
-  LibraryState library;
-  TopBarState transport;
+  Inputs seed_field;
   NodeId inspected;          // that the column was last scrolled up for
   std::uint64_t opened = 0;  // likewise, the run
   float focus_height = 0;    // of the inspector and the panels that a lesson points at
@@ -101,6 +87,17 @@ bool tab(Workspace& workspace, bool back);
 void network_stops(Workspace& workspace);
 // Palette, keys and whatever else lies over the window.
 void overlays(Workspace& workspace, Panels& panels, float width, float height);
+// A card in the middle of the window, with a close button. Its contents scroll.
+struct Dialog {
+  Rect card;
+  Rect title;     // the row of the close button
+  float top = 0;  // of the contents, which move as they scroll
+  bool appears = false;
+};
+// `name` is that of the region. The card is at most as large as `size`.
+Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 window);
+// Returns the height that the card needs for contents that end at `bottom`.
+float end_dialog(const Dialog& dialog, float bottom);
 void palette_overlay(Workspace& workspace, PaletteState& state, float width, float height);
 void keys_overlay(Workspace& workspace, float width, float height);
 // The window's menu, opened by a button of the top bar.
@@ -108,15 +105,14 @@ void main_menu(Workspace& workspace, const Rect& button_rect);
 
 // Returns the right end of the product's name.
 float draw_brand(ImDrawList* list, float x, float baseline);
-void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect);
+void top_bar(Workspace& workspace, Inputs& fields, const Rect& rect);
 // The row of play buttons a phone has under the network.
-void play_row(Workspace& workspace, TopBarState& state, const Rect& rect);
+void play_row(Workspace& workspace, const Rect& rect);
 
 // Embedded in another page: what the lesson tells in one line, and the run's time.
 void told_line(const Scene& scene, const Rect& rect);
 void short_play_row(Workspace& workspace, const Rect& rect);
 
-void library_panel(Workspace& workspace, LibraryState& state, Column& column);
 void lesson_panel(Workspace& workspace, Column& column);
 void new_protocol_buttons(Workspace& workspace, Column& column);
 void carried_code_panel(Workspace& workspace, Column& column);

@@ -95,7 +95,6 @@ void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs) {
 }
 
 void parameters_panel(Lab& lab, Column& column) {
-  if (!lab.open()) return;
   // Except on a phone, the key parameters are pinned below this panel.
   std::vector<Knob> pinned = key_knobs(lab.scenario, lab.session().protocol());
   if (lab.places.form == Form::narrow) pinned.clear();

@@ -336,7 +336,6 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
 }  // namespace
 
 void note_withheld(Lab& lab) {
-  if (!lab.open()) return;
   std::set<std::size_t> answered;
   for (const auto& [step, answer] : lab.lesson.picked) answered.insert(step);
   // Before the lesson has looked at this run its place is that of another.
@@ -361,7 +360,6 @@ void highlighted_properties(Lab& lab, Column& column) {
 
 void properties_panel(Lab& lab, Column& column) {
   panel_heading(lab, column, "properties", t("Properties"));
-  if (!lab.open()) return;
   for (const std::size_t i : order_told(lab)) {
     if (property_card(lab, column, i)) return;
   }

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/host_letters.h"
 #include "ui/toolkit/inputs.h"
@@ -149,50 +150,29 @@ void recording_part(Workspace& workspace, Column& column) {
 }  // namespace
 
 void share_overlay(Workspace& workspace, ShareState& state, float width, float height) {
-  const float w = std::min(width - px(24), px(640));
-  const float h = std::min(state.height > 0 ? state.height : px(560), height - px(24));
-  const Rect card{std::round((width - w) / 2), std::round((height - h) / 2), w, h};
-  begin_region("share", card.grown(-px(5)), IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
-  if (ImGui::IsWindowAppearing()) {
-    ImGui::SetWindowFocus();
-    state.maker.note.clear();
-  }
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  list->PushClipRectFullScreen();
-  draw::card(list, card, palette().strong_line, palette().panel, px(12));
-  list->PopClipRect();
-  const float top = card.y - ImGui::GetScrollY();
-  const float side = px(workspace.touch ? 44 : 34);
-  const float x = card.x + px(22);
-  draw::text_in(list, {x, top + px(12), w - px(90), side}, Type::title, palette().text, t("Share"));
-  if (button(workspace.controls, "share.close",
-             {card.right() - side - px(14), top + px(12), side, side},
-             {.icon = Icon::close, .tip = t("Close"), .plain = true}))
-    workspace.overlay = Overlay::none;
-  Column column(x, top + px(16) + side, w - px(44));
-  if (workspace.open()) {
-    const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
-    copied(workspace, column, "share.link", t("Share link to this point (copied)"),
-           page + workspace.last_link);
-    if (workspace.host.draw_slot)
-      workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
-    if (!page.empty())
-      copied(workspace, column, "share.embed", t("Embed code for your page"),
-             "<iframe src=\"" + page + "?embed" + workspace.last_link +
-                 "\" width=\"800\" height=\"450\" title=\"Netsplit\"></iframe>");
-    if (!page.empty() && !workspace.scenario.lesson.empty() && !workspace.lesson.left)
-      copied(workspace, column, "share.lesson", t("Embed the lesson with its questions"),
-             "<iframe src=\"" + page + "?lesson" + workspace.last_link +
-                 "\" width=\"100%\" height=\"640\" title=\"Netsplit\"></iframe>");
-    picture_part(workspace, state, column);
-    recording_part(workspace, column);
-    if (workspace.host.record) column.skip(14);
-    challenge_maker(workspace, state.maker, column);
-  }
-  state.height = std::round(column.y() + px(20) - top);
-  ImGui::SetCursorScreenPos({x, column.y() + px(8)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  const Dialog dialog = begin_dialog(
+      workspace, "share", {px(640), state.height > 0 ? state.height : px(560)}, {width, height});
+  if (dialog.appears) state.maker.note.clear();
+  draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text, t("Share"));
+  Column column(dialog.title.x, dialog.title.bottom() + px(4), dialog.title.w);
+  const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
+  copied(workspace, column, "share.link", t("Share link to this point (copied)"),
+         page + workspace.last_link);
+  if (workspace.host.draw_slot)
+    workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
+  if (!page.empty())
+    copied(workspace, column, "share.embed", t("Embed code for your page"),
+           "<iframe src=\"" + page + "?embed" + workspace.last_link +
+               "\" width=\"800\" height=\"450\" title=\"Netsplit\"></iframe>");
+  if (!page.empty() && !workspace.scenario.lesson.empty() && !workspace.lesson.left)
+    copied(workspace, column, "share.lesson", t("Embed the lesson with its questions"),
+           "<iframe src=\"" + page + "?lesson" + workspace.last_link +
+               "\" width=\"100%\" height=\"640\" title=\"Netsplit\"></iframe>");
+  picture_part(workspace, state, column);
+  recording_part(workspace, column);
+  if (workspace.host.record) column.skip(14);
+  challenge_maker(workspace, state.maker, column);
+  state.height = end_dialog(dialog, column.y());
 }
 
 }  // namespace netsplit::ui

@@ -1,9 +1,6 @@
 // The top bar: what is open, the clock, and going forward and back in it.
 #include <algorithm>
-#include <charconv>
 #include <cmath>
-#include <cstdio>
-#include <cstring>
 
 #include "core/library/library.h"
 #include "ui/panels/lab_columns.h"
@@ -76,48 +73,20 @@ void speed_slider(Workspace& workspace, const Rect& r) {
     tip(t("Playback speed relative to real time. Drag or scroll to change it"));
 }
 
-void seed_field(Workspace& workspace, TopBarState& state, const Rect& r) {
-  const Palette& p = palette();
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  const bool hovered = r.contains(ImGui::GetIO().MousePos);
-  draw::card(list, r,
-             state.editing_seed ? p.sky
-             : hovered          ? p.strong_line
-                                : p.line,
-             p.raised, px(7));
-  const float label = draw::text_width(Type::caption, t("seed"));
-  draw::text_in(list, {r.x + px(10), r.y, label + 1, r.h}, Type::caption, p.muted, t("seed"));
-  if (!state.editing_seed && workspace.open()) {
-    std::snprintf(state.seed, sizeof state.seed, "%llu",
-                  static_cast<unsigned long long>(workspace.session().setup().seed));
-  }
-  workspace.controls.add("seed", r);
-  const Face mono = face(Type::mono);
-  ImGui::SetCursorScreenPos({r.x + px(14) + label, r.y + std::round((r.h - mono.size) / 2)});
-  ImGui::SetNextItemWidth(r.w - px(20) - label);
-  ImGui::PushFont(mono.font, mono.size);
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(2), 0});
-  const bool entered =
-      ImGui::InputText("##seed", state.seed, sizeof state.seed,
-                       ImGuiInputTextFlags_CharsDecimal | ImGuiInputTextFlags_AutoSelectAll |
-                           ImGuiInputTextFlags_EnterReturnsTrue);
-  const bool was_editing = state.editing_seed;
-  state.editing_seed = ImGui::IsItemActive();
-  if (ImGui::IsItemHovered())
-    tip(t("The seed determines all random latencies, message losses and choices"));
-  ImGui::PopStyleVar();
-  ImGui::PopFont();
-  if (entered || (was_editing && !state.editing_seed)) {
-    std::uint64_t value = 0;
-    const auto parsed = std::from_chars(state.seed, state.seed + std::strlen(state.seed), value);
-    if (parsed.ec == std::errc() && *parsed.ptr == 0) {
-      workspace.set_seed(value);
-    } else {
-      workspace.say_toast(phrase("A seed is a whole number from 0 to 18446744073709551615."),
-                          Tone::bad);
-      if (entered) ImGui::SetKeyboardFocusHere(-1);
-    }
-  }
+void seed_field(Workspace& workspace, Inputs& fields, const Rect& r) {
+  const float label = draw::text_width(Type::caption, t("seed")) + px(6);
+  draw::text_in(ImGui::GetWindowDrawList(), {r.x, r.y, label, r.h}, Type::caption, palette().muted,
+                t("seed"));
+  std::string entered;
+  const bool is_entered =
+      text_field(workspace.controls, fields, "seed", {r.x + label, r.y, r.w - label, r.h},
+                 std::to_string(workspace.session().setup().seed), entered, Type::mono, t("seed"));
+  tip(t("The seed determines all random latencies, message losses and choices"));
+  if (!is_entered) return;
+  const Result<std::uint64_t> seed = read_seed(entered);
+  if (seed) return workspace.set_seed(seed.value());
+  workspace.say_toast(seed.error_phrase(), Tone::bad);
+  if (fields.by_enter) fields.asked = "seed";
 }
 
 std::string time_text(Time at_us) { return "t = " + clock_text(at_us); }
@@ -126,8 +95,7 @@ void time_pill(Workspace& workspace, const Rect& r) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::card(list, r, p.line, p.raised, px(7));
-  draw::text_in(list, r, Type::mono, p.text,
-                time_text(workspace.open() ? workspace.timeline->cursor_us() : 0),
+  draw::text_in(list, r, Type::mono, p.text, time_text(workspace.timeline->cursor_us()),
                 draw::Align::center);
 }
 
@@ -260,7 +228,7 @@ float draw_brand(ImDrawList* list, float x, float baseline) {
   return x + draw::text_width(Type::title, "split");
 }
 
-void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
+void top_bar(Workspace& workspace, Inputs& fields, const Rect& rect) {
   begin_region("top", rect, palette().panel);
   ImDrawList* list = ImGui::GetWindowDrawList();
   const Palette& p = palette();
@@ -291,7 +259,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   right -= share_w;
   if (button(workspace.controls, "share", {right, y, share_w, h}, share)) {
     workspace.share();  // the link is copied at once; the dialogue offers the rest
-    if (workspace.open()) workspace.overlay = Overlay::share;
+    workspace.overlay = Overlay::share;
   }
   right -= px(6) + (form == Form::narrow ? px(44) : px(34));
   main_menu(workspace, {right, y, form == Form::narrow ? px(44) : px(34), h});
@@ -318,7 +286,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     }
   }
   const bool has_drawer = form == Form::medium && has_left_column(workspace);
-  if (has_drawer && workspace.open() && !workspace.drawer_open)
+  if (has_drawer && !workspace.drawer_open)
     right = verdict_counts(workspace, right - px(8), {0, y, 0, h});
   if (has_drawer) {
     right -= px(6) + px(34);
@@ -333,7 +301,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
   if (form == Form::wide && is_available(workspace, "seed")) {
     const float w = px(110);
     right -= px(8) + w;
-    seed_field(workspace, state, {right, y, w, h});
+    seed_field(workspace, fields, {right, y, w, h});
   }
 
   float title_end = right - px(12);
@@ -341,10 +309,7 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     // These controls depend on the window's width alone, so they stay in place between runs.
     const bool wordy = rect.w >= px(1700);
     const float time_w = std::max(
-        px(112),
-        draw::text_width(Type::mono,
-                         time_text(workspace.open() ? workspace.timeline->cursor_us() : 0)) +
-            px(12));
+        px(112), draw::text_width(Type::mono, time_text(workspace.timeline->cursor_us())) + px(12));
     const float speed_w = px(wordy ? 176 : rect.w >= px(1300) ? 120 : 66);
     const auto buttons = play_buttons(workspace, wordy);
     float total = speed_w + px(112) + px(8) * 5;
@@ -362,23 +327,23 @@ void top_bar(Workspace& workspace, TopBarState& state, const Rect& rect) {
     x += speed_w + px(8);
     time_pill(workspace, {x, y, time_w, h});
   }
-  if (!workspace.open()) return end_region();
   Rect title{left_end, rect.y, title_end - left_end, rect.h};
-  if (form != Form::narrow && title.w > px(60)) {  // the title opens the library
-    const Rect area{title.x - px(8), rect.y + px(3), title.w + px(12), rect.h - px(7)};
+  if (title.w > px(60)) {  // the title opens the library
+    const Rect area{title.x - px(8), mid - px(22), title.w + px(12), px(44)};
     const Touch touch = touch_area(workspace.controls, "library", area);
-    if (touch.hovered || workspace.library_open) draw::fill(list, area, p.raised, px(7));
-    draw_icon(list, Icon::list, {title.x + px(6), mid}, px(13), p.muted);
+    if (touch.hovered) draw::fill(list, area.grown(-px(2)), p.raised, px(7));
     if (touch.hovered) tip(t("All experiments, by chapter"));
-    if (touch.pressed) workspace.library_open = !workspace.library_open;
+    if (touch.pressed) workspace.command("library", {});
+  }
+  if (form != Form::narrow && title.w > px(60)) {
+    draw_icon(list, Icon::list, {title.x + px(6), mid}, px(13), p.muted);
     title = {title.x + px(20), title.y, title.w - px(20), title.h};
   }
   show_title(workspace, list, title);
   end_region();
 }
 
-void play_row(Workspace& workspace, TopBarState& state, const Rect& rect) {
-  (void)state;
+void play_row(Workspace& workspace, const Rect& rect) {
   begin_region("play row", rect, palette().panel);
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::line(list, {rect.x, rect.y + px(0.5f)}, {rect.right(), rect.y + px(0.5f)}, palette().line,

@@ -116,7 +116,7 @@ void toggle_checks(Workspace& workspace) {
 
 void toggle_verify(Workspace& workspace) {
   toggle_checks(workspace);
-  if (!is_shown(workspace) || !workspace.open() || !workspace.host.jobs) return;
+  if (!is_shown(workspace) || !workspace.host.jobs) return;
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   const bool is_current =
       (task.job != 0 || task.result) && is_of_this_run(workspace, JobKind::verify);
@@ -159,11 +159,10 @@ bool is_of_this_run(const Workspace& workspace, JobKind kind) {
 }
 
 void start_check(Workspace& workspace, JobKind kind) {
-  if (workspace.open()) begin(workspace, request_for(workspace, kind));
+  begin(workspace, request_for(workspace, kind));
 }
 
 void start_small_check(Workspace& workspace) {
-  if (!workspace.open()) return;
   JobRequest request = request_for(workspace, JobKind::explore);
   request.check = {};
   request.check.small = true;
@@ -246,7 +245,6 @@ void show_finding(Workspace& workspace, std::size_t index) {
 }
 
 void copy_check_command(Workspace& workspace, JobKind kind) {
-  if (!workspace.open()) return;
   const std::string command = job_command(request_for(workspace, kind));
   if (command.empty())
     return workspace.say_toast(
@@ -262,7 +260,7 @@ Result<JobKind> check_named(const Workspace& workspace, std::string_view name) {
   if (name.empty()) return workspace.checker.shown;
   const auto at = std::find(job_names.begin(), job_names.end(), name);
   if (at == job_names.end())
-    return Error{"There is no check \"" + std::string(name.substr(0, 60)) + "\"."};
+    return Error{phrase("There is no check \"{}\".", {name.substr(0, 60)})};
   return static_cast<JobKind>(at - job_names.begin());
 }
 
@@ -300,7 +298,7 @@ Status set_check(Workspace& workspace, std::string_view argument) {
     if (read) checker.verify_ms_max = checker.time_ms_max *= 1000;
     return read;
   }
-  return Error{"There is no \"" + std::string(name.substr(0, 60)) + "\" to set."};
+  return Error{phrase("There is no \"{}\" to set.", {name.substr(0, 60)})};
 }
 
 }  // namespace netsplit::ui

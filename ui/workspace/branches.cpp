@@ -8,12 +8,10 @@
 namespace netsplit::ui {
 
 void Lab::switch_branch(BranchId id) {
-  if (!open() || id == timeline->branch()) return;
+  if (id == timeline->branch()) return;
   if (timeline->find_branch(id) == nullptr) return;
   playing = false;
-  pending_seek.reset();
-  selected_event = no_event;
-  effects.clear();
+  leave_run();
   const Time looking_us = timeline->cursor_us();
   const std::int32_t nodes = session().node_count();
   timeline->switch_near(id);
@@ -61,11 +59,8 @@ void Lab::delete_branch(BranchId id) {
       ++generation;
     }
     playing = false;
-    pending_seek.reset();
-    selected_event = no_event;
-    selected_message = 0;
+    leave_run();
     if (selected_node.value >= session().node_count()) selected_node = nobody;
-    effects.clear();
     changed();
   }
   scenario_owner = owner;
@@ -105,7 +100,6 @@ void Lab::try_change(const WhatIf::Change& change, Time at_us) {
 // Questions go on while nothing else needs the time.
 void Lab::continue_questions() {
   constexpr double budget_ms = 5;
-  if (!open()) return;
   comparison.advance(*timeline, budget_ms);
   if (what_if.asked() && !what_if.fits(timeline->head(), generation, timeline->branch()))
     what_if.clear();

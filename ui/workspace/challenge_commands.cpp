@@ -35,9 +35,7 @@ void put_on_stage(Workspace& workspace, ShownRun shown, const Setup& setup, Time
   workspace.side_runs.at(0).scenario = workspace.scenario;
   workspace.timeline.emplace(Timeline::open(setup, make_session).value());
   ++workspace.generation;
-  workspace.effects.clear();
-  workspace.pending_seek.reset();
-  workspace.selected_event = no_event;
+  workspace.leave_run();
   workspace.timeline->run_ahead(setup.manual ? 0 : previewed_steps);
   if (workspace.timeline->run_ahead_to(0, challenge::run_steps_max))
     workspace.timeline->seek_time(0);

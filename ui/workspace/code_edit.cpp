@@ -35,7 +35,7 @@ Scenario run_to_change(const Workspace& workspace) {
 
 Result<Scenario> changed_scenario(const Workspace& workspace, const std::string& source,
                                   CodeChange change, bool& lost) {
-  if (change == CodeChange::begun || !workspace.open()) return scenario_of_script(source, {});
+  if (change == CodeChange::begun) return scenario_of_script(source, {});
   Scenario run = run_to_change(workspace);
   if (change == CodeChange::forked) {
     run.id.clear();
@@ -62,13 +62,13 @@ void look_ahead(Timeline& timeline) {
 }  // namespace
 
 const std::string* code_of(const Scene& scene) {
-  if (!scene.open() || scene.is_recording()) return nullptr;
+  if (scene.is_recording()) return nullptr;
   return scene.session().setup().code.text.get();
 }
 
 bool has_twin(const Scene& scene) {
-  return scene.open() && std::find(script::twins.begin(), script::twins.end(),
-                                   scene.session().protocol().name) != script::twins.end();
+  return std::find(script::twins.begin(), script::twins.end(), scene.session().protocol().name) !=
+         script::twins.end();
 }
 
 bool shows_code(const Scene& scene) { return scene.coding && code_of(scene) != nullptr; }
@@ -79,7 +79,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   bool lost = false;
   const Result<Scenario> scenario = changed_scenario(workspace, source, change, lost);
   if (!scenario) return scenario.failure();
-  const bool stays = change != CodeChange::begun && workspace.open();
+  const bool stays = change != CodeChange::begun;
   const Time looking_us = stays ? workspace.timeline->cursor_us() : 0;
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
   // The run before may not have come as far yet as the reader was.

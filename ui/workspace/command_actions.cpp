@@ -32,11 +32,6 @@ Result<std::vector<NodeId>> nodes_called(const Workspace& w, std::string_view li
   }
 }
 
-Error no_such(std::string_view what, std::string_view found) {
-  return Error{"There is no " + std::string(what) + " \"" + std::string(found.substr(0, 60)) +
-               "\"."};
-}
-
 // --- The run -------------------------------------------------------------------------------------
 
 Status play_or_stop(Workspace& w, std::string_view) { return w.play(!w.playing), Done{}; }
@@ -57,7 +52,7 @@ void to_branch(Workspace& w, std::int64_t id) {
 Status set_parameter(Workspace& w, std::string_view argument) {
   const auto [name, text] = parts_of(argument, '=');
   const ParameterInfo* info = find_setting(w.session().protocol(), name);
-  if (info == nullptr) return no_such("parameter", name);
+  if (info == nullptr) return Error{phrase("There is no parameter \"{}\".", {name.substr(0, 60)})};
   const auto value = parse_parameter(*info, text);
   if (!value) return value.failure();
   if (!w.on_closing_stage()) return w.set_parameter(*info, value.value()), Done{};
@@ -103,10 +98,9 @@ Status select_event(Workspace& w, std::string_view argument) {
 }
 
 Status compare_events(Workspace& w, std::string_view argument) {
-  const std::size_t comma = std::min(argument.find(','), argument.size());
-  const auto first = parse_integer(argument.substr(0, comma), 0, INT64_MAX);
-  const auto second =
-      parse_integer(argument.substr(std::min(comma + 1, argument.size())), 0, INT64_MAX);
+  const auto [head, tail] = parts_of(argument);
+  const auto first = parse_integer(head, 0, INT64_MAX);
+  const auto second = parse_integer(tail, 0, INT64_MAX);
   if (!first || !second) return first ? second.failure() : first.failure();
   const EventPair pair{first.value(), second.value()};
   if (!w.views.can_compare(pair))
@@ -129,7 +123,7 @@ Result<BranchId> branch_numbered(const Workspace& w, std::string_view text) {
   if (!number) return number.failure();
   const auto id = static_cast<BranchId>(number.value());
   if (w.timeline->find_branch(id) == nullptr)
-    return Error{"There is no branch " + std::to_string(id) + "."};
+    return Error{phrase("There is no branch {}.", {std::to_string(id)})};
   return id;
 }
 
@@ -165,7 +159,7 @@ Status show_bad_event(Workspace& w, std::string_view argument) {
     if (properties[i].name == argument && properties[i].standing == PropertyStatus::violated)
       return w.show_bad_event(i), Done{};
   }
-  return Error{"\"" + std::string(argument) + "\" is not violated."};
+  return Error{phrase("\"{}\" is not violated.", {argument.substr(0, 60)})};
 }
 
 // --- Nodes, links, messages ----------------------------------------------------------------------
@@ -257,7 +251,8 @@ Status press_selected(Workspace& w, std::string_view) {
 
 Status choose_theme(Workspace& w, std::string_view argument) {
   const auto at = std::find(theme_names.begin(), theme_names.end(), argument);
-  if (at == theme_names.end()) return no_such("theme", argument);
+  if (at == theme_names.end())
+    return Error{phrase("There is no theme \"{}\".", {argument.substr(0, 60)})};
   w.choose_theme(static_cast<ThemeChoice>(at - theme_names.begin()));
   w.saved.theme = w.theme_choice == ThemeChoice::system ? "" : argument;
   return w.keep(), Done{};
@@ -276,7 +271,8 @@ Status choose_language(Workspace& w, std::string_view argument) {
 
 Status choose_reading_pace(Workspace& w, std::string_view argument) {
   const auto at = std::find(reading_pace_names.begin(), reading_pace_names.end(), argument);
-  if (at == reading_pace_names.end()) return no_such("reading pace", argument);
+  if (at == reading_pace_names.end())
+    return Error{phrase("There is no reading pace \"{}\".", {argument.substr(0, 60)})};
   w.reading_pace = static_cast<ReadingPace>(at - reading_pace_names.begin());
   w.saved.reading = w.reading_pace == ReadingPace::usual ? "" : argument;
   w.lesson.read_s = 0;      // what is told is read at the new pace
@@ -297,20 +293,26 @@ Status record(Workspace& w, std::string_view) {
 }
 
 Status choose_text_size(Workspace& w, std::string_view argument) {
-  if (argument != "usual" && argument != "large") return no_such("text size", argument);
+  if (argument != "usual" && argument != "large")
+    return Error{phrase("There is no text size \"{}\".", {argument.substr(0, 60)})};
   w.text_size = argument == "large" ? TextSize::large : TextSize::usual;
+  return Done{};
+}
+
+static Status open_start_page(Workspace& w, StartPage page) {
+  w.playing = false;
+  w.home_behind = w.shows_home();
+  w.overlay = Overlay::start;
+  w.start_page = page;
   return Done{};
 }
 
 Status show_start(Workspace& w, std::string_view argument) {
   const auto at = std::find(start_page_names.begin(), start_page_names.end(), argument);
-  if (!argument.empty() && at == start_page_names.end()) return no_such("page", argument);
-  w.playing = false;
-  w.home_behind = w.shows_home();
-  w.overlay = Overlay::start;
-  w.start_page =
-      argument.empty() ? StartPage::ways : static_cast<StartPage>(at - start_page_names.begin());
-  return Done{};
+  if (argument.empty()) return open_start_page(w, StartPage::ways);
+  if (at == start_page_names.end())
+    return Error{phrase("There is no page \"{}\".", {argument.substr(0, 60)})};
+  return open_start_page(w, static_cast<StartPage>(at - start_page_names.begin()));
 }
 
 Status play_freely(Workspace& w, std::string_view what) {
@@ -331,20 +333,23 @@ Status play_freely(Workspace& w, std::string_view what) {
 
 Status set_motion(Workspace& w, std::string_view argument) {
   if (argument != "reduced" && argument != "full")
-    return Error{"Motion is \"reduced\" or \"full\", not \"" + std::string(argument) + "\"."};
+    return Error{
+        phrase("Motion is \"reduced\" or \"full\", not \"{}\".", {argument.substr(0, 60)})};
   return w.reduced_motion = argument == "reduced", Done{};
 }
 
 Status toggle_library(Workspace& w, std::string_view) {
-  w.library_open = !w.library_open;
-  w.sheet = Sheet::lesson;
+  if (w.overlay != Overlay::start || w.start_page != StartPage::library)
+    return open_start_page(w, StartPage::library);
+  w.close_overlay();
   return Done{};
 }
 
 Status edit(Workspace& w, std::string_view argument) {
   if (argument == "close") return w.editing = false, Done{};
   const auto at = std::find(section_names.begin(), section_names.end(), argument);
-  if (!argument.empty() && at == section_names.end()) return no_such("section", argument);
+  if (!argument.empty() && at == section_names.end())
+    return Error{phrase("There is no section \"{}\".", {argument.substr(0, 60)})};
   w.editing = argument.empty() ? !w.editing : true;
   if (!argument.empty()) w.section = static_cast<Section>(at - section_names.begin());
   return Done{};
@@ -359,7 +364,8 @@ Status edit_parameter(Workspace& w, std::string_view argument) {
 
 Status select_tool(Workspace& w, std::string_view argument) {
   const auto at = std::find(tool_names.begin(), tool_names.end(), argument);
-  if (at == tool_names.end()) return no_such("tool", argument);
+  if (at == tool_names.end())
+    return Error{phrase("There is no tool \"{}\".", {argument.substr(0, 60)})};
   return w.tool = static_cast<Tool>(at - tool_names.begin()), Done{};
 }
 

@@ -15,7 +15,6 @@ std::pair<std::string_view, std::string_view> parts_of(std::string_view text, ch
 Result<NodeId> node_called(const Workspace& w, std::string_view name);
 // "alice,bob": none is an error.
 Result<std::vector<NodeId>> nodes_called(const Workspace& w, std::string_view list);
-Error no_such(std::string_view what, std::string_view found);
 Status play_or_stop(Workspace& w, std::string_view);
 Status to_start(Workspace& w, std::string_view);
 void seek(Workspace& w, std::int64_t at_us);
@@ -145,7 +144,7 @@ Status on_property(Workspace& w, std::string_view argument) {
   for (std::size_t i = 0; i < properties.size(); ++i) {
     if (properties[i].name == argument) return act(w, i), Done{};
   }
-  return no_such("property", argument);
+  return Error{phrase("There is no property \"{}\".", {argument.substr(0, 60)})};
 }
 
 template <Overlay wanted>

@@ -90,13 +90,12 @@ bool works_in(CommandViews view, std::string_view name) {
 }
 
 bool is_available(const OpenRun& run, const Command& command) {
-  if (!run.open()) return command.without_run;
   return !command.needs_simulation || !run.is_recording();
 }
 
 bool is_available(const OpenRun& run, std::string_view name, std::string_view argument) {
   // The palette asks about every node and link in each frame, so the common case skips the lookup.
-  if (run.open() && !run.is_recording()) return true;
+  if (!run.is_recording()) return true;
   split_call(name, argument);
   return is_available(run, *find_command(name, argument));
 }
@@ -151,9 +150,8 @@ void Workspace::command(std::string_view name, std::string_view argument) {
   if (found == nullptr)
     return say_toast(phrase("There is no command \"{}\".", {name.substr(0, 60)}), Tone::bad);
   if (!is_available(*this, *found))
-    return say_toast(open() ? phrase("This is a recording of real programs. You can replay it, but "
-                                     "you cannot inject faults, change its setup or run checks.")
-                            : phrase("Nothing is open"),
+    return say_toast(phrase("This is a recording of real programs. You can replay it, but you "
+                            "cannot inject faults, change its setup or run checks."),
                      Tone::bad);
   const Status done = found->act(*this, argument);
   if (!done) say_toast(done.error_phrase(), Tone::bad);

@@ -46,17 +46,15 @@ enum CommandViews : std::uint8_t {
 struct Command {
   std::string_view name = {};
   std::string_view argument = {};  // by key, from a menu or the palette
-  std::string_view takes = {};     // what may be its argument, where others call it
   // Errors: one sentence, which a toast tells. Null: the keyboard's focus does it itself.
   Status (*act)(Workspace& workspace, std::string_view argument) = nullptr;
-  bool without_run = false;  // it needs no run that is open
   // The command changes, reruns or searches the run, which is impossible with a recording.
   bool needs_simulation = false;
   std::array<Key, 2> keys = {};
   Icon icon = Icon::none;
   Text title = nullptr;     // in menus, tools and the palette
   Text group = nullptr;     // what it is one of: "Theme", "Take: {}"
-  Text tip = nullptr;       // what a tool or a button says of it
+  Text tip = nullptr;       // of a tool, or of a button over the network
   Text key_does = nullptr;  // in the list of keys; commands that share it are one line
   bool in_palette = true;   // if it has a title
   std::uint8_t views = 0;   // CommandViews; the first row of a name decides for all its rows

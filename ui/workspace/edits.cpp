@@ -19,7 +19,6 @@ Scenario Lab::edited() const {
 }
 
 void Lab::add_lesson_step() {
-  if (!open()) return;
   playing = false;
   Scenario changed = edited();
   if (lesson.left && &original_of(scenario) == find_scenario(scenario.id)) {
@@ -83,9 +82,7 @@ Status Lab::edit(Scenario changed) {
   }
   ++generation;
   playing = false;
-  selected_message = 0;
-  selected_event = no_event;
-  effects.clear();
+  leave_run();
   seek_time(looking_us);
   this->changed();
   return Done{};
@@ -97,10 +94,7 @@ Status Lab::restart_with(const Setup& setup) {
   if (!done) return done;
   undo_stack.push(std::move(was));
   ++generation;
-  pending_seek.reset();
-  selected_message = 0;
-  selected_event = no_event;
-  effects.clear();
+  leave_run();
   timeline->seek_time(0);
   refresh();
   changed();
@@ -134,7 +128,6 @@ Status Lab::vary(const Setup& setup) {
 }
 
 void Lab::set_seed(std::uint64_t seed) {
-  if (!open()) return;
   Setup setup = timeline->setup();
   if (setup.seed == seed) return;
   netsplit::set_seed(setup, seed);

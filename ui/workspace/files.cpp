@@ -76,7 +76,7 @@ void Workspace::keep() {
   merge_progress_of_other_tabs();
   if (const std::string address = lesson_address(); !address.empty()) {
     saved.work = address;
-  } else if (open()) {  // A run that no link holds is saved as the file that opens it.
+  } else {  // A run that no link holds is saved as the file that opens it.
     const Result<std::string> link = encode_share_link(link_of_run());
     saved.work = link ? link.value() : write_scenario(shared_scenario());
   }
@@ -108,7 +108,6 @@ ShareLink Workspace::link_of_run() const {
 }
 
 Result<std::string> Workspace::share_link() {
-  if (!open()) return Error{phrase("Nothing is open")};
   if (challenge.open) return encode_share_link(link_of_run());
   // Not further than who opens the link compares, however often it is shared.
   const std::uint64_t steps = timeline->head().steps();
@@ -119,7 +118,6 @@ Result<std::string> Workspace::share_link() {
 }
 
 void Workspace::share() {
-  if (!open()) return say_toast(phrase("Nothing is open"));
   if (is_live()) {  // the link covers the run as far as it was played
     share_is_ready_ = true;
     return hand_out_link();

@@ -154,7 +154,6 @@ void Legend::read_moment(const Scene& scene) {
 }
 
 void Legend::follow(const Scene& scene) {
-  if (!scene.open()) return parts_.clear();
   const BranchId branch = scene.timeline->branch();
   const bool fresh = scene.generation != generation_ || branch != branch_;
   if (fresh) read_run(scene);

@@ -19,6 +19,13 @@ constexpr int looked_slices_max = 400;
 // How much of a run that was left is simulated at once, to hear its answer.
 constexpr std::uint64_t asked_slice = 20'000;
 
+// Whether the step of the run that was just made is what this step of the lesson waits for.
+bool has_just_begun(const Scene& scene, const LessonStep& step) {
+  const Session& session = scene.session();
+  return step.when && session.now_us() >= step.at_us &&
+         step_of(*step.when, session.now_us(), session, scene.timeline->trace());
+}
+
 bool asks(const LessonStep& step) { return !step.question.empty() && !step.answers.empty(); }
 
 // The moment has come; or nothing more will happen until then.
@@ -130,7 +137,6 @@ bool follows_open_question(const Scene& scene, std::size_t index) {
 }
 
 void follow_lesson(Playback& playback) {
-  if (!playback.open()) return;
   LessonState& state = playback.lesson;
   const Timeline& timeline = *playback.timeline;
   if (state.generation != playback.generation) reset_for_new_run(playback);
@@ -219,13 +225,8 @@ Time lesson_stop_us(const Scene& scene, Time target_us) {
 
 bool lesson_stops_here(const Scene& scene) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
-  const Session& session = scene.session();
   for (std::size_t i = step_index(scene) + 1; i < lesson.size(); ++i) {
-    if (!holds_up(scene, i)) continue;
-    const LessonStep& step = lesson[i];
-    // What has just happened, not all that ever has.
-    return step.when && session.now_us() >= step.at_us &&
-           step_of(*step.when, session.now_us(), session, scene.timeline->trace());
+    if (holds_up(scene, i)) return has_just_begun(scene, lesson[i]);
   }
   return false;
 }
@@ -238,10 +239,7 @@ bool is_being_read(const Scene& scene) {
 bool begins_next_step(const Scene& scene) {
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
   const std::size_t next = step_index(scene) + 1;
-  if (next >= lesson.size() || !lesson[next].when) return false;
-  const Session& session = scene.session();
-  return session.now_us() >= lesson[next].at_us &&
-         step_of(*lesson[next].when, session.now_us(), session, scene.timeline->trace());
+  return next < lesson.size() && has_just_begun(scene, lesson[next]);
 }
 
 Time next_step_us(const Scene& scene) {
@@ -259,7 +257,7 @@ void pass_step(Scene& scene) {
 }
 
 void go_to_step(Workspace& workspace, std::size_t index) {
-  if (!workspace.open() || index >= workspace.scenario.lesson.size()) return;
+  if (index >= workspace.scenario.lesson.size()) return;
   if (workspace.lesson.left) back_to_lesson(workspace);
   const LessonStep& step = workspace.scenario.lesson[index];
   workspace.lesson.passed = std::max(workspace.lesson.passed, index);
@@ -292,28 +290,23 @@ void show_task(Workspace& workspace) {
     workspace.push(*task.input);
     return;
   }
-  const auto& infos = workspace.session().protocol().parameters;
-  for (std::size_t i = 0; i < infos.size(); ++i) {
-    if (infos[i].name == task.parameter)
-      return workspace.set_parameter(workspace.session().protocol().parameters[i], task.value);
-  }
+  if (const ParameterInfo* info = find_setting(workspace.session().protocol(), task.parameter))
+    workspace.set_parameter(*info, task.value);
 }
 
 void back_to_lesson(Workspace& workspace) {
-  if (workspace.open() && workspace.lesson.left) workspace.show_original();
+  if (workspace.lesson.left) workspace.show_original();
 }
 
 // As it was opened: what the reader did and set stays on the branch that is left.
 void restart_lesson(Workspace& workspace) {
-  if (!workspace.open()) return;
   workspace.playing = false;
   back_to_lesson(workspace);
   if (!(workspace.timeline->setup() == workspace.scenario.setup)) {
     const Status done = workspace.timeline->restart(workspace.scenario.setup);
     if (!done) return workspace.say_toast(done.error_phrase(), Tone::bad);
     ++workspace.generation;
-    workspace.selected_event = no_event;
-    workspace.effects.clear();
+    workspace.leave_run();
     workspace.changed();
   }
   workspace.lesson = LessonState{};
@@ -323,7 +316,7 @@ void restart_lesson(Workspace& workspace) {
 }
 
 void stage(Workspace& workspace, std::size_t index) {
-  if (!workspace.open() || index >= workspace.scenario.stagings.size()) return;
+  if (index >= workspace.scenario.stagings.size()) return;
   back_to_lesson(workspace);  // its moments are those of the original run
   const Staging staging = workspace.scenario.stagings[index];
   if (!seek_moment(workspace, staging.at_us, staging.when)) return;

@@ -31,7 +31,7 @@ std::size_t step_index(const Scene& scene) {
 
 const LessonStep* step_told(const Scene& scene) {
   if (scene.on_closing_stage()) return &scene.scenario.playground->exercise->prompt;
-  if (!scene.open() || scene.scenario.lesson.empty() || scene.lesson.left) return nullptr;
+  if (scene.scenario.lesson.empty() || scene.lesson.left) return nullptr;
   // The lab has no other pages than the steps.
   if (scene.guide.open && page_kind(scene) != LessonPage::step) return nullptr;
   if (scene.lesson.varied == step_index(scene)) return &scene.lesson.varied_step;

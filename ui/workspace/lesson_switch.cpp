@@ -29,8 +29,8 @@ Status Workspace::open_lesson(std::string_view address) {
 
 Status Workspace::return_to_lesson() {
   if (guide.open) return Done{};
-  if (open() && scenario.lesson.empty() && has_exercise()) return open_closing_stage(*this), Done{};
-  if (!open() || scenario.lesson.empty()) return Error{phrase("This experiment has no lesson.")};
+  if (scenario.lesson.empty() && has_exercise()) return open_closing_stage(*this), Done{};
+  if (scenario.lesson.empty()) return Error{phrase("This experiment has no lesson.")};
   const Time now_us = timeline->cursor_us();
   const bool unmoved = lesson.opened == opened && guide.shown.time_us == now_us;
   const std::size_t page = unmoved ? guide.reached : now_us == 0 ? 0 : lesson.page;
@@ -62,7 +62,7 @@ void Workspace::follow_guide(double dt_s) {
 // A library lesson that was read to its end, in either view, is marked as done for good.
 void Workspace::note_finished_lesson() {
   const std::size_t steps = scenario.lesson.size();
-  if (!open() || steps == 0 || (!guide.open && lesson.generation != generation)) return;
+  if (steps == 0 || (!guide.open && lesson.generation != generation)) return;
   const bool finished = guide.open ? lesson.page > steps
                                    : lesson.page >= steps && !lesson.left &&
                                          !holds_up(*this, steps - 1) && timeline->cursor_us() > 0;

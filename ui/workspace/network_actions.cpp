@@ -24,7 +24,6 @@ std::vector<NodeId> all_but(const Session& session, const std::vector<NodeId>& i
 }  // namespace
 
 bool Lab::push(Input input, Time for_us) {
-  if (!open()) return false;
   pending_seek.reset();
   input.at_us = timeline->cursor_us();
   input.by_hand = true;
@@ -151,7 +150,7 @@ void Lab::ask(NodeId id, const std::string& request) {
 }
 
 void Lab::set_manual(bool on) {
-  if (!open() || manual() == on) return;
+  if (manual() == on) return;
   Setup setup = timeline->setup();
   setup.manual = on;
   const Status done = restart_with(setup);

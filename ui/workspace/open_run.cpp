@@ -14,7 +14,7 @@ namespace netsplit::ui {
 
 // The run's end, once nothing is due any more: the last thing that happened, or the moment of the
 // lesson's last step. What the end of time cuts off is still under way until then.
-bool OpenRun::is_recording() const { return open() && netsplit::is_recording(scenario.setup); }
+bool OpenRun::is_recording() const { return netsplit::is_recording(scenario.setup); }
 
 Time OpenRun::end_us() const {
   const Session& head = timeline->head();
@@ -39,7 +39,6 @@ bool OpenRun::over() const {
 
 // Ten times what a message usually takes: enough to come too late.
 Time OpenRun::usual_delay_us() const {
-  if (!open()) return milliseconds(100);
   return std::max<Time>(milliseconds(1), 10 * session().setup().network.link.latency.base_us);
 }
 

@@ -76,6 +76,7 @@ struct OpenRun {
   BranchComparison comparison;
   WhatIf what_if;
 
+  // False only before the first start(). The window starts a run before it draws or takes commands.
   bool open() const { return timeline.has_value(); }
   // The run is drawn on the stage of the lesson view or the challenge view, with less detail.
   bool staged() const { return guide.open || challenge.open; }

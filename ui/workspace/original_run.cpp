@@ -61,19 +61,13 @@ bool has_same_script(const Setup& run, const Scenario& original) {
   return next == end;
 }
 
-std::int64_t value_in(const Setup& setup, const ParameterInfo& info) {
-  const auto at = std::find_if(setup.parameters.begin(), setup.parameters.end(),
-                               [&](const auto& each) { return each.first == info.name; });
-  return at == setup.parameters.end() ? info.usual : at->second;
-}
-
 bool has_same_parameters(const Setup& run, const Scenario& original) {
   const Result<ProtocolEntry> protocol = protocol_of(run);
   if (!protocol) return false;
   const auto& infos = protocol.value().info->parameters;
   return std::all_of(infos.begin(), infos.end(), [&](const ParameterInfo& info) {
-    const std::int64_t value = value_in(run, info);
-    return value == value_in(original.setup, info) ||
+    const std::int64_t value = setting_value(run, info);
+    return value == setting_value(original.setup, info) ||
            std::any_of(original.lesson.begin(), original.lesson.end(), [&](const auto& step) {
              return step.wait && step.wait->parameter == info.name && step.wait->value == value;
            });
@@ -104,11 +98,10 @@ std::optional<std::size_t> step_that_varied(const Scenario& scenario, const Setu
   for (std::size_t i = scenario.lesson.size(); i > 0 && protocol; --i) {
     const std::optional<Task>& asked = scenario.lesson[i - 1].wait;
     if (!asked || asked->input) continue;
-    for (const ParameterInfo& info : protocol.value().info->parameters) {
-      if (info.name == asked->parameter && value_in(run, info) == asked->value &&
-          value_in(original.setup, info) != asked->value)
-        return i - 1;
-    }
+    const ParameterInfo* info = find_setting(*protocol.value().info, asked->parameter);
+    if (info != nullptr && setting_value(run, *info) == asked->value &&
+        setting_value(original.setup, *info) != asked->value)
+      return i - 1;
   }
   return std::nullopt;
 }

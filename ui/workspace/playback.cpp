@@ -55,7 +55,7 @@ std::string roughly(Time us) {
 }  // namespace
 
 void Playback::play(bool on) {
-  if (!open() || on == playing) return;
+  if (on == playing) return;
   hints.space = true;
   if (on && over()) {
     say_toast(phrase("The run ends here."));
@@ -70,7 +70,6 @@ void Playback::play(bool on) {
 }
 
 void Playback::step() {
-  if (!open()) return;
   playing = false;
   pending_seek.reset();
   const std::uint64_t from = timeline->cursor_step();
@@ -84,7 +83,6 @@ void Playback::step() {
 }
 
 void Playback::step_back() {
-  if (!open()) return;
   playing = false;
   pending_seek.reset();
   hints.back = true;
@@ -100,7 +98,6 @@ void Playback::step_back() {
 }
 
 void Playback::seek_time(Time time_us) {
-  if (!open()) return;
   if (time_us < timeline->cursor_us()) hints.back = true;
   effects.clear();
   carry_us = 0;
@@ -151,7 +148,6 @@ void Playback::stop_seek() {
 }
 
 void Playback::seek_step(std::uint64_t step) {
-  if (!open()) return;
   playing = false;
   effects.clear();
   PendingSeek goal;
@@ -160,7 +156,6 @@ void Playback::seek_step(std::uint64_t step) {
 }
 
 void Playback::seek_event(EventIndex index) {
-  if (!open()) return;
   const Trace& trace = timeline->trace();
   if (index < trace.first() || index >= trace.size())
     return say_toast(phrase("This event was discarded from the trace."));
@@ -169,7 +164,6 @@ void Playback::seek_event(EventIndex index) {
 }
 
 void Playback::to_end() {
-  if (!open()) return;
   playing = false;
   if (is_live()) return seek_time(std::max(timeline->head().now_us(), timeline->cursor_us()));
   effects.clear();
@@ -287,7 +281,6 @@ void Playback::note_effects(std::uint64_t from_step) {
 }
 
 void Playback::refresh() {
-  if (!open()) return;
   read_run();
   if (staged()) return;
   follow_lesson(*this);

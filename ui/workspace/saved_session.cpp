@@ -115,7 +115,7 @@ std::string write_saved_session(const SavedSession& saved) {
 }
 
 Result<SavedSession> read_saved_session(std::string_view text) {
-  const Error damaged{std::string(t("Your saved session is damaged and was ignored."))};
+  const Error damaged{phrase("Your saved session is damaged and was ignored.")};
   if (text.size() > bytes_max || text.substr(0, name.size()) != name) return damaged;
   text.remove_prefix(name.size());
   const std::string_view written_as = take_until(text, ' ');

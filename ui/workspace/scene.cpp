@@ -36,6 +36,13 @@ bool Scene::shows_clients_chart() const {
   return is_live() && scenario.lesson.empty() && feed.has_clients();
 }
 
+void Scene::leave_run() {
+  pending_seek.reset();
+  selected_message = 0;
+  selected_event = no_event;
+  effects.clear();
+}
+
 void Scene::close_overlay() {
   if (shows_home() && start_page != StartPage::ways)
     start_page = StartPage::ways;

@@ -10,7 +10,7 @@
 namespace netsplit::ui {
 
 struct Scene : OpenRun, ViewState {
-  // Takes what is drawn from the run at the cursor. Requires: a run is open.
+  // Takes what is drawn from the run at the cursor.
   void read_run();
   // A part of read_run(). Plots catch up a little with each call.
   void refresh_views();
@@ -26,10 +26,12 @@ struct Scene : OpenRun, ViewState {
 
   // A page that was opened from the first screen closes to that screen.
   void close_overlay();
+  // Drops the seek, the selection and the effects that refer to the run that was shown before.
+  void leave_run();
 
   void say_toast(Phrase message, Tone tone = Tone::plain);
   // Whether the reader is writing a lesson. Changes to the run then become part of that lesson.
-  bool writes_lesson() const { return editing && written == opened && open(); }
+  bool writes_lesson() const { return editing && written == opened; }
 };
 
 }  // namespace netsplit::ui

@@ -40,8 +40,6 @@ void Playback::let_go() {
     check_open = false;
   } else if (legend.open) {
     legend.open = false;
-  } else if (library_open) {
-    library_open = false;
   } else if (selected_event != no_event) {
     selected_event = no_event;
   } else {

@@ -38,11 +38,10 @@ void Lab::take_scenario() {
 }
 
 BranchId OpenRun::found_from() const {
-  return open() ? side_runs.at(scenario_branch(timeline->branch())).from : -1;
+  return side_runs.at(scenario_branch(timeline->branch())).from;
 }
 
 void Lab::leave_found() {
-  if (!open()) return;
   const SideRun& here = side_runs.at(scenario_branch(timeline->branch()));
   const auto [from, at_us, was_speed] = std::tuple(here.from, here.from_us, here.from_speed);
   if (timeline->find_branch(from) == nullptr) return;

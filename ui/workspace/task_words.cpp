@@ -38,12 +38,10 @@ const char* pattern_of_task(Action action) {
 }
 
 std::string parameter_task_words(const Session& session, const Task& task) {
-  for (const ParameterInfo& info : session.protocol().parameters) {
-    if (info.name == task.parameter)
-      return t("Set {} to {}",
-               {translated_name(info.name), translated_name(format_parameter(info, task.value))});
-  }
-  return {};
+  const ParameterInfo* info = find_setting(session.protocol(), task.parameter);
+  if (info == nullptr) return {};
+  return t("Set {} to {}",
+           {translated_name(info->name), translated_name(format_parameter(*info, task.value))});
 }
 
 }  // namespace

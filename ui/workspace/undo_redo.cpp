@@ -18,10 +18,7 @@ constexpr std::int64_t exact_steps_max = 50'000;
 
 void Workspace::bring_back(const UndoState& what) {
   playing = false;
-  pending_seek.reset();
-  selected_message = 0;
-  selected_event = no_event;
-  effects.clear();
+  leave_run();
   if (what.opened != opened) {
     Result<Timeline> again = open_timeline(what.scenario);
     if (!again) return say_toast(again.error_phrase(), Tone::bad);
@@ -63,7 +60,6 @@ void Workspace::show_original() {
 }
 
 void Workspace::undo() {
-  if (!open()) return;
   const std::optional<UndoState> found = undo_stack.undo(work());
   if (!found) return say_toast(phrase("There is nothing to undo."));
   say_toast(phrase("Undone."));
@@ -71,7 +67,6 @@ void Workspace::undo() {
 }
 
 void Workspace::redo() {
-  if (!open()) return;
   const std::optional<UndoState> found = undo_stack.redo(work());
   if (!found) return say_toast(phrase("There is nothing to redo."));
   say_toast(phrase("Redone."));

@@ -75,7 +75,8 @@ enum class TextSize : std::uint8_t { usual, large };
 
 // What lies over the window and takes the keyboard.
 enum class Overlay : std::uint8_t { none, palette, keys, start, share };
-enum class StartPage : std::uint8_t { ways, course, topics, free_play, challenges };
+// The library has its own command, and opens experiments in the lab.
+enum class StartPage : std::uint8_t { ways, course, topics, free_play, challenges, library };
 inline constexpr std::array<std::string_view, 5> start_page_names{"ways", "course", "topics",
                                                                   "free_play", "challenges"};
 enum class Section : std::uint8_t { parameters, network, nodes, script, lesson, run };
@@ -170,7 +171,7 @@ struct ViewState {
   StartPage start_page = StartPage::ways;
   bool home_behind = false;    // the page was opened from the first screen, and closes to it
   bool editing = false;        // the editor is open
-  bool coding = false;         // the host's editor of code stands in place of library and lesson
+  bool coding = false;         // the host's editor of code stands in place of the lesson
   std::string listed_handler;  // whose calls it lists
   Section section = Section::parameters;
   // Fields whose text was refused, and why: for who does not see the window.
@@ -183,7 +184,6 @@ struct ViewState {
   LowerChart chart = LowerChart::automatic;
   std::optional<bool> heartbeats_shown;  // unless the user chooses, only a lesson shows them
   bool details_open = false;    // the right column lists all properties, parameters and costs
-  bool library_open = false;    // the left column lists the experiments
   bool drawer_open = false;     // medium: the right column, beside a left one
   bool check_open = false;      // the right column shows the checks
   Sheet sheet = Sheet::lesson;  // narrow

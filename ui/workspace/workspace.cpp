@@ -76,7 +76,6 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started) {
   document = opened;
   challenge = {};
   leave_address();
-  library_open = false;
   coding = false;
   set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   selected_node = nobody;
@@ -106,7 +105,6 @@ Status Workspace::replace_run(const Scenario& what, bool lost) {
 }
 
 Status Workspace::open_side_run(Scenario other, std::string name) {
-  if (!open()) return start(other);
   SideRun made{std::move(other), timeline->branch(), timeline->cursor_us(), speed};
   const NodeId selected = selected_node;
   selected_node = nobody;  // the other run may not have it
@@ -125,13 +123,10 @@ Status Workspace::open_side_run(Scenario other, std::string name) {
 // What was read off the run before, or chosen in it.
 void Workspace::forget_run() {
   playing = false;
-  pending_seek.reset();
+  leave_run();
   share_is_ready_ = false;
   carry_us = 0;
-  selected_message = 0;
-  selected_event = no_event;
   marked.clear();
-  effects.clear();
   comparison.clear();
   what_if.clear();
   withheld.clear();
@@ -207,13 +202,13 @@ Status Workspace::open_link(std::string_view text) {
 
 void Workspace::advance(double dt_s) {
   now_s += dt_s;
-  if (open()) take_scenario();
+  take_scenario();
   follow_checks(*this);
   std::erase_if(effects,
                 [&](const Effect& effect) { return now_s - effect.born_s > flash_life_s; });
   if (guide.open) {
     follow_guide(dt_s);
-  } else if (open() && pending_seek) {
+  } else if (pending_seek) {
     continue_seek();
   } else if (challenge.open) {
     play_challenge(dt_s);
@@ -233,7 +228,7 @@ void Workspace::advance(double dt_s) {
 }
 
 void Workspace::play_or_refresh(double dt_s) {
-  if (open() && playing) {
+  if (playing) {
     const std::uint64_t from_step = timeline->cursor_step();
     play_on(dt_s);
     follow_live(*this, from_step);
