@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/history/history_reader.h"
 
 namespace netsplit::check {
@@ -13,6 +14,7 @@ struct FaultBand {
   std::string what;       // "partition", "kill"
   std::int64_t from = 0;  // places in the history
   std::int64_t to = 0;    // INT64_MAX: until its end
+  FIELDS(what, from, to)
 };
 
 // `start-partition` to `stop-partition`, `kill` to `start`, `pause` to `resume`, and so on. What is

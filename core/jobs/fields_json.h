@@ -16,8 +16,14 @@
 
 namespace netsplit::jobs {
 
-inline constexpr std::size_t text_bytes_max = 1 << 20;
-inline constexpr std::size_t list_items_max = 100'000;
+// A struct that declares `is_json_row` becomes a list without keys, which keeps long tables small.
+template <class Value>
+concept JsonRow = Value::is_json_row;
+
+// Unlike JsonCursor::text, this accepts any length and control characters.
+inline std::string any_text(const JsonCursor& at) {
+  return at.json().is_string() ? at.json().get<std::string>() : at.text(0);
+}
 
 template <Described Value>
 constexpr auto names_of_fields() {
@@ -38,6 +44,9 @@ Json fields_json(const Value& value) {
     Json list = Json::array();
     for (const auto& item : value) list.push_back(fields_json(item));
     return list;
+  } else if constexpr (JsonRow<Value>) {
+    return value.apply_fields(
+        [](const auto&... field) { return Json::array({fields_json(field)...}); });
   } else if constexpr (Described<Value>) {
     Json object = Json::object();
     constexpr auto names = names_of_fields<Value>();
@@ -59,14 +68,14 @@ void read_fields_json(const JsonCursor& at, Value& value) {
     if (!read && !at.failed()) at.fail(read.error_phrase());
   };
   if constexpr (std::is_same_v<Value, Phrase>) {
-    if (std::optional<Phrase> read = decode_phrase(at.text(text_bytes_max, true)))
+    if (std::optional<Phrase> read = decode_phrase(any_text(at)))
       take(std::move(*read));
     else
       at.fail("expected an encoded phrase");
   } else if constexpr (std::is_same_v<Value, Scenario>) {
-    take(parse_scenario(at.text(text_bytes_max, true), "scenario"));
+    take(parse_scenario(any_text(at), "scenario"));
   } else if constexpr (std::is_same_v<Value, std::string>) {
-    value = at.text(text_bytes_max, true);
+    value = any_text(at);
   } else if constexpr (std::is_same_v<Value, bool>) {
     value = at.flag();
   } else if constexpr (std::is_enum_v<Value>) {
@@ -78,8 +87,12 @@ void read_fields_json(const JsonCursor& at, Value& value) {
   } else if constexpr (detail::is_optional<Value>::value) {
     if (!at.json().is_null()) read_fields_json(at, value.emplace());
   } else if constexpr (detail::is_vector<Value>::value) {
-    for (const JsonCursor& item : at.items(list_items_max))
-      read_fields_json(item, value.emplace_back());
+    for (const JsonCursor& item : at.items(SIZE_MAX)) read_fields_json(item, value.emplace_back());
+  } else if constexpr (JsonRow<Value>) {
+    const std::vector<JsonCursor> items = at.items(SIZE_MAX);
+    if (items.size() != names_of_fields<Value>().size()) return at.fail("expected every field");
+    std::size_t i = 0;
+    value.apply_fields([&](auto&... field) { (read_fields_json(items[i++], field), ...); });
   } else {
     constexpr auto fields = names_of_fields<Value>();
     const std::vector<std::string> names(fields.begin(), fields.end());
@@ -90,6 +103,16 @@ void read_fields_json(const JsonCursor& at, Value& value) {
     };
     value.apply_fields([&](auto&... field) { (read(field), ...); });
   }
+}
+
+// Errors: `what`, and the path of the first mistake.
+template <class Value>
+Result<Value> value_of_json(const Json& json, const char* what) {
+  Fault fault{what, {}};
+  Value value;
+  read_fields_json(JsonCursor(json, "", fault), value);
+  if (!fault.message.empty()) return Error{fault.message};
+  return value;
 }
 
 }  // namespace netsplit::jobs

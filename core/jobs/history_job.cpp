@@ -7,10 +7,10 @@
 
 #include "core/base/names.h"
 #include "core/history/history_phrases.h"
+#include "core/jobs/fields_json.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
-#include "core/scenario/json_reader.h"
 #include "core/workloads/workload_judge.h"
 
 namespace netsplit {
@@ -26,17 +26,25 @@ using check::PartRuling;
 constexpr std::string_view first_words = "{\"history_job\":1,";
 constexpr std::size_t answer_bytes_max = 64 << 20;
 
-std::string safe(const std::string& text) {
-  return Json::parse(Json(text).dump(-1, ' ', false, Json::error_handler_t::replace))
-      .get<std::string>();
-}
+// The first line of a request.
+struct HistoryJob {
+  std::int64_t history_job = 1;
+  std::string source;
+  JudgeQuestion question;
+  std::int64_t operation = -1;
+  std::vector<std::int32_t> misfits;
+  FIELDS(history_job, source, question, operation, misfits)
+};
 
-std::vector<std::int32_t> places_in(const Json& list) {
-  std::vector<std::int32_t> places;
-  for (const Json& one : list) {
-    if (one.is_number_integer()) places.push_back(one.get<std::int32_t>());
-  }
-  return places;
+struct HistoryResponse {
+  std::optional<HistoryView> history;
+  std::optional<Phrase> failure;
+  FIELDS(history, failure)
+};
+
+// Replaces invalid UTF-8.
+std::string safe(const std::string& text) {
+  return Json::parse(compact_json(text)).get<std::string>();
 }
 
 std::string part_name(const History& history, const PartRuling& part) {
@@ -75,7 +83,7 @@ void add_object(HistoryView& view, const JudgedHistory& judged) {
   std::map<std::int64_t, std::int32_t> places;
   for (const PartRuling& part : judged.judgement.parts) {
     places[part.key] = static_cast<std::int32_t>(view.parts.size());
-    view.parts.push_back(safe(part_name(history, part)));
+    view.parts.push_back(part_name(history, part));
     std::int64_t number = 0;
     for (const std::int32_t i : part.order) numbers[static_cast<std::size_t>(i)] = ++number;
     view.misfits.insert(view.misfits.end(), part.misfits.begin(), part.misfits.end());
@@ -89,7 +97,7 @@ void add_object(HistoryView& view, const JudgedHistory& judged) {
     view.bars.push_back(std::move(bar));
   }
   for (std::size_t i = 0; i < history.clients.size(); ++i)
-    view.lanes.push_back(safe(check::client_name(history, static_cast<std::int32_t>(i))));
+    view.lanes.push_back(check::client_name(history, static_cast<std::int32_t>(i)));
 }
 
 bool shows(const check::HistoryFinding& finding, std::int64_t line) {
@@ -116,10 +124,10 @@ void add_recorded(HistoryView& view, const JudgedHistory& judged) {
     bar.from = one.invoked;
     bar.to = end_of(one.outcome, one.completed);
     bar.line = one.line;
-    bar.label = safe(check::worded(recorded, one));
+    bar.label = check::worded(recorded, one);
     view.bars.push_back(std::move(bar));
   }
-  for (const std::string& client : recorded.clients) view.lanes.push_back(safe(client));
+  view.lanes = recorded.clients;
 }
 
 void mark_misfits(HistoryView& view) {
@@ -178,12 +186,11 @@ Phrase recorded_answer(const JudgedHistory& judged, std::size_t number) {
   return text;
 }
 
-Result<HistoryView> answer_about(HistoryRequest request) {
+Result<HistoryView> answer_about(const HistoryJob& request, std::string text) {
   HistoryView view;
   const auto number = static_cast<std::size_t>(request.operation);
   const Error beyond{"the history has no such operation"};
-  Result<HistoryInFile> read =
-      read_history_file(std::move(request.text), request.source, request.question);
+  Result<HistoryInFile> read = read_history_file(std::move(text), request.source, request.question);
   if (!read) return read.failure();
   if (const auto& object = read.value().object) {
     if (number >= object->operations.size()) return beyond;
@@ -201,9 +208,9 @@ Result<HistoryView> answer_about(HistoryRequest request) {
   return view;
 }
 
-Result<HistoryView> whole_view(HistoryRequest request) {
+Result<HistoryView> whole_view(const HistoryJob& request, std::string text) {
   const Result<JudgedHistory> judged =
-      judge_file(std::move(request.text), request.source, request.question);
+      judge_file(std::move(text), request.source, request.question);
   if (!judged) return judged.failure();
   HistoryView view;
   view.model = judged.value().model;
@@ -219,29 +226,14 @@ Result<HistoryView> whole_view(HistoryRequest request) {
   return view;
 }
 
-Json json_of(const HistoryView& view) {
-  Json json = Json::object();
-  json["model"] = view.model;
-  json["ruling"] = enumerator_name_of(view.ruling);
-  // An encoded phrase contains byte counts, so invalid UTF-8 must be replaced before encoding.
-  const Phrase text = check::with_filtered_texts(view.text, safe);
-  json["text"] = text.english();
-  json["phrase"] = encode_phrase(text);
-  json["lanes"] = view.lanes;
-  json["parts"] = view.parts;
-  json["first"] = view.first;
-  json["left_out"] = view.left_out;
-  json["misfits"] = view.misfits;
-  json["first_value"] = safe(view.first_value);
-  json["bars"] = Json::array();
-  for (const HistoryBar& bar : view.bars) {
-    json["bars"].push_back(Json::array({bar.lane, bar.part, static_cast<int>(bar.look), bar.from,
-                                        bar.to, bar.number, bar.line, bar.label}));
-  }
-  json["faults"] = Json::array();
-  for (const check::FaultBand& band : view.faults)
-    json["faults"].push_back(Json::array({safe(band.what), band.from, band.to}));
-  return json;
+Result<HistoryView> view_for(std::string_view request) {
+  const std::size_t end = std::min(request.find('\n'), request.size());
+  const Result<HistoryJob> job = jobs::value_of_json<HistoryJob>(
+      Json::parse(request.substr(0, end), nullptr, false), "history request");
+  if (!job) return job.failure();
+  std::string text(request.substr(std::min(end + 1, request.size())));
+  return job.value().operation < 0 ? whole_view(job.value(), std::move(text))
+                                   : answer_about(job.value(), std::move(text));
 }
 
 }  // namespace
@@ -260,131 +252,37 @@ HistoryBar history_bar(const History& history, const HistoryOperation& operation
 }
 
 std::string write_history_job(const HistoryRequest& request) {
-  const JudgeQuestion& question = request.question;
-  const Json json = {{"source", safe(request.source)},
-                     {"model", question.model},
-                     {"initial", safe(question.initial)},
-                     {"consistency", question.consistency},
-                     {"trust_failed_cas", question.trust_failed_cas},
-                     {"starts_empty", question.starts_empty},
-                     {"bytes_max", question.limits.bytes_max},
-                     {"configurations_max", question.limits.configurations_max},
-                     {"operation", request.operation},
-                     {"misfits", request.misfits}};
-  return std::string(first_words) + json.dump().substr(1) + "\n" + request.text;
+  const HistoryJob job{1, request.source, request.question, request.operation, request.misfits};
+  return compact_json(jobs::fields_json(job)) + "\n" + request.text;
 }
 
 bool is_history_job(std::string_view text) { return text.starts_with(first_words); }
 
 std::string run_history_job(std::string_view request) {
-  const std::size_t end = std::min(request.find('\n'), request.size());
-  const Json asked = Json::parse(request.substr(0, end), nullptr, false);
-  Json answer = Json::object();
-  if (!asked.is_object()) {
-    answer["error"] = "malformed history request";
-    return answer.dump();
+  Result<HistoryView> view = view_for(request);
+  HistoryResponse response;
+  // An encoded phrase contains byte counts, so invalid UTF-8 must be replaced before encoding.
+  if (view) {
+    response.history = std::move(view).value();
+    response.history->text = check::with_filtered_texts(response.history->text, safe);
+  } else {
+    response.failure = check::with_filtered_texts(view.error_phrase(), safe);
   }
-  const auto text = [&](const char* key) {
-    return asked.contains(key) && asked[key].is_string() ? asked[key].get<std::string>()
-                                                         : std::string();
-  };
-  const auto number = [&](const char* key, std::int64_t otherwise) {
-    return asked.contains(key) && asked[key].is_number_integer() ? asked[key].get<std::int64_t>()
-                                                                 : otherwise;
-  };
-  HistoryRequest made;
-  made.source = text("source");
-  made.question.model = text("model");
-  made.question.initial = text("initial");
-  made.question.consistency = text("consistency");
-  made.question.trust_failed_cas = asked.value("trust_failed_cas", Json(false)) == Json(true);
-  made.question.starts_empty = asked.value("starts_empty", Json(false)) == Json(true);
-  JudgeLimits& limits = made.question.limits;
-  limits.bytes_max = number("bytes_max", limits.bytes_max);
-  limits.configurations_max = static_cast<std::uint64_t>(std::max<std::int64_t>(
-      number("configurations_max", static_cast<std::int64_t>(limits.configurations_max)), 1));
-  made.operation = number("operation", -1);
-  if (asked.contains("misfits")) made.misfits = places_in(asked["misfits"]);
-  made.text = request.substr(std::min(end + 1, request.size()));
-  const Result<HistoryView> view =
-      made.operation < 0 ? whole_view(std::move(made)) : answer_about(std::move(made));
-  if (!view) {
-    answer["error"] = safe(view.error());
-    answer["error_phrase"] = safe(encode_phrase(view.error_phrase()));
-    return answer.dump();
-  }
-  answer["history"] = json_of(view.value());
-  return answer.dump();
+  return compact_json(jobs::fields_json(response));
 }
 
 Result<HistoryView> parse_history_view(std::string_view answer) {
   if (answer.size() > answer_bytes_max)
     return Error{"the result of the history check is too large"};
   const Json json = Json::parse(answer, nullptr, false);
-  const Error broken{"malformed result of a history check"};
-  if (!json.is_object()) return broken;
-  if (json.contains("error") && json["error"].is_string()) {
-    const auto encoded = json.find("error_phrase");
-    const bool has_phrase = encoded != json.end() && encoded->is_string();
-    return Error{decode_phrase(has_phrase ? encoded->get<std::string>() : "")
-                     .value_or(json["error"].get<std::string>())};
-  }
-  // The one who wrote it is of the same version: what is missing stays empty, and no field of
-  // another type is taken.
-  if (!json.contains("history") || !json["history"].is_object()) return broken;
-  const Json& from = json["history"];
-  const auto list = [&](const char* key) {
-    return from.contains(key) && from[key].is_array() ? from[key] : Json::array();
-  };
-  const auto texts = [&](const char* key) {
-    std::vector<std::string> made;
-    for (const Json& one : list(key)) {
-      if (one.is_string()) made.push_back(one.get<std::string>());
-    }
-    return made;
-  };
-  HistoryView view;
-  if (!from.contains("model") || !from["model"].is_string() || !from.contains("phrase") ||
-      !from["phrase"].is_string())
-    return broken;
-  view.model = from["model"].get<std::string>();
-  std::optional<Phrase> text = decode_phrase(from["phrase"].get<std::string>());
-  if (!text) return broken;
-  view.text = std::move(*text);
-  const auto names = enumerator_names<check::Ruling>();
-  const auto ruling =
-      std::find(names.begin(), names.end(),
-                from.value("ruling", Json("")).is_string() ? from["ruling"].get<std::string>()
-                                                           : std::string());
-  if (ruling == names.end()) return broken;
-  view.ruling = static_cast<check::Ruling>(ruling - names.begin());
-  view.lanes = texts("lanes");
-  view.parts = texts("parts");
-  view.misfits = places_in(list("misfits"));
-  if (from.contains("first_value") && from["first_value"].is_string())
-    view.first_value = from["first_value"].get<std::string>();
-  if (from.contains("first") && from["first"].is_number_unsigned())
-    view.first = from["first"].get<std::int64_t>();
-  if (from.contains("left_out") && from["left_out"].is_number_unsigned())
-    view.left_out = from["left_out"].get<std::uint64_t>();
-  for (const Json& one : list("bars")) {
-    const bool whole = one.is_array() && one.size() == 8 && one[7].is_string() &&
-                       std::all_of(one.begin(), one.begin() + 7,
-                                   [](const Json& field) { return field.is_number_integer(); });
-    if (!whole || one[2].get<std::int64_t>() < 0 || one[2].get<std::int64_t>() > 4) return broken;
-    view.bars.push_back({one[0].get<std::int32_t>(), one[1].get<std::int32_t>(),
-                         static_cast<BarLook>(one[2].get<int>()), one[3].get<std::int64_t>(),
-                         one[4].get<std::int64_t>(), one[5].get<std::int64_t>(),
-                         one[6].get<std::int64_t>(), one[7].get<std::string>()});
-  }
-  for (const Json& one : list("faults")) {
-    const bool whole = one.is_array() && one.size() == 3 && one[0].is_string() &&
-                       one[1].is_number_integer() && one[2].is_number_integer();
-    if (!whole) return broken;
-    view.faults.push_back(
-        {one[0].get<std::string>(), one[1].get<std::int64_t>(), one[2].get<std::int64_t>()});
-  }
-  return view;
+  // A host that cannot run the job writes its error as plain text.
+  if (json.contains("error") && json["error"].is_string())
+    return Error{json["error"].get<std::string>()};
+  Result<HistoryResponse> response = jobs::value_of_json<HistoryResponse>(json, "history");
+  if (response && response.value().failure) return Error{*response.value().failure};
+  if (!response || !response.value().history || response.value().history->model.empty())
+    return Error{"malformed result of a history check"};
+  return std::move(*response.value().history);
 }
 
 }  // namespace netsplit

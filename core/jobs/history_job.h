@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/history/fault_bands.h"
@@ -37,7 +38,8 @@ struct HistoryBar {
   std::int64_t number = 0;  // in the order of its part, from 1; 0: not in it
   std::int64_t line = 0;
   std::string label;
-  friend bool operator==(const HistoryBar&, const HistoryBar&) = default;
+  FIELDS(lane, part, look, from, to, number, line, label)
+  static constexpr bool is_json_row = true;
 };
 
 struct HistoryView {
@@ -52,6 +54,7 @@ struct HistoryView {
   std::vector<std::int32_t> misfits;  // places in the history
   std::string first_value;  // with which the object would be linearizable, as `initial` is written
   std::vector<check::FaultBand> faults;
+  FIELDS(model, ruling, text, lanes, parts, bars, first, left_out, misfits, first_value, faults)
   static constexpr std::size_t bars_max = 100'000;
 };
 

@@ -19,12 +19,7 @@ template <class Value>
 Result<Value> parse_fields(std::string_view text, const char* what) {
   const Result<Json> json = parse_json(text, what);
   if (!json) return json.failure();
-  Fault fault{what, {}};
-  const JsonCursor root(json.value(), "", fault);
-  Value value;
-  jobs::read_fields_json(root, value);
-  if (root.failed()) return Error{fault.message};
-  return value;
+  return jobs::value_of_json<Value>(json.value(), what);
 }
 
 // The options that differ from the scenario's defaults.
@@ -55,14 +50,8 @@ std::string words_of_scenario(const Scenario& scenario, bool settable, bool seed
       std::string text = " " + scenario.id;
       if (!settable) return text;
       for (const ParameterInfo& info : protocol_of(scenario.setup).value().info->parameters) {
-        const auto value_in = [&](const Setup& setup) {
-          for (const auto& [name, value] : setup.parameters) {
-            if (name == info.name) return value;
-          }
-          return info.usual;
-        };
-        const std::int64_t value = value_in(scenario.setup);
-        if (value == value_in(known->setup)) continue;
+        const std::int64_t value = setting_value(scenario.setup, info);
+        if (value == setting_value(known->setup, info)) continue;
         text +=
             " --set " + shell_quoted(std::string(info.name) + "=" + format_parameter(info, value));
       }
@@ -92,10 +81,7 @@ Result<JobRequest> parse_job(std::string_view text) {
   return request;
 }
 
-std::string write_news(const JobNews& news) {
-  // Names may hold any bytes; JSON may not.
-  return jobs::fields_json(news).dump(-1, ' ', false, Json::error_handler_t::replace);
-}
+std::string write_news(const JobNews& news) { return compact_json(jobs::fields_json(news)); }
 
 Result<JobNews> parse_news(std::string_view text) { return parse_fields<JobNews>(text, "news"); }
 

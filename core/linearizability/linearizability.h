@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/run/operation.h"
 
 namespace netsplit::check {
@@ -103,6 +104,7 @@ struct JudgeLimits {
   std::int64_t bytes_max = 512 << 20;             // for one part; parts follow each other
   // Only the ruling is needed: the search ends at the first non-linearizable operation.
   bool stop_at_violation = false;
+  FIELDS(configurations_max, bytes_max, stop_at_violation)
 };
 
 enum class Ruling : std::uint8_t { linearizable, not_linearizable, unknown };

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/base/phrase.h"
 #include "core/base/result.h"
 #include "core/history/finding.h"
@@ -27,6 +28,7 @@ struct JudgeQuestion {
   // of nil then observes that a key is absent, and a value that nobody wrote is an anomaly.
   bool starts_empty = false;
   check::JudgeLimits limits;
+  FIELDS(model, initial, consistency, trust_failed_cas, starts_empty, limits)
 };
 
 struct JudgedHistory {
@@ -54,6 +56,8 @@ struct JudgedHistory {
 
 // What `model` may be.
 const std::vector<std::string>& judged_models();
+// The data type that the model names, if it names one.
+std::optional<check::ObjectKind> object_of_model(const std::string& model);
 // Errors: the model is neither empty nor one of judged_models().
 Status check_model(const std::string& model);
 

@@ -91,10 +91,21 @@ TEST_CASE("history job: transactions are bars too, and one of them tells what it
   CHECK_FALSE(view_of({"txn.edn", {}, 2, transactions}).ok());
 }
 
+TEST_CASE("history job: control characters and invalid UTF-8 in the file reach the window") {
+  const std::string odd =
+      "{:process 0, :type :invoke, :f :read, :value nil}\n"
+      "{:process 0, :type :ok, :f :read, :value \"a\x01\xff\"}\n";
+  const Result<HistoryView> made = view_of({"\xff\x01.edn", {}, -1, odd});
+  REQUIRE_MESSAGE(made.ok(), (made.ok() ? "" : made.error()));
+  CHECK(made.value().bars.size() == 1);
+  CHECK(view_of({"\xff.txt", {}, -1, "hello"}).error().find(".txt:1: unrecognized") == 3);
+  CHECK(parse_history_view(R"({"error":"the Worker failed"})").error() == "the Worker failed");
+}
+
 TEST_CASE("history job: what cannot be read is an error, and no answer is too broken") {
   CHECK(view_of({"a.txt", {}, -1, "hello"}).error().find("a.txt:1: unrecognized") == 0);
   const char* const bad_bar =
-      R"({"history":{"model":"","phrase":"v0:0:","ruling":"linearizable","bars":[1]}})";
+      R"({"history":{"model":"set","text":"v0:0:","ruling":"linearizable","bars":[1]}})";
   for (const char* broken : {"", "[", "{}", "{\"history\":{}}", bad_bar})
     CHECK_FALSE(parse_history_view(broken).ok());
   CHECK_FALSE(parse_history_view(run_history_job("{\"history_job\":1,")).ok());
