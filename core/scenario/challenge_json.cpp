@@ -26,11 +26,8 @@ KeyList keys_of_move(Action action) {
 KeyList read_message_types(const JsonCursor& at, const SetupNames& names) {
   const KeyList known = names_of(names.protocol.messages);
   KeyList types;
-  for (const JsonCursor& item : at.items(64)) {
-    const std::string& type = types.emplace_back(item.text(80));
-    if (std::find(known.begin(), known.end(), type) == known.end())
-      item.fail(unknown_name(phrase("message"), type, known));
-  }
+  for (const JsonCursor& item : at.items(64))
+    types.push_back(item.name_among(phrase("message"), known));
   return types;
 }
 
@@ -96,7 +93,7 @@ std::vector<AllowedParameter> read_allowed_parameters(const JsonCursor& at,
 }
 
 CostLimit read_cost_limit(const JsonCursor& at) {
-  at.only_keys(KeyList{"measure", "per_request", "max"});
+  at.only_keys({"measure", "per_request", "max"});
   CostLimit cost;
   if (const auto measure = at.require("measure")) cost.measure = snake_case(measure->text(80));
   if (const auto per_request = at.find("per_request")) cost.per_request = per_request->flag();
@@ -226,10 +223,7 @@ Challenge read_challenge(const JsonCursor& at, SetupNames& names) {
   if (const auto timed = at.find("timed")) challenge.timed = timed->flag();
   if (const auto runs = at.find("runs")) challenge.runs = runs->integer(1, 10'000'000);
   if (const auto states = at.find("states")) challenge.states = states->integer(1, 10'000'000);
-  if (const auto hints = at.find("hints")) {
-    for (const JsonCursor& hint : hints->items(8))
-      challenge.hints.push_back(hint.text(text_bytes_max));
-  }
+  if (const auto hints = at.find("hints")) challenge.hints = hints->texts(8, text_bytes_max);
   if (const auto text = at.find("explanation"))
     challenge.explanation = text->text(text_bytes_max, true);
   if (const auto solution = at.find("solution"))

@@ -220,6 +220,10 @@ void JsonCursor::only_keys(std::span<const std::string> known) const {
   }
 }
 
+void JsonCursor::only_keys(std::initializer_list<std::string_view> known) const {
+  only_keys(std::vector<std::string>(known.begin(), known.end()));
+}
+
 std::optional<JsonCursor> JsonCursor::find(const char* key) const {
   if (!json_->is_object()) return std::nullopt;
   const auto entry = json_->find(key);
@@ -280,6 +284,19 @@ std::string JsonCursor::text(std::size_t bytes_max, bool lines) const {
   return {};
 }
 
+std::vector<std::string> JsonCursor::texts(std::size_t count_max, std::size_t bytes_max) const {
+  std::vector<std::string> all;
+  for (const JsonCursor& item : items(count_max)) all.push_back(item.text(bytes_max));
+  return all;
+}
+
+std::string JsonCursor::name_among(const Phrase& kind, std::span<const std::string> known) const {
+  std::string name = text(80);
+  if (std::find(known.begin(), known.end(), name) == known.end())
+    fail(unknown_name(kind, name, known));
+  return name;
+}
+
 std::int64_t JsonCursor::integer(std::int64_t low, std::int64_t high) const {
   const bool fits = json_->is_number_integer() &&
                     (!json_->is_number_unsigned() || json_->get<std::uint64_t>() <= INT64_MAX);
@@ -327,11 +344,11 @@ Time JsonCursor::duration(Time low_us, Time high_us) const {
   return std::max(low_us, Time{0});
 }
 
-std::size_t JsonCursor::choice_among(std::span<const std::string> known) const {
+std::size_t JsonCursor::choice_among(std::span<const std::string_view> known) const {
   const std::string value = text(80);
   const auto found = std::find(known.begin(), known.end(), value);
   if (found != known.end()) return static_cast<std::size_t>(found - known.begin());
-  fail(unknown_name(phrase("choice"), value, known));
+  fail(unknown_name(phrase("choice"), value, std::vector<std::string>(known.begin(), known.end())));
   return 0;
 }
 

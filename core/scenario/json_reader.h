@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <span>
@@ -54,6 +55,7 @@ class JsonCursor {
 
   // An object with no other keys than these.
   void only_keys(std::span<const std::string> known) const;
+  void only_keys(std::initializer_list<std::string_view> known) const;
   // A member; nothing, without a fault, when it is absent.
   std::optional<JsonCursor> find(const char* key) const;
   // A member that must be there.
@@ -63,6 +65,10 @@ class JsonCursor {
 
   // One line of text; with `lines` it may hold line breaks.
   std::string text(std::size_t bytes_max, bool lines = false) const;
+  // A list of such lines.
+  std::vector<std::string> texts(std::size_t count_max, std::size_t bytes_max) const;
+  // One of the `known` names. `kind` says what they name, such as "role".
+  std::string name_among(const Phrase& kind, std::span<const std::string> known) const;
   std::int64_t integer(std::int64_t low, std::int64_t high) const;
   std::uint64_t natural() const;
   bool flag() const;
@@ -70,13 +76,11 @@ class JsonCursor {
 
   template <class E>
   E choice() const {
-    std::vector<std::string> known;
-    for (const std::string_view name : enumerator_names<E>()) known.emplace_back(name);
-    return static_cast<E>(choice_among(known));
+    return static_cast<E>(choice_among(enumerator_names<E>()));
   }
 
  private:
-  std::size_t choice_among(std::span<const std::string> known) const;
+  std::size_t choice_among(std::span<const std::string_view> known) const;
   JsonCursor member(const char* key, const Json& json) const;
   void expected(const Phrase& what) const;
 

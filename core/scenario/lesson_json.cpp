@@ -18,19 +18,10 @@ std::string read_node_name(const JsonCursor& at, const SetupNames& names) {
   return names.nodes.name(read_node(at, names));
 }
 
-std::string read_known(const JsonCursor& at, const Phrase& kind,
-                       const std::vector<std::string>& known) {
-  const std::string name = at.text(name_bytes_max);
-  if (!at.failed() && std::find(known.begin(), known.end(), name) == known.end()) {
-    at.fail(unknown_name(kind, name, known));
-  }
-  return name;
-}
-
 PropertyStatus read_standing(const JsonCursor& at) {
   static const std::vector<std::string> known = {"holds", "violated"};
-  return read_known(at, phrase("standing"), known) == "holds" ? PropertyStatus::holds
-                                                              : PropertyStatus::violated;
+  return at.name_among(phrase("standing"), known) == "holds" ? PropertyStatus::holds
+                                                             : PropertyStatus::violated;
 }
 
 // What an event of the kind may be labelled with; empty: it has no label.
@@ -77,13 +68,11 @@ void read_event(const JsonCursor& at, const JsonCursor& kind, const SetupNames& 
   if (!label || at.failed()) return;
   const std::vector<std::string> known = labels_of(occurrence.event, names.protocol);
   if (known.empty()) return label->fail("events of this kind have no label");
-  occurrence.label = read_known(*label, phrase("label"), known);
+  occurrence.label = label->name_among(phrase("label"), known);
 }
 
 Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
-  static const std::vector<std::string> keys = {"property", "standing", "event",
-                                                "node",     "peer",     "label"};
-  at.only_keys(keys);
+  at.only_keys({"property", "standing", "event", "node", "peer", "label"});
   Occurrence occurrence;
   const auto property = at.find("property");
   const auto event = at.find("event");
@@ -118,20 +107,18 @@ Json occurrence_json(const Occurrence& occurrence) {
 
 Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
                                  const SetupNames& names) {
-  static const std::vector<std::string> keys = {"message", "from", "to"};
-  at.only_keys(keys);
+  at.only_keys({"message", "from", "to"});
   Highlight highlight{Highlight::Kind::message, {}, {}, {}};
-  highlight.name = read_known(type, phrase("message"), names_of(names.protocol.messages));
+  highlight.name = type.name_among(phrase("message"), names_of(names.protocol.messages));
   if (const auto from = at.find("from")) highlight.node = read_node_name(*from, names);
   if (const auto to = at.find("to")) highlight.other = read_node_name(*to, names);
   return highlight;
 }
 
 Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
-  static const std::vector<std::string> keys = {"panel", "since"};
-  at.only_keys(keys);
+  at.only_keys({"panel", "since"});
   Highlight highlight{
-      Highlight::Kind::panel, {}, {}, read_known(panel, phrase("panel"), panel_names())};
+      Highlight::Kind::panel, {}, {}, panel.name_among(phrase("panel"), panel_names())};
   if (const auto since = at.find("since")) {
     if (highlight.name != "space_time") since->fail("applies only to the panel \"space_time\"");
     highlight.since_us = since->duration(0, until_max_us);
@@ -243,7 +230,7 @@ void read_messages(const JsonCursor& at, const SetupNames& names, Reveal& reveal
   if (const auto from = at.find("from")) reveal.node = read_node_name(*from, names);
   if (const auto to = at.find("to")) reveal.peer = read_node_name(*to, names);
   if (const auto label = at.find("label"))
-    reveal.name = read_known(*label, phrase("message"), names_of(names.protocol.messages));
+    reveal.name = label->name_among(phrase("message"), names_of(names.protocol.messages));
 }
 
 void read_reveal_value(const JsonCursor& at, const JsonCursor& value, const SetupNames& names,
@@ -296,8 +283,7 @@ Reveal read_reveal(const JsonCursor& at, const SetupNames& names, std::size_t an
   }
   const auto values = at.find("values");
   if (!values) return reveal;
-  for (const JsonCursor& value : values->items(list_max))
-    reveal.values.push_back(value.text(title_bytes_max));
+  reveal.values = values->texts(list_max, title_bytes_max);
   if (two) {
     values->fail("the two answers stand for yes and no; values have no meaning here");
   } else if (reveal.values.size() != answers) {
@@ -351,10 +337,9 @@ Task read_task(const JsonCursor& at, SetupNames& names) {
     task.input = read_action(at, names);
     return task;
   }
-  static const std::vector<std::string> keys = {"parameter", "value"};
-  at.only_keys(keys);
+  at.only_keys({"parameter", "value"});
   const auto& infos = names.protocol.parameters;
-  task.parameter = read_known(*parameter, phrase("parameter"), names_of(infos));
+  task.parameter = parameter->name_among(phrase("parameter"), names_of(infos));
   const auto value = at.require("value");
   if (at.failed()) return task;
   const auto info = std::find_if(infos.begin(), infos.end(), [&](const ParameterInfo& one) {
@@ -384,10 +369,8 @@ const std::vector<std::string>& panel_names() {
 }
 
 LessonStep read_lesson_step(const JsonCursor& at, SetupNames& names) {
-  static const std::vector<std::string> keys = {"at",        "when",         "title",   "text",
-                                                "highlight", "question",     "answers", "reveal",
-                                                "wait",      "explanations", "terms",   "button"};
-  at.only_keys(keys);
+  at.only_keys({"at", "when", "title", "text", "highlight", "question", "answers", "reveal", "wait",
+                "explanations", "terms", "button"});
   LessonStep step;
   if (const auto time = at.find("at")) step.at_us = time->duration(0, until_max_us);
   if (const auto when = at.find("when")) step.when = read_occurrence(*when, names);
@@ -398,22 +381,16 @@ LessonStep read_lesson_step(const JsonCursor& at, SetupNames& names) {
       step.highlight.push_back(read_highlight(item, names));
   }
   if (const auto question = at.find("question")) step.question = question->text(text_bytes_max);
-  if (const auto answers = at.find("answers")) {
-    for (const JsonCursor& answer : answers->items(list_max))
-      step.answers.push_back(answer.text(title_bytes_max));
-  }
+  if (const auto answers = at.find("answers"))
+    step.answers = answers->texts(list_max, title_bytes_max);
   if (const auto explanations = at.find("explanations")) {
-    for (const JsonCursor& explanation : explanations->items(list_max))
-      step.explanations.push_back(explanation.text(text_bytes_max));
+    step.explanations = explanations->texts(list_max, text_bytes_max);
     if (!at.failed() && step.explanations.size() != step.answers.size()) {
       explanations->fail("expected one for each of the " + std::to_string(step.answers.size()) +
                          " answers, found " + std::to_string(step.explanations.size()));
     }
   }
-  if (const auto terms = at.find("terms")) {
-    for (const JsonCursor& term : terms->items(list_max))
-      step.terms.push_back(term.text(name_bytes_max));
-  }
+  if (const auto terms = at.find("terms")) step.terms = terms->texts(list_max, name_bytes_max);
   if (const auto reveal = at.find("reveal"))
     step.reveal = read_reveal(*reveal, names, step.answers.size());
   if (const auto wait = at.find("wait")) step.wait = read_task(*wait, names);
@@ -453,8 +430,7 @@ Json lesson_json(const std::vector<LessonStep>& lesson, const SetupNames& names)
 }
 
 Takeaway read_takeaway(const JsonCursor& at) {
-  static const std::vector<std::string> keys = {"text", "used_in", "source", "url"};
-  at.only_keys(keys);
+  at.only_keys({"text", "used_in", "source", "url"});
   Takeaway takeaway;
   if (const auto text = at.require("text"))
     takeaway.text = text->text(netsplit::text_bytes_max, true);
@@ -480,13 +456,9 @@ Json takeaway_json(const Takeaway& takeaway) {
 }
 
 LessonDetail read_lesson_detail(const JsonCursor& at) {
-  static const std::vector<std::string> keys = {"fields",          "timers", "views",
-                                                "hidden_messages", "names",  "captions"};
-  at.only_keys(keys);
+  at.only_keys({"fields", "timers", "views", "hidden_messages", "names", "captions"});
   const auto names_in = [](const JsonCursor& list) {
-    std::vector<std::string> names;
-    for (const JsonCursor& name : list.items(list_max)) names.push_back(name.text(title_bytes_max));
-    return names;
+    return list.texts(list_max, title_bytes_max);
   };
   LessonDetail detail;
   if (const auto list = at.find("fields")) detail.fields = names_in(*list);

@@ -11,6 +11,7 @@
 #include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/setup_json.h"
 
 namespace netsplit {
 namespace {
@@ -93,12 +94,6 @@ class LessonReader {
           add(key, "the protocol has no " + in_quotes(name) + "; " +
                        expected_names(name, known).english());
       }
-    };
-    const auto names_of = [](const auto& infos) {
-      std::vector<std::string> names;
-      names.reserve(infos.size());
-      for (const auto& info : infos) names.push_back(info.name);
-      return names;
     };
     if (detail.timers) check(".timers", *detail.timers, names_of(session.protocol().timers));
     check(".hidden_messages", detail.hidden_messages, names_of(session.protocol().messages));

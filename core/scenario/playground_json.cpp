@@ -16,7 +16,7 @@ constexpr std::size_t suggestions_max = 3;
 constexpr std::size_t suggested_actions_max = 16;
 
 Knob read_knob(const JsonCursor& at, const SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"name", "label", "values"});
+  at.only_keys({"name", "label", "values"});
   Knob knob;
   const auto name = at.require("name");
   if (!name) return knob;
@@ -59,7 +59,7 @@ Action read_action_name(const JsonCursor& at, const std::vector<Action>& allowed
 }
 
 Suggestion read_suggestion(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"title", "when", "strike", "then", "for"});
+  at.only_keys({"title", "when", "strike", "then", "for"});
   Suggestion suggestion;
   if (const auto title = at.require("title")) suggestion.title = title->text(title_bytes_max);
   if (const auto when = at.find("when")) suggestion.when = when->text(40);
@@ -87,10 +87,10 @@ Json suggestion_json(const Suggestion& suggestion, const SetupNames& names) {
 }
 
 Exercise read_exercise(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"prompt", "answer", "tools"});
+  at.only_keys({"prompt", "answer", "tools"});
   Exercise exercise;
   if (const auto prompt = at.require("prompt")) {
-    prompt->only_keys(std::vector<std::string>{"title", "text", "highlight", "terms"});
+    prompt->only_keys({"title", "text", "highlight", "terms"});
     exercise.prompt = read_lesson_step(*prompt, names);
   }
   if (const auto answer = at.require("answer")) exercise.answer = answer->text(text_bytes_max);
@@ -121,7 +121,7 @@ Json exercise_json(const Exercise& exercise, const SetupNames& names) {
 }  // namespace
 
 Playground read_playground(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"start", "controls", "suggestions", "exercise"});
+  at.only_keys({"start", "controls", "suggestions", "exercise"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
   if (const auto knobs = at.find("controls")) {

@@ -130,9 +130,7 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
   if (const auto at = root.find("playground")) scenario.playground = read_playground(*at, names);
   if (const auto at = root.find("stagings")) scenario.stagings = read_stagings(*at, names);
   if (const auto at = root.find("positions")) scenario.positions = read_positions(*at, names);
-  if (const auto at = root.find("views")) {
-    for (const JsonCursor& name : at->items(16)) scenario.views.push_back(name.text(id_bytes_max));
-  }
+  if (const auto at = root.find("views")) scenario.views = at->texts(16, id_bytes_max);
   if (const auto at = root.find("compare")) scenario.compare = read_id(*at);
   if (const auto at = root.find("next")) scenario.next = read_id(*at);
   if (const auto at = root.find("speed")) scenario.speed_ppm = read_speed(*at);

@@ -83,23 +83,6 @@ bool takes(const ActionForm& form, std::string_view key) {
                      [&](const char* one) { return one != nullptr && key == one; });
 }
 
-std::vector<std::string> action_names() {
-  std::vector<std::string> names;
-  for (const std::string_view name : enumerator_names<Action>()) names.emplace_back(name);
-  return names;
-}
-
-template <class Info>
-void check_name(const JsonCursor& at, const Phrase& kind, const std::string& name,
-                const std::vector<Info>& infos) {
-  std::vector<std::string> known;
-  for (const Info& info : infos) {
-    if (info.name == name) return;
-    known.emplace_back(info.name);
-  }
-  at.fail(unknown_name(kind, name, known));
-}
-
 void append_nodes(const JsonCursor& at, SetupNames& names, std::vector<NodeId>& nodes) {
   const auto span = names.nodes.span_of(at.text(100));
   if (!span) return at.fail(span.error_phrase());
@@ -138,17 +121,14 @@ MessageChoice read_message(const JsonCursor& at, const SetupNames& names) {
     choice.id = static_cast<MessageId>(at.integer(1, message_id_max));
     return choice;
   }
-  static const std::vector<std::string> keys = {"from", "to", "label", "id"};
-  at.only_keys(keys);
+  at.only_keys({"from", "to", "label", "id"});
   if (const auto id = at.find("id")) {
     choice.id = static_cast<MessageId>(id->integer(1, message_id_max));
   }
   if (const auto from = at.find("from")) choice.from = read_node(*from, names);
   if (const auto to = at.find("to")) choice.to = read_node(*to, names);
-  if (const auto label = at.find("label")) {
-    choice.label = label->text(80);
-    check_name(*label, phrase("message"), choice.label, names.protocol.messages);
-  }
+  if (const auto label = at.find("label"))
+    choice.label = label->name_among(phrase("message"), names_of(names.protocol.messages));
   return choice;
 }
 
@@ -175,7 +155,7 @@ void read_named(const JsonCursor& line, const JsonCursor& at, SetupNames& names,
     if (info != nullptr) read_arguments(line, &info->arguments, input);
     return;
   }
-  check_name(at, phrase("timer"), input.name, names.protocol.timers);
+  at.name_among(phrase("timer"), names_of(names.protocol.timers));
   if (at.failed()) return;
   // A script's timer holds whatever it was set with.
   if (names.protocol.name == script_protocol) return read_arguments(line, nullptr, input);
@@ -261,7 +241,8 @@ void read_manner(const JsonCursor& line, const SetupNames& names, const ActionFo
 
 // The one key of the line that is an action.
 const ActionForm* find_action(const JsonCursor& line) {
-  static const std::vector<std::string> actions = action_names();
+  static const std::vector<std::string> actions(enumerator_names<Action>().begin(),
+                                                enumerator_names<Action>().end());
   const ActionForm* form = nullptr;
   for (const auto& [key, value] : line.members()) {
     const auto found = std::find(actions.begin(), actions.end(), key);
@@ -440,8 +421,7 @@ Json plain_json(const std::string& text) {
 
 const RequestInfo* find_request(const JsonCursor& line, const JsonCursor& at,
                                 const std::vector<NodeId>& nodes, const SetupNames& names) {
-  const std::string name = at.text(80);
-  check_name(at, phrase("request"), name, names.protocol.requests);
+  const std::string name = at.name_among(phrase("request"), names_of(names.protocol.requests));
   if (at.failed()) return nullptr;
   const auto& requests = names.protocol.requests;
   const RequestInfo& info = *std::find_if(requests.begin(), requests.end(),

@@ -21,8 +21,7 @@ Latency read_latency(const JsonCursor& at) {
     latency.base_us = at.duration(0, latency_max_us);
     return latency;
   }
-  static const std::vector<std::string> keys = {"model", "base", "spread"};
-  at.only_keys(keys);
+  at.only_keys({"model", "base", "spread"});
   if (const auto model = at.require("model")) latency.model = model->choice<LatencyModel>();
   if (const auto base = at.require("base")) latency.base_us = base->duration(0, latency_max_us);
   if (const auto spread = at.find("spread")) {
@@ -43,9 +42,7 @@ Json latency_json(const Latency& latency) {
 }
 
 ClockSpec read_clock(const JsonCursor& at) {
-  static const std::vector<std::string> keys = {"drift_ppm", "offset", "ntp", "ntp_interval",
-                                                "ntp_error"};
-  at.only_keys(keys);
+  at.only_keys({"drift_ppm", "offset", "ntp", "ntp_interval", "ntp_error"});
   ClockSpec clock;
   if (const auto drift = at.find("drift_ppm")) {
     clock.drift_ppm = drift->integer(-drift_max_ppm, drift_max_ppm);
@@ -86,16 +83,10 @@ std::string read_node_name(const JsonCursor& at) {
 }
 
 NodeGroup read_node_group(const JsonCursor& at, const std::vector<std::string>& roles) {
-  static const std::vector<std::string> keys = {"name", "role", "count", "joins_later", "clock"};
-  at.only_keys(keys);
+  at.only_keys({"name", "role", "count", "joins_later", "clock"});
   NodeGroup group;
   if (const auto name = at.require("name")) group.name = read_node_name(*name);
-  if (const auto role = at.require("role")) {
-    group.role = role->text(80);
-    if (std::find(roles.begin(), roles.end(), group.role) == roles.end()) {
-      role->fail(unknown_name(phrase("role"), group.role, roles));
-    }
-  }
+  if (const auto role = at.require("role")) group.role = role->name_among(phrase("role"), roles);
   if (const auto count = at.find("count")) {
     group.count = static_cast<std::int32_t>(count->integer(1, nodes_max));
   }

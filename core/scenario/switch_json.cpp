@@ -16,7 +16,7 @@ constexpr std::size_t traffic_requests_max = 32;
 constexpr std::int64_t traffic_weight_max = 1'000;
 
 TrafficRequest read_traffic_request(const JsonCursor& at, const SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"request", "node", "weight", "arguments"});
+  at.only_keys({"request", "node", "weight", "arguments"});
   TrafficRequest entry;
   const auto request = at.require("request");
   const RequestInfo* info = request ? find_request(at, *request, {}, names) : nullptr;

@@ -24,7 +24,7 @@ constexpr std::array<RateUnit, 3> rate_units{
     {{"/s", seconds(1)}, {"/min", seconds(60)}, {"/h", hours(1)}}};
 
 RandomRequests read_random_requests(const JsonCursor& at, SetupNames& names) {
-  at.only_keys(std::vector<std::string>{"request", "node", "rate", "from", "until", "arguments"});
+  at.only_keys({"request", "node", "rate", "from", "until", "arguments"});
   RandomRequests entry;
   entry.until_us = names.setup.until_us;
   const auto request = at.require("request");
@@ -87,7 +87,7 @@ RandomArgument read_random_argument(const std::string& name, const JsonCursor& a
     argument.values.push_back(read_plain(at));
     return argument;
   }
-  at.only_keys(std::vector<std::string>{"one_of", "between", "count_from"});
+  at.only_keys({"one_of", "between", "count_from"});
   if (at.json().size() != 1) at.fail(R"(expected one of "one_of", "between" and "count_from")");
   if (const auto values = at.find("one_of")) {
     for (const JsonCursor& value : values->items(random_values_max))
