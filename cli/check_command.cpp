@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <memory>
 #include <optional>
 
 #include "cli/checkpoint_file.h"
@@ -26,13 +25,21 @@
 namespace netsplit::cli {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
-struct Request {
-  CheckPlan plan;
-  Clock::duration time_max = Clock::duration::max();
-  int threads = machine_threads();
-  std::unique_ptr<CheckpointFile> kept;
+struct CheckArguments {
+  std::string what;
+  std::vector<std::string> set;
+  CheckRequest request;
+  std::optional<std::int64_t> memory;
+  std::optional<Duration> time;
+  std::optional<Duration> save_every;
+  int threads = 1;
+  std::string out;
+  std::string save;
+  bool resume = false;
+  bool strict = false;
+  bool regression = false;
+  bool allow_undecided = false;
+  bool json = false;
 };
 
 Result<std::int64_t> parse_bound(const CheckBound& bound, const std::string& text) {
@@ -53,54 +60,30 @@ Result<std::int64_t> parse_bound(const CheckBound& bound, const std::string& tex
   return static_cast<std::int64_t>(number.value());
 }
 
-Result<CheckPlan> plan_of(const CheckWords& words, Scenario scenario) {
-  CheckRequest request;
-  request.timed = words.timed;
-  request.small = words.small;
-  request.symmetry = words.symmetry;
-  request.ignores_model = words.ignore_model;
-  for (const CheckBound& bound : check_bounds()) {
-    const std::string& text = words.bounds.at(bound.option);
-    if (text.empty()) continue;
+void add_bound(Command& command, const CheckBound& bound, CheckRequest& request) {
+  const auto parse = [&bound, &request](const std::string& text) -> Status {
     const Result<std::int64_t> value = parse_bound(bound, text);
     if (!value) return value.failure();
     request.*bound.value = value.value();
-  }
-  return plan_check(std::move(scenario), request);
+    return Done{};
+  };
+  command.parsed(std::string("--") + bound.option, bound.is_duration ? "DURATION" : "N", bound.help,
+                 parse);
 }
 
-Result<Request> request_of(const CheckWords& words, Scenario scenario) {
-  Result<CheckPlan> plan = plan_of(words, std::move(scenario));
-  if (!plan) return plan.failure();
-  Request request;
-  request.plan = std::move(plan).value();
-  if (!request.plan.overridden.empty())
-    note("--small: the small setup has its own value for " + listed(request.plan.overridden));
-  check::CheckOptions& options = request.plan.options;
-  if (options.timed && !words.save.empty()) return Error{"--save cannot be combined with --timed"};
-  const Status threads = take_number("threads", words.threads, 1, 256, request.threads);
-  if (!threads) return threads.failure();
-  options.limits.bytes_max = std::int64_t{2} << 30;
-  if (!words.memory.empty()) {
-    const Result<std::int64_t> bytes = bytes_of_text(words.memory);
-    if (!bytes) return bytes.failure();
-    options.limits.bytes_max = bytes.value();
+// Opens the checkpoint that --save names, if any, and makes the search use it.
+Status open_checkpoint(const CheckArguments& arguments, check::CheckOptions& options,
+                       std::optional<CheckpointFile>& checkpoint) {
+  if (arguments.save.empty()) {
+    if (arguments.resume) return Error{"--resume requires --save FILE"};
+    if (arguments.save_every) return Error{"--save-every requires --save FILE"};
+    return Done{};
   }
-  Clock::duration every = std::chrono::minutes(1);
-  for (const Status& status : {take_duration("--time", words.time, request.time_max),
-                               take_duration("--save-every", words.save_every, every)}) {
-    if (!status) return status.failure();
-  }
-  if (words.save.empty()) {
-    if (words.resume) return Error{"--resume requires --save FILE"};
-    if (!words.save_every.empty()) return Error{"--save-every requires --save FILE"};
-    return request;
-  }
-  request.kept = std::make_unique<CheckpointFile>(words.save, every, !words.save_every.empty());
-  const Status opened = request.kept->open(words.resume, options.resume);
-  if (!opened) return opened.failure();
-  options.keeper = request.kept.get();
-  return request;
+  if (options.timed) return Error{"--save cannot be combined with --timed"};
+  options.keeper =
+      &checkpoint.emplace(arguments.save, arguments.save_every.value_or(std::chrono::minutes(1)),
+                          arguments.save_every.has_value());
+  return checkpoint->open(arguments.resume, options.resume);
 }
 
 std::string short_number(std::uint64_t number) {
@@ -117,8 +100,7 @@ class ProgressLine {
 
   void show(const check::Progress& progress) {
     if (!line_.is_due()) return;
-    const auto ms =
-        std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - begun_).count();
+    const std::int64_t ms = stopwatch_.elapsed_ms();
     const std::uint64_t rate = ms <= 0 ? 0 : progress.distinct * 1000 / std::uint64_t(ms);
     line_.show(short_number(progress.distinct) + " states, " + short_number(rate) + "/s, depth " +
                std::to_string(progress.depth) + ", " + short_number(progress.frontier) + " queued");
@@ -134,7 +116,7 @@ class ProgressLine {
 
  private:
   StatusLine line_;
-  Clock::time_point begun_ = Clock::now();
+  Stopwatch stopwatch_;
 };
 
 // Only who cancelled knows why.
@@ -143,57 +125,50 @@ std::string reason_of(check::Stop stop) {
   return std::string(enumerator_name_of(stop));
 }
 
-std::string coverage_of(const Scenario& scenario, const check::CheckReport& report,
-                        const Request& request, const std::string& stop, Clock::duration taken) {
-  const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(taken).count();
-  std::string text;
-  for (const CoverageLine& line : check_coverage(scenario, request.plan.options, report, stop, ms))
-    text += pad_right(line.label.english(), 13) + line.text.english() + "\n";
-  return text;
-}
-
-}  // namespace
-
-int check(const CheckWords& words) {
-  Result<Source> source = open_source_to_search(words.what, words.set);
+int check_command(const CheckArguments& arguments) {
+  Result<Source> source = open_source_to_search(arguments.what, arguments.set);
   if (!source) return refuse(source.error());
   const Result<std::string> code_file =
-      words.regression ? code_file_for(words.what, words.out) : std::string();
+      arguments.regression ? code_file_for(arguments.what, arguments.out) : std::string();
   if (!code_file) return refuse(code_file.error());
-  Result<Request> request = request_of(words, std::move(source.value().scenario));
-  if (!request) return refuse(request.error());
-  const Scenario& scenario = request.value().plan.scenario;
-  check::CheckOptions& options = request.value().plan.options;
+  Result<CheckPlan> plan = plan_check(std::move(source.value().scenario), arguments.request);
+  if (!plan) return refuse(plan.error());
+  if (!plan.value().overridden.empty())
+    note("--small: the small setup has its own value for " + listed(plan.value().overridden));
+  const Scenario& scenario = plan.value().scenario;
+  check::CheckOptions& options = plan.value().options;
+  options.limits.bytes_max = arguments.memory.value_or(std::int64_t{2} << 30);
+  std::optional<CheckpointFile> checkpoint;
+  OutputFile file;
+  Status opened = open_checkpoint(arguments, options, checkpoint);
+  if (opened) opened = file.open("--out", arguments.out);
+  if (!opened) return refuse(opened.error());
 
-  Result<OutputFile> file = OutputFile::open_if_named("--out", words.out);
-  if (!file) return refuse(file.error());
-
-  ProgressLine line(!words.json);
-  const Clock::time_point begun = Clock::now();
+  ProgressLine line(!arguments.json);
+  const Stopwatch stopwatch;
   const auto on_progress = [&](const check::Progress& progress) {
     line.show(progress);
-    return !is_interrupted() && Clock::now() - begun < request.value().time_max;
+    return !is_interrupted() && stopwatch.elapsed() < arguments.time.value_or(Duration::max());
   };
   options.on_found = [&](const check::CheckedProperty& one) { line.found(one); };
   std::optional<Interruptible> interruptible(std::in_place);
   const auto explore = [&] {
-    return explore_setup(scenario.setup, options, on_threads(request.value().threads), on_progress);
+    return explore_setup(scenario.setup, options, on_threads(arguments.threads), on_progress);
   };
   Result<check::CheckReport> made = explore();
   const bool may_have_changed =
       !scenario.claims.empty() || scenario.fault_model || was_corrected(scenario.setup.code);
   if (!made && options.resume &&
-      (request.value().kept->is_outdated() ||
-       (may_have_changed && request.value().kept->is_of_another_check()))) {
-    const Status anew = request.value().kept->begin_anew(
-        request.value().kept->is_of_another_check()
+      (checkpoint->is_outdated() || (may_have_changed && checkpoint->is_of_another_check()))) {
+    const Status anew = checkpoint->begin_anew(
+        checkpoint->is_of_another_check()
             ? "the checkpoint belongs to another check, or to an earlier version of the scenario"
             : "the protocol has changed since the checkpoint was written");
     if (!anew) return refuse(anew.error());
     options.resume = false;
     made = explore();
   }
-  const Clock::duration taken = Clock::now() - begun;
+  const std::int64_t taken_ms = stopwatch.elapsed_ms();
   interruptible.reset();
   line.clear();
   if (!made) return refuse(made.error());
@@ -201,38 +176,35 @@ int check(const CheckWords& words) {
   const std::string stop = reason_of(report.exploration.stop);
   const CheckVerdict verdict = check_verdict_of(scenario, report);
   const check::CheckedProperty* shown = verdict.shown;
-  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
+  const std::vector<std::string> warnings = warning_lines(arguments.what, scenario.setup);
 
   // A check's schedule lists every step, so it would never fire the timer that a fix adds.
   const bool is_liveness = shown != nullptr && shown->kind == PropertyKind::finally;
-  if (words.regression && is_liveness) {
+  if (arguments.regression && is_liveness) {
     note("--regression: a fixed schedule cannot show that " + shown->name +
          " was fixed, so an ordinary counterexample is written; keep the check itself as the test");
   }
-  const auto shown_text = [&] {
-    return counterexample_text(scenario_of(scenario, *shown), shown->name,
-                               is_liveness ? "" : code_file.value());
-  };
-  if (words.out == "-") {
-    if (shown != nullptr) print(shown_text());
-  } else if (!words.out.empty() && shown != nullptr) {
-    const Status written = file.value().write_or_print(shown_text());
-    if (!written) return refuse(written.error());
+  if (file.is_open() && shown != nullptr) {
+    const Status saved = file.save_or_print(counterexample_text(
+        scenario_of(scenario, *shown), shown->name, is_liveness ? "" : code_file.value()));
+    if (!saved) return refuse(saved.error());
   }
-  if (words.out == "-") {
+  if (arguments.out == "-") {
     // The scenario is all that is printed.
-  } else if (words.json) {
-    print(json_with_warnings(check_json(scenario, options, report, stop), warnings, words.strict));
+  } else if (arguments.json) {
+    print(json_with_warnings(check_json(scenario, options, report, stop), warnings,
+                             arguments.strict));
   } else {
     print(report_heading(scenario));
-    if (words.small)
-      print_report("Scenario: " + request.value().plan.small_setup.english() + ".\n");
-    const bool fails_strict = words.strict && !warnings.empty();
+    if (arguments.request.small)
+      print_report("Scenario: " + plan.value().small_setup.english() + ".\n");
+    const bool fails_strict = arguments.strict && !warnings.empty();
     print_report(std::string("Result: ") +
                  (fails_strict ? "failed because of warnings (--strict); " : "") +
                  check_result(scenario, options, report, stop) + "\n\n");
     print_report(check_properties_text(scenario, report));
-    print_report(coverage_of(scenario, report, request.value(), stop, taken) + "\n");
+    print_report(coverage_text(check_coverage(scenario, options, report, stop, taken_ms), 13) +
+                 "\n");
     if (!is_interrupted() && should_offer_small_setup(scenario, report))
       print_report(
           "The search reached its limit before it finished. To check the same protocol and "
@@ -242,18 +214,76 @@ int check(const CheckWords& words) {
       print("Link   " + shown->name + ": " + (link ? link.value() : "none: " + link.error()) +
             "\n");
     }
-    if (!words.out.empty()) {
-      print(shown == nullptr
-                ? "File   not written: no counterexample was found\n"
-                : "File   " + words.out + " (replay it with \"netsplit run " + words.out + "\")\n");
+    if (!arguments.out.empty()) {
+      print(shown == nullptr ? "File   not written: no counterexample was found\n"
+                             : "File   " + arguments.out + " (replay it with \"netsplit run " +
+                                   arguments.out + "\")\n");
     }
   }
   // What was found is told first: it took as long as what could not be kept.
-  if (request.value().kept != nullptr && !request.value().kept->status())
-    return refuse(request.value().kept->status().error());
+  if (checkpoint && !checkpoint->status()) return refuse(checkpoint->status().error());
   if (is_interrupted()) end_as_interrupted();
-  return with_warnings(exit_status_of(verdict.outcome, words.allow_undecided), warnings,
-                       words.strict);
+  return with_warnings(exit_status_of(verdict.outcome, arguments.allow_undecided), warnings,
+                       arguments.strict);
+}
+
+}  // namespace
+
+void add_check_command(Commands& commands) {
+  Command& command =
+      commands.add("check", "Model-check a scenario: explore every order of its events");
+  CheckArguments& arguments = command.runs(check_command);
+  command.scenario(arguments.what);
+  command.set(arguments.set);
+  command.flag("--small", arguments.request.small,
+               "Check the protocol's small setup instead: a scenario with few nodes and "
+               "requests that can be explored exhaustively. Your parameters still apply");
+  command.flag("--timed", arguments.request.timed,
+               "Explore only the runs that the scenario's latencies and timers allow, with clocks "
+               "that advance. The schedule happens as written, and the fault options count "
+               "additional faults");
+  for (const CheckBound& bound : check_bounds()) add_bound(command, bound, arguments.request);
+  command.search_memory(arguments.memory);
+  command.duration("--time", arguments.time,
+                   "Stop after this much wall-clock time, such as 30s [default: no limit]");
+  command.flag("--symmetry", arguments.request.symmetry,
+               "Use symmetry reduction. States that differ only by a permutation of "
+               "interchangeable nodes are explored once");
+  command.threads(arguments.threads);
+  command.text("--save", "FILE", arguments.save, "Write a checkpoint to FILE, for --resume");
+  command.duration("--save-every", arguments.save_every,
+                   "Time between checkpoints. One is also written when the search stops "
+                   "[default: 1min]");
+  command.flag("--resume", arguments.resume, "Resume from the --save checkpoint, if it exists");
+  command.text("--out", "FILE", arguments.out,
+               "Write the counterexample to FILE as a scenario (- for standard output)");
+  command.regression(arguments.regression);
+  command.ignore_model(
+      arguments.request.ignores_model,
+      "violations of unclaimed properties count, and the fault model neither raises the "
+      "defaults of --drops, --duplicates and --crashes nor restricts which nodes may crash");
+  command.strict(arguments.strict);
+  command.allow_undecided(arguments.allow_undecided);
+  command.json(arguments.json);
+  command.help(
+      {"The model checker searches the state space for violations of safety and liveness "
+       "properties, within bounds on faults and timers. By default it allows as many drops, "
+       "duplicates and crashes as the scenario's schedule contains, or more if the scenario's "
+       "network settings or fault model call for them.",
+       {{"Find a counterexample and replay it",
+         {"netsplit check lock-gc-pause --states 100000 --out found.json",
+          "netsplit run found.json"}},
+        {"Allow one crash, and search for at most 2 seconds",
+         {"netsplit check 2pc-commit --crashes 1 --time 2s"}},
+        {"Check whether fencing tolerates a pause of any length",
+         {"netsplit check lock-fenced --timed --pauses 1"}}},
+       {{as_expected, "No unexpected violation was found within the bounds"},
+        {not_as_expected, "An unexpected violation was found, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided,
+         "No unexpected violation was found, but a limit such as --time or --memory left a "
+         "property undecided, no request was made, or the model checker can check none of the "
+         "protocol's properties"}}});
 }
 
 }  // namespace netsplit::cli

@@ -4,13 +4,12 @@
 
 #include <chrono>
 #include <cstdint>
-#include <cstdio>
 #include <string>
 #include <string_view>
 
-#include "cli/output_file.h"
 #include "core/base/result.h"
 #include "core/explorer/checkpoint.h"
+#include "core/platform/files.h"
 
 namespace netsplit::cli {
 
@@ -46,16 +45,14 @@ class CheckpointFile final : public check::CheckpointStore {
   std::size_t read(char* into, std::size_t count) override;
 
  private:
-  Error failure() const;
-
   std::string path_;
   Clock::duration every_;
   bool exactly_;
-  FileLock lock_;  // of what stands in the file's place
-  FileLock part_;  // of what is about to
+  platform::File lock_;  // of the file that has the path
+  platform::AtomicFile next_;
   Clock::time_point saved_ = Clock::now();
   Clock::time_point begun_;
-  std::FILE* before_ = nullptr;      // what was kept before
+  platform::File before_;            // what was kept before
   std::uint64_t heading_bytes_ = 0;  // of it, until it says what it is of
   std::uint64_t read_bytes_ = 0;
   Status status_ = Done{};

@@ -1,21 +1,22 @@
 #include "cli/common.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <memory>
 #include <vector>
 
-#include "cli/output_file.h"
+#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
+#include "core/platform/files.h"
 #include "core/platform/platform.h"
+#include "core/report/check_report.h"
 #include "core/report/compare.h"
-#include "core/run/steps_limit.h"
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
@@ -66,43 +67,22 @@ int refuse(std::string_view sentence) {
   return bad_input;
 }
 
-Result<std::string> read_file(const std::string& path, std::size_t bytes_max) {
-  const auto close = [](std::FILE* file) {
-    if (file != stdin) std::fclose(file);
-  };
-  std::error_code fault;
-  if (path != "-" && std::filesystem::is_directory(path, fault)) {
-    return Error{path + ": this is a folder; expected a file"};
-  }
-  const std::unique_ptr<std::FILE, decltype(close)> file(
-      path == "-" ? stdin : std::fopen(path.c_str(), "rb"), close);
-  if (!file) return Error{path + ": cannot be read: " + std::strerror(errno)};
-  std::string text;
-  std::vector<char> part(64 << 10);
-  for (std::size_t count; (count = std::fread(part.data(), 1, part.size(), file.get())) > 0;) {
-    text.append(part.data(), count);
-    if (text.size() > bytes_max) break;
-  }
-  if (std::ferror(file.get())) return Error{path + ": cannot be read: " + std::strerror(errno)};
-  return text;
-}
-
-bool is_file(const std::string& path) {
-  std::error_code fault;
-  return std::filesystem::exists(path, fault);
+Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
+  return path == "-" ? platform::read_stream(path, stdin, bytes_max)
+                     : platform::read_file(path, bytes_max);
 }
 
 namespace {
 
 Result<Source> find_source(const std::string& what) {
   if (const Scenario* known = find_scenario(what)) return Source{*known, std::nullopt};
-  if (what == "-" || is_file(what)) {
-    const Result<std::string> read = read_file(what);
+  if (what == "-" || platform::exists(what)) {
+    const Result<std::string> read = read_input(what);
     if (!read) return read.failure();
     const std::string where = what == "-" ? "standard input" : what;
     const Result<std::string> text =
         with_script_beside(read.value(), where, [&](const std::string& name) {
-          return read_file((std::filesystem::path(what).parent_path() / name).string());
+          return read_input((std::filesystem::path(what).parent_path() / name).string());
         });
     if (!text) return text.failure();
     Result<Scenario> scenario = parse_scenario(text.value(), where);
@@ -161,24 +141,6 @@ Result<Source> open_source_unverified(const std::string& what,
   return source;
 }
 
-Result<std::int64_t> bytes_of_text(const std::string& text) {
-  const Error wrong{"--memory " + text + ": expected a size such as 512MiB or 4GiB"};
-  std::int64_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto [stop, fault] = std::from_chars(text.data(), end, value);
-  const std::string_view unit(stop, static_cast<std::size_t>(end - stop));
-  if (fault != std::errc() || value < 1 || value > 1'000'000) return wrong;
-  if (unit == "MiB") return value << 20;
-  if (unit == "GiB") return value << 30;
-  return wrong;
-}
-
-Status write_whole_file(const std::string& option, const std::string& path,
-                        const std::string& text) {
-  Result<OutputFile> file = OutputFile::open(option, path);
-  return file ? file.value().write_or_print(text) : Status(file.failure());
-}
-
 Result<std::uint64_t> number_in_range(const std::string& option, const std::string& text,
                                       std::uint64_t low, std::uint64_t high) {
   std::uint64_t value = 0;
@@ -188,27 +150,6 @@ Result<std::uint64_t> number_in_range(const std::string& option, const std::stri
   return Error{option + " " + text + ": expected a whole number from " + std::to_string(low) +
                " to " + std::to_string(high)};
 }
-
-Status take_duration(const std::string& option, const std::string& text,
-                     std::chrono::steady_clock::duration& value) {
-  if (text.empty()) return Done{};
-  const Result<Time> time = parse_duration(text);
-  if (!time) return Error{option + ": " + time.error()};
-  if (time.value() < 1 || time.value() > hours(24 * 365))
-    return Error{option + " " + text + ": expected a duration such as 30s or 2min"};
-  value = std::chrono::microseconds(time.value());
-  return Done{};
-}
-
-Status limit_steps_to(const std::string& text) {
-  if (text.empty()) return Done{};
-  const Result<std::uint64_t> steps = number_in_range("--steps", text, 1, 1'000'000'000'000);
-  if (!steps) return steps.failure();
-  limit_steps(steps.value());
-  return Done{};
-}
-
-bool shows_progress() { return platform::is_terminal(stderr); }
 
 bool wants_colour() {
   const char* no_colour = std::getenv("NO_COLOR");
@@ -247,6 +188,35 @@ std::string pad_right(std::string text, std::size_t columns) {
 std::string pad_left(std::string text, std::size_t columns) {
   const std::size_t own = columns_of(text);
   if (own < columns) text.insert(0, columns - own, ' ');
+  return text;
+}
+
+std::string table_text(const std::vector<std::vector<std::string>>& rows) {
+  std::vector<std::size_t> widths(rows.front().size());
+  for (const std::vector<std::string>& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i)
+      widths[i] = std::max(widths[i], columns_of(row[i]) + 2);
+  }
+  std::string table;
+  for (const std::vector<std::string>& row : rows) {
+    std::string line;
+    for (std::size_t i = 0; i < row.size(); ++i) line += pad_right(row[i], widths[i]);
+    table += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
+  }
+  return table;
+}
+
+std::string coverage_text(const std::vector<CoverageLine>& lines, std::size_t label_columns) {
+  std::string text;
+  for (const CoverageLine& line : lines)
+    text += pad_right(line.label.english(), label_columns) + line.text.english() + "\n";
+  return text;
+}
+
+std::string repeated_option(const char* name, const std::vector<std::string>& values) {
+  std::string text;
+  for (const std::string& value : values)
+    text += std::string(" ") + name + " " + shell_quoted(value);
   return text;
 }
 

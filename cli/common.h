@@ -1,7 +1,6 @@
 // What the commands share: exit statuses, how input is found, how text is laid out.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,7 +10,11 @@
 #include "core/base/result.h"
 #include "core/library/share_link.h"
 #include "core/scenario/scenario.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
+
+namespace netsplit {
+struct CoverageLine;
+}
 
 namespace netsplit::cli {
 
@@ -46,17 +49,8 @@ Result<Source> open_source_unverified(const std::string& what,
 // A sentence when the link's run no longer comes out as it did; otherwise empty.
 std::string link_mismatch(const ShareLink& link);
 
-bool is_file(const std::string& path);
-// Reads on only until there is more than `bytes_max`: a scenario that long is refused by its
-// parser. Errors: names the file and why it could not be read.
-Result<std::string> read_file(const std::string& path, std::size_t bytes_max = 4 << 20);
-// A size such as "512MiB" or "4GiB", as --memory takes. Errors: says so.
-Result<std::int64_t> bytes_of_text(const std::string& text);
-
-// As OutputFile (cli/output_file.h), for what is quickly made. Errors: names the option, the file
-// and why it could not be written; the text is printed instead.
-Status write_whole_file(const std::string& option, const std::string& path,
-                        const std::string& text);
+// Reads a file, or standard input for "-". A parser refuses a scenario that exceeds the default.
+Result<std::string> read_input(const std::string& path, std::size_t bytes_max = 4 << 20);
 
 // The number that an option gives. Errors: names the option and the range.
 Result<std::uint64_t> number_in_range(const std::string& option, const std::string& text,
@@ -72,14 +66,6 @@ Status take_number(const char* option, const std::string& text, std::uint64_t lo
   value = static_cast<Number>(number.value());
   return Done{};
 }
-Status take_duration(const std::string& option, const std::string& text,
-                     std::chrono::steady_clock::duration& value);
-
-// To what --steps says, if anything. Errors: as number_in_range.
-Status limit_steps_to(const std::string& text);
-
-// Standard error is a terminal, on which a line may change while work goes on.
-bool shows_progress();
 
 // Standard output is a terminal and the reader has not asked for plain text (no-color.org).
 bool wants_colour();
@@ -95,6 +81,11 @@ int printed(int status);
 std::size_t columns_of(std::string_view text);
 std::string pad_right(std::string text, std::size_t columns);
 std::string pad_left(std::string text, std::size_t columns);
+// Left-aligned columns. Requires: there is a row, and all rows have the same length.
+std::string table_text(const std::vector<std::vector<std::string>>& rows);
+std::string coverage_text(const std::vector<CoverageLine>& lines, std::size_t label_columns);
+// " --set a=1 --set b=2", quoted for a shell.
+std::string repeated_option(const char* name, const std::vector<std::string>& values);
 
 // Reports on standard error the parts of its experiment that a link has lost, if there are any.
 void note_dropped_parts(const ShareLink& link);

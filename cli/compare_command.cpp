@@ -12,6 +12,13 @@
 namespace netsplit::cli {
 namespace {
 
+struct CompareOptions {
+  std::vector<std::string> what;
+  std::vector<std::string> set;
+  std::optional<std::uint64_t> seed;
+  bool json = false;
+};
+
 struct Variant {
   std::string name;
   Scenario scenario;
@@ -32,56 +39,36 @@ Variant variant(std::string name, const Scenario& scenario, Setup setup) {
   return made;
 }
 
-Result<std::vector<Variant>> variants_of(const CompareWords& words) {
+Result<std::vector<Variant>> variants_of(const CompareOptions& options) {
   std::vector<Variant> variants;
   Setup first;
-  std::vector<std::string> all = words.what;
+  std::vector<std::string> all = options.what;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const Result<Source> source = open_source(all[i]);
     if (!source) return source.failure();
     const Scenario& scenario = source.value().scenario;
     if (i == 0) {
       first = scenario.setup;
-      if (!words.seed.empty()) {
-        const auto seed = number_in_range("--seed", words.seed, 0, UINT64_MAX);
-        if (!seed) return seed.failure();
-        set_seed(first, seed.value());
-      }
+      if (options.seed) set_seed(first, *options.seed);
       // On its own it is compared with what it names.
-      if (all.size() == 1 && words.set.empty() && !scenario.compare.empty())
+      if (all.size() == 1 && options.set.empty() && !scenario.compare.empty())
         all.push_back(scenario.compare);
     }
     Setup setup = i == 0 ? first : beside(first, scenario.setup);
     variants.push_back(variant(name_of(scenario, all[i]), scenario, std::move(setup)));
   }
   const Scenario base = variants[0].scenario;
-  for (const std::string& assignments : words.set) {
+  for (const std::string& assignments : options.set) {
     Result<Setup> changed = with_parameters(base.setup, assignments);
     if (!changed) return Error{"--set: " + changed.error()};
     variants.push_back(variant(assignments, base, std::move(changed).value()));
   }
   if (variants.size() < 2) {
-    return Error{"\"" + words.what[0].substr(0, 80) + "\"" +
+    return Error{"\"" + options.what[0].substr(0, 80) + "\"" +
                  " has no default scenario to compare with; give a second scenario, or --set "
                  "key=value"};
   }
   return variants;
-}
-
-// Rows of equal length, the first a heading.
-void print_table(const std::vector<std::vector<std::string>>& rows) {
-  std::vector<std::size_t> widths(rows[0].size(), 0);
-  for (const auto& row : rows) {
-    for (std::size_t i = 0; i < row.size(); ++i)
-      widths[i] = std::max(widths[i], columns_of(row[i]));
-  }
-  for (const auto& row : rows) {
-    std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i)
-      line += i + 1 == row.size() ? row[i] : pad_right(row[i], widths[i] + 2);
-    while (!line.empty() && line.back() == ' ') line.pop_back();
-    print(line + "\n");
-  }
 }
 
 // The table omits these rows.
@@ -187,10 +174,8 @@ std::vector<std::vector<std::string>> rows_of(const ComparisonTable& table) {
   return rows;
 }
 
-}  // namespace
-
-int compare(const CompareWords& words) {
-  const Result<std::vector<Variant>> variants = variants_of(words);
+int compare_command(const CompareOptions& options) {
+  const Result<std::vector<Variant>> variants = variants_of(options);
   if (!variants) return refuse(variants.error());
   std::vector<HeadlessRun> ran;
   for (const Variant& one : variants.value()) {
@@ -202,7 +187,7 @@ int compare(const CompareWords& words) {
   for (std::size_t i = 0; i < ran.size(); ++i)
     runs.push_back({variants.value()[i].name, ran[i].session.get(), &ran[i].trace});
   const ComparisonTable table = compare_runs(runs);
-  if (words.json) {
+  if (options.json) {
     print(comparison_json(table, runs));
     return as_expected;
   }
@@ -211,9 +196,34 @@ int compare(const CompareWords& words) {
   print(heading + "  (seed " + std::to_string(runs[0].session->setup().seed) + ")\n");
   print("Result: " + comparison_result(table) + "\n\n");
   const std::vector<std::vector<std::string>> rows = rows_of(table);
-  print_table(rows);
+  print(table_text(rows));
   print_report(budgets_text(table) + metrics_text(table) + legend_of(rows));
   return as_expected;
+}
+
+}  // namespace
+
+void add_compare_command(Commands& commands) {
+  Command& command =
+      commands.add("compare", "Compare the verdicts and costs of scenarios side by side");
+  CompareOptions& options = command.runs(compare_command);
+  command.list("scenario", "SCENARIO", options.what, scenario_help);
+  command.required();
+  command.list("--set", "KEY=VALUE", options.set,
+               "Add a column for the first scenario with this parameter changed. Separate "
+               "several parameters with commas; may be repeated");
+  command.number("--seed", 0, UINT64_MAX, options.seed,
+                 "Seed of the random number generator [default: the first scenario's]");
+  command.flag("--json", options.json, "Print the table as JSON");
+  command.memory_limit();
+  command.help(
+      {"All runs use the same seed. A single scenario without --set is compared with the "
+       "scenario that its \"compare\" key names.",
+       {{"Compare a broken design with its fix", {"netsplit compare lock-gc-pause"}},
+        {"Compare two changes with the original",
+         {"netsplit compare lock-gc-pause --set lease=10s --set fencing=token"}}},
+       {{as_expected, "The table was printed, whatever the verdicts are"},
+        {bad_input, bad_input_help}}});
 }
 
 }  // namespace netsplit::cli

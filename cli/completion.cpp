@@ -9,13 +9,18 @@
 namespace netsplit::cli {
 namespace {
 
+struct CompletionOptions {
+  const CLI::App* program = nullptr;
+  std::string shell;
+};
+
 struct Flag {
   std::string name;  // "--seed"
   std::string sentence;
   bool takes_value = false;
 };
 
-struct Command {
+struct CompletedCommand {
   std::string name;
   std::string sentence;
   std::vector<Flag> flags;
@@ -29,10 +34,10 @@ std::string summary_of(const CLI::Option& option) {
   return help.substr(0, std::min(help.find(". "), help.find(" [default:")));
 }
 
-std::vector<Command> commands_of(const CLI::App& app) {
-  std::vector<Command> commands;
+std::vector<CompletedCommand> commands_of(const CLI::App& app) {
+  std::vector<CompletedCommand> commands;
   for (const CLI::App* sub : app.get_subcommands([](const CLI::App*) { return true; })) {
-    Command command{sub->get_name(), sub->get_description(), {}, {}, false};
+    CompletedCommand command{sub->get_name(), sub->get_description(), {}, {}, false};
     for (const CLI::Option* option : sub->get_options()) {
       if (option->get_group().empty()) continue;  // hidden
       for (const std::string& name : option->get_lnames()) {
@@ -49,17 +54,17 @@ std::vector<Command> commands_of(const CLI::App& app) {
   return commands;
 }
 
-std::string words_of(const Command& command) {
+std::string words_of(const CompletedCommand& command) {
   std::string text;
   for (const Flag& flag : command.flags) text += (text.empty() ? "" : " ") + flag.name;
   for (const std::string& word : command.words) text += (text.empty() ? "" : " ") + word;
   return text;
 }
 
-std::string bash_script(const std::vector<Command>& commands) {
+std::string bash_script(const std::vector<CompletedCommand>& commands) {
   std::string names;
   std::string cases;
-  for (const Command& command : commands) {
+  for (const CompletedCommand& command : commands) {
     names += (names.empty() ? "" : " ") + command.name;
     cases += "    " + command.name + ") words=\"" + words_of(command) + "\"";
     if (command.takes_scenario) cases += "; words+=\" $(netsplit list --ids 2>/dev/null)\"";
@@ -92,10 +97,10 @@ std::string plain(const std::string& text) {
   return clean;
 }
 
-std::string zsh_script(const std::vector<Command>& commands) {
+std::string zsh_script(const std::vector<CompletedCommand>& commands) {
   std::string names;
   std::string cases;
-  for (const Command& command : commands) {
+  for (const CompletedCommand& command : commands) {
     names += "    '" + command.name + ":" + plain(command.sentence) + "'\n";
     cases += "    " + command.name + ")\n      _arguments -s";
     for (const Flag& flag : command.flags) {
@@ -134,9 +139,9 @@ std::string zsh_script(const std::vector<Command>& commands) {
          "fi\n";
 }
 
-std::string fish_script(const std::vector<Command>& commands) {
+std::string fish_script(const std::vector<CompletedCommand>& commands) {
   std::string text = "complete -c netsplit -f\n";
-  for (const Command& command : commands) {
+  for (const CompletedCommand& command : commands) {
     text += "complete -c netsplit -n __fish_use_subcommand -a " + command.name + " -d '" +
             plain(command.sentence) + "'\n";
     const std::string when =
@@ -151,10 +156,9 @@ std::string fish_script(const std::vector<Command>& commands) {
   return text;
 }
 
-}  // namespace
-
-int completion(const CLI::App& app, const std::string& shell) {
-  const std::vector<Command> commands = commands_of(app);
+int completion_command(const CompletionOptions& options) {
+  const std::string& shell = options.shell;
+  const std::vector<CompletedCommand> commands = commands_of(*options.program);
   std::string text;
   if (shell == "bash") {
     text = bash_script(commands);
@@ -168,6 +172,20 @@ int completion(const CLI::App& app, const std::string& shell) {
   }
   print(text);
   return as_expected;
+}
+
+}  // namespace
+
+void add_completion_command(Commands& commands) {
+  Command& command = commands.add("completion", "Print a shell completion script");
+  CompletionOptions& options = command.runs(completion_command);
+  options.program = command.app().get_parent();
+  command.text("shell", "SHELL", options.shell, "bash, zsh or fish");
+  command.required();
+  command.help(
+      {"",
+       {{"Enable completion in the current bash", {"eval \"$(netsplit completion bash)\""}}},
+       {{as_expected, "The script was printed"}, {bad_input, "The shell is not supported"}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,4 +1,6 @@
 // `netsplit draw`: the network at a moment, the space-time diagram or the sequence diagram.
+#include "cli/draw_command.h"
+
 #include <algorithm>
 #include <cstdio>
 
@@ -44,51 +46,52 @@ Result<std::pair<float, float>> size_of(const std::string& text) {
   return Error{"--size " + text + ": expected WIDTHxHEIGHT, from 200x150 to 4096x4096"};
 }
 
-Result<Plan> plan_of(const DrawWords& words) {
+Result<Plan> plan_of(const DrawOptions& options) {
   Plan plan;
-  if (!words.at.empty()) {
-    const Result<Time> at = parse_duration(words.at);
+  if (!options.at.empty()) {
+    const Result<Time> at = parse_duration(options.at);
     if (!at) return Error{"--at: " + at.error()};
     plan.at_us = std::max<Time>(at.value(), 0);
   }
   const std::vector<std::string> kinds{"network", "space-time", "both", "sequence"};
-  if (std::find(kinds.begin(), kinds.end(), words.what) == kinds.end())
-    return Error{"--what \"" + words.what + "\": " + expected_names(words.what, kinds)};
+  if (std::find(kinds.begin(), kinds.end(), options.what) == kinds.end())
+    return Error{"--what \"" + options.what + "\": " + expected_names(options.what, kinds)};
   const std::vector<std::string> themes{"light", "dark"};
-  if (std::find(themes.begin(), themes.end(), words.theme) == themes.end())
-    return Error{"--theme \"" + words.theme + "\": " + expected_names(words.theme, themes)};
-  plan.theme = words.theme == "light" ? ui::Theme::light : ui::Theme::dark;
-  if (words.what == "space-time") {
+  if (std::find(themes.begin(), themes.end(), options.theme) == themes.end())
+    return Error{"--theme \"" + options.theme + "\": " + expected_names(options.theme, themes)};
+  plan.theme = options.theme == "light" ? ui::Theme::light : ui::Theme::dark;
+  if (options.what == "space-time") {
     plan.part = ui::PicturePart::space_time;
     plan.height = 420;
-  } else if (words.what == "network") {
+  } else if (options.what == "network") {
     plan.part = ui::PicturePart::network;
     plan.height = 600;
   }
-  if (!words.size.empty()) {
-    const auto size = size_of(words.size);
+  if (!options.size.empty()) {
+    const auto size = size_of(options.size);
     if (!size) return size.failure();
     plan.width = size.value().first;
     plan.height = size.value().second;
   }
   // A picture that is told its size has that many pixels.
-  plan.scale = words.size.empty() ? 2.f : 1.f;
-  plan.png = words.out.ends_with(".png");
-  plan.is_sequence = words.what == "sequence";
-  plan.is_text = words.out.ends_with(".mmd") || words.out.ends_with(".md");
-  if (!plan.is_sequence && (plan.is_text || !words.property.empty()))
-    return Error{(plan.is_text ? "-o " + words.out : "--property") + ": requires --what sequence"};
-  if (plan.is_sequence && !words.frames.empty())
+  plan.scale = options.size.empty() ? 2.f : 1.f;
+  plan.png = options.out.ends_with(".png");
+  plan.is_sequence = options.what == "sequence";
+  plan.is_text = options.out.ends_with(".mmd") || options.out.ends_with(".md");
+  if (!plan.is_sequence && (plan.is_text || !options.property.empty()))
+    return Error{(plan.is_text ? "-o " + options.out : "--property") +
+                 ": requires --what sequence"};
+  if (plan.is_sequence && !options.frames.empty())
     return Error{"--frames cannot be combined with --what sequence"};
-  if (plan.is_sequence && !plan.png && !plan.is_text && !words.out.ends_with(".svg") &&
-      words.out != "-")
-    return Error{"-o " + words.out + ": expected a name that ends in .svg, .png, .mmd or .md"};
-  if (!plan.png && !plan.is_text && !words.out.ends_with(".svg") && words.out != "-")
-    return Error{"-o " + words.out + ": expected a name that ends in .svg or .png, or - for SVG"};
-  if (!words.frames.empty()) {
-    const auto frames = parse_integer(words.frames, 2, frames_max);
-    if (!frames || words.out == "-") {
-      return Error{"--frames " + words.frames + ": expected a number from 2 to " +
+  if (plan.is_sequence && !plan.png && !plan.is_text && !options.out.ends_with(".svg") &&
+      options.out != "-")
+    return Error{"-o " + options.out + ": expected a name that ends in .svg, .png, .mmd or .md"};
+  if (!plan.png && !plan.is_text && !options.out.ends_with(".svg") && options.out != "-")
+    return Error{"-o " + options.out + ": expected a name that ends in .svg or .png, or - for SVG"};
+  if (!options.frames.empty()) {
+    const auto frames = parse_integer(options.frames, 2, frames_max);
+    if (!frames || options.out == "-") {
+      return Error{"--frames " + options.frames + ": expected a number from 2 to " +
                    std::to_string(frames_max) + ", and a file name after -o"};
     }
     plan.frames = frames.value();
@@ -148,10 +151,9 @@ int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out)
     window.refresh();
     const auto bytes = bytes_of(ui::run_picture(window, plan.part, plan.width, plan.height), plan);
     if (!bytes) return refuse(bytes.error());
-    Result<OutputFile> file = OutputFile::open("-o", frame_name(out, i + 1));
-    if (!file) return refuse(file.error());
-    Status written = file.value().write(bytes.value());
-    if (written) written = file.value().finish();
+    OutputFile file;
+    Status written = file.open("-o", frame_name(out, i + 1));
+    if (written) written = file.save(bytes.value());
     if (!written) return refuse(written.error());
   }
   note_missing_letters(plan);
@@ -159,42 +161,37 @@ int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out)
 }
 
 Result<std::string> sequence_bytes(ui::Workspace& window, const Plan& plan,
-                                   const DrawWords& words) {
-  const std::string& property = window.sequence.property = snake_case(words.property);
+                                   const DrawOptions& options) {
+  const std::string& property = window.sequence.property = snake_case(options.property);
   const Explanation explanation = ui::explanation_of(window);
   if (!property.empty() && explanation.property != property) {
     std::vector<std::string> violated;
     for (const PropertyState& state : window.timeline->head().properties()) {
       if (state.standing == PropertyStatus::violated) violated.emplace_back(state.name);
     }
-    return Error{"--property " + words.property + ": the run does not violate it" +
+    return Error{"--property " + options.property + ": the run does not violate it" +
                  (violated.empty() ? "" : "; " + expected_names(property, violated))};
   }
-  if (words.out.ends_with(".mmd")) return mermaid_text(explanation);
+  if (options.out.ends_with(".mmd")) return mermaid_text(explanation);
   if (!plan.is_text) return bytes_of(ui::sequence_picture(window, explanation, plan.width), plan);
   const Result<std::string> link = link_to(window.scenario);
-  return markdown_text(explanation, window.scenario.title, link ? words.page + link.value() : "");
+  return markdown_text(explanation, window.scenario.title, link ? options.page + link.value() : "");
 }
 
 }  // namespace
 
-int draw(const DrawWords& words) {
-  const Result<Plan> plan = plan_of(words);
+int draw_command(const DrawOptions& options) {
+  const Result<Plan> plan = plan_of(options);
   if (!plan) return refuse(plan.error());
-  Result<Source> source = open_source(words.scenario, words.set);
+  Result<Source> source = open_source(options.scenario, options.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  const Status limited = limit_steps_to(words.steps);
-  if (!limited) return refuse(limited.error());
   Result<Timeline> opened = Timeline::open(scenario.setup, make_session);
   if (!opened) return refuse(opened.error());
   Timeline timeline = std::move(opened).value();
   OutputFile file;
-  if (words.out != "-" && plan.value().frames == 0) {
-    Result<OutputFile> place = OutputFile::open("-o", words.out);
-    if (!place) return refuse(place.error());
-    file = std::move(place).value();
-  }
+  const Status writable = file.open("-o", plan.value().frames == 0 ? options.out : "");
+  if (!writable) return refuse(writable.error());
   // A sequence diagram explains the whole run, whatever moment its link shows.
   const Status there = go_to(timeline, plan.value().at_us,
                              plan.value().is_sequence ? std::nullopt : source.value().link);
@@ -205,22 +202,56 @@ int draw(const DrawWords& words) {
   ui::Workspace window;
   window.show_run(scenario, std::move(timeline));
   window.refresh();
-  if (plan.value().frames > 0) return draw_frames(window, plan.value(), words.out);
+  if (plan.value().frames > 0) return draw_frames(window, plan.value(), options.out);
   const Plan& how = plan.value();
   const Result<std::string> bytes =
-      how.is_sequence ? sequence_bytes(window, how, words)
+      how.is_sequence ? sequence_bytes(window, how, options)
                       : bytes_of(ui::run_picture(window, how.part, how.width, how.height), how);
   if (!bytes) return refuse(bytes.error());
   note_missing_letters(plan.value());
-  if (words.out == "-") {
-    print(bytes.value());
-    return as_expected;
-  }
   // Pixels are nothing to print.
-  Status written =
-      plan.value().png ? file.write(bytes.value()) : file.write_or_print(bytes.value());
-  if (written && plan.value().png) written = file.finish();
+  const Status written = how.png ? file.save(bytes.value()) : file.save_or_print(bytes.value());
   return written ? as_expected : refuse(written.error());
+}
+
+void add_draw_command(Commands& commands) {
+  Command& command =
+      commands.add("draw", "Draw a run's network, space-time diagram or sequence diagram");
+  DrawOptions& options = command.runs(draw_command);
+  command.scenario(options.scenario);
+  command.text("-o,--out", "FILE", options.out,
+               "Write to FILE, which ends in .svg or .png (- for SVG on standard output). A "
+               "sequence diagram can also be Mermaid (.mmd) or Markdown (.md)");
+  command.required();
+  command.text("--at", "DURATION", options.at,
+               "The simulated time to draw, such as 7.4s [default: the end of the run, or the "
+               "time that a share link shows]");
+  command.text("--what", "VIEW", options.what,
+               "Draw network, space-time, both or sequence [default: both]");
+  command.text("--property", "NAME", options.property,
+               "Explain the violation of this property in the sequence diagram");
+  command.text("--page", "URL", options.page,
+               "Prefix the share link in Markdown with the address of the browser lab");
+  command.text("--theme", "THEME", options.theme, "Use light or dark colours [default: light]");
+  command.text("--size", "WIDTHxHEIGHT", options.size,
+               "Size in pixels [default: 1200x800 for both views, 1200x600 for network, "
+               "1200x420 for space-time; doubled for PNG]");
+  command.steps(options.steps);
+  command.text("--frames", "N", options.frames,
+               "Draw N frames of an animation, from the start of the run to --at. For out.png "
+               "the files are out-0001.png, out-0002.png and so on");
+  command.set(options.set);
+  command.memory_limit();
+  command.help({"",
+                {{"Draw a whole run", {"netsplit draw lock-gc-pause -o run.svg"}},
+                 {"Draw only the network, 7.4 seconds into the run",
+                  {"netsplit draw lock-gc-pause --at 7.4s --what network -o network.png"}},
+                 {"Explain a violation in Markdown, for an issue",
+                  {"netsplit draw lock-gc-pause --what sequence -o bug.md"}}},
+                {{as_expected, "The picture was written, whatever the verdicts are"},
+                 {bad_input,
+                  "The input is invalid, a file cannot be read or written, or the run reached the "
+                  "step limit before the time to draw"}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,5 +1,6 @@
 // `netsplit fuzz`: a guided search for a run that violates a property.
 #include <chrono>
+#include <optional>
 
 #include "cli/commands.h"
 #include "cli/common.h"
@@ -7,7 +8,6 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/script_warnings.h"
-#include "cli/shard.h"
 #include "cli/status_line.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
@@ -19,43 +19,30 @@
 namespace netsplit::cli {
 namespace {
 
-using FuzzClock = std::chrono::steady_clock;
-
-struct FuzzSettings {
+struct FuzzOptions {
+  std::string what;
+  std::vector<std::string> set;
+  std::vector<std::string> property;
   FuzzRequest request;
-  FuzzClock::duration time_max = FuzzClock::duration::max();
-  int threads = machine_threads();
+  std::optional<Duration> time;
+  std::optional<std::uint64_t> runs;
+  int threads = 1;
+  std::string out;
+  bool ignore_model = false;
+  bool json = false;
 };
 
-Result<FuzzSettings> fuzz_settings(const FuzzWords& words) {
-  FuzzSettings settings;
-  for (const std::string& name : words.property)
-    settings.request.properties.push_back(snake_case(name));
-  if (words.runs.empty()) settings.time_max = std::chrono::seconds(60);
-  for (const Status& status :
-       {take_duration("--time", words.time, settings.time_max),
-        take_number("runs", words.runs, 1, UINT64_MAX, settings.request.runs_max),
-        take_number("seed", words.seed, 0, UINT64_MAX, settings.request.seed),
-        take_number("threads", words.threads, 1, 256, settings.threads)}) {
-    if (!status) return status.failure();
-  }
-  const Result<Shard> shard = shard_of(words.shard);
-  if (!shard) return shard.failure();
-  settings.request.seed += shard.value().index - 1;
-  return settings;
-}
-
-std::string command_to_repeat(const FuzzWords& words, const FuzzOutcome& outcome) {
-  std::string text = "netsplit fuzz " + shell_quoted(words.what);
-  for (const std::string& one : words.set) text += " --set " + shell_quoted(one);
-  for (const std::string& one : words.property) text += " --property " + shell_quoted(one);
-  if (words.ignore_model) text += " --ignore-model";
+std::string command_to_repeat(const FuzzOptions& options, const FuzzOutcome& outcome) {
+  std::string text = "netsplit fuzz " + shell_quoted(options.what) +
+                     repeated_option("--set", options.set) +
+                     repeated_option("--property", options.property);
+  if (options.ignore_model) text += " --ignore-model";
   return text + " --seed " + std::to_string(outcome.options.seed) + " --runs " +
          std::to_string(outcome.report.runs);
 }
 
-std::string fuzz_text(const FuzzWords& words, const Scenario& scenario, const FuzzOutcome& outcome,
-                      std::int64_t elapsed_ms) {
+std::string fuzz_text(const FuzzOptions& options, const Scenario& scenario,
+                      const FuzzOutcome& outcome, std::int64_t elapsed_ms) {
   constexpr std::size_t label_columns = 15;
   const auto row = [](const std::string& label, const std::string& value) {
     return pad_right(label, label_columns) + value + "\n";
@@ -71,50 +58,47 @@ std::string fuzz_text(const FuzzWords& words, const Scenario& scenario, const Fu
     if (!counterexample->fully_shrunk)
       text += "Shrinking stopped early. \"netsplit shrink\" may find a smaller run.\n\n";
   }
-  for (const CoverageLine& line : fuzz_coverage(outcome, elapsed_ms))
-    text += row(line.label.english(), line.text.english());
-  if (outcome.report.runs > 0) text += row("Repeat search", command_to_repeat(words, outcome));
+  text += coverage_text(fuzz_coverage(outcome, elapsed_ms), label_columns);
+  if (outcome.report.runs > 0) text += row("Repeat search", command_to_repeat(options, outcome));
   if (outcome.counterexample) {
     const FoundScenario& found = outcome.counterexample->found;
     text += row("Link", found.link.empty() ? "none: " + found.no_link : found.link);
   }
-  if (words.out.empty()) return text;
+  if (options.out.empty()) return text;
   return text + row("File", outcome.counterexample
-                                ? words.out + " (replay it with \"netsplit run\")"
+                                ? options.out + " (replay it with \"netsplit run\")"
                                 : "not written, because no violation was found");
 }
 
-}  // namespace
-
-int fuzz(const FuzzWords& words) {
-  Result<Source> source = open_source_to_search(words.what, words.set);
+int fuzz_command(const FuzzOptions& options) {
+  Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  if (words.ignore_model) scenario = without_model(std::move(scenario));
-  const Result<FuzzSettings> settings = fuzz_settings(words);
-  if (!settings) return refuse(settings.error());
-  Result<OutputFile> file = OutputFile::open_if_named("--out", words.out);
-  if (!file) return refuse(file.error());
+  if (options.ignore_model) scenario = without_model(std::move(scenario));
+  OutputFile file;
+  if (const Status opened = file.open("--out", options.out); !opened) return refuse(opened.error());
+  FuzzRequest request = options.request;
+  for (const std::string& name : options.property) request.properties.push_back(snake_case(name));
+  request.runs_max = options.runs.value_or(UINT64_MAX);
+  const Duration time_max =
+      options.time.value_or(options.runs ? Duration::max() : std::chrono::seconds(60));
 
   const Interruptible interruptible;
-  const FuzzClock::time_point begun = FuzzClock::now();
+  const Stopwatch stopwatch;
   std::int64_t search_ms = 0;
   StatusLine status;
   fuzz::Control control;
-  control.execute = on_threads(settings.value().threads);
-  control.should_stop = [&] {
-    return is_interrupted() || FuzzClock::now() - begun >= settings.value().time_max;
-  };
+  control.execute = on_threads(options.threads);
+  control.should_stop = [&] { return is_interrupted() || stopwatch.elapsed() >= time_max; };
   control.on_progress = [&](const fuzz::Report& report) {
-    search_ms =
-        std::chrono::duration_cast<std::chrono::milliseconds>(FuzzClock::now() - begun).count();
+    search_ms = stopwatch.elapsed_ms();
     if (!status.is_due()) return;
     status.show("Fuzzing: " + counted(report.runs, "run", "runs") + ", " +
                 counted(report.states, "abstract state", "abstract states") + ", " +
                 std::to_string(search_ms / 1000) + " s");
   };
-  const Result<FuzzOutcome> searched = fuzz_scenario(
-      scenario, settings.value().request, control, [&](std::int64_t, const Setup& smallest) {
+  const Result<FuzzOutcome> searched =
+      fuzz_scenario(scenario, request, control, [&](std::int64_t, const Setup& smallest) {
         if (status.is_due()) {
           status.show("Found a violation. Shrinking: " +
                       counted(smallest.script.size(), "entry", "entries") + " left");
@@ -125,25 +109,66 @@ int fuzz(const FuzzWords& words) {
   if (!searched) return refuse(searched.error());
 
   const FuzzOutcome& outcome = searched.value();
-  const std::string scenario_text =
-      outcome.counterexample ? write_scenario(outcome.counterexample->found.scenario) : "";
-  if (file.value().is_open() && outcome.counterexample) {
-    const Status written = file.value().write_or_print(scenario_text);
-    if (!written) return refuse(written.error());
+  if (file.is_open() && outcome.counterexample) {
+    const Status saved = file.save_or_print(write_scenario(outcome.counterexample->found.scenario));
+    if (!saved) return refuse(saved.error());
   }
-  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
-  if (words.out == "-") {
-    print(scenario_text);
-  } else if (words.json) {
+  const std::vector<std::string> warnings = warning_lines(options.what, scenario.setup);
+  if (options.out == "-") {
+    // The scenario is all that is printed.
+  } else if (options.json) {
     print(json_with_warnings(fuzz_json(outcome), warnings, false));
   } else {
-    print_report(fuzz_text(words, scenario, outcome, search_ms));
+    print_report(fuzz_text(options, scenario, outcome, search_ms));
   }
   if (is_interrupted()) {
     note("interrupted: the report covers only the runs that finished");
     end_as_interrupted();
   }
   return with_warnings(exit_status_of(outcome.verdict()), warnings, false);
+}
+
+}  // namespace
+
+void add_fuzz_command(Commands& commands) {
+  Command& command =
+      commands.add("fuzz", "Search for a violation with coverage-guided fault injection");
+  FuzzOptions& options = command.runs(fuzz_command);
+  command.scenario(options.what);
+  command.duration("--time", options.time,
+                   "Stop searching after this time [default: 60s, or no limit with --runs]");
+  command.number("--runs", 1, UINT64_MAX, options.runs, "Stop searching after N runs");
+  command.number("--seed", 0, UINT64_MAX, options.request.seed, "Seed of the search [default: 1]");
+  command.list("--property", "NAME", options.property,
+               "Search only for a violation of this property; may be repeated [default: every "
+               "claimed property, except those that the scenario's own run violates as "
+               "expected]");
+  command.set(options.set);
+  command.ignore_model(
+      options.ignore_model,
+      "the fuzzer injects any number of faults of any kind except disk faults, and also "
+      "searches for violations of unclaimed properties");
+  command.seed_shard(options.request.seed);
+  command.threads(options.threads);
+  command.text("--out", "FILE", options.out,
+               "Write the counterexample to FILE as a scenario (- for standard output)");
+  command.json(options.json);
+  command.memory_limit();
+  command.help(
+      {"The fuzzer injects faults in reaction to what the nodes do, and continues from snapshots "
+       "of rarely reached states. It stops at the first violation, shrinks the run and prints it. "
+       "The same seed and number of runs give the same result on any number of threads.",
+       {{"Search a protocol for 1,000 runs", {"netsplit fuzz lock-fenced --runs 1000"}},
+        {"Turn fencing off, and save the counterexample",
+         {"netsplit fuzz lock-fenced --set fencing=off --out bug.json"}}},
+       {{as_expected, "No violation was found"},
+        {not_as_expected, "A violation was found"},
+        {bad_input,
+         "No property is left to search, the input is invalid, or a file cannot be read or "
+         "written"},
+        {undecided,
+         "No violation was found, but no run finished in time, a run took too many steps, a limit "
+         "left a property undecided, or no run reached a claimed reachability property"}}});
 }
 
 }  // namespace netsplit::cli

@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "cli/challenge_commands.h"
+#include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/junit.h"
 #include "cli/line_wrap.h"
@@ -24,16 +24,22 @@
 namespace netsplit::cli {
 namespace {
 
-using GradeClock = std::chrono::steady_clock;
+struct GradeOptions {
+  std::string challenge;
+  std::vector<std::string> submissions;
+  std::string csv;
+  std::string junit;
+  std::optional<Duration> time;
+};
 
 // Ends the grading of one submission when it takes too much time or memory.
 class GradingLimit {
  public:
-  explicit GradingLimit(GradeClock::duration time_max) : time_max_(time_max) {}
+  explicit GradingLimit(Duration time_max) : time_max_(time_max) {}
 
   bool is_exceeded() {
     constexpr std::int64_t growth_max = std::int64_t{1} << 30;
-    const GradeClock::duration elapsed = GradeClock::now() - begun_;
+    const Duration elapsed = stopwatch_.elapsed();
     if (elapsed >= next_look_) {
       next_look_ = elapsed + std::chrono::milliseconds(20);
       is_too_large_ = platform::resident_memory() - memory_before_ > growth_max;
@@ -47,9 +53,9 @@ class GradingLimit {
   }
 
  private:
-  GradeClock::duration time_max_;
-  GradeClock::time_point begun_ = GradeClock::now();
-  GradeClock::duration next_look_{};
+  Duration time_max_;
+  Stopwatch stopwatch_;
+  Duration next_look_{};
   std::int64_t memory_before_ = platform::resident_memory();
   bool is_too_large_ = false;
 };
@@ -79,11 +85,11 @@ Result<Scenario> attempt_in(const Submission& submission, const Scenario& refere
 // Many students submit the same solution, and the searches give the same result each time.
 class CachingGrader {
  public:
-  CachingGrader(const Scenario& reference, GradeClock::duration time_max)
+  CachingGrader(const Scenario& reference, Duration time_max)
       : reference_(reference), time_max_(time_max) {}
 
   Graded grade(const Submission& submission) {
-    const GradeClock::time_point begun = GradeClock::now();
+    const Stopwatch stopwatch;
     Graded graded{submission, challenge::Outcome::rejected, {}, {}, 0};
     const Result<Scenario> attempt = attempt_in(submission, reference_);
     if (!attempt) {
@@ -98,7 +104,7 @@ class CachingGrader {
       graded.score = grade.unit == MeterUnit::count ? std::to_string(grade.score)
                                                     : format_reading(grade.unit, grade.score);
     }
-    graded.seconds = std::chrono::duration<double>(GradeClock::now() - begun).count();
+    graded.seconds = stopwatch.elapsed_seconds();
     return graded;
   }
 
@@ -125,7 +131,7 @@ class CachingGrader {
   }
 
   const Scenario& reference_;
-  GradeClock::duration time_max_;
+  Duration time_max_;
   std::vector<Known> known_;
 };
 
@@ -237,17 +243,7 @@ Status check_outputs(const GradeOptions& options) {
   return Done{};
 }
 
-Status open_if_named(const char* option, const std::string& path, std::optional<OutputFile>& file) {
-  if (path.empty() || path == "-") return Done{};
-  Result<OutputFile> opened = OutputFile::open(option, path);
-  if (!opened) return opened.failure();
-  file.emplace(std::move(opened).value());
-  return Done{};
-}
-
-}  // namespace
-
-int grade(const GradeOptions& options) {
+int grade_command(const GradeOptions& options) {
   const Result<Scenario> reference = open_challenge(options.challenge);
   if (!reference) return refuse(reference.error());
   const Result<std::vector<Submission>> submissions =
@@ -257,16 +253,13 @@ int grade(const GradeOptions& options) {
   if (reference.value().challenge->kind == ChallengeKind::break_it &&
       challenge::replay(reference.value(), reference.value().setup).finding)
     return refuse("the challenge's own run reaches the goal, so every submission would pass");
-  GradeClock::duration time_max = std::chrono::seconds(60);
-  std::optional<OutputFile> csv;
-  std::optional<OutputFile> junit;
+  OutputFile csv, junit;
   for (const Status& status :
-       {take_duration("--time", options.time, time_max), open_if_named("--csv", options.csv, csv),
-        open_if_named("--junit", options.junit, junit)}) {
+       {csv.open("--csv", options.csv), junit.open("--junit", options.junit)}) {
     if (!status) return refuse(status.error());
   }
   announce_code_from_link();  // a submitted file deserves no more trust than a link
-  CachingGrader grader(reference.value(), time_max);
+  CachingGrader grader(reference.value(), options.time.value_or(std::chrono::seconds(60)));
   std::vector<Graded> all;
   StatusLine progress;
   for (const Submission& submission : submissions.value()) {
@@ -277,22 +270,45 @@ int grade(const GradeOptions& options) {
     all.push_back(grader.grade(submission));
   }
   progress.clear();
-  if (options.csv == "-") {
-    print(grades_csv(all));
-  } else if (options.junit == "-") {
-    print(grades_junit(reference.value(), all));
-  } else {
-    print_report(grades_text(reference.value(), all));
-  }
-  for (const Status& written :
-       {csv ? csv->write_or_print(grades_csv(all)) : Status(Done{}),
-        junit ? junit->write_or_print(grades_junit(reference.value(), all)) : Status(Done{})}) {
+  if (options.csv != "-" && options.junit != "-") print_report(grades_text(reference.value(), all));
+  for (const Status& written : {csv.save_or_print(grades_csv(all)),
+                                junit.save_or_print(grades_junit(reference.value(), all))}) {
     if (!written) return refuse(written.error());
   }
   const std::size_t solved = count_with(all, challenge::Outcome::solved);
   if (solved == all.size()) return as_expected;
   return solved + count_with(all, challenge::Outcome::undecided) == all.size() ? undecided
                                                                                : not_as_expected;
+}
+
+}  // namespace
+
+void add_grade_command(Commands& commands) {
+  Command& command = commands.add("grade", "Grade submitted solutions to a challenge");
+  GradeOptions& options = command.runs(grade_command);
+  command.text("challenge", "CHALLENGE", options.challenge, challenge_help);
+  command.required();
+  command.list("submissions", "SUBMISSION", options.submissions,
+               "A share link, a scenario or JavaScript file, a text file with a link, a folder of "
+               "such files, or a CSV or TSV file with a column of links");
+  command.required();
+  command.text("--csv", "FILE", options.csv,
+               "Write the grades to FILE as CSV, or to standard output if FILE is -");
+  command.text("--junit", "FILE", options.junit,
+               "Write the grades to FILE as JUnit XML, or to standard output if FILE is -");
+  command.duration("--time", options.time,
+                   "Stop grading a submission after this time, and report it as undecided "
+                   "[default: 60s]");
+  command.help(
+      {"Each submission is replayed against your copy of the challenge, and only the allowed moves "
+       "and changes are accepted. The searches use fixed seeds and counts.",
+       {{"Grade an attempt that makes no move",
+         {"netsplit grade break-lock \"$(netsplit link break-lock)\" --csv grades.csv"}}},
+       {{as_expected, "Every submission solves the challenge"},
+        {not_as_expected, "A submission fails, breaks the rules or is damaged"},
+        {bad_input, bad_input_help},
+        {undecided,
+         "No submission fails, but one reached the time limit or the 1 GiB memory limit"}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,11 +1,15 @@
 // The layout of --help. packaging/help_man.sh converts the same text into the man page.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <string>
 #include <vector>
 
 #include "cli/common.h"
+
+namespace CLI {
+class App;
+class Option;
+}  // namespace CLI
 
 namespace netsplit::cli {
 

@@ -77,7 +77,7 @@ Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t byt
   }
   if (found.empty()) found = history_of_last_test(given);
   if (!found.empty()) {
-    Result<std::string> text = read_file(found, bytes_max);
+    Result<std::string> text = read_input(found, bytes_max);
     if (!text) return text.failure();
     return HistoryFile{fs::path(found).lexically_normal().string(), std::move(text).value()};
   }
@@ -86,7 +86,7 @@ Result<HistoryFile> history_in_folder(const std::string& folder, std::size_t byt
   for (const fs::path& client : entries_of(folder)) {
     const std::string path = (client / "operations.json").string();
     if (!fs::is_regular_file(path, fault)) continue;
-    const Result<std::string> text = read_file(path, bytes_max);
+    const Result<std::string> text = read_input(path, bytes_max);
     if (!text) return text.failure();
     all.text += text.value() + "\n";
   }

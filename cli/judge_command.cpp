@@ -1,17 +1,19 @@
 // `netsplit judge`: is what clients saw possible, and if not, what does not fit?
-#include <cstdio>
-#include <filesystem>
+
+#include <optional>
 
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/history_folder.h"
 #include "cli/line_wrap.h"
 #include "cli/memory.h"
+#include "cli/output_file.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/linearizability/history_from_run.h"
 #include "core/linearizability/object_names.h"
 #include "core/picture/system_fonts.h"
+#include "core/platform/files.h"
 #include "core/recording/recording.h"
 #include "core/report/judged_history.h"
 #include "core/report/run_report.h"
@@ -24,29 +26,14 @@ namespace {
 
 constexpr std::size_t history_bytes_max = std::size_t{256} << 20;
 
-Result<JudgeQuestion> question_of(const JudgeWords& words) {
+struct JudgeOptions {
+  std::string what;
   JudgeQuestion question;
-  question.model = words.model;
-  question.initial = words.initial;
-  question.consistency = words.consistency;
-  question.trust_failed_cas = words.trust_failed_cas;
-  question.starts_empty = words.starts_empty;
-  question.limits.bytes_max = std::int64_t{2} << 30;
-  if (const Status known = check_model(words.model); !known) return known.failure();
-  if (!words.states.empty()) {
-    const Result<std::uint64_t> states =
-        number_in_range("--states", words.states, 1, 1'000'000'000'000);
-    if (!states) return states.failure();
-    question.limits.configurations_max = states.value();
-  }
-  if (!words.memory.empty()) {
-    const Result<std::int64_t> bytes = bytes_of_text(words.memory);
-    if (!bytes) return bytes.failure();
-    question.limits.bytes_max = bytes.value();
-    keep_to_memory(bytes.value(), true, std::int64_t{150} << 20);
-  }
-  return question;
-}
+  std::optional<std::int64_t> memory;
+  std::string picture;
+  bool order = false;
+  bool json = false;
+};
 
 // Scenarios are JSON objects; histories in JSON have other keys.
 bool looks_like_scenario(const std::string& text) {
@@ -69,12 +56,7 @@ bool looks_like_path(std::string_view what) {
 Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& question) {
   if (is_recording(scenario.setup))
     return Error{"a recording has only an excerpt of the history; use the history.edn next to it"};
-  std::optional<ObjectKind> model;
-  for (std::size_t i = 0; i < enumerator_names<ObjectKind>().size(); ++i) {
-    const auto object = static_cast<ObjectKind>(i);
-    if (check::name_of_object(object) == question.model) model = object;
-  }
-  if (question.model == "mutex") model = ObjectKind::lock;
+  std::optional<ObjectKind> model = object_of_model(question.model);
   const Result<HeadlessRun> run = run_headless(scenario);
   if (!run) return run.failure();
   const Session& session = *run.value().session;
@@ -103,14 +85,13 @@ Result<JudgedHistory> judge_saved(std::string text, const std::string& path,
 }
 
 Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& question) {
-  std::error_code fault;
-  if (find_scenario(what) == nullptr && (what == "-" || is_file(what))) {
-    if (std::filesystem::is_directory(what, fault)) {
+  if (find_scenario(what) == nullptr && (what == "-" || platform::exists(what))) {
+    if (platform::is_folder(what)) {
       Result<HistoryFile> file = history_in_folder(what, history_bytes_max);
       if (!file) return file.failure();
       return judge_saved(std::move(file.value().text), file.value().name, question);
     }
-    Result<std::string> text = read_file(what, history_bytes_max);
+    Result<std::string> text = read_input(what, history_bytes_max);
     if (!text) return text.failure();
     const std::string where = what == "-" ? "standard input" : what;
     if (text.value().size() > history_bytes_max)
@@ -142,32 +123,82 @@ Result<std::string> picture_of(const JudgedHistory& judged) {
   return picture::to_svg(ui::history_picture(*judged.history, judged.judgement, options));
 }
 
-}  // namespace
-
-int judge(const JudgeWords& words) {
-  const Result<JudgeQuestion> question = question_of(words);
-  if (!question) return refuse(question.error());
-  const Result<JudgedHistory> found = judged_of(words.what, question.value());
+int judge_command(const JudgeOptions& options) {
+  JudgeQuestion question = options.question;
+  if (const Status known = check_model(question.model); !known) return refuse(known.error());
+  question.limits.bytes_max = options.memory.value_or(std::int64_t{2} << 30);
+  if (options.memory) keep_to_memory(*options.memory, true, std::int64_t{150} << 20);
+  const Result<JudgedHistory> found = judged_of(options.what, question);
   if (!found) return refuse(found.error());
   const JudgedHistory& judged = found.value();
   const int exit_status =
       judged.ruling == check::Ruling::linearizable ? as_expected : not_as_expected;
-  if (!words.picture.empty()) {
+  if (!options.picture.empty()) {
     const Result<std::string> picture = picture_of(judged);
     if (!picture) return refuse(picture.error());
-    if (words.picture == "-") {
+    if (options.picture == "-") {
       print(picture.value());
       return exit_status;
     }
-    const Status written = write_whole_file("--picture", words.picture, picture.value());
+    const Status written = write_whole_file("--picture", options.picture, picture.value());
     if (!written) return refuse(written.error());
   }
-  if (words.json) {
+  if (options.json) {
     print(judged_json(judged));
   } else {
-    print_report(judged_text(judged, words.order));
+    print_report(judged_text(judged, options.order));
   }
   return exit_status;
+}
+
+}  // namespace
+
+void add_judge_command(Commands& commands) {
+  Command& command =
+      commands.add("judge", "Check a recorded history for linearizability or isolation");
+  JudgeOptions& options = command.runs(judge_command);
+  command.text("scenario", "HISTORY", options.what,
+               "A history file (- for standard input), the output folder of a Jepsen, Maelstrom or "
+               "etcd test, or a scenario, which is run to record a history");
+  command.required();
+  command.text("--model", "MODEL", options.question.model,
+               "The data type or workload. The data types are register, cas-register, key-value, "
+               "multi-register, lock, mutex, set and queue. The workloads are list-append, "
+               "rw-register, set-full, broadcast, counter, bank, unique-ids, log, echo and "
+               "total-queue. auto infers the model from the operations [default: auto]");
+  command.text("--initial", "VALUE", options.question.initial,
+               "Initial value of the registers, in the history's notation. For list-append, a "
+               "map of lists such as {:x [1 2]} [default: nil]");
+  command.text("--consistency", "LEVEL", options.question.consistency,
+               "The level to require. Sets and counters accept linearizable; transactions "
+               "accept an isolation level, such as serializable [default: strict-serializable "
+               "for transactions]");
+  command.flag(
+      "--trust-failed-cas", options.question.trust_failed_cas,
+      "Assume that a failed compare-and-set read a different value. By default such a failure "
+      "implies nothing about the value");
+  command.flag("--starts-empty", options.question.starts_empty,
+               "Assume that the store was empty at first, so that a read of nil observes a missing "
+               "key and a value that nobody wrote is an anomaly. This is the default for the "
+               "output of Maelstrom and of netsplit test");
+  command.flag("--order", options.order,
+               "Also print the linearization that was found and the size of the search");
+  command.number("--states", 1, 1'000'000'000'000, options.question.limits.configurations_max,
+                 "Stop after N search states [default: 50000000]");
+  command.search_memory(options.memory);
+  command.text("--picture", "FILE", options.picture,
+               "Draw the history to FILE as SVG (- for standard output)");
+  command.json(options.json);
+  command.help(
+      {"A history lists the operations that clients invoked and the results that they received. "
+       "The report names the operations that violate the consistency model.",
+       {{"Check a history that Jepsen recorded", {"netsplit judge history.edn"}},
+        {"Check and draw the history of a simulated run",
+         {"netsplit judge quorum-not-linearizable --picture history.svg"}}},
+       {{as_expected, "The history satisfies the consistency model"},
+        {not_as_expected,
+         "The history violates the consistency model, or a limit left the result undecided"},
+        {bad_input, bad_input_help}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,12 +1,12 @@
 // `list`, `show`, `link` and `unlink`: scenarios without a story.
 #include <algorithm>
 #include <cstdio>
+#include <span>
 
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/line_wrap.h"
 #include "core/base/hash.h"
-#include "core/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
@@ -15,9 +15,29 @@
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/setup_json.h"
 
 namespace netsplit::cli {
 namespace {
+
+struct ListOptions {
+  std::vector<std::string> words;
+  bool ids_only = false;
+  bool challenges = false;
+  bool playgrounds = false;
+  bool coverage = false;
+};
+
+struct ShowOptions {
+  std::string what;
+  bool json = false;
+};
+
+struct LinkOptions {
+  std::string what;
+  std::string page;
+  bool no_run = false;
+};
 
 std::string indented(const std::string& text) {
   std::string out;
@@ -37,7 +57,7 @@ std::string parameters_text(const Setup& setup, const ProtocolInfo& protocol) {
   }
   std::string text;
   for (const ParameterInfo& info : protocol.parameters) {
-    const std::int64_t value = challenge::parameter_value(setup, std::string(info.name));
+    const std::int64_t value = setting_value(setup, info);
     std::string shown = format_parameter(info, value);
     if (value != info.usual) shown += " (default: " + format_parameter(info, info.usual) + ")";
     std::string offers;
@@ -66,12 +86,9 @@ std::string requests_text(const ProtocolInfo& protocol) {
 }
 
 std::string names_text(const ProtocolInfo& protocol) {
-  std::vector<std::string> roles, messages, timers;
-  for (const RoleInfo& role : protocol.roles) roles.push_back(role.name);
-  for (const MessageInfo& message : protocol.messages) messages.push_back(message.name);
-  for (const TimerInfo& timer : protocol.timers) timers.push_back(timer.name);
-  return "  roles     " + listed(roles) + "\n  messages  " + listed(messages) + "\n  timers    " +
-         listed(timers) + "\n";
+  return "  roles     " + listed(names_of(protocol.roles)) + "\n  messages  " +
+         listed(names_of(protocol.messages)) + "\n  timers    " +
+         listed(names_of(protocol.timers)) + "\n";
 }
 
 std::string expectations_text(const Scenario& scenario, const Session& session) {
@@ -115,39 +132,23 @@ int list_found(const std::vector<std::string>& words, bool ids_only) {
   return as_expected;
 }
 
-}  // namespace
-
-int list(const std::vector<std::string>& words, bool ids_only) {
-  if (!words.empty()) return list_found(words, ids_only);
+// A scenario's line is indented below its heading, unless that is empty.
+int list_scenarios(std::span<const Scenario> scenarios, std::span<const std::string> errors,
+                   bool ids_only, std::string (*heading_of)(const Scenario&)) {
   std::size_t id_columns = 0;
-  for (const Scenario& scenario : catalogue()) {
-    id_columns = std::max(id_columns, columns_of(scenario.id));
-  }
-  std::string chapter;
-  for (const Scenario& scenario : catalogue()) {
+  for (const Scenario& one : scenarios) id_columns = std::max(id_columns, columns_of(one.id));
+  std::string heading;
+  for (const Scenario& one : scenarios) {
     if (ids_only) {
-      print(scenario.id + "\n");
+      print(one.id + "\n");
       continue;
     }
-    if (scenario.chapter != chapter) {
-      print((chapter.empty() ? "" : "\n") + scenario.chapter + "\n");
-      chapter = scenario.chapter;
-    }
-    print("  " + pad_right(scenario.id, id_columns) + "  " + scenario.title + "\n");
+    if (heading_of(one) != heading) print((heading.empty() ? "" : "\n") + heading_of(one) + "\n");
+    heading = heading_of(one);
+    print((heading.empty() ? "" : "  ") + pad_right(one.id, id_columns) + "  " + one.title + "\n");
   }
-  for (const std::string& error : library_errors()) refuse(error);
-  return library_errors().empty() ? as_expected : bad_input;
-}
-
-int list_playgrounds(bool ids_only) {
-  std::size_t id_columns = 0;
-  for (const Scenario& scenario : playgrounds())
-    id_columns = std::max(id_columns, columns_of(scenario.id));
-  for (const Scenario& scenario : playgrounds())
-    print((ids_only ? scenario.id : pad_right(scenario.id, id_columns) + "  " + scenario.title) +
-          "\n");
-  for (const std::string& error : playground_errors()) refuse(error);
-  return playground_errors().empty() ? as_expected : bad_input;
+  for (const std::string& error : errors) note(error);
+  return errors.empty() ? as_expected : bad_input;
 }
 
 int list_coverage() {
@@ -157,11 +158,29 @@ int list_coverage() {
   return as_expected;
 }
 
-int show(const std::string& what, bool as_json) {
-  const Result<Source> source = open_source(what);
+int list_command(const ListOptions& options) {
+  if (options.challenges) {
+    const int status = list_scenarios(
+        challenges(), challenge_errors(), options.ids_only,
+        [](const Scenario& one) { return std::string(is_fix_it(one.id) ? "Fix it" : "Break it"); });
+    if (!options.ids_only) print("\nTo play a challenge, open the page at the address #ID.\n");
+    return status;
+  }
+  if (options.playgrounds) {
+    return list_scenarios(playgrounds(), playground_errors(), options.ids_only,
+                          [](const Scenario&) { return std::string(); });
+  }
+  if (options.coverage) return list_coverage();
+  if (!options.words.empty()) return list_found(options.words, options.ids_only);
+  return list_scenarios(catalogue(), library_errors(), options.ids_only,
+                        [](const Scenario& one) { return one.chapter; });
+}
+
+int show_command(const ShowOptions& options) {
+  const Result<Source> source = open_source(options.what);
   if (!source) return refuse(source.error());
   const Scenario& scenario = source.value().scenario;
-  if (as_json) {
+  if (options.json) {
     print(write_scenario(scenario));
     return as_expected;
   }
@@ -200,7 +219,7 @@ int show(const std::string& what, bool as_json) {
   return as_expected;
 }
 
-int link(const LinkOptions& options) {
+int link_command(const LinkOptions& options) {
   const Result<Source> source =
       options.no_run ? open_source_unverified(options.what) : open_source(options.what);
   if (!source) return refuse(source.error());
@@ -217,7 +236,7 @@ int link(const LinkOptions& options) {
   return as_expected;
 }
 
-int unlink(const std::string& text) {
+int unlink_command(const std::string& text) {
   const Result<ShareLink> link = decode_share_link(text);
   if (!link) return refuse(link.error());
   note_dropped_parts(link.value());
@@ -231,6 +250,71 @@ int unlink(const std::string& text) {
     std::fprintf(stderr, "trace %s\n", format_hash(*link.value().hash).c_str());
   }
   return as_expected;
+}
+
+}  // namespace
+
+void add_list_command(Commands& commands) {
+  Command& command = commands.add("list", "List or search the built-in scenarios");
+  ListOptions& options = command.runs(list_command);
+  command.list("words", "WORD", options.words,
+               "Search for a topic, a protocol or an author; the best match is listed first");
+  command.flag("--ids", options.ids_only, "Print only the ids, one per line");
+  command.flag("--challenges", options.challenges, "List the challenges instead");
+  command.flag("--playgrounds", options.playgrounds, "List the playgrounds instead");
+  command.exclude("--challenges", {"words"});
+  command.exclude("--playgrounds", {"words", "--challenges"});
+  command.flag("--coverage", options.coverage,
+               "Run every scenario and print its verdicts and costs as Markdown, grouped by claim "
+               "(docs/coverage.md)");
+  command.help({"",
+                {{"List every scenario by chapter", {"netsplit list"}},
+                 {"Search for a topic", {"netsplit list split brain"}}},
+                {{as_expected, "The list was printed"},
+                 {bad_input, "No scenario matches the search, or the input is invalid"}}});
+}
+
+void add_show_command(Commands& commands) {
+  Command& command =
+      commands.add("show", "Show a scenario's parameters, nodes, schedule and properties");
+  ShowOptions& options = command.runs(show_command);
+  command.scenario(options.what);
+  command.flag("--json", options.json, "Print a scenario file that you can edit and run");
+  command.help(
+      {"",
+       {{"See which parameters and properties a scenario has", {"netsplit show lock-gc-pause"}},
+        {"Save a copy to edit", {"netsplit show lock-gc-pause --json > lock.json"}}},
+       {{as_expected, "The scenario was printed"}, {bad_input, bad_input_help}}});
+}
+
+void add_link_command(Commands& commands) {
+  Command& command = commands.add("link", "Encode a scenario as a share link");
+  LinkOptions& options = command.runs(link_command);
+  command.scenario(options.what);
+  command.text("--page", "URL", options.page,
+               "Prefix the link with the address at which the browser lab is served");
+  command.flag("--no-run", options.no_run, "Do not run the scenario, and omit the trace hash");
+  command.memory_limit();
+  command.help(
+      {"The link includes the run's trace hash, so that a replay can verify that it "
+       "reproduces the same run.",
+       {{"Make a link that opens in a locally served lab",
+         {"netsplit link lock-gc-pause --page http://127.0.0.1:8080/"}}},
+       {{as_expected, "The link was printed"},
+        {bad_input, "The input is invalid, or the scenario is too long for a link"}}});
+}
+
+void add_unlink_command(Commands& commands) {
+  Command& command = commands.add("unlink", "Decode a share link and print its scenario as JSON");
+  std::string& link = command.runs(unlink_command);
+  command.text("link", "LINK", link,
+               "A share link (#v1...), or a URL that ends in one. Quote it in the shell");
+  command.required();
+  command.help({"",
+                {{"Save a link's scenario as a file",
+                  {"netsplit unlink \"$(netsplit link lock-gc-pause)\" > lock.json"}}},
+                {{as_expected, "The scenario was printed"},
+                 {bad_input, "The link is invalid or incomplete"}}});
 }
 
 }  // namespace netsplit::cli

@@ -2,14 +2,14 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <sstream>
 
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/help.h"
-#include "cli/memory.h"
+#include "cli/maelstrom/test_command.h"
 #include "cli/options.h"
+#include "cli/version.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
@@ -80,48 +80,31 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   return owner + ": " + error.what();
 }
 
-int run_one_or_many(RunOptions options) {
-  std::error_code fault;
-  // --script takes all the words after it, the scenarios too.
-  while (options.scripts.size() > 1 &&
-         (options.what.empty() || find_scenario(options.scripts.back()) != nullptr)) {
-    options.what.insert(options.what.begin(), options.scripts.back());
-    options.scripts.pop_back();
-  }
-  if (options.what.empty() && !options.all) {
-    return refuse("\"netsplit run\" needs a scenario (its id, a file or a link), or --all");
-  }
-  const bool many = options.all || !options.junit.empty() || options.what.size() > 1 ||
-                    options.scripts.size() > 1 ||
-                    std::filesystem::is_directory(options.what.front(), fault);
-  return many ? run_many(options) : run(options);
-}
-
-int dispatch(const CLI::App& app, const Arguments& arguments) {
-  const std::string name = chosen(app)->get_name();
-  if (name == "list" && arguments.challenges) return list_challenges(arguments.ids_only);
-  if (name == "list" && arguments.playgrounds) return list_playgrounds(arguments.ids_only);
-  if (name == "list")
-    return arguments.coverage ? list_coverage() : list(arguments.list_words, arguments.ids_only);
-  if (name == "show") return show(arguments.shown, arguments.shown_as_json);
-  if (name == "run") return run_one_or_many(arguments.run);
-  if (name == "compare") return compare(arguments.compare);
-  if (name == "verify") return verify(arguments.verify);
-  if (name == "check") return check(arguments.check);
-  if (name == "sweep") return sweep(arguments.sweep);
-  if (name == "fuzz") return fuzz(arguments.fuzz);
-  if (name == "merge") return merge(arguments.merge);
-  if (name == "shrink") return shrink(arguments.shrink);
-  if (name == "draw") return draw(arguments.draw);
-  if (name == "judge") return judge(arguments.judge);
-  if (name == "grade") return grade(arguments.grade);
-  if (name == "solve") return solve(arguments.solve);
-  if (name == "test") return test(arguments.test);
-  if (name == "serve") return serve(arguments.serve);
-  if (name == "link") return link(arguments.link);
-  if (name == "unlink") return unlink(arguments.link_text);
-  if (name == "new") return new_protocol(arguments.new_file, arguments.new_from);
-  return completion(app, arguments.shell);
+void describe(CLI::App& app, Commands& commands) {
+  app.require_subcommand(1);
+  app.set_version_flag("--version", version())->description("Print the version");
+  set_help_page(
+      app,
+      {"A scenario consists of a protocol, its nodes, a network, and a schedule of requests "
+       "and faults. Run \"netsplit help COMMAND\" or \"netsplit COMMAND --help\" for a "
+       "command's options, examples and exact exit statuses.",
+       {{"Create a protocol, and find out whether it is correct",
+         {"netsplit new first.js", "netsplit verify first.js --time 2s"}},
+        {"Simulate one run of a built-in scenario", {"netsplit run lock-gc-pause"}}},
+       {{as_expected, "The command succeeded, and every verdict is as expected"},
+        {not_as_expected, "A verdict is not as expected"},
+        {bad_input, bad_input_help},
+        {undecided, "The result is undecided (judge exits with 1 instead, and test with 2)"}}});
+  for (const auto add :
+       {add_verify_command, add_list_command, add_show_command, add_run_command,
+        add_compare_command, add_check_command, add_judge_command, add_sweep_command,
+        add_merge_command, add_fuzz_command, add_shrink_command, add_draw_command, add_link_command,
+        add_unlink_command, add_grade_command, add_solve_command, add_new_command,
+        add_completion_command, add_test_command})
+    add(commands);
+#if !defined(__EMSCRIPTEN__)  // in the npm package, `serve` serves the page
+  add_serve_command(commands);
+#endif
 }
 
 // --set and --property take the words that follow, up to a scenario: "--" tells CLI11 so.
@@ -160,8 +143,8 @@ int main_of(int count, char** words) {
   script::serve_if_sandbox(count, words);
   script::run_scripts_with_sandbox();
   CLI::App app("Deterministic simulation and model checking for distributed protocols", "netsplit");
-  Arguments arguments;
-  describe(app, arguments);
+  Commands commands(app);
+  describe(app, commands);
   Result<std::vector<std::string>> parsed = words_to_parse(app, count, words);
   if (!parsed) return refuse(parsed.error());
   try {
@@ -176,14 +159,7 @@ int main_of(int count, char** words) {
         refuse(explain(app, error, std::vector<std::string>(words + 1, words + count)));
     return app.got_subcommand("test") ? test_bad_input : status;
   }
-  std::int64_t memory = platform::machine_memory();
-  if (!arguments.memory.empty()) {
-    const Result<std::int64_t> bytes = bytes_of_text(arguments.memory);
-    if (!bytes) return refuse(bytes.error());
-    memory = bytes.value();
-  }
-  keep_to_memory(memory, !arguments.memory.empty());
-  return printed(dispatch(app, arguments));
+  return printed(commands.run());
 }
 
 }  // namespace

@@ -6,25 +6,29 @@
 #include "cli/output_file.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/platform/files.h"
 #include "core/script/embedded_texts.h"
 
 namespace netsplit::cli {
 namespace {
 
+struct NewOptions {
+  std::string path;
+  std::string from;
+};
+
 Status write_text(const std::string& path, std::string_view text) {
-  Result<OutputFile> file = OutputFile::open("new", path);
-  if (!file) return file.failure();
-  const Status written = file.value().write(text);
-  return written ? file.value().finish() : written;
+  OutputFile file;
+  const Status opened = file.open("new", path);
+  return opened ? file.save(text) : opened;
 }
 
-}  // namespace
-
-int new_protocol(const std::string& path, const std::string& from) {
+int new_command(const NewOptions& options) {
+  const auto& [path, from] = options;
   if (!path.ends_with(".js"))
     return refuse("new: expected a file name that ends in .js, such as mine.js; found \"" + path +
                   "\"");
-  if (std::filesystem::exists(path))
+  if (platform::exists(path))
     return refuse("new: " + path + " already exists and was not changed; choose another name");
   if (!from.empty() && script::template_text(from).empty()) {
     std::vector<std::string> names(script::designs.begin(), script::designs.end());
@@ -43,6 +47,27 @@ int new_protocol(const std::string& path, const std::string& from) {
       (from.empty() ? ", a small protocol with a bug to find" : " from the " + from + " template") +
       ". Run it with: netsplit run " + path + "\n");
   return as_expected;
+}
+
+}  // namespace
+
+void add_new_command(Commands& commands) {
+  Command& command = commands.add("new", "Create a JavaScript protocol from a template");
+  NewOptions& options = command.runs(new_command);
+  command.text("file", "FILE", options.path, "The file to create, such as mine.js");
+  command.required();
+  command.text("--from", "PROTOCOL", options.from,
+               "Start from a design (checkout, recharge, webhooks, stock, mailing, offsets, "
+               "early_job) or a protocol (lease_lock, two_phase_commit, raft, gossip) [default: "
+               "a small client and server with a bug to find]");
+  command.help(
+      {"The command also writes netsplit.d.ts, the type declarations for editors, next to FILE.",
+       {{"Create a protocol and run it", {"netsplit new mine.js", "netsplit run mine.js"}},
+        {"Test a design with a cache and a payment provider",
+         {"netsplit new checkout.js --from checkout", "netsplit verify checkout.js"}},
+        {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},
+       {{as_expected, "The file was created"},
+        {bad_input, "FILE already exists or cannot be written, or the input is invalid"}}});
 }
 
 }  // namespace netsplit::cli

@@ -4,6 +4,7 @@
 
 #include "cli/common.h"
 #include "core/base/plain_text.h"
+#include "core/platform/files.h"
 #include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
 
@@ -15,8 +16,8 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
   const Error no_file{
       "--regression: expected a scenario whose protocol is a JavaScript file; to shrink a link, "
       "name that file with --code"};
-  if (!is_file(what)) return no_file;
-  const Result<std::string> text = read_file(what);
+  if (!platform::exists(what)) return no_file;
+  const Result<std::string> text = read_input(what);
   if (!text) return text.failure();
   fs::path code;
   if (is_javascript(plain_text(text.value()))) {

@@ -17,9 +17,10 @@
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
+#include "core/platform/files.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit::cli {
 namespace {
@@ -27,15 +28,8 @@ namespace {
 // The trace as JSON lines, written while the run goes on.
 class TraceFile {
  public:
-  Status open(const std::string& path) {
-    is_printed_ = path == "-";
-    if (path.empty() || is_printed_) return Done{};
-    Result<OutputFile> file = OutputFile::open("--trace", path);
-    if (!file) return file.failure();
-    file_ = std::move(file).value();
-    return Done{};
-  }
-  bool wanted() const { return is_printed_ || file_.is_open(); }
+  Status open(const std::string& path) { return file_.open("--trace", path); }
+  bool wanted() const { return file_.is_open(); }
   void write(const Session& session, const Trace& trace, EventIndex from) {
     for (EventIndex i = from; i < trace.size(); ++i) lines_ += event_json(session, trace, i) + "\n";
     if (lines_.size() > 64 << 10) pass_on();
@@ -43,20 +37,15 @@ class TraceFile {
   // Errors: the first of writing.
   Status close() {
     pass_on();
-    return status_ && file_.is_open() ? file_.finish() : status_;
+    return status_ ? file_.finish() : status_;
   }
 
  private:
   void pass_on() {
-    if (is_printed_) {
-      print(lines_);
-    } else if (status_ && file_.is_open()) {
-      status_ = file_.write(lines_);
-    }
+    if (status_) status_ = file_.write(lines_);
     lines_.clear();
   }
 
-  bool is_printed_ = false;
   std::string lines_;
   OutputFile file_;
   Status status_ = Done{};
@@ -99,15 +88,11 @@ std::string result_line(const HeadlessRun& run, bool reproduced, bool fails_stri
   return text + run_result(run) + "\n";
 }
 
-}  // namespace
-
-int run(const RunOptions& options) {
+int run_one(const RunOptions& options) {
   Result<Source> source = is_unchanged(options) ? open_source_unverified(options.what.front())
                                                 : open_source(options.what.front(), options.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  const Status limited = limit_steps_to(options.steps);
-  if (!limited) return refuse(limited.error());
   const std::string script = options.scripts.empty() ? "" : options.scripts.front();
   const Status applied = change_setup(options, script, scenario.setup);
   if (!applied) return refuse(applied.error());
@@ -145,9 +130,8 @@ int run(const RunOptions& options) {
   const std::optional<Comparison> compared = comparison(source.value(), options, session);
 
   const std::vector<std::string> warnings = warning_lines(options.what.front(), scenario.setup);
-  const bool is_cut_off = session.ending() == Ending::too_many_steps;
   const bool reproduced = !compared || compared->outcome == Reproduction::reproduced ||
-                          (is_cut_off && compared->outcome == Reproduction::so_far);
+                          (was_cut_off && compared->outcome == Reproduction::so_far);
   if (options.json) {
     print(json_with_warnings(report_json(scenario, ran.value(), text ? text.value() : "", compared),
                              warnings, options.strict));
@@ -176,6 +160,66 @@ int run(const RunOptions& options) {
   const int status =
       reproduced ? exit_status_of(verdict_on(ran.value().properties)) : not_as_expected;
   return with_warnings(status, warnings, options.strict);
+}
+
+int run_command(const RunOptions& given) {
+  RunOptions options = given;
+  // --script takes all the words after it, the scenarios too.
+  while (options.scripts.size() > 1 &&
+         (options.what.empty() || find_scenario(options.scripts.back()) != nullptr)) {
+    options.what.insert(options.what.begin(), options.scripts.back());
+    options.scripts.pop_back();
+  }
+  if (options.what.empty() && !options.all) {
+    return refuse("\"netsplit run\" needs a scenario (its id, a file or a link), or --all");
+  }
+  const bool many = options.all || !options.junit.empty() || options.what.size() > 1 ||
+                    options.scripts.size() > 1 || platform::is_folder(options.what.front());
+  return many ? run_many(options) : run_one(options);
+}
+
+}  // namespace
+
+void add_run_command(Commands& commands) {
+  Command& command = commands.add("run", "Simulate one run of a scenario and check its properties");
+  RunOptions& options = command.runs(run_command);
+  command.list("scenario", "SCENARIO", options.what,
+               "A built-in scenario's id, a JSON or JavaScript file (- for standard input), a "
+               "share link, or a folder of scenario files");
+  command.flag(
+      "--all", options.all,
+      "Run every built-in scenario. Combines only with --json, --junit, --strict and --memory");
+  command.text("--seed", "N", options.seed,
+               "Seed of the random number generator [default: the scenario's]");
+  command.text("--until", "DURATION", options.until,
+               "End the run at this simulated time, such as 30s [default: the scenario's]");
+  command.steps(options.steps);
+  command.set(options.set);
+  command.list("--script", "FILE", options.scripts,
+               "Replace the scenario's schedule with the one in FILE (- for standard input). "
+               "Several files give one run each");
+  command.text("--trace", "FILE", options.trace,
+               "Write every event to FILE as JSON lines (- for standard output)");
+  command.flag("--quiet", options.quiet, "Omit the events from the report");
+  command.exclude("--all", {"scenario", "--seed", "--until", "--steps", "--set", "--script",
+                            "--trace", "--quiet"});
+  command.text("--junit", "FILE", options.junit, "Write the verdicts to FILE as JUnit XML");
+  command.json(options.json);
+  command.strict(options.strict);
+  command.memory_limit();
+  command.help(
+      {"The same scenario and seed always produce the same run. A scenario can state that a "
+       "property is expected to be violated, as the examples of broken designs do. Several "
+       "scenarios produce a table with one row per run.",
+       {{"Watch a paused client break a lock", {"netsplit run lock-gc-pause"}},
+        {"Change a parameter and the seed, and save the events",
+         {"netsplit run lock-fenced --set lease=3s --seed 7 --trace events.jsonl"}}},
+       {{as_expected, "Every verdict is the one that the scenario expects"},
+        {not_as_expected,
+         "A verdict is unexpected, a share link's run was not reproduced, or --strict found a "
+         "warning"},
+        {bad_input, bad_input_help},
+        {undecided, "A limit, such as --steps, left a property undecided"}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,29 +1,29 @@
 // `netsplit run` of several scenarios, or of the whole library: in one table, on all processors.
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/junit.h"
 #include "cli/output_file.h"
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
 #include "cli/script_warnings.h"
+#include "cli/status_line.h"
 #include "cli/story.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/base/time.h"
 #include "core/library/library.h"
+#include "core/platform/files.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 #include "core/threads/threads.h"
 
 namespace netsplit::cli {
@@ -55,8 +55,7 @@ Result<std::vector<Case>> cases_of(const RunOptions& options) {
     for (const Scenario& scenario : catalogue()) whats.push_back(scenario.id);
   }
   for (const std::string& what : options.what) {
-    std::error_code fault;
-    if (!std::filesystem::is_directory(what, fault)) {
+    if (!platform::is_folder(what)) {
       whats.push_back(what);
       continue;
     }
@@ -140,11 +139,11 @@ Line refused(const Case& one, const std::string& group, const std::string& error
 
 Line line_of(const Case& one, const RunOptions& options) {
   const std::string folder =
-      is_file(one.what) ? std::filesystem::path(one.what).parent_path().string() : "";
+      platform::exists(one.what) ? std::filesystem::path(one.what).parent_path().string() : "";
   Result<Source> source = open_source_unverified(one.what, options.set);
   if (!source) return refused(one, folder, source.error());
   Scenario& scenario = source.value().scenario;
-  const std::string group = is_file(one.what) ? folder : scenario.chapter;
+  const std::string group = platform::exists(one.what) ? folder : scenario.chapter;
   const Status changed = change_setup(options, one.script, scenario.setup);
   if (!changed) return refused(one, group, changed.error());
   const Result<HeadlessRun> ran = run_headless(scenario);
@@ -197,16 +196,15 @@ void add_warnings(const Case& one, const RunOptions& options, Line& line) {
 }
 
 std::vector<Line> run_all_cases(const std::vector<Case>& cases, const RunOptions& options) {
-  using Clock = std::chrono::steady_clock;
   std::vector<Line> lines(cases.size());
   const auto run_one = [&](std::int32_t i) {
     const auto at = static_cast<std::size_t>(i);
-    const Clock::time_point begun = Clock::now();
+    const Stopwatch stopwatch;
     lines[at] = line_of(cases[at], options);
     TestCase& test = lines[at].test;
     test.group = lines[at].group.empty() ? "netsplit" : lines[at].group;
     test.name = cases[at].name();
-    test.seconds = std::chrono::duration<double>(Clock::now() - begun).count();
+    test.seconds = stopwatch.elapsed_seconds();
   };
   on_threads(machine_threads())(static_cast<std::int32_t>(cases.size()), run_one);
   for (std::size_t i = 0; i < lines.size(); ++i) add_warnings(cases[i], options, lines[i]);
@@ -278,19 +276,14 @@ int status_of(const std::vector<Line>& lines) {
 
 int run_many(const RunOptions& options) {
   if (!options.trace.empty()) return refuse("--trace works with a single scenario only");
-  const Status limited = limit_steps_to(options.steps);
-  if (!limited) return refuse(limited.error());
   const Result<std::vector<Case>> cases = cases_of(options);
   if (!cases) return refuse(cases.error());
   OutputFile junit;
   if (options.junit.ends_with(".js") || options.junit.ends_with(".json"))
     return refuse("--junit " + options.junit +
                   ": expected the name of the XML report to write, such as results.xml");
-  if (!options.junit.empty()) {
-    Result<OutputFile> file = OutputFile::open("--junit", options.junit);
-    if (!file) return refuse(file.error());
-    junit = std::move(file).value();
-  }
+  if (const Status opened = junit.open_file("--junit", options.junit); !opened)
+    return refuse(opened.error());
   const std::vector<Line> lines = run_all_cases(cases.value(), options);
   if (options.all) {
     for (const std::string& error : library_errors()) refuse(error);
@@ -306,7 +299,7 @@ int run_many(const RunOptions& options) {
     std::vector<TestCase> tests;
     tests.reserve(lines.size());
     for (const Line& line : lines) tests.push_back(line.test);
-    const Status written = junit.write_or_print(junit_xml(tests));
+    const Status written = junit.save_or_print(junit_xml(tests));
     if (!written) return refuse(written.error());
   }
   return options.all && !library_errors().empty() ? bad_input : status_of(lines);

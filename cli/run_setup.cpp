@@ -1,7 +1,5 @@
 #include "cli/run_setup.h"
 
-#include <charconv>
-
 #include "cli/common.h"
 #include "core/base/time.h"
 #include "core/run/random_requests.h"
@@ -16,14 +14,9 @@ bool is_unchanged(const RunOptions& options) {
 
 Status change_setup(const RunOptions& options, const std::string& script, Setup& setup) {
   if (!options.seed.empty()) {
-    const char* end = options.seed.data() + options.seed.size();
-    std::uint64_t seed = 0;
-    const auto [stop, fault] = std::from_chars(options.seed.data(), end, seed);
-    if (fault != std::errc() || stop != end) {
-      return Error{"--seed " + options.seed +
-                   ": expected a whole number from 0 to 18446744073709551615"};
-    }
-    set_seed(setup, seed);
+    const Result<std::uint64_t> seed = number_in_range("--seed", options.seed, 0, UINT64_MAX);
+    if (!seed) return seed.failure();
+    set_seed(setup, seed.value());
   }
   if (!options.until.empty()) {
     const Result<Time> until = parse_duration(options.until);
@@ -36,7 +29,7 @@ Status change_setup(const RunOptions& options, const std::string& script, Setup&
     if (!changed) return Error{"--until " + options.until + ": " + changed.error()};
   }
   if (!script.empty()) {
-    const Result<std::string> text = read_file(script);
+    const Result<std::string> text = read_input(script);
     if (!text) return text.failure();
     const std::string where = script == "-" ? "standard input" : script;
     Result<std::vector<Input>> inputs = parse_script(text.value(), where, setup);

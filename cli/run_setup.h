@@ -1,13 +1,31 @@
-// What the options of `netsplit run` change of a scenario.
+// The options of `netsplit run`, and how they change a scenario.
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "cli/commands.h"
 #include "core/base/result.h"
 #include "core/run/setup.h"
 
 namespace netsplit::cli {
+
+struct RunOptions {
+  std::vector<std::string> what;  // scenarios and folders of them
+  bool all = false;               // the whole library instead
+  std::string seed;
+  std::string until;
+  std::string steps;
+  std::vector<std::string> set;
+  std::vector<std::string> scripts;
+  std::string trace;
+  std::string junit;
+  bool json = false;
+  bool quiet = false;
+  bool strict = false;
+};
+
+// Runs several scenarios on all processors, and prints one table.
+int run_many(const RunOptions& options);
 
 bool is_unchanged(const RunOptions& options);
 

@@ -35,7 +35,7 @@ std::string_view why_skipped(const std::filesystem::path& path) {
   if (settings.contains(name)) return "it is another tool's configuration file";
   std::error_code fault;
   if (std::filesystem::is_other(path, fault)) return "it is not a regular file";
-  const Result<std::string> bytes = read_file(path.string());
+  const Result<std::string> bytes = read_input(path.string());
   if (!bytes) return {};
   const std::string text = plain_text(bytes.value());
   if (!name.ends_with(".json")) return declares_scenario(text) ? "" : "it declares no scenario";

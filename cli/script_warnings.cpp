@@ -1,9 +1,10 @@
 #include "cli/script_warnings.h"
 
 #include "cli/common.h"
+#include "core/platform/files.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit::cli {
 
@@ -12,7 +13,7 @@ std::vector<std::string> warning_lines(const std::string& what, const Setup& set
   const Result<std::unique_ptr<Session>> session = make_session(setup);
   if (!session) return {};
   std::vector<std::string> lines = session.value()->warnings();
-  const std::string prefix = (is_file(what) ? what + ": " : "") + "warning: ";
+  const std::string prefix = (platform::exists(what) ? what + ": " : "") + "warning: ";
   for (std::string& line : lines) line.insert(0, prefix);
   return lines;
 }

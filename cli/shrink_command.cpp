@@ -5,17 +5,22 @@
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/status_line.h"
-#include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/recording/recording.h"
-#include "core/report/run_report.h"
 #include "core/report/shrink_report.h"
-#include "core/scenario/registry.h"
 #include "core/search/found_scenario.h"
-#include "core/sweep/shrink.h"
 
 namespace netsplit::cli {
 namespace {
+
+struct ShrinkOptions {
+  std::string what;
+  std::string property;
+  std::vector<std::string> set;
+  std::string out;
+  std::string code;  // the JavaScript file that a regression test of a link refers to
+  bool regression = false;
+  bool json = false;
+};
 
 check::OnShrink progress_on(StatusLine& line) {
   return [&line](std::int64_t runs, const Setup& smallest) {
@@ -27,55 +32,62 @@ check::OnShrink progress_on(StatusLine& line) {
   };
 }
 
-}  // namespace
-
-int shrink(const ShrinkWords& words) {
-  Result<Source> source = open_source_to_search(words.what, words.set);
+int shrink_command(const ShrinkOptions& options) {
+  Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  if (is_recording(scenario.setup)) return refuse(recording_is_fixed().message);
-  std::string property = snake_case(words.property);
-  if (property.empty()) {
-    Result<std::string> first = first_violated(scenario);
-    if (!first) return refuse(first.error());
-    property = std::move(first).value();
-  }
   const Result<std::string> code_file =
-      words.regression ? code_file_for(words.code.empty() ? words.what : words.code, words.out)
-                       : std::string();
+      options.regression
+          ? code_file_for(options.code.empty() ? options.what : options.code, options.out)
+          : std::string();
   if (!code_file) return refuse(code_file.error());
   OutputFile file;
-  if (!words.out.empty() && words.out != "-") {
-    Result<OutputFile> place = OutputFile::open("--out", words.out);
-    if (!place) return refuse(place.error());
-    file = std::move(place).value();
-  }
+  if (const Status opened = file.open("--out", options.out); !opened) return refuse(opened.error());
   StatusLine progress;
-  const Result<check::Shrunk> shrunk =
-      check::shrink(scenario.setup, property, make_session, {}, progress_on(progress));
+  const Result<ShrunkScenario> shrunk =
+      shrink_scenario(scenario, snake_case(options.property), progress_on(progress));
   progress.clear();
   if (!shrunk) return refuse(shrunk.error());
-  const Result<FoundScenario> found =
-      found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, property),
-                     shrunk.value().setup.until_us < scenario.setup.until_us);
-  if (!found) return refuse(found.error());
-  const std::string smallest =
-      counterexample_text(found.value().scenario, property, code_file.value());
-  if (words.out == "-") {
-    print(smallest);
+  const std::string smallest = counterexample_text(shrunk.value().found.scenario,
+                                                   shrunk.value().property, code_file.value());
+  if (const Status saved = file.save_or_print(smallest); !saved) return refuse(saved.error());
+  if (options.out == "-") return as_expected;
+  if (options.json) {
+    print(shrink_json(scenario, shrunk.value()));
     return as_expected;
   }
-  if (file.is_open()) {
-    const Status written = file.write_or_print(smallest);
-    if (!written) return refuse(written.error());
-  }
-  if (words.json) {
-    print(shrink_json(scenario, property, shrunk.value(), found.value()));
-    return as_expected;
-  }
-  print_report(shrink_text(scenario, property, shrunk.value(), found.value()));
-  if (!words.out.empty()) print("File   " + words.out + "\n");
+  print_report(shrink_text(scenario, shrunk.value()));
+  if (!options.out.empty()) print("File   " + options.out + "\n");
   return as_expected;
+}
+
+}  // namespace
+
+void add_shrink_command(Commands& commands) {
+  Command& command = commands.add("shrink", "Reduce a failing run to a small one that still fails");
+  ShrinkOptions& options = command.runs(shrink_command);
+  command.scenario(options.what);
+  command.text("--property", "NAME", options.property,
+               "The property that must stay violated [default: the first violated property]");
+  command.set(options.set);
+  command.text("--out", "FILE", options.out,
+               "Write the shrunk scenario to FILE (- for standard output)");
+  command.regression(options.regression);
+  command.text("--code", "FILE", options.code,
+               "The JavaScript file that the test refers to, when --regression is used with a "
+               "share link");
+  command.needs("--regression");
+  command.json(options.json);
+  command.memory_limit();
+  command.help(
+      {"",
+       {{"Shrink a run and replay the result",
+         {"netsplit shrink lock-gc-pause --property no_stale_write --out small.json",
+          "netsplit run small.json"}}},
+       {{as_expected, "The run was shrunk"},
+        {bad_input,
+         "The run does not violate the property, the input is invalid, or a file cannot be read "
+         "or written"}}});
 }
 
 }  // namespace netsplit::cli

@@ -1,13 +1,12 @@
-// `netsplit solve` tests a challenge for its author, and `netsplit list --challenges` lists the
-// built-in ones.
+// `netsplit solve` tests a challenge for its author.
 #include <algorithm>
 
-#include "cli/challenge_commands.h"
+#include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/line_wrap.h"
+#include "cli/output_file.h"
 #include "core/base/names.h"
 #include "core/challenge/solver.h"
-#include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
@@ -15,6 +14,11 @@
 
 namespace netsplit::cli {
 namespace {
+
+struct SolveOptions {
+  std::string challenge;
+  std::string out;
+};
 
 constexpr std::size_t combinations_max = 256;
 
@@ -156,6 +160,24 @@ Solved solve_fix_it(const Scenario& reference) {
   return solved;
 }
 
+int solve_command(const SolveOptions& options) {
+  Result<Scenario> reference = open_challenge(options.challenge);
+  if (!reference) return refuse(reference.error());
+  Scenario& scenario = reference.value();
+  Solved solved = scenario.challenge->kind == ChallengeKind::break_it ? solve_break_it(scenario)
+                                                                      : solve_fix_it(scenario);
+  print_report("Result: " + solved.verdict + "\nGoal: " + scenario.challenge->goal + "\n\n" +
+               solved.details);
+  if (!options.out.empty()) {
+    Challenge with_best = *scenario.challenge;
+    if (solved.solution || solved.is_sound) with_best.solution = std::move(solved.solution);
+    scenario.challenge = share_challenge(std::move(with_best));
+    const Status written = write_whole_file("--out", options.out, write_scenario(scenario));
+    if (!written) return refuse(written.error());
+  }
+  return solved.is_sound ? as_expected : not_as_expected;
+}
+
 }  // namespace
 
 Result<Scenario> open_challenge(const std::string& what) {
@@ -176,37 +198,23 @@ Result<Scenario> open_challenge(const std::string& what) {
   return reference;
 }
 
-int solve(const SolveOptions& options) {
-  Result<Scenario> reference = open_challenge(options.challenge);
-  if (!reference) return refuse(reference.error());
-  Scenario& scenario = reference.value();
-  Solved solved = scenario.challenge->kind == ChallengeKind::break_it ? solve_break_it(scenario)
-                                                                      : solve_fix_it(scenario);
-  print_report("Result: " + solved.verdict + "\nGoal: " + scenario.challenge->goal + "\n\n" +
-               solved.details);
-  if (!options.out.empty()) {
-    Challenge with_best = *scenario.challenge;
-    if (solved.solution || solved.is_sound) with_best.solution = std::move(solved.solution);
-    scenario.challenge = share_challenge(std::move(with_best));
-    const Status written = write_whole_file("--out", options.out, write_scenario(scenario));
-    if (!written) return refuse(written.error());
-  }
-  return solved.is_sound ? as_expected : not_as_expected;
-}
-
-int list_challenges(bool ids_only) {
-  std::size_t columns = 0;
-  for (const Scenario& one : challenges()) columns = std::max(columns, columns_of(one.id));
-  std::string heading;
-  for (const Scenario& one : challenges()) {
-    const std::string kind = is_fix_it(one.id) ? "Fix it" : "Break it";
-    if (!ids_only && kind != heading) print((heading.empty() ? "" : "\n") + kind + "\n");
-    heading = kind;
-    print(ids_only ? one.id + "\n" : "  " + pad_right(one.id, columns) + "  " + one.title + "\n");
-  }
-  if (!ids_only) print("\nTo play a challenge, open the page at the address #ID.\n");
-  for (const std::string& error : challenge_errors()) refuse(error);
-  return challenge_errors().empty() ? as_expected : bad_input;
+void add_solve_command(Commands& commands) {
+  Command& command = commands.add("solve", "Search for the best solution to a challenge");
+  SolveOptions& options = command.runs(solve_command);
+  command.text("challenge", "CHALLENGE", options.challenge, challenge_help);
+  command.required();
+  command.text("--out", "FILE", options.out,
+               "Write the challenge to FILE, with the best solution stored as its par. The file "
+               "is a challenge, not a submission");
+  command.help(
+      {"For a break-it challenge, the command plays random moves; if none succeed, the model "
+       "checker tries to show that the goal is impossible. For a fix-it challenge, the command "
+       "grades the file's own solution and the combinations of the allowed parameter values.",
+       {{"Find par, the best known score, for a built-in challenge",
+         {"netsplit solve break-lock"}}},
+       {{as_expected, "The challenge has a solution, or is shown to be impossible"},
+        {not_as_expected, "No solution was found, or the challenge is solved from the start"},
+        {bad_input, bad_input_help}}});
 }
 
 }  // namespace netsplit::cli

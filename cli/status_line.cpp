@@ -5,11 +5,12 @@
 #include <ctime>
 
 #include "cli/common.h"
+#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 
 StatusLine::StatusLine(bool wanted, std::chrono::milliseconds interval)
-    : enabled_(wanted && shows_progress()), interval_(interval) {}
+    : enabled_(wanted && platform::is_terminal(stderr)), interval_(interval) {}
 
 bool StatusLine::is_due() const {
 #if defined(CLOCK_MONOTONIC_COARSE)

@@ -3,9 +3,23 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <string>
 
 namespace netsplit::cli {
+
+// The real time since its construction.
+class Stopwatch {
+ public:
+  std::chrono::steady_clock::duration elapsed() const {
+    return std::chrono::steady_clock::now() - begun_;
+  }
+  std::int64_t elapsed_ms() const { return elapsed() / std::chrono::milliseconds(1); }
+  double elapsed_seconds() const { return std::chrono::duration<double>(elapsed()).count(); }
+
+ private:
+  std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
+};
 
 class StatusLine {
  public:

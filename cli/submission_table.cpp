@@ -175,7 +175,7 @@ std::vector<Submission::Cell> other_cells(const SpreadsheetRow& row, const Sprea
 
 Result<std::vector<Submission>> submissions_in_table(const std::string& path,
                                                      const Scenario& reference) {
-  const Result<std::string> bytes = read_file(path, table_bytes_max);
+  const Result<std::string> bytes = read_input(path, table_bytes_max);
   if (!bytes) return bytes.failure();
   if (bytes.value().size() > table_bytes_max) return Error{path + ": the file exceeds 64 MiB"};
   const std::vector<SpreadsheetRow> rows = read_spreadsheet(bytes.value(), "v1.");

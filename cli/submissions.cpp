@@ -8,6 +8,7 @@
 #include "cli/submission_table.h"
 #include "core/base/plain_text.h"
 #include "core/library/share_link.h"
+#include "core/platform/files.h"
 #include "core/scenario/challenge.h"
 
 namespace netsplit::cli {
@@ -24,7 +25,7 @@ bool is_table(const std::filesystem::path& file) {
 }
 
 Submission submission_in_file(const std::filesystem::path& file, const std::string& name) {
-  const Result<std::string> text = read_file(file.string());
+  const Result<std::string> text = read_input(file.string());
   if (!text) return {name, file.string(), {}, text.error(), {}};
   return {name, file.string(), plain_text(text.value()), {}, {}};
 }
@@ -99,7 +100,7 @@ Result<std::vector<Submission>> submissions_in(const std::string& argument,
   std::error_code error;
   const std::filesystem::path path = argument;
   if (std::filesystem::is_directory(path, error)) return submissions_in_folder(argument, reference);
-  if (is_file(argument)) {
+  if (platform::exists(argument)) {
     const std::string extension = in_lower_case(path.extension().string());
     if (is_table(path)) return submissions_in_table(argument, reference);
     if (extension == ".xlsx" || extension == ".ods")

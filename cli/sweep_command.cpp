@@ -27,34 +27,50 @@
 namespace netsplit::cli {
 namespace {
 
-using Clock = std::chrono::steady_clock;
+struct SweepOptions {
+  std::string what;
+  std::vector<std::string> set;
+  std::vector<std::string> property;
+  std::string seeds;
+  std::optional<std::uint64_t> count;
+  std::string faults;
+  std::string shard;
+  int threads = 1;
+  std::string out;
+  bool vary_script = false;
+  bool ignore_model = false;
+  bool strict = false;
+  bool resume = false;
+  bool allow_undecided = false;
+  bool json = false;
+};
+
+struct MergeOptions {
+  std::vector<std::string> files;
+  std::string out;
+  bool allow_undecided = false;
+};
 
 constexpr std::uint64_t usual_count = 10'000;
 
-Result<check::SeedRange> seeds_of(const SweepWords& words) {
-  check::SeedRange seeds{1, usual_count};
-  if (!words.seeds.empty() && !words.count.empty())
+Result<check::SeedRange> seeds_of(const SweepOptions& options) {
+  if (!options.seeds.empty() && options.count)
     return Error{"--seeds and --count cannot be used together"};
-  if (!words.count.empty()) {
-    const auto count = number_in_range("--count", words.count, 1, UINT64_MAX);
-    if (!count) return count.failure();
-    seeds.last = count.value();
-  }
-  if (words.seeds.empty()) return seeds;
-  const Error wrong{"--seeds " + words.seeds +
+  if (options.seeds.empty()) return check::SeedRange{1, options.count.value_or(usual_count)};
+  const Error wrong{"--seeds " + options.seeds +
                     ": expected FIRST..LAST with FIRST <= LAST, such as 1..100000"};
-  const std::size_t dots = words.seeds.find("..");
+  const std::size_t dots = options.seeds.find("..");
   if (dots == std::string::npos) return wrong;
-  const auto first = number_in_range("--seeds", words.seeds.substr(0, dots), 0, UINT64_MAX);
-  const auto last = number_in_range("--seeds", words.seeds.substr(dots + 2), 0, UINT64_MAX);
+  const auto first = number_in_range("--seeds", options.seeds.substr(0, dots), 0, UINT64_MAX);
+  const auto last = number_in_range("--seeds", options.seeds.substr(dots + 2), 0, UINT64_MAX);
   if (!first || !last || first.value() > last.value()) return wrong;
   return check::SeedRange{first.value(), last.value()};
 }
 
 // Whether the file to resume was written without the claims or the model that the scenario states.
-bool predates_model(const SweepWords& words, const Scenario& scenario) {
+bool predates_model(const SweepOptions& options, const Scenario& scenario) {
   if (scenario.claims.empty() && !scenario.fault_model) return false;
-  const Result<SweepFile> file = open_sweep_file(words.out);
+  const Result<SweepFile> file = open_sweep_file(options.out);
   return file && file.value().header.fault_model.empty() && file.value().header.unclaimed.empty();
 }
 
@@ -65,8 +81,7 @@ class ProgressBar {
   void show(const SweepTotals& totals, std::uint64_t fresh_runs) {
     if (!line_.is_due()) return;
     constexpr std::uint64_t width = 30;
-    const auto ms =
-        std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - begun_).count();
+    const std::int64_t ms = stopwatch_.elapsed_ms();
     const std::uint64_t rate = ms <= 0 ? 0 : fresh_runs * 1000 / static_cast<std::uint64_t>(ms);
     const auto done = static_cast<std::size_t>(width * (totals.runs / 100 + 1) / (of_ / 100 + 1));
     const std::string bar = std::string(std::min<std::size_t>(done, width), '#');
@@ -79,24 +94,25 @@ class ProgressBar {
  private:
   StatusLine line_;
   std::uint64_t of_;
-  Clock::time_point begun_ = Clock::now();
+  Stopwatch stopwatch_;
 };
 
 // The command that runs this one seed again.
-std::string command_of(const SweepWords& words, std::uint64_t seed) {
-  std::string text = "netsplit sweep " + shell_quoted(words.what);
-  for (const std::string& one : words.set) text += " --set " + shell_quoted(one);
-  for (const std::string& one : words.property) text += " --property " + shell_quoted(one);
-  if (!words.faults.empty()) text += " --faults " + shell_quoted(words.faults);
-  if (words.vary_script) text += " --vary-script";
-  if (words.ignore_model) text += " --ignore-model";
+std::string command_of(const SweepOptions& options, std::uint64_t seed) {
+  std::string text = "netsplit sweep " + shell_quoted(options.what) +
+                     repeated_option("--set", options.set) +
+                     repeated_option("--property", options.property);
+  if (!options.faults.empty()) text += " --faults " + shell_quoted(options.faults);
+  if (options.vary_script) text += " --vary-script";
+  if (options.ignore_model) text += " --ignore-model";
   return text + " --seeds " + std::to_string(seed) + ".." + std::to_string(seed);
 }
 
 // What the command prints while the driver runs, and afterwards.
 class SweepConsole {
  public:
-  SweepConsole(const SweepWords& words, SweepDriver& driver) : words_(words), driver_(driver) {}
+  SweepConsole(const SweepOptions& options, SweepDriver& driver)
+      : options_(options), driver_(driver) {}
 
   Status run(int threads, SweepOutput& output, const std::vector<check::SweptBlock>& done);
   int report(const std::vector<std::string>& warnings) const;
@@ -107,7 +123,7 @@ class SweepConsole {
   void announce_failures(ProgressBar& bar);
   std::string report_text(bool fails_strict) const;
   std::string unjudged_seed_text() const;
-  bool tells() const { return !words_.json && words_.out != "-"; }
+  bool tells() const { return !options_.json && options_.out != "-"; }
   const SweepHeader& header() const { return driver_.request().header; }
   const SweepTotals& totals() const { return driver_.totals(); }
   const std::vector<FoundSeed>& first_failing() const {
@@ -115,7 +131,7 @@ class SweepConsole {
   }
   std::uint64_t fresh_runs() const { return totals().runs - resumed_runs_; }
 
-  const SweepWords& words_;
+  const SweepOptions& options_;
   SweepDriver& driver_;
   std::size_t announced_ = 0;
   std::uint64_t resumed_runs_ = 0;
@@ -136,25 +152,23 @@ Status SweepConsole::run(int threads, SweepOutput& output,
                          const std::vector<check::SweptBlock>& done) {
   if (tells()) print(header_for_people(header()));
   if (const Status resumed = driver_.resume(done); !resumed)
-    return Error{words_.out + ": " + resumed.error()};
+    return Error{options_.out + ": " + resumed.error()};
   resumed_runs_ = totals().runs;
   SweepControl control;
   control.execute = on_threads(threads);
   control.first_batch_size = static_cast<std::uint64_t>(threads);
   control.is_interrupted = is_interrupted;
   const Interruptible interruptible;
-  ProgressBar bar(words_.out != "-", driver_.seeds_in_shard());
-  const Clock::time_point begun = Clock::now();
-  control.now_ms = [begun] {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - begun).count();
-  };
+  ProgressBar bar(options_.out != "-", driver_.seeds_in_shard());
+  const Stopwatch stopwatch;
+  control.now_ms = [&] { return stopwatch.elapsed_ms(); };
   control.save = [&](const std::vector<check::SweptBlock>& blocks) {
     std::string text;
     for (const check::SweptBlock& block : blocks) text += block_text(header(), block);
     return output.write(text);
   };
   control.on_progress = [&] {
-    if (tells() && Clock::now() - begun >= announce_after) announce_failures(bar);
+    if (tells() && stopwatch.elapsed() >= announce_after) announce_failures(bar);
     bar.show(totals(), fresh_runs());
     return true;
   };
@@ -200,79 +214,75 @@ std::string SweepConsole::report_text(bool fails_strict) const {
 }
 
 int SweepConsole::report(const std::vector<std::string>& warnings) const {
-  if (words_.out != "-") {
-    if (words_.json) {
+  if (options_.out != "-") {
+    if (options_.json) {
       print(json_with_warnings(sweep_json(header(), totals(), first_failing()), warnings,
-                               words_.strict));
+                               options_.strict));
     } else {
-      print_report(report_text(words_.strict && !warnings.empty()));
+      print_report(report_text(options_.strict && !warnings.empty()));
     }
   }
-  return exit_status_of(verdict_on(header(), totals()), words_.allow_undecided);
+  return exit_status_of(verdict_on(header(), totals()), options_.allow_undecided);
 }
 
-Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepWords& words,
+Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepOptions& options,
                               check::FaultSet faults) {
-  std::vector<std::string> judged = words.property;
+  std::vector<std::string> judged = options.property;
   for (std::string& name : judged) name = snake_case(name);
   if (judged.empty()) {
     Result<std::vector<std::string>> usual = judged_properties(scenario);
     if (!usual) return usual.failure();
     judged = std::move(usual).value();
   }
-  return check::Sweep::make(scenario.setup, judged, faults, make_session, words.vary_script,
+  return check::Sweep::make(scenario.setup, judged, faults, make_session, options.vary_script,
                             scenario.fault_model);
 }
 
-}  // namespace
-
-int sweep(SweepWords words) {
-  Result<Source> source = open_source_to_search(words.what, words.set);
+int sweep_command(const SweepOptions& given) {
+  SweepOptions options = given;  // resuming an older file can change ignore_model
+  Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
   Scenario& scenario = source.value().scenario;
-  if (words.ignore_model) scenario = without_model(std::move(scenario));
-  const Result<check::SeedRange> seeds = seeds_of(words);
+  if (options.ignore_model) scenario = without_model(std::move(scenario));
+  const Result<check::SeedRange> seeds = seeds_of(options);
   if (!seeds) return refuse(seeds.error());
   // The command that replays one seed must also work inside a task of a batch job.
   const bool replays =
-      words.shard.empty() && !words.seeds.empty() && seeds.value().first == seeds.value().last;
-  const Result<Shard> shard = replays ? Result<Shard>(Shard{}) : shard_of(words.shard);
+      options.shard.empty() && !options.seeds.empty() && seeds.value().first == seeds.value().last;
+  const Result<Shard> shard = replays ? Result<Shard>(Shard{}) : shard_of(options.shard);
   if (!shard) return refuse(shard.error());
-  const auto faults = parse_faults(words.faults.empty() ? "all" : words.faults);
+  const auto faults = parse_faults(options.faults.empty() ? "all" : options.faults);
   if (!faults) return refuse("--faults: " + faults.error());
-  int threads = machine_threads();
-  if (const Status taken = take_number("threads", words.threads, 1, 256, threads); !taken)
-    return refuse(taken.error());
   check::Sweep sweep;
   SweepHeader header;
   const auto plan = [&](const Scenario& swept) -> Status {
-    Result<check::Sweep> made = sweep_of(swept, words, faults.value());
+    Result<check::Sweep> made = sweep_of(swept, options, faults.value());
     if (!made) return made.failure();
     sweep = std::move(made).value();
     header = sweep_header(swept, sweep, seeds.value(), shard.value());
-    if (!words.out.empty()) header.behaviour = sweep.behaviour();
+    if (!options.out.empty()) header.behaviour = sweep.behaviour();
     return Done{};
   };
-  const bool is_older = words.resume && predates_model(words, scenario);
+  const bool is_older = options.resume && predates_model(options, scenario);
   SweepOutput output;
   std::vector<check::SweptBlock> done;
   Status status = plan(is_older ? without_model(scenario) : scenario);
-  if (status) status = output.open(words, header, sweep, done);
+  if (status) status = output.open(options.out, options.resume, header, sweep, done);
   if (status && is_older && output.restarted()) {
     status = plan(scenario);
     if (status) status = output.start(header);
   } else if (status && is_older) {
-    note("--out " + words.out + ": this sweep began without the scenario's claims and fault " +
+    note("--out " + options.out + ": this sweep began without the scenario's claims and fault " +
          "model, and continues without them");
-    words.ignore_model = true;
+    options.ignore_model = true;
     scenario = without_model(std::move(scenario));
   }
   if (!status) return refuse(status.error());
-  const auto command = [&](std::uint64_t seed) { return command_of(words, seed); };
+  const auto command = [&](std::uint64_t seed) { return command_of(options, seed); };
   SweepDriver driver({scenario, std::move(sweep), std::move(header), {}, command});
-  SweepConsole console(words, driver);
-  status = console.run(threads, output, done);
-  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
+  SweepConsole console(options, driver);
+  status = console.run(options.threads, output, done);
+  const std::vector<std::string> warnings = warning_lines(options.what, scenario.setup);
   if (!status) {
     // What was found so far is not lost with the file.
     if (driver.totals().runs > 0) console.report(warnings);
@@ -280,17 +290,17 @@ int sweep(SweepWords words) {
   }
   const int exit_status = console.report(warnings);
   if (!driver.is_complete()) {
-    note("interrupted" + (words.out.empty() || words.out == "-"
+    note("interrupted" + (options.out.empty() || options.out == "-"
                               ? std::string(": the results cover only the seeds that finished")
-                              : "; repeat the command with --resume to continue " + words.out));
+                              : "; repeat the command with --resume to continue " + options.out));
     end_as_interrupted();
   }
-  return with_warnings(exit_status, warnings, words.strict);
+  return with_warnings(exit_status, warnings, options.strict);
 }
 
-int merge(const MergeWords& words) {
+int merge_command(const MergeOptions& options) {
   std::vector<SweepFile> files;
-  for (const std::string& path : words.files) {
+  for (const std::string& path : options.files) {
     Result<SweepFile> file = open_sweep_file(path);
     if (!file) return refuse(file.error());
     files.push_back(std::move(file).value());
@@ -310,15 +320,87 @@ int merge(const MergeWords& words) {
     totals.add(block);
     text += block_text(merged.header, block);
   }
-  if (words.out.empty()) {
+  if (options.out.empty()) {
     print(text);
   } else {
-    const Status written = write_whole_file("--out", words.out, text);
+    const Status written = write_whole_file("--out", options.out, text);
     if (!written) return refuse(written.error());
     print_report(header_for_people(merged.header) + totals_text(merged.header, totals) + "\n" +
                  failing_seeds_text(merged) + sweep_summary_text(merged.header, totals));
   }
-  return exit_status_of(verdict_on(merged.header, totals), words.allow_undecided);
+  return exit_status_of(verdict_on(merged.header, totals), options.allow_undecided);
+}
+
+}  // namespace
+
+void add_sweep_command(Commands& commands) {
+  Command& command =
+      commands.add("sweep", "Run a scenario with many seeds, injecting random faults");
+  SweepOptions& options = command.runs(sweep_command);
+  command.scenario(options.what);
+  command.text("--seeds", "FIRST..LAST", options.seeds,
+               "Run this range of seeds, such as 1..100000, instead of --count");
+  command.number("--count", 1, UINT64_MAX, options.count, "Run the seeds 1 to N [default: 10000]");
+  command.list("--property", "NAME", options.property,
+               "Fail only on this property; may be repeated [default: every claimed property "
+               "that is expected to hold]");
+  command.set(options.set);
+  command.text("--faults", "KIND,...", options.faults,
+               "The kinds of fault to inject. Use all, none, or a list of partition, one_way, "
+               "isolate, cut, pause, crash, clock_step, clock_drift, loss, duplicate, reorder, "
+               "lost_disk and unsynced_writes. all includes the last two only if the scenario's "
+               "fault model lists them [default: all]");
+  command.flag("--vary-script", options.vary_script,
+               "Also move and repeat the faults in the scenario's own schedule");
+  command.text("--shard", "I/N", options.shard,
+               "Run only shard I of N, counting from 1 [default: the task's index in a "
+               "Kubernetes Indexed Job or Slurm array, otherwise 1/1]");
+  command.threads(options.threads);
+  command.text("--out", "FILE", options.out,
+               "Write the results to FILE as JSON lines (- for standard output)");
+  command.flag("--resume", options.resume, "Resume the sweep that the --out file records");
+  command.ignore_model(options.ignore_model,
+                       "a violation counts even if the faults exceed the fault model or "
+                       "the property is not claimed");
+  command.strict(options.strict);
+  command.allow_undecided(options.allow_undecided);
+  command.json(options.json);
+  command.memory_limit();
+  command.help(
+      {"The seed determines which faults are injected and when, so a failing seed can be replayed. "
+       "Before each run ends, the sweep heals cut links, restarts crashed nodes and resumes paused "
+       "nodes, including those in the scenario's own schedule. Liveness properties are therefore "
+       "checked after the system has had time to recover.",
+       {{"Try 1,000 seeds", {"netsplit sweep lock-fenced --count 1000"}},
+        {"Inject only pauses and message loss, and save the results",
+         {"netsplit sweep lock-fenced --faults pause,loss --out results.jsonl"}}},
+       {{as_expected, "No seed failed"},
+        {not_as_expected, "A seed failed, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided,
+         "No seed failed, but the result is undecided, for example because a run reached the "
+         "step limit or no seed was inside the fault model"}}});
+}
+
+void add_merge_command(Commands& commands) {
+  Command& command = commands.add("merge", "Merge the result files of a sharded sweep");
+  MergeOptions& options = command.runs(merge_command);
+  command.list("files", "FILE", options.files, "A file written by netsplit sweep --out");
+  command.required();
+  command.text("--out", "FILE", options.out,
+               "Write the merged results to FILE and print a report. Without this option the "
+               "merged results go to standard output");
+  command.allow_undecided(options.allow_undecided);
+  command.memory_limit();
+  command.help({"",
+                {{"Run a sweep as two shards and merge them",
+                  {"netsplit sweep lock-fenced --count 2000 --shard 1/2 --out shard1.jsonl",
+                   "netsplit sweep lock-fenced --count 2000 --shard 2/2 --out shard2.jsonl",
+                   "netsplit merge shard1.jsonl shard2.jsonl --out all.jsonl"}}},
+                {{as_expected, "No seed failed"},
+                 {not_as_expected, "A seed failed"},
+                 {bad_input, "The files do not belong together, or cannot be read or written"},
+                 {undecided, "No seed failed, but the result is undecided, as for sweep"}}});
 }
 
 }  // namespace netsplit::cli

@@ -2,31 +2,14 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <memory>
 #include <optional>
 
-#include "cli/set_aside.h"
+#include "cli/output_file.h"
+#include "core/platform/files.h"
 #include "core/run/code_identity.h"
 
 namespace netsplit::cli {
 namespace {
-
-// A file of any length.
-Result<std::string> read_long_file(const std::string& path) {
-  const auto failure = [&] { return Error{path + ": cannot be read: " + std::strerror(errno)}; };
-  std::error_code fault;
-  if (std::filesystem::is_directory(path, fault))
-    return Error{path + ": this is a folder; expected a file"};
-  const auto close = [](std::FILE* file) { std::fclose(file); };
-  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
-  if (!file) return failure();
-  std::string text;
-  std::vector<char> part(256 << 10);
-  for (std::size_t count; (count = std::fread(part.data(), 1, part.size(), file.get())) > 0;)
-    text.append(part.data(), count);
-  if (std::ferror(file.get()) != 0) return failure();
-  return text;
-}
 
 // Whether the protocol comes to something else than when the file was made. One that does not say
 // how it behaved then is held against what its first and its last block come to today.
@@ -64,7 +47,7 @@ bool is_torn_header(const std::string& text) {
 }  // namespace
 
 Result<SweepFile> open_sweep_file(const std::string& path) {
-  const Result<std::string> text = read_long_file(path);
+  const Result<std::string> text = platform::read_file(path);
   if (!text) return text.failure();
   return parse_sweep_file(text.value(), path);
 }
@@ -73,15 +56,15 @@ Status SweepOutput::cut(std::uint64_t bytes) {
   std::error_code fault;
   std::filesystem::resize_file(path_, bytes, fault);
   if (fault) return Error{"--out " + path_ + ": cannot be truncated: " + fault.message()};
-  return std::fseek(lock_.file(), 0, SEEK_END) == 0 ? Status(Done{}) : failure();
+  return std::fseek(lock_.get(), 0, SEEK_END) == 0 ? Status(Done{}) : failure();
 }
 
 Result<bool> SweepOutput::begin_anew() {
-  const Result<std::string> name = set_aside("--out", path_);
+  const Result<std::string> name = set_aside(where(), path_);
   if (!name) return name.failure();
   note("--out " + path_ + ": the protocol has changed since this file was written; " +
        "the file was renamed to " + name.value() + ", and the sweep starts over");
-  Result<FileLock> anew = FileLock::take("--out " + path_, path_, FileLock::Second::refused);
+  Result<platform::File> anew = platform::open_locked(where(), path_);
   if (!anew) return anew.failure();
   lock_ = std::move(anew).value();
   restarted_ = true;
@@ -90,7 +73,7 @@ Result<bool> SweepOutput::begin_anew() {
 
 Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
                                 std::vector<check::SweptBlock>& done) {
-  const Result<std::string> text = read_long_file(path_);
+  const Result<std::string> text = platform::read_file(path_);
   if (!text) return text.failure();
   // Killed before even the header was whole: there is nothing to lose.
   if (is_torn_header(text.value())) return false;
@@ -122,32 +105,27 @@ Result<bool> SweepOutput::go_on(SweepHeader& header, check::Sweep& sweep,
   return true;
 }
 
-Status SweepOutput::open(const SweepWords& words, SweepHeader& header, check::Sweep& sweep,
-                         std::vector<check::SweptBlock>& done) {
-  path_ = words.out;
-  if (words.out.empty()) {
-    return words.resume ? Status(Error{"--resume needs --out FILE, the sweep file to resume"})
-                        : Done{};
+Status SweepOutput::open(const std::string& path, bool resumes, SweepHeader& header,
+                         check::Sweep& sweep, std::vector<check::SweptBlock>& done) {
+  path_ = path;
+  if (path.empty()) {
+    return resumes ? Status(Error{"--resume needs --out FILE, the sweep file to resume"}) : Done{};
   }
-  if (words.out == "-") {
-    if (words.resume) return Error{"--resume cannot be used with --out - (standard output)"};
+  if (path == "-") {
+    if (resumes) return Error{"--resume cannot be used with --out - (standard output)"};
     return write(header_text(header));
   }
-  std::error_code fault;
-  const bool is_device = std::filesystem::exists(words.out, fault) &&
-                         !std::filesystem::is_regular_file(words.out, fault) &&
-                         !std::filesystem::is_directory(words.out, fault);
-  if (is_device) {
-    lock_ = FileLock::of(std::fopen(words.out.c_str(), "wb"));
-    return lock_.file() == nullptr ? failure() : write(header_text(header));
+  if (platform::is_device(path)) {
+    lock_.reset(std::fopen(path.c_str(), "wb"));
+    return lock_ == nullptr ? failure() : write(header_text(header));
   }
-  const auto second = words.resume ? FileLock::Second::waits : FileLock::Second::refused;
-  Result<FileLock> lock = FileLock::take("--out " + words.out, words.out, second);
+  Result<platform::File> lock = lock_resumable_file(where(), path, resumes);
   if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
-  const bool begun = std::filesystem::file_size(words.out, fault) > 0;
-  if (begun && !words.resume) {
-    return Error{"--out " + words.out +
+  std::error_code fault;
+  const bool begun = std::filesystem::file_size(path, fault) > 0;
+  if (begun && !resumes) {
+    return Error{"--out " + path +
                  ": the file already exists; choose a new file, or add --resume to continue it"};
   }
   if (begun) {

@@ -1,16 +1,13 @@
 // The file that `netsplit sweep --out` writes and `--resume` continues.
 #pragma once
 
-#include <cerrno>
 #include <cstdint>
 #include <cstdio>
-#include <cstring>
 #include <string>
 #include <vector>
 
-#include "cli/commands.h"
 #include "cli/common.h"
-#include "cli/output_file.h"
+#include "core/platform/files.h"
 #include "core/platform/platform.h"
 #include "core/report/sweep_file.h"
 
@@ -25,13 +22,13 @@ class SweepOutput {
  public:
   // `done` becomes the blocks that the file already holds. With a file of before the protocol had
   // all its properties the sweep goes on by those that it had, in `header` and `sweep` too.
-  Status open(const SweepWords& words, SweepHeader& header, check::Sweep& sweep,
+  Status open(const std::string& path, bool resumes, SweepHeader& header, check::Sweep& sweep,
               std::vector<check::SweptBlock>& done);
   Status write(const std::string& text) {
     if (path_ == "-") print(text);
-    if (lock_.file() == nullptr) return Done{};
-    const bool good = std::fwrite(text.data(), 1, text.size(), lock_.file()) == text.size() &&
-                      std::fflush(lock_.file()) == 0;
+    if (lock_ == nullptr) return Done{};
+    const bool good = std::fwrite(text.data(), 1, text.size(), lock_.get()) == text.size() &&
+                      std::fflush(lock_.get()) == 0;
     return good ? Status(Done{}) : failure();
   }
   // Empties the file and writes the header.
@@ -41,7 +38,7 @@ class SweepOutput {
   }
   bool restarted() const { return restarted_; }
   Status finish() {
-    if (lock_.file() == nullptr || platform::sync_file(lock_.file())) return Done{};
+    if (lock_ == nullptr || platform::sync_file(lock_.get())) return Done{};
     return failure();
   }
 
@@ -52,13 +49,12 @@ class SweepOutput {
                      std::vector<check::SweptBlock>& done);
   // Keeps the file under another name. Returns false, as go_on does then.
   Result<bool> begin_anew();
-  Status failure() const {
-    return Error{"--out " + path_ + ": cannot be written: " + std::strerror(errno)};
-  }
+  std::string where() const { return "--out " + path_; }
+  Status failure() const { return platform::write_error(where()); }
   // Takes the file as it is from `bytes` on.
   Status cut(std::uint64_t bytes);
   std::string path_;
-  FileLock lock_;
+  platform::File lock_;
   bool restarted_ = false;
 };
 

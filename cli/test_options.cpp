@@ -1,5 +1,8 @@
 // The options of `netsplit test` and `netsplit serve`. Those that Maelstrom has keep its names and
 // defaults.
+#include <CLI/CLI.hpp>
+
+#include "cli/commands.h"
 #include "cli/help.h"
 #include "cli/maelstrom/serve_command.h"
 #include "cli/maelstrom/test_command.h"
@@ -63,9 +66,10 @@ const TestOption test_options[] = {
 
 }  // namespace
 
-void describe_test(CLI::App& app, TestWords& words) {
-  CLI::App& command =
-      *app.add_subcommand("test", "Test a real program that speaks Maelstrom's protocol");
+void add_test_command(Commands& commands) {
+  Command& declared = commands.add("test", "Test a real program that speaks Maelstrom's protocol");
+  TestWords& words = declared.runs(test);
+  CLI::App& command = declared.app();
   command.add_option("arguments", words.arguments, "Passed to the program; put options after --")
       ->type_name("ARGUMENT");
   for (const TestOption& option : test_options) {
@@ -114,9 +118,10 @@ std::vector<std::string> test_option_names() {
   return names;
 }
 
-void describe_serve(CLI::App& app, ServeWords& words) {
-  CLI::App& command =
-      *app.add_subcommand("serve", "List the results of netsplit test, or open one");
+void add_serve_command(Commands& commands) {
+  Command& declared = commands.add("serve", "List the results of netsplit test, or open one");
+  ServeWords& words = declared.runs(serve);
+  CLI::App& command = declared.app();
   command.add_option("run", words.run, "A number from the list, latest, or the folder of a run")
       ->type_name("RUN");
   command.add_option("--store", words.store, "Where the results are [default: store]")

@@ -1,7 +1,6 @@
 // `netsplit verify`: one verdict for each property, from all searches together.
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <optional>
 #include <set>
 #include <utility>
@@ -14,9 +13,9 @@
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
-#include "cli/shard.h"
 #include "cli/status_line.h"
 #include "core/base/names.h"
+#include "core/platform/files.h"
 #include "core/report/run_report.h"
 #include "core/report/verify_report.h"
 #include "core/threads/threads.h"
@@ -24,55 +23,25 @@
 namespace netsplit::cli {
 namespace {
 
-using VerifyClock = std::chrono::steady_clock;
-
-struct VerifySettings {
+struct VerifyOptions {
+  std::string what;
+  std::vector<std::string> set;
+  std::vector<std::string> property;
   VerifyRequest request;
-  VerifyControl control;
-  std::string code_file;  // that a regression test refers to
-  OutputFile counterexample;
-  OutputFile junit;
-  OutputFile markdown;
+  std::optional<Duration> time;
+  std::optional<std::uint64_t> runs;
+  int threads = 1;
+  std::string out;
+  std::string junit;
+  std::string markdown;
+  bool regression = false;
+  bool strict = false;
+  bool json = false;
 };
 
-Status open_unless_printed(const char* option, const std::string& path, OutputFile& file) {
-  Result<OutputFile> opened = OutputFile::open_if_named(option, path);
-  if (!opened) return opened.failure();
-  file = std::move(opened).value();
-  return Done{};
-}
-
-int printed_files(const VerifyWords& words) {
-  return (words.out == "-" ? 1 : 0) + (words.junit == "-" ? 1 : 0) +
-         (words.markdown == "-" ? 1 : 0);
-}
-
-Status read_settings(const VerifyWords& words, VerifySettings& settings) {
-  VerifyRequest& request = settings.request;
-  for (const std::string& name : words.property) request.properties.push_back(snake_case(name));
-  VerifyClock::duration time_max = std::chrono::seconds(words.runs.empty() ? 10 : 0);
-  int threads = machine_threads();
-  for (const Status& status : {take_duration("--time", words.time, time_max),
-                               take_number("runs", words.runs, 1, UINT64_MAX, request.runs_max),
-                               take_number("seed", words.seed, 0, UINT64_MAX, request.seed),
-                               take_number("threads", words.threads, 1, 256, threads)}) {
-    if (!status) return status;
-  }
-  settings.control.time_ms_max = std::chrono::ceil<std::chrono::milliseconds>(time_max).count();
-  settings.control.execute = on_threads(threads);
-  const Result<Shard> shard = shard_of(words.shard);
-  if (!shard) return shard.failure();
-  request.seed += shard.value().index - 1;
-  if (printed_files(words) + (words.json ? 1 : 0) > 1)
-    return Error{"only one of --json, --out -, --junit - and --markdown - can use standard output"};
-  if (words.regression) {
-    Result<std::string> code_file = code_file_for(words.what, words.out);
-    if (!code_file) return code_file.failure();
-    settings.code_file = std::move(code_file).value();
-  }
-  Status opened = open_unless_printed("--out", words.out, settings.counterexample);
-  if (opened) opened = open_unless_printed("--junit", words.junit, settings.junit);
-  return opened ? open_unless_printed("--markdown", words.markdown, settings.markdown) : opened;
+int printed_files(const VerifyOptions& options) {
+  return (options.out == "-" ? 1 : 0) + (options.junit == "-" ? 1 : 0) +
+         (options.markdown == "-" ? 1 : 0);
 }
 
 // Shows the counts on one changing line, and each violation on a line that stays.
@@ -106,14 +75,14 @@ const VerifiedProperty* saved_violation(const VerifyReport& report) {
   return saved;
 }
 
-std::string verify_junit(const VerifyWords& words, const Scenario& scenario,
+std::string verify_junit(const VerifyOptions& options, const Scenario& scenario,
                          const VerifyReport& report, std::int64_t elapsed_ms) {
   std::vector<TestCase> cases;
   for (const VerifiedProperty& property : report.properties) {
     TestCase& test = cases.emplace_back();
-    test.group = is_file(words.what)   ? words.what
-                 : scenario.id.empty() ? protocol_label(scenario.setup)
-                                       : scenario.id;
+    test.group = platform::exists(options.what) ? options.what
+                 : scenario.id.empty()          ? protocol_label(scenario.setup)
+                                                : scenario.id;
     test.name = property.name;
     test.seconds =
         static_cast<double>(elapsed_ms) / 1000 / static_cast<double>(report.properties.size());
@@ -129,75 +98,117 @@ std::string verify_junit(const VerifyWords& words, const Scenario& scenario,
   return junit_xml(cases);
 }
 
-std::string verify_text(const VerifyWords& words, const Scenario& scenario,
+std::string verify_text(const VerifyOptions& options, const Scenario& scenario,
                         const VerifyReport& report, std::int64_t elapsed_ms, bool fails_strict) {
   constexpr std::size_t label_columns = 15;
   std::string text = report_heading(scenario) +
                      "Result: " + (fails_strict ? "failed because of warnings (--strict); " : "") +
                      verify_headline(report).english() + "\n\n" + verified_properties_text(report);
-  for (const CoverageLine& line : verify_coverage(scenario, report, elapsed_ms))
-    text += pad_right(line.label.english(), label_columns) + line.text.english() + "\n";
-  if (words.out.empty()) return text;
+  text += coverage_text(verify_coverage(scenario, report, elapsed_ms), label_columns);
+  if (options.out.empty()) return text;
   return text + pad_right("File", label_columns) +
          (saved_violation(report) != nullptr
-              ? words.out + " (replay it with \"netsplit run " + words.out + "\")\n"
+              ? options.out + " (replay it with \"netsplit run " + options.out + "\")\n"
               : "not written, because no violation was found\n");
 }
 
-Status write_or_show(OutputFile& file, const std::string& text) {
-  if (file.is_open()) return file.write_or_print(text);
-  print(text);
-  return Done{};
-}
-
-}  // namespace
-
-int verify(const VerifyWords& words) {
-  const Result<Source> source = open_source_to_search(words.what, words.set);
+int verify_command(const VerifyOptions& options) {
+  const Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
   const Scenario& scenario = source.value().scenario;
-  VerifySettings settings;
-  if (const Status read = read_settings(words, settings); !read) return refuse(read.error());
+  if (printed_files(options) + (options.json ? 1 : 0) > 1)
+    return refuse(
+        "only one of --json, --out -, --junit - and --markdown - can use standard output");
+  const Result<std::string> code_file =
+      options.regression ? code_file_for(options.what, options.out) : std::string();
+  if (!code_file) return refuse(code_file.error());
+  OutputFile out, junit, markdown;
+  for (const Status& opened : {out.open("--out", options.out), junit.open("--junit", options.junit),
+                               markdown.open("--markdown", options.markdown)}) {
+    if (!opened) return refuse(opened.error());
+  }
+  VerifyRequest request = options.request;
+  for (const std::string& name : options.property) request.properties.push_back(snake_case(name));
+  request.runs_max = options.runs.value_or(UINT64_MAX);
 
   const Interruptible interruptible;
   std::optional<VerifyProgress> progress(std::in_place);
-  VerifyControl& control = settings.control;
-  control.now_ms = [begun = VerifyClock::now()] {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(VerifyClock::now() - begun)
-        .count();
-  };
+  VerifyControl control;
+  const Duration time_max = options.time.value_or(std::chrono::seconds(options.runs ? 0 : 10));
+  control.time_ms_max = std::chrono::ceil<std::chrono::milliseconds>(time_max).count();
+  control.execute = on_threads(options.threads);
+  control.now_ms = [stopwatch = Stopwatch()] { return stopwatch.elapsed_ms(); };
   control.is_cancelled = is_interrupted;
   control.on_progress = [&](const VerifyReport& so_far) {
     progress->show(so_far, control.now_ms());
   };
-  const Result<VerifyReport> verified = verify_scenario(scenario, settings.request, control);
+  const Result<VerifyReport> verified = verify_scenario(scenario, request, control);
   const std::int64_t elapsed_ms = control.now_ms();
   progress.reset();
   if (!verified) return refuse(verified.error());
 
   const VerifyReport& report = verified.value();
-  const std::vector<std::string> warnings = warning_lines(words.what, scenario.setup);
-  if (words.json) {
-    print(json_with_warnings(verify_json(scenario, settings.request, report), warnings,
-                             words.strict));
-  } else if (printed_files(words) == 0) {
+  const std::vector<std::string> warnings = warning_lines(options.what, scenario.setup);
+  if (options.json) {
+    print(json_with_warnings(verify_json(scenario, request, report), warnings, options.strict));
+  } else if (printed_files(options) == 0) {
     print_report(
-        verify_text(words, scenario, report, elapsed_ms, words.strict && !warnings.empty()));
+        verify_text(options, scenario, report, elapsed_ms, options.strict && !warnings.empty()));
   }
   Status written = Done{};
-  if (const VerifiedProperty* saved = saved_violation(report);
-      saved != nullptr && !words.out.empty()) {
-    written = write_or_show(settings.counterexample,
-                            counterexample_text(saved->counterexample->found.scenario, saved->name,
-                                                settings.code_file));
+  if (const VerifiedProperty* saved = saved_violation(report); saved != nullptr && out.is_open()) {
+    written = out.save_or_print(
+        counterexample_text(saved->counterexample->found.scenario, saved->name, code_file.value()));
   }
-  if (written && !words.junit.empty())
-    written = write_or_show(settings.junit, verify_junit(words, scenario, report, elapsed_ms));
-  if (written && !words.markdown.empty())
-    written = write_or_show(settings.markdown, verify_markdown(scenario, report, elapsed_ms));
+  if (written && junit.is_open())
+    written = junit.save_or_print(verify_junit(options, scenario, report, elapsed_ms));
+  if (written && markdown.is_open())
+    written = markdown.save_or_print(verify_markdown(scenario, report, elapsed_ms));
   if (!written) return refuse(written.error());
   if (is_interrupted()) end_as_interrupted();
-  return with_warnings(exit_status_of(report.verdict()), warnings, words.strict);
+  return with_warnings(exit_status_of(report.verdict()), warnings, options.strict);
+}
+
+}  // namespace
+
+void add_verify_command(Commands& commands) {
+  Command& command =
+      commands.add("verify", "Find out whether a protocol's properties hold under faults");
+  VerifyOptions& options = command.runs(verify_command);
+  command.scenario(options.what);
+  command.duration("--time", options.time,
+                   "Stop after this time [default: 10s, or no limit with --runs]");
+  command.number("--runs", 1, UINT64_MAX, options.runs,
+                 "Do a fixed amount of work instead: N random runs, and model checking in "
+                 "proportion. The report is then the same on every machine");
+  command.number("--seed", 0, UINT64_MAX, options.request.seed,
+                 "Seed of the random runs [default: 1]");
+  command.list("--property", "NAME", options.property,
+               "Verify only this property; may be repeated [default: every claimed property]");
+  command.set(options.set);
+  command.seed_shard(options.request.seed);
+  command.threads(options.threads);
+  command.text("--out", "FILE", options.out,
+               "Write the first counterexample to FILE as a scenario (- for standard output)");
+  command.regression(options.regression);
+  command.text("--junit", "FILE", options.junit, "Write the verdicts to FILE as JUnit XML");
+  command.text("--markdown", "FILE", options.markdown,
+               "Write the report to FILE as Markdown, with sequence diagrams");
+  command.json(options.json);
+  command.strict(options.strict);
+  command.memory_limit();
+  command.help(
+      {"The command shares its time among the fuzzer, sweeps and both model checkers, under the "
+       "scenario's fault model or the default model. Each property is violated, holds in every run "
+       "with up to some number of faults, has no violation in some number of random runs, or is "
+       "not tested. Every counterexample has been shrunk and replayed.",
+       {{"Turn fencing off, and save the counterexample",
+         {"netsplit verify lock-fenced --set fencing=off --out bug.json"}},
+        {"Get the same verdict on every machine", {"netsplit verify lock-fenced --runs 2000"}}},
+       {{as_expected, "No unexpected violation was found"},
+        {not_as_expected, "A property is violated, or --strict found a warning"},
+        {bad_input, bad_input_help},
+        {undecided, "No violation was found, but a property was not tested"}}});
 }
 
 }  // namespace netsplit::cli

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <vector>
 
 #include "cli/common.h"
 #include "cli/maelstrom/stored_runs.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
+#include "core/platform/files.h"
 #include "core/platform/platform.h"
 
 namespace netsplit::cli {
@@ -21,16 +21,7 @@ std::string table_of_runs(const std::vector<StoredRun>& runs) {
     const StoredRun& run = runs[i];
     rows.push_back({std::to_string(i + 1), run.time, run.workload, run.seed, run.result});
   }
-  std::vector<std::size_t> widths(rows.front().size());
-  for (const std::vector<std::string>& row : rows) {
-    for (std::size_t i = 0; i + 1 < row.size(); ++i)
-      widths[i] = std::max(widths[i], columns_of(row[i]) + 2);
-  }
-  std::string table;
-  for (const std::vector<std::string>& row : rows) {
-    for (std::size_t i = 0; i < row.size(); ++i) table += pad_right(row[i], widths[i]);
-    table += "\n";
-  }
+  const std::string table = table_text(rows);
   if (runs.size() <= rows_max) return table;
   return table + "… and " + counted(runs.size() - rows_max, "older run", "older runs") + "\n";
 }
@@ -42,10 +33,9 @@ int list_stored_runs(const ServeWords& words, const std::vector<StoredRun>& runs
   const std::filesystem::path index =
       std::filesystem::absolute(words.store, ignored).lexically_normal() / "index.html";
   // A page of the user's own is kept.
-  const Result<std::string> old = read_file(index.string());
+  const Result<std::string> old = read_input(index.string());
   if (old && !old.value().starts_with(index_page({}).substr(0, 160))) return as_expected;
-  std::ofstream page(index, std::ios::binary);
-  if ((page << index_page(runs)).flush())
+  if (platform::write_file(index.string(), index_page(runs)))
     print("To browse the reports, plots and logs, open " + index.string() + " in a browser.\n");
   return as_expected;
 }
@@ -60,18 +50,18 @@ Result<std::filesystem::path> folder_of_run(const ServeWords& words,
     if (!place) return place.failure();
     return runs[place.value() - 1].folder;
   }
-  if (is_file(words.run + "/results.edn")) return std::filesystem::path(words.run);
+  if (platform::exists(words.run + "/results.edn")) return std::filesystem::path(words.run);
   return Error{"RUN " + words.run +
                ": expected a number from the list that \"netsplit serve\" prints, latest, or a "
                "folder that contains results.edn"};
 }
 
 int open_stored_run(const std::filesystem::path& folder) {
-  if (const Result<std::string> report = read_file((folder / "report.txt").string()))
+  if (const Result<std::string> report = read_input((folder / "report.txt").string()))
     print(report.value() + "\n");
   for (const char* name : {"shrunk/run.json", "run.json", "history.edn"}) {
     const std::filesystem::path file = folder / name;
-    if (!is_file(file.string())) continue;
+    if (!platform::exists(file.string())) continue;
     const std::string quoted = shell_quoted(file.string());
     print("To look at this run, do one of these:\n  netsplit-desktop " + quoted +
           "\n  Start the page (npx netsplit serve, or ./dev run in a clone), and drop " + quoted +
@@ -89,7 +79,7 @@ int serve(const ServeWords& words) {
   if (!words.port.empty() || !words.host.empty())
     note("--port and --host have no effect, because the results are opened without a server");
   const std::vector<StoredRun> runs = stored_runs(words.store);
-  if (runs.empty() && !is_file(words.run + "/results.edn")) {
+  if (runs.empty() && !platform::exists(words.run + "/results.edn")) {
     return refuse("--store " + words.store +
                   ": there are no test results there; run \"netsplit test\" first, or name the "
                   "folder that it wrote");

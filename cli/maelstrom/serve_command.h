@@ -3,10 +3,6 @@
 
 #include <string>
 
-namespace CLI {
-class App;
-}
-
 namespace netsplit::cli {
 
 struct ServeWords {
@@ -15,7 +11,6 @@ struct ServeWords {
   std::string port, host;  // Maelstrom's options, which have no effect
 };
 
-void describe_serve(CLI::App& app, ServeWords& words);
 int serve(const ServeWords& words);
 
 }  // namespace netsplit::cli

@@ -5,7 +5,7 @@
 #include <ctime>
 #include <fstream>
 
-#include "cli/commands.h"
+#include "cli/draw_command.h"
 #include "cli/maelstrom/plots.h"
 #include "core/maelstrom/recording_file.h"
 
@@ -75,12 +75,12 @@ Status store_run(const fs::path& folder, const maelstrom::CheckedRun& run,
   write("rate.svg", rate_plot(journal));
   write("run.json", recording_file(journal, run.results, options, title));
   if (!error.empty()) return Error{error};
-  DrawWords diagram;
+  DrawOptions diagram;
   diagram.scenario = (folder / "run.json").string();
   diagram.what = "space-time";
   diagram.size = "1600x800";
   diagram.out = (folder / "messages.svg").string();
-  draw(diagram);  // it reports its own errors, which do not affect the verdict
+  draw_command(diagram);  // it reports its own errors, which do not affect the verdict
   return Done{};
 }
 

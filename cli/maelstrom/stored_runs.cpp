@@ -36,7 +36,7 @@ std::string time_in_name(const std::string& name) {
 
 void read_result(StoredRun& run) {
   run.result = "no results";
-  const Result<std::string> content = read_file((run.folder / "results.edn").string(), 64 << 20);
+  const Result<std::string> content = read_input((run.folder / "results.edn").string(), 64 << 20);
   if (!content) return;
   const Result<check::Datum> results = check::EdnReader(content.value(), "results.edn").datum();
   const check::Datum* const valid = results ? results.value().find("valid?") : nullptr;

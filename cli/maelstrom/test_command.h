@@ -4,10 +4,6 @@
 #include <string>
 #include <vector>
 
-namespace CLI {
-class App;
-}
-
 namespace netsplit::cli {
 
 // Maelstrom's exit statuses, which differ from those of the other commands.
@@ -30,7 +26,6 @@ struct TestWords {
   std::vector<std::string> node, arguments;
 };
 
-void describe_test(CLI::App& app, TestWords& words);
 // The long options, without their dashes.
 std::vector<std::string> test_option_names();
 int test(const TestWords& words);

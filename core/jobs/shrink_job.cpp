@@ -5,33 +5,20 @@
 #include "core/jobs/job_kinds.h"
 #include "core/report/shrink_report.h"
 #include "core/run/property_text.h"
-#include "core/scenario/registry.h"
 #include "core/search/found_scenario.h"
-#include "core/sweep/shrink.h"
 
 namespace netsplit::jobs {
 
 Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
-  std::string property = request.property;
-  if (property.empty()) {
-    Result<std::string> first = first_violated(request.scenario);
-    if (!first) return first.failure();
-    property = std::move(first).value();
-  }
-  const Result<check::Shrunk> made =
-      check::shrink(request.scenario.setup, property, make_session, {},
-                    [&](std::int64_t runs, const Setup& smallest) {
-                      JobProgress at;
-                      at.done = static_cast<std::uint64_t>(runs);
-                      at.left = smallest.script.size();
-                      return teller.go_on(at);
-                    });
+  const Result<ShrunkScenario> made = shrink_scenario(
+      request.scenario, request.property, [&](std::int64_t runs, const Setup& smallest) {
+        JobProgress at;
+        at.done = static_cast<std::uint64_t>(runs);
+        at.left = smallest.script.size();
+        return teller.go_on(at);
+      });
   if (!made) return made.failure();
-  const check::Shrunk& shrunk = made.value();
-  const auto found =
-      found_scenario(request.scenario, shrunk.setup, shrunk_title(request.scenario, property),
-                     shrunk.setup.until_us < request.scenario.setup.until_us);
-  if (!found) return found.failure();
+  const auto& [property, shrunk, found] = made.value();
   JobResult result;
   result.standing = PropertyStatus::violated;
   result.headline =
@@ -51,14 +38,14 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
   finding.name = supplied(property);
   finding.standing = PropertyStatus::violated;
   finding.verdict = phrase("violated");
-  for (const PropertyState& state : found.value().properties) {
+  for (const PropertyState& state : found.properties) {
     if (state.name != property) continue;
     finding.kind = kind_phrase(state.kind);
     finding.sentence = supplied(state.sentence);
     finding.why = state.witness.why_phrase();
     finding.verdict = phrase("violated at {}", {format_time_for_people(state.first_us)});
   }
-  show(finding, found.value().scenario, found.value().link);
+  show(finding, found.scenario, found.link);
   result.findings.push_back(std::move(finding));
   return result;
 }

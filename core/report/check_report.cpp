@@ -4,23 +4,16 @@
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
-#include "core/scenario/json_reader.h"
+#include "core/report/report_json.h"
+#include "core/report/sweep_file.h"
 
 namespace netsplit {
 
-std::vector<std::string> fault_kind_keys(check::FaultSet kinds) {
-  std::vector<std::string> keys;
-  for (std::uint32_t kind = 0; kind < check::fault_kinds; ++kind) {
-    if ((kinds >> kind & 1) != 0)
-      keys.emplace_back(enumerator_name_of(static_cast<check::FaultKind>(kind)));
-  }
-  return keys;
+Phrase names_phrase(const std::vector<std::string>& names) {
+  return joined(std::vector<Phrase>(names.begin(), names.end()), ", ");
 }
 
-Phrase fault_kinds_phrase(check::FaultSet kinds) {
-  const std::vector<std::string> keys = fault_kind_keys(kinds);
-  return joined(std::vector<Phrase>(keys.begin(), keys.end()), ", ");
-}
+Phrase fault_kinds_phrase(check::FaultSet kinds) { return names_phrase(fault_names(kinds)); }
 
 std::vector<Phrase> check_omissions(const Scenario& scenario, const check::CheckOptions& options,
                                     const check::CheckReport& report) {
@@ -36,16 +29,8 @@ std::vector<Phrase> check_omissions(const Scenario& scenario, const check::Check
 
 std::string check_json(const Scenario& scenario, const check::CheckOptions& options,
                        const check::CheckReport& report, const std::string& stop) {
-  const auto in_english = [](const std::vector<Phrase>& phrases) {
-    Json list = Json::array();
-    for (const Phrase& one : phrases) list.push_back(one.english());
-    return list;
-  };
   const check::Exploration& exploration = report.exploration;
-  Json json = Json::object();
-  if (!scenario.id.empty()) json["id"] = scenario.id;
-  if (!scenario.title.empty()) json["title"] = scenario.title;
-  json["protocol"] = scenario.setup.protocol;
+  Json json = report_start_json(scenario);
   const auto& properties = report.properties;
   const RunVerdict verdict = check_verdict_of(scenario, report).outcome;
   json["as_expected"] = verdict == RunVerdict::as_expected;
@@ -89,9 +74,9 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
   json["messages"] = report.messages;
   json["networks"] = report.networks;
   json["histories"] = report.histories;
-  json["faults_not_injected"] = fault_kind_keys(faults_left_out(scenario, options));
-  json["left_out"] = in_english(check_omissions(scenario, options, report));
-  json["whole"] = in_english(report.whole);
+  json["faults_not_injected"] = fault_names(faults_left_out(scenario, options));
+  json["left_out"] = english_list(check_omissions(scenario, options, report));
+  json["whole"] = english_list(report.whole);
   json["near"] = report.near.english();
   json["properties"] = Json::array();
   for (const check::CheckedProperty& property : properties) {
@@ -115,8 +100,8 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
     if (!property.witness.why.empty()) one["why"] = property.witness.why;
     if (property.way) {
       one["way"] = enumerator_name_of(property.way->kind);
-      one["steps"] = in_english(property.way->steps);
-      one["changes"] = in_english(property.way->changes);
+      one["steps"] = english_list(property.way->steps);
+      one["changes"] = english_list(property.way->changes);
       if (property.way->loop_start) one["loop_start"] = *property.way->loop_start;
       if (!property.way->timing.empty()) one["timing"] = property.way->timing.english();
       if (!property.way->afterwards.empty()) one["afterwards"] = property.way->afterwards.english();

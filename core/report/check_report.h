@@ -16,7 +16,7 @@ std::vector<Phrase> check_omissions(const Scenario& scenario, const check::Check
 
 // "loss, crash": the keys of these kinds in a fault model.
 Phrase fault_kinds_phrase(check::FaultSet kinds);
-std::vector<std::string> fault_kind_keys(check::FaultSet kinds);
+Phrase names_phrase(const std::vector<std::string>& names);
 
 // A labelled line of a report: "Explored", then a sentence.
 struct CoverageLine {

@@ -126,23 +126,6 @@ std::string changes_text(std::string_view changes) {
   return text;
 }
 
-// A timed path already has the steps of its explanation, and a loop needs every one of its steps.
-std::string path_text(const check::Path& path, std::string_view property) {
-  const std::string remarks = remark_line(path.afterwards) + remark_line(path.timing);
-  if (!path.setup.manual || path.loop_start)
-    return numbered_steps_text(path.steps, path.changes, path.loop_start) + remarks;
-  const Explanation explanation = explain_run(*make_session(path.setup).value(), property);
-  return numbered_steps_text(timed_sentences(explanation), joined_changes(explanation)) +
-         remark_line(explanation.left_out) + remarks;
-}
-
-const char* status_mark(const check::CheckedProperty& property) {
-  if (!why_not_checked(property).empty() || property.standing == PropertyStatus::open) return "? ";
-  return property.standing == PropertyStatus::holds ? "✓ " : "✗ ";
-}
-
-}  // namespace
-
 std::string numbered_steps_text(const std::vector<Phrase>& steps,
                                 const std::vector<Phrase>& changes,
                                 std::optional<std::size_t> loop_start) {
@@ -156,6 +139,26 @@ std::string numbered_steps_text(const std::vector<Phrase>& steps,
     if (i < changes.size()) text += changes_text(changes[i].english());
   }
   return text;
+}
+
+// A timed path already has the steps of its explanation, and a loop needs every one of its steps.
+std::string path_text(const check::Path& path, std::string_view property) {
+  const std::string remarks = remark_line(path.afterwards) + remark_line(path.timing);
+  if (!path.setup.manual || path.loop_start)
+    return numbered_steps_text(path.steps, path.changes, path.loop_start) + remarks;
+  const Explanation explanation = explain_run(*make_session(path.setup).value(), property);
+  return explained_steps_text(explanation) + remark_line(explanation.left_out) + remarks;
+}
+
+const char* status_mark(const check::CheckedProperty& property) {
+  if (!why_not_checked(property).empty() || property.standing == PropertyStatus::open) return "? ";
+  return property.standing == PropertyStatus::holds ? "✓ " : "✗ ";
+}
+
+}  // namespace
+
+std::string explained_steps_text(const Explanation& explanation) {
+  return numbered_steps_text(timed_sentences(explanation), joined_changes(explanation), {});
 }
 
 Phrase gap_phrase(const CheckVerdict& verdict, const check::CheckReport& report,
@@ -226,10 +229,10 @@ std::string check_properties_text(const Scenario& scenario, const check::CheckRe
   for (const check::CheckedProperty& property : report.properties) {
     const auto [status, reason] = check_verdict(scenario, property, report);
     if (property.way || property.standing == PropertyStatus::violated) {
-      text += status_mark(property) + property.name + " (" + kind_phrase(property.kind).english() +
-              "): " + status.english() + (reason.empty() ? "" : ": " + reason.english()) + "\n" +
-              description_line(property.name, property.sentence);
-      if (!property.witness.why.empty()) text += "    Why: " + property.witness.why + "\n";
+      const std::string verdict =
+          status.english() + (reason.empty() ? "" : ": " + reason.english());
+      text += status_mark(property) + property_lines(property.name, property.kind, verdict,
+                                                     property.sentence, property.witness.why);
       if (property.way)
         text += std::string("    ") + path_heading(property) + "\n" +
                 path_text(*property.way, property.name);

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
+#include "core/explain/explanation.h"
 #include "core/report/check_report.h"
 
 namespace netsplit {
@@ -13,9 +13,7 @@ namespace netsplit {
 // `stop` is the name of exploration.stop or, when the check was cancelled, "time" or "interrupted".
 
 // Each step on a line, with the fields that it changed below it.
-std::string numbered_steps_text(const std::vector<Phrase>& steps,
-                                const std::vector<Phrase>& changes,
-                                std::optional<std::size_t> loop_start = std::nullopt);
+std::string explained_steps_text(const Explanation& explanation);
 
 // Why the check is undecided.
 Phrase gap_phrase(const CheckVerdict& verdict, const check::CheckReport& report,

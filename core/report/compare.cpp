@@ -10,13 +10,6 @@
 namespace netsplit {
 namespace {
 
-std::int64_t value_of(const Setup& setup, const ParameterInfo& info) {
-  for (const auto& [name, value] : setup.parameters) {
-    if (name == info.name) return value;
-  }
-  return info.usual;
-}
-
 const std::vector<ParameterInfo>& parameters_of(const Setup& setup) {
   const Result<ProtocolEntry> protocol = protocol_of(setup);
   NETSPLIT_ASSERT(protocol);
@@ -27,7 +20,7 @@ const std::vector<ParameterInfo>& parameters_of(const Setup& setup) {
 std::vector<const ParameterInfo*> differing(const Setup& first, const Setup& other) {
   std::vector<const ParameterInfo*> found;
   for (const ParameterInfo& info : parameters_of(first)) {
-    if (value_of(first, info) != value_of(other, info)) found.push_back(&info);
+    if (setting_value(first, info) != setting_value(other, info)) found.push_back(&info);
   }
   return found;
 }
@@ -44,8 +37,7 @@ Status assign(Setup& setup, std::string_view assignment) {
     if (info.name != name) continue;
     const Result<std::int64_t> value = parse_parameter(info, assignment.substr(equals + 1));
     if (!value) return value.failure();
-    std::erase_if(setup.parameters, [&](const auto& one) { return one.first == name; });
-    if (value.value() != info.usual) setup.parameters.emplace_back(name, value.value());
+    set_setting(setup, info, value.value());
     return Done{};
   }
   return Error{unknown_name(phrase("parameter"), name, known)};
@@ -119,7 +111,7 @@ std::string what_differs(const Setup& first, const Setup& other,
   std::string text;
   for (const ParameterInfo* info : differing(first, other)) {
     text += (text.empty() ? "" : ", ") + in_words(info->name) + " = " +
-            in_words(format_parameter(*info, value_of(other, *info)));
+            in_words(format_parameter(*info, setting_value(other, *info)));
   }
   return text;
 }

@@ -1,18 +1,13 @@
 #include "core/report/fuzz_report.h"
 
-
 #include "core/base/hash.h"
 #include "core/report/check_text.h"
 #include "core/report/disk_fault_caveat.h"
+#include "core/report/report_json.h"
 #include "core/scenario/fault_model_json.h"
-#include "core/scenario/json_reader.h"
 #include "core/scenario/scenario_json.h"
 
 namespace netsplit {
-
-Phrase names_phrase(const std::vector<std::string>& names) {
-  return joined(std::vector<Phrase>(names.begin(), names.end()), ", ");
-}
 
 Phrase handlers_phrase(const std::vector<fuzz::Handler>& handlers) {
   std::vector<Phrase> parts;
@@ -110,11 +105,7 @@ std::string fuzz_json(const FuzzOutcome& outcome) {
   json["runaway_runs"] = report.runaway_runs;
   json["steps"] = report.steps;
   json["states"] = report.states;
-  json["handlers_not_run"] = Json::array();
-  for (const fuzz::Handler& handler : report.handlers_not_run) {
-    json["handlers_not_run"].push_back(
-        {{"kind", enumerator_name_of(handler.kind)}, {"name", handler.name}});
-  }
+  json["handlers_not_run"] = handlers_json(report.handlers_not_run);
   json["not_reached"] = report.not_reached;
   if (!outcome.counterexample) return pretty_json(json);
   const FuzzCounterexample& counterexample = *outcome.counterexample;

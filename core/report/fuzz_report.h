@@ -10,7 +10,6 @@
 
 namespace netsplit {
 
-Phrase names_phrase(const std::vector<std::string>& names);
 // "message Vote, timer retry", or "none".
 Phrase handlers_phrase(const std::vector<fuzz::Handler>& handlers);
 

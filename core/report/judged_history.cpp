@@ -199,6 +199,15 @@ const std::vector<std::string>& judged_models() {
   return models;
 }
 
+std::optional<ObjectKind> object_of_model(const std::string& model) {
+  if (model == "mutex") return ObjectKind::lock;
+  for (std::size_t i = 0; i < enumerator_names<ObjectKind>().size(); ++i) {
+    const auto object = static_cast<ObjectKind>(i);
+    if (check::name_of_object(object) == model) return object;
+  }
+  return std::nullopt;
+}
+
 Status check_model(const std::string& model) {
   if (model.empty() || is_in(judged_models(), model)) return Done{};
   return Error{"--model " + model + ": there is no such model; " +
@@ -266,11 +275,7 @@ Result<HistoryInFile> read_history_file(std::string bytes, const std::string& so
   meaning.initial = question.initial;
   meaning.failed_cas_looked = question.trust_failed_cas;
   meaning.starts_empty = question.starts_empty;
-  for (std::size_t i = 0; i < enumerator_names<ObjectKind>().size(); ++i) {
-    const auto object = static_cast<ObjectKind>(i);
-    if (!model.empty() && check::name_of_object(object) == model) meaning.object = object;
-  }
-  if (model == "mutex") meaning.object = ObjectKind::lock;
+  meaning.object = object_of_model(model);
   Result<check::History> history = check::history_of_file(file.recorded, meaning);
   if (!history) return history.failure();
   history.value().ownerless = model == "mutex";

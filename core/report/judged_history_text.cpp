@@ -10,8 +10,7 @@
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
 #include "core/report/judged_history.h"
-#include "core/report/linearizability_report.h"
-#include "core/scenario/json_reader.h"
+#include "core/report/report_json.h"
 #include "core/transactions/isolation_level.h"
 
 namespace netsplit {
@@ -218,27 +217,72 @@ Phrase history_report(const JudgedHistory& judged, const std::string& prefix, Re
   return report.take();
 }
 
-Json clean(const std::string& text) {
-  // A history's texts may hold any bytes; JSON may not.
-  return Json::parse(Json(text).dump(-1, ' ', false, Json::error_handler_t::replace));
-}
-
-Json json_of(const std::vector<Phrase>& sentences) {
-  Json list = Json::array();
-  for (const Phrase& sentence : sentences) list.push_back(clean(sentence.english()));
-  return list;
-}
-
 Json json_of(const std::vector<check::HistoryFinding>& findings) {
   Json list = Json::array();
   for (const check::HistoryFinding& finding : findings) {
     list.push_back({{"name", finding.name},
                     {"count", finding.count},
-                    {"sentence", clean(finding.sentence.english())},
-                    {"steps", json_of(finding.steps)},
+                    {"sentence", finding.sentence.english()},
+                    {"steps", english_list(finding.steps)},
                     {"lines", finding.lines}});
   }
   return list;
+}
+
+Json anomalies_json(const JudgedHistory& judged) {
+  Json json = Json::object();
+  json["source"] = judged.source;
+  json["model"] = judged.model;
+  json["ruling"] = judged.ruling == Ruling::linearizable ? "holds"
+                   : judged.ruling == Ruling::unknown    ? "unknown"
+                                                         : "violated";
+  json["operations"] = judged.operations;
+  if (!judged.consistency.empty()) json["consistency"] = judged.consistency;
+  json["excluded"] = judged.excluded;
+  json["findings"] = json_of(judged.findings);
+  json["delays"] = json_of(judged.delays);
+  json["notes"] = english_list(judged.notes);
+  return json;
+}
+
+// Operations are named by their line, or in a run by their number.
+Json linearizability_json(const JudgedHistory& judged) {
+  const check::History& history = *judged.history;
+  const check::Judgement& judgement = judged.judgement;
+  const auto operation = [&](std::int32_t i) -> const check::HistoryOperation& {
+    return history.operations[static_cast<std::size_t>(i)];
+  };
+  Json json = Json::object();
+  json["source"] = judged.source;
+  json["model"] = judged.model;
+  json["ruling"] = std::string(enumerator_name_of(judgement.ruling));
+  json["operations"] = history.operations.size();
+  json["configurations"] = judgement.configurations;
+  json["parts"] = Json::array();
+  for (const check::PartRuling& part : judgement.parts) {
+    Json one = Json::object();
+    if (check::has_keys(history) && static_cast<std::size_t>(part.key) < history.keys.size())
+      one["key"] = history.keys[static_cast<std::size_t>(part.key)];
+    if (history.object == check::ObjectKind::set) {
+      if (history.named)
+        one["element"] = check::value_name(history, part.key);
+      else
+        one["element"] = part.key;
+    }
+    one["ruling"] = std::string(enumerator_name_of(part.ruling));
+    one["order"] = Json::array();
+    for (const std::int32_t i : part.order) one["order"].push_back(operation(i).line);
+    one["misfits"] = Json::array();
+    for (const std::int32_t i : part.misfits) {
+      one["misfits"].push_back({{"line", operation(i).line},
+                                {"client", check::client_name(history, operation(i).client)},
+                                {"operation", check::describe(history, operation(i), SIZE_MAX)}});
+    }
+    if (part.stopped_at >= 0) one["stopped_at"] = operation(part.stopped_at).line;
+    json["parts"].push_back(std::move(one));
+  }
+  if (!judged.first_value.empty()) json["first_value"] = judged.first_value;
+  return json;
 }
 
 }  // namespace
@@ -254,26 +298,10 @@ Phrase judged_phrase(const JudgedHistory& judged) {
 }
 
 std::string judged_json(const JudgedHistory& judged) {
-  if (judged.history) {
-    Json json = Json::parse(judge_json(*judged.history, judged.judgement, judged.source));
-    if (!judged.first_value.empty()) json["first_value"] = clean(judged.first_value);
-    json["warnings"] = json_of(judged.warnings);
-    return json.dump(2) + "\n";
-  }
-  Json json = Json::object();
-  json["source"] = clean(judged.source);
-  json["model"] = judged.model;
-  json["ruling"] = judged.ruling == Ruling::linearizable ? "holds"
-                   : judged.ruling == Ruling::unknown    ? "unknown"
-                                                         : "violated";
-  json["operations"] = judged.operations;
-  if (!judged.consistency.empty()) json["consistency"] = judged.consistency;
-  json["excluded"] = judged.excluded;
-  json["findings"] = json_of(judged.findings);
-  json["delays"] = json_of(judged.delays);
-  json["notes"] = json_of(judged.notes);
-  json["warnings"] = json_of(judged.warnings);
-  return json.dump(2) + "\n";
+  Json json = judged.history ? linearizability_json(judged) : anomalies_json(judged);
+  json["warnings"] = english_list(judged.warnings);
+  // A history's texts may hold any bytes; JSON may not.
+  return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 }  // namespace netsplit

@@ -4,13 +4,13 @@
 
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/report/report_json.h"
 #include "core/run/faulty_property.h"
 #include "core/run/property_text.h"
-#include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 namespace {
@@ -48,20 +48,6 @@ Json row_json(const Row& row) {
     }
   }
   return nullptr;
-}
-
-const char* ending_text(Ending ending) {
-  switch (ending) {
-    case Ending::running:
-      return "running";
-    case Ending::quiet:
-      return "quiet";
-    case Ending::end_of_time:
-      return "end_of_time";
-    case Ending::too_many_steps:
-      return "too_many_steps";
-  }
-  return "";
 }
 
 Json counters_json(const Counters& counters) {
@@ -133,6 +119,12 @@ std::string description_line(std::string_view name, std::string_view description
   return std::string(indent, ' ') + std::string(description) + "\n";
 }
 
+std::string property_lines(std::string_view name, PropertyKind kind, const std::string& status,
+                           std::string_view description, const std::string& why) {
+  return std::string(name) + " (" + kind_phrase(kind).english() + "): " + status + "\n" +
+         description_line(name, description) + (why.empty() ? "" : "    Why: " + why + "\n");
+}
+
 std::string lines_by_kind(const std::string& label,
                           const std::vector<const PropertyState*>& properties) {
   std::string text;
@@ -180,10 +172,7 @@ std::string event_json(const Session& session, const Trace& trace, EventIndex in
 std::string report_json(const Scenario& scenario, const HeadlessRun& run, const std::string& link,
                         const std::optional<Comparison>& compared) {
   const Session& session = *run.session;
-  Json json = Json::object();
-  if (!scenario.id.empty()) json["id"] = scenario.id;
-  if (!scenario.title.empty()) json["title"] = scenario.title;
-  json["protocol"] = scenario.setup.protocol;
+  Json json = report_start_json(scenario);
   json["seed"] = scenario.setup.seed;
   const bool differs = compared && compared->outcome == Reproduction::differs;
   const RunVerdict verdict = differs ? RunVerdict::not_as_expected : verdict_on(run.properties);
@@ -196,7 +185,7 @@ std::string report_json(const Scenario& scenario, const HeadlessRun& run, const 
   if (run.lesson_flaws) json["lesson_flaws"] = *run.lesson_flaws;
   json["counters"] = counters_json(session.counters());
   json["meters"] = meters_json(session, run.trace);
-  json["ending"] = ending_text(session.ending());
+  json["ending"] = enumerator_name_of(session.ending());
   if (session.ending() == Ending::too_many_steps)
     json["limit"] = {{"name", "steps"}, {"value", session.steps()}, {"option", "--steps"}};
   json["end_us"] = session.now_us();

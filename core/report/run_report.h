@@ -24,6 +24,10 @@ std::string report_heading(const Scenario& scenario, const std::string& detail =
 std::string description_line(std::string_view name, std::string_view description,
                              std::size_t indent = 4);
 
+// "name (safety): status", then the description and the witness `why`, if there are any.
+std::string property_lines(std::string_view name, PropertyKind kind, const std::string& status,
+                           std::string_view description, const std::string& why);
+
 // One line for each kind of property: "✓ Properties that hold (safety): a, b".
 std::string lines_by_kind(const std::string& label,
                           const std::vector<const PropertyState*>& properties);

@@ -5,11 +5,10 @@
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/base/phrase.h"
-#include "core/challenge/rules.h"
 #include "core/explain/explanation.h"
 #include "core/report/check_text.h"
+#include "core/report/compare.h"
 #include "core/report/run_report.h"
-#include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/node_names.h"
 #include "core/scenario/registry.h"
@@ -84,7 +83,7 @@ std::string describe_parameters(const Setup& setup) {
   if (protocol.value().info->parameters.empty()) return "none";
   std::vector<std::string> parts;
   for (const ParameterInfo& info : protocol.value().info->parameters) {
-    const std::int64_t value = challenge::parameter_value(setup, std::string(info.name));
+    const std::int64_t value = setting_value(setup, info);
     parts.push_back(std::string(info.name) + "=" + format_parameter(info, value));
     if (value != info.usual)
       parts.back() += " (default " + format_parameter(info, info.usual) + ")";
@@ -141,16 +140,13 @@ std::string describe_setup(const Setup& setup) {
 }
 
 std::string describe_violation(const PropertyState& state) {
-  std::string text =
-      "✗ " + std::string(state.name) + " (" + kind_phrase(state.kind).english() + "): violated";
-  if (state.kind == PropertyKind::always) text += " at " + format_time_for_people(state.first_us);
-  text += "\n" + description_line(state.name, state.sentence);
-  return state.witness.why.empty() ? text : text + "    Why: " + state.witness.why + "\n";
+  return "✗ " + property_lines(state.name, state.kind, verdict_text(state), state.sentence,
+                               state.witness.why);
 }
 
 std::string describe_steps(const Setup& setup, std::string_view property) {
   const Explanation explanation = explain_run(*make_session(setup).value(), property);
-  std::string text = numbered_steps_text(timed_sentences(explanation), joined_changes(explanation));
+  std::string text = explained_steps_text(explanation);
   for (const Phrase& remark : {explanation.ending, explanation.left_out}) {
     if (!remark.empty()) text += "    " + remark.english() + "\n";
   }
@@ -171,8 +167,8 @@ std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after
   return lines;
 }
 
-std::string shrink_text(const Scenario& original, const std::string& property,
-                        const check::Shrunk& shrunk, const FoundScenario& found) {
+std::string shrink_text(const Scenario& original, const ShrunkScenario& result) {
+  const auto& [property, shrunk, found] = result;
   std::string text = original.id.empty() ? std::string() : original.id + ": ";
   text += original.title.empty() ? protocol_label(original.setup) : original.title;
   text += "\nResult: " + property + " is still violated with " +
@@ -193,8 +189,8 @@ std::string shrink_text(const Scenario& original, const std::string& property,
                                     : "\nLink   " + found.link + "\n");
 }
 
-std::string shrink_json(const Scenario& original, const std::string& property,
-                        const check::Shrunk& shrunk, const FoundScenario& found) {
+std::string shrink_json(const Scenario& original, const ShrunkScenario& result) {
+  const auto& [property, shrunk, found] = result;
   Json json = Json::object();
   json["property"] = property;
   json["runs"] = shrunk.runs;

@@ -21,11 +21,9 @@ std::string describe_steps(const Setup& setup, std::string_view property);
 // What got smaller: "inputs", then "3 (was 12)".
 std::vector<CoverageLine> shrink_changes(const Setup& before, const Setup& after);
 
-std::string shrink_text(const Scenario& original, const std::string& property,
-                        const check::Shrunk& shrunk, const FoundScenario& found);
+std::string shrink_text(const Scenario& original, const ShrunkScenario& result);
 
 // One JSON document. docs/output-formats.md.
-std::string shrink_json(const Scenario& original, const std::string& property,
-                        const check::Shrunk& shrunk, const FoundScenario& found);
+std::string shrink_json(const Scenario& original, const ShrunkScenario& result);
 
 }  // namespace netsplit

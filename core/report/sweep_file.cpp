@@ -16,18 +16,6 @@ namespace {
 constexpr std::size_t names_max = 1000;
 constexpr std::uint32_t shards_max = 1'000'000;
 
-Json names_json(const std::vector<std::string>& names) {
-  Json json = Json::array();
-  for (const std::string& name : names) json.push_back(name);
-  return json;
-}
-
-std::vector<std::string> read_names(const JsonCursor& at) {
-  std::vector<std::string> names;
-  for (const JsonCursor& name : at.items(names_max)) names.push_back(name.text(200));
-  return names;
-}
-
 std::uint64_t read_natural(const JsonCursor& root, const char* key) {
   const auto at = root.require(key);
   return at ? at->natural() : 0;
@@ -67,11 +55,11 @@ void read_header(const JsonCursor& root, SweepHeader& header) {
   if (const auto at = root.require("scenario")) header.scenario = at->text(200);
   if (const auto at = root.require("run")) header.run_hash = read_run_hash(*at);
   if (const auto at = root.find("behaviour")) header.behaviour = read_run_hash(*at);
-  if (const auto at = root.require("properties")) header.properties = read_names(*at);
+  if (const auto at = root.require("properties")) header.properties = at->texts(names_max, 200);
   const auto some_of_them = [&](const char* key) {
     std::vector<std::string> names;
     const auto at = root.require(key);
-    if (at) names = read_names(*at);
+    if (at) names = at->texts(names_max, 200);
     for (const std::string& name : names) property_of(*at, name, header);
     return names;
   };
@@ -80,7 +68,7 @@ void read_header(const JsonCursor& root, SweepHeader& header) {
   if (root.find("modelled")) header.modelled = some_of_them("modelled");
   if (root.find("unclaimed")) header.unclaimed = some_of_them("unclaimed");
   if (const auto at = root.find("fault_model")) header.fault_model = at->text(json_bytes_max);
-  if (const auto at = root.require("faults")) header.faults = read_names(*at);
+  if (const auto at = root.require("faults")) header.faults = at->texts(names_max, 200);
   if (const auto at = root.find("vary_script")) header.vary_script = at->flag();
   header.seeds.first = read_natural(root, "first_seed");
   header.seeds.last = read_natural(root, "last_seed");
@@ -248,14 +236,14 @@ std::string header_text(const SweepHeader& header) {
   json["scenario"] = header.scenario;
   json["run"] = format_hash(header.run_hash);
   if (header.behaviour) json["behaviour"] = format_hash(*header.behaviour);
-  json["properties"] = names_json(header.properties);
-  json["sometimes"] = names_json(header.sometimes);
-  json["judged"] = names_json(header.judged);
-  json["faults"] = names_json(header.faults);
+  json["properties"] = header.properties;
+  json["sometimes"] = header.sometimes;
+  json["judged"] = header.judged;
+  json["faults"] = header.faults;
   if (header.vary_script) json["vary_script"] = true;
   if (!header.fault_model.empty()) json["fault_model"] = header.fault_model;
-  if (!header.modelled.empty()) json["modelled"] = names_json(header.modelled);
-  if (!header.unclaimed.empty()) json["unclaimed"] = names_json(header.unclaimed);
+  if (!header.modelled.empty()) json["modelled"] = header.modelled;
+  if (!header.unclaimed.empty()) json["unclaimed"] = header.unclaimed;
   json["first_seed"] = header.seeds.first;
   json["last_seed"] = header.seeds.last;
   json["seeds_per_block"] = check::seeds_per_block;

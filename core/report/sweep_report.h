@@ -8,7 +8,7 @@
 #include "core/base/phrase.h"
 #include "core/report/sweep_file.h"
 #include "core/search/found_scenario.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 

@@ -9,10 +9,11 @@
 #include "core/report/disk_fault_caveat.h"
 #include "core/report/explanation_text.h"
 #include "core/report/fuzz_report.h"
+#include "core/report/report_json.h"
 #include "core/report/run_report.h"
+#include "core/report/sweep_file.h"
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
-#include "core/scenario/json_reader.h"
 
 namespace netsplit {
 namespace {
@@ -76,17 +77,11 @@ Phrase fault_model_phrase(const Scenario& scenario) {
   return text;
 }
 
-Json english_list(const std::vector<Phrase>& phrases) {
-  Json list = Json::array();
-  for (const Phrase& one : phrases) list.push_back(one.english());
-  return list;
-}
-
 Json proof_json(const Proof& proof) {
   return {{"faults", proof.faults == Proof::any_number ? Json() : Json(proof.faults)},
           {"reaches_model_limit", proof.reaches_model_limit},
-          {"covered", fault_kind_keys(proof.covered)},
-          {"sampled", fault_kind_keys(proof.sampled)},
+          {"covered", fault_names(proof.covered)},
+          {"sampled", fault_names(proof.sampled)},
           {"until_us", proof.until_us == never_us ? Json() : Json(proof.until_us)},
           {"partial_synchrony", proof.assumes_partial_synchrony},
           {"exact", proof.is_exact}};
@@ -106,7 +101,7 @@ Json verified_json(const VerifiedProperty& property) {
   const Counterexample& counterexample = *property.counterexample;
   json["why"] = counterexample.explanation.why.english();
   json["found_by"] = enumerator_name_of(counterexample.source);
-  json["injected"] = fault_kind_keys(counterexample.injected);
+  json["injected"] = fault_names(counterexample.injected);
   json["steps"] = english_list(timed_sentences(counterexample.explanation));
   json["changes"] = english_list(joined_changes(counterexample.explanation));
   json["trace_hash"] = format_hash(counterexample.found.trace_hash);
@@ -235,14 +230,12 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
 
 std::string violation_text(const VerifiedProperty& property) {
   const Counterexample& counterexample = *property.counterexample;
-  std::string text = "✗ " + property.name + " (" + kind_phrase(property.kind).english() +
-                     "): " + verdict_phrase(property).english() + "\n" +
-                     description_line(property.name, property.sentence);
-  if (!counterexample.explanation.why.empty())
-    text += "    Why: " + counterexample.explanation.why.english() + "\n";
-  text += numbered_steps_text(timed_sentences(counterexample.explanation),
-                              joined_changes(counterexample.explanation));
-  text += "    " + joined(verdict_details(property), " ").english() + "\n";
+  const std::string text =
+      "✗ " +
+      property_lines(property.name, property.kind, verdict_phrase(property).english(),
+                     property.sentence, counterexample.explanation.why.english()) +
+      explained_steps_text(counterexample.explanation) + "    " +
+      joined(verdict_details(property), " ").english() + "\n";
   const FoundScenario& found = counterexample.found;
   return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
 }
@@ -298,10 +291,7 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
 
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
                         const VerifyReport& report) {
-  Json json = Json::object();
-  if (!scenario.id.empty()) json["id"] = scenario.id;
-  if (!scenario.title.empty()) json["title"] = scenario.title;
-  json["protocol"] = scenario.setup.protocol;
+  Json json = report_start_json(scenario);
   json["as_expected"] = report.verdict() == RunVerdict::as_expected;
   json["verdict"] = enumerator_name_of(report.verdict());
   json["stop"] = enumerator_name_of(report.stop);
@@ -309,11 +299,7 @@ std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
   json["fault_model"] = fault_model_phrase(scenario).english();
   json["runs"] = report.random.runs;
   json["states"] = report.states;
-  json["handlers_not_run"] = Json::array();
-  for (const fuzz::Handler& handler : report.random.handlers_not_run) {
-    json["handlers_not_run"].push_back(
-        {{"kind", enumerator_name_of(handler.kind)}, {"name", handler.name}});
-  }
+  json["handlers_not_run"] = handlers_json(report.random.handlers_not_run);
   json["not_reached"] = report.random.not_reached;
   json["properties"] = Json::array();
   for (const VerifiedProperty& property : report.properties)

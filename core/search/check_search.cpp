@@ -1,7 +1,6 @@
 #include "core/search/check_search.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "core/activity/activity.h"
@@ -91,22 +90,43 @@ check::CheckOptions unrelaxed_options_of(const Scenario& scenario, bool timed) {
 
 std::span<const CheckBound> check_bounds() {
   constexpr std::int64_t most = check::faults_max;
-  static constexpr std::array<CheckBound, 14> bounds{{
-      {"drops", &CheckRequest::drops, 0, most, false, false},
-      {"duplicates", &CheckRequest::duplicates, 0, most, false, false},
-      {"crashes", &CheckRequest::crashes, 0, most, false, false},
-      {"repeats", &CheckRequest::repeats, 0, check::repeats_unbounded, false, false},
-      {"pauses", &CheckRequest::pauses, 0, most, false, true},
-      {"max-pause", &CheckRequest::max_pause_us, 1, time_max_us, true, true},
-      {"delays", &CheckRequest::delays, 0, most, false, true},
-      {"max-latency", &CheckRequest::max_latency_us, 1, time_max_us, true, true},
-      {"clock-steps", &CheckRequest::clock_steps, 0, most, false, true},
-      {"clock-step", &CheckRequest::clock_step_us, 1, time_max_us, true, true},
-      {"drift", &CheckRequest::drift_ppm, 0, drift_max_ppm, false, true},
-      {"grid", &CheckRequest::grid_us, 1, time_max_us, true, true},
-      {"states", &CheckRequest::states, 1, 1'000'000'000'000, false, false},
-      {"depth", &CheckRequest::depth, 1, 1'000'000'000, false, false},
-  }};
+  static constexpr CheckBound bounds[] = {
+      {"drops", &CheckRequest::drops, 0, most, false, false,
+       "Maximum number of lost messages [default: from the scenario]"},
+      {"duplicates", &CheckRequest::duplicates, 0, most, false, false,
+       "Maximum number of duplicated messages [default: from the scenario]"},
+      {"crashes", &CheckRequest::crashes, 0, most, false, false,
+       "Maximum number of crashes [default: from the scenario]"},
+      {"repeats", &CheckRequest::repeats, 0, check::repeats_unbounded, false, false,
+       "Maximum number of firings of each timer, or \"unbounded\" [default: 2]"},
+      {"pauses", &CheckRequest::pauses, 0, most, false, true,
+       "With --timed: maximum number of pauses [default: from the fault model]"},
+      {"max-pause", &CheckRequest::max_pause_us, 1, time_max_us, true, true,
+       "With --timed: maximum length of a pause [default: from the fault model, or no limit]"},
+      {"delays", &CheckRequest::delays, 0, most, false, true,
+       "With --timed: maximum number of messages that exceed their link's latency [default: from "
+       "the fault model]"},
+      {"max-latency", &CheckRequest::max_latency_us, 1, time_max_us, true, true,
+       "With --timed: maximum latency of a delayed message [default: from the fault model, or no "
+       "limit]"},
+      {"clock-steps", &CheckRequest::clock_steps, 0, most, false, true,
+       "With --timed: maximum number of wall clock steps [default: from the fault model]"},
+      {"clock-step", &CheckRequest::clock_step_us, 1, time_max_us, true, true,
+       "With --timed: size of a clock step, forward or back [default: from the fault model, or the "
+       "length of the run]"},
+      {"drift", &CheckRequest::drift_ppm, 0, drift_max_ppm, false, true,
+       "With --timed: each clock can run N parts per million fast or slow [default: from the fault "
+       "model]"},
+      {"grid", &CheckRequest::grid_us, 1, time_max_us, true, true,
+       "With --timed: also run handlers that read a clock at each multiple of DURATION [default: "
+       "none]"},
+      {"states", &CheckRequest::states, 1, 1'000'000'000'000, false, false,
+       "Stop once the search has found more than N states. The limit is tested only after each "
+       "batch of up to 4,096 states is expanded, so the final count can be far above N [default: "
+       "no limit]"},
+      {"depth", &CheckRequest::depth, 1, 1'000'000'000, false, false,
+       "Stop after N levels of the breadth-first search [default: no limit]"},
+  };
   return bounds;
 }
 

@@ -12,7 +12,7 @@
 #include "core/base/fields.h"
 #include "core/check/check.h"
 #include "core/scenario/scenario.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 
@@ -32,7 +32,7 @@ struct CheckRequest {
          clock_step_us, grid_us, states, depth)
 };
 
-// A bound of a request, and the option that sets it.
+// A bound of a request. The command line and the window derive their options from these rows.
 struct CheckBound {
   const char* option;  // without the dashes
   CheckRequest::Bound CheckRequest::*value;
@@ -40,6 +40,7 @@ struct CheckBound {
   std::int64_t high;
   bool is_duration;
   bool needs_timed;
+  const char* help;
 };
 std::span<const CheckBound> check_bounds();
 

@@ -56,13 +56,6 @@ Result<Json> small_setup_declaration(const Setup& setup, const ProtocolEntry& pr
 
 }  // namespace
 
-check::CheckOptions CheckingSetup::options() const {
-  check::CheckOptions options =
-      timed ? timed_check_options_of(scenario) : check_options_of(scenario);
-  options.repeats = repeats;
-  return options;
-}
-
 Phrase CheckingSetup::description() const {
   const NodeIndex nodes(scenario.setup.nodes);
   std::vector<std::string> names;

@@ -19,7 +19,6 @@ struct CheckingSetup {
   std::uint32_t repeats = 0;
   std::vector<std::string> overridden;  // parameters whose value differs from the scenario's
 
-  check::CheckOptions options() const;
   // For the report: the setup's nodes, and a warning that its verdicts are not the scenario's.
   Phrase description() const;
 };

@@ -1,12 +1,28 @@
 #include "core/search/found_scenario.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/library/share_link_check.h"
+#include "core/recording/recording.h"
 #include "core/scenario/registry.h"
 #include "core/search/headless_run.h"
 
 namespace netsplit {
+namespace {
+
+Result<std::string> first_violated(const Scenario& scenario) {
+  const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
+  if (!ran) return ran.failure();
+  for (const JudgedProperty& property : ran.value().properties) {
+    if (property.state.standing == PropertyStatus::violated &&
+        property.state.kind != PropertyKind::sometimes)
+      return std::string(property.state.name);
+  }
+  return Error{phrase("this run violates no property, so there is nothing to shrink")};
+}
+
+}  // namespace
 
 Result<std::vector<std::string>> judged_properties(const Scenario& scenario) {
   const Result<std::unique_ptr<Session>> session = make_session(scenario.setup);
@@ -28,17 +44,6 @@ Scenario without_model(Scenario scenario) {
   scenario.claims.clear();
   scenario.fault_model.reset();
   return scenario;
-}
-
-Result<std::string> first_violated(const Scenario& scenario) {
-  const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
-  if (!ran) return ran.failure();
-  for (const JudgedProperty& property : ran.value().properties) {
-    if (property.state.standing == PropertyStatus::violated &&
-        property.state.kind != PropertyKind::sometimes)
-      return std::string(property.state.name);
-  }
-  return Error{phrase("this run violates no property, so there is nothing to shrink")};
 }
 
 Result<std::string> link_to(const Scenario& scenario) {
@@ -88,6 +93,24 @@ Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setu
     found.no_link = text.error();
   }
   return found;
+}
+
+Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string property,
+                                       const check::OnShrink& on_shrink) {
+  if (is_recording(scenario.setup)) return recording_is_fixed();
+  if (property.empty()) {
+    Result<std::string> first = first_violated(scenario);
+    if (!first) return first.failure();
+    property = std::move(first).value();
+  }
+  Result<check::Shrunk> shrunk =
+      check::shrink(scenario.setup, property, make_session, {}, on_shrink);
+  if (!shrunk) return shrunk.failure();
+  const Setup& setup = shrunk.value().setup;
+  Result<FoundScenario> found = found_scenario(scenario, setup, shrunk_title(scenario, property),
+                                               setup.until_us < scenario.setup.until_us);
+  if (!found) return found.failure();
+  return ShrunkScenario{std::move(property), std::move(shrunk).value(), std::move(found).value()};
 }
 
 }  // namespace netsplit

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/scenario/scenario.h"
+#include "core/sweep/shrink.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit {
@@ -18,10 +19,6 @@ Result<std::vector<std::string>> judged_properties(const Scenario& scenario);
 
 // The scenario without its claims and its fault model.
 Scenario without_model(Scenario scenario);
-
-// The first property that the scenario's own run violates.
-// Errors: the setup is not sound, or no property is violated.
-Result<std::string> first_violated(const Scenario& scenario);
 
 // A link to the scenario's run, which is run for it. Errors: as make_session and encode_share_link.
 Result<std::string> link_to(const Scenario& scenario);
@@ -42,5 +39,16 @@ struct FoundScenario {
 // Errors: the setup is not sound.
 Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setup,
                                      const std::string& title, bool ends_early = false);
+
+struct ShrunkScenario {
+  std::string property;
+  check::Shrunk shrunk;
+  FoundScenario found;
+};
+
+// Shrinks the scenario's own run. An empty `property` means the first one that the run violates.
+// Errors: the setup is invalid or a recording, or its run does not violate the property.
+Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string property,
+                                       const check::OnShrink& on_shrink);
 
 }  // namespace netsplit

@@ -9,7 +9,7 @@
 
 #include "core/fuzz/shrink_finding.h"
 #include "core/search/found_scenario.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 

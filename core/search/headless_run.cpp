@@ -8,7 +8,6 @@
 #include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/registry.h"
-#include "core/search/run_verdict.h"
 
 namespace netsplit {
 namespace {
@@ -74,11 +73,6 @@ Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Sessio
   const Status told = check_lesson(scenario, session);
   if (!told) return told.failure();
   return judged;
-}
-
-bool all_as_expected(const std::vector<JudgedProperty>& properties) {
-  return std::all_of(properties.begin(), properties.end(),
-                     [](const JudgedProperty& one) { return one.as_expected; });
 }
 
 RunVerdict verdict_on(const std::vector<JudgedProperty>& properties) {

@@ -27,7 +27,10 @@ struct JudgedProperty {
 // an *always* or a *finally* of a user's own protocol.
 Result<std::vector<JudgedProperty>> judge(const Scenario& scenario, const Session& session);
 
-bool all_as_expected(const std::vector<JudgedProperty>& properties);
+// The outcome of a run or a search, from which headlines, exit statuses and JSON follow. One
+// unexpected violation decides it, even if a limit left other properties undecided.
+enum class RunVerdict : std::uint8_t { as_expected, not_as_expected, undecided };
+RunVerdict verdict_on(const std::vector<JudgedProperty>& properties);
 
 // The name of a C++ protocol, or the title of a JavaScript one.
 std::string protocol_label(const Setup& setup);

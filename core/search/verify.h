@@ -13,7 +13,7 @@
 #include "core/faults/fault_rules.h"
 #include "core/fuzz/fuzzer.h"
 #include "core/search/found_scenario.h"
-#include "core/search/run_verdict.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 

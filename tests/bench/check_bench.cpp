@@ -13,6 +13,7 @@
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/bench/yardsticks.h"
+#include "tests/core/scenario_faults.h"
 #include "tests/scenarios/small_setups.h"
 
 #ifndef __EMSCRIPTEN__
@@ -83,7 +84,7 @@ void library_checked(benchmark::State& state) {
 void small_setups_checked(benchmark::State& state) {
   const auto run = [](const CheckingSetup& small) {
     const Clock::time_point end = Clock::now() + std::chrono::minutes(1);
-    return explore_setup(small.scenario.setup, small.options(), check::run_in_order,
+    return explore_setup(small.scenario.setup, test::options_of(small), check::run_in_order,
                          [&](const check::Progress&) { return Clock::now() < end; })
         .value();
   };

@@ -74,7 +74,7 @@ TEST_CASE("commit-compare: what each protocol costs under the same faults") {
   for (const HeadlessRun* one : {&two_phase, &three_phase, &paxos})
     CHECK(meter(*one, "half_done") == 0);
   for (const HeadlessRun& one : runs) {
-    CHECK(all_as_expected(one.properties));
+    CHECK(verdict_on(one.properties) == RunVerdict::as_expected);
     CHECK(meter(one, "operations_failed") == 1);  // what shipping refused
   }
 }

@@ -78,7 +78,7 @@ Swept sweep(const Scenario& scenario, const std::vector<std::string>& judged, st
     std::string command = "netsplit sweep " + scenario.id + " --seeds " +
                           std::to_string(seed.seed) + ".." + std::to_string(seed.seed);
     const FoundSeed found = found_seed(scenario, made.value(), seed, command);
-    CHECK(all_as_expected(run_headless(found.scenario).value().properties));
+    CHECK(verdict_on(run_headless(found.scenario).value().properties) == RunVerdict::as_expected);
     swept.first =
         found.why.english() + "\n  " + found.command + "\n  netsplit run '" + found.link + "'";
   }

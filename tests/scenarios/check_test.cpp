@@ -35,7 +35,7 @@ TEST_CASE(
       REQUIRE_MESSAGE(again.ok(), again.error());
       const auto run = run_headless(again.value());
       REQUIRE_MESSAGE(run.ok(), run.error());
-      CHECK(all_as_expected(run.value().properties));
+      CHECK(verdict_on(run.value().properties) == RunVerdict::as_expected);
       CHECK(expected_of(shown, property.name) == property.standing);
     }
   }
@@ -65,7 +65,7 @@ TEST_CASE("check: what a scenario's own run violates is found at once, and shown
       through_model += property.way->kind == check::WayKind::own_run ? 0 : 1;
       const auto run = run_headless(scenario_of(scenario, property));
       REQUIRE_MESSAGE(run.ok(), run.error());
-      CHECK(all_as_expected(run.value().properties));
+      CHECK(verdict_on(run.value().properties) == RunVerdict::as_expected);
     }
   }
   CHECK(through_model > 20);

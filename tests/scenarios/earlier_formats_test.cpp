@@ -60,7 +60,7 @@ TEST_CASE(
     CHECK(link.value().scenario.id == id);
     const Result<HeadlessRun> run = run_headless(link.value().scenario, {}, 1);
     REQUIRE_MESSAGE(run.ok(), run.error());
-    CHECK(all_as_expected(run.value().properties));
+    CHECK(verdict_on(run.value().properties) == RunVerdict::as_expected);
     if (run.value().session->trace_hash() != link.value().hash) differs.insert(id);
   }
   std::string list;

@@ -115,7 +115,7 @@ TEST_CASE("job: exploring finds the stale write, and what it found is a run that
   const Result<Scenario> scenario = parse_scenario(found.scenario, "found");
   REQUIRE(scenario.ok());
   CHECK(scenario.value().setup.manual);
-  CHECK(all_as_expected(run_headless(scenario.value()).value().properties));
+  CHECK(verdict_on(run_headless(scenario.value()).value().properties) == RunVerdict::as_expected);
   REQUIRE(decode_share_link(found.link).ok());
   CHECK(decode_share_link(found.link).value().scenario == scenario.value());
 }
@@ -132,8 +132,9 @@ TEST_CASE("job: verify reports a violation at once, and then one verdict for eac
   const JobFinding& stale = named(*last.result, "no_stale_write");
   CHECK(stale.standing == PropertyStatus::violated);
   CHECK_FALSE(stale.expected);
-  CHECK(all_as_expected(
-      run_headless(parse_scenario(stale.scenario, "found").value()).value().properties));
+  CHECK(verdict_on(
+            run_headless(parse_scenario(stale.scenario, "found").value()).value().properties) ==
+        RunVerdict::as_expected);
   CHECK(named(*last.result, "answers_true").standing == PropertyStatus::holds);
   CHECK(job_command(request) == "netsplit verify lock-fenced --set fencing=off");
 }
@@ -194,7 +195,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   CHECK(found.name.english().starts_with("Seed "));
   const Result<Scenario> scenario = parse_scenario(found.scenario, "found");
   REQUIRE(scenario.ok());
-  CHECK(all_as_expected(run_headless(scenario.value()).value().properties));
+  CHECK(verdict_on(run_headless(scenario.value()).value().properties) == RunVerdict::as_expected);
 
   JobRequest fenced = asked(JobKind::sweep, "lock-fenced");
   fenced.seeds = request.seeds;

@@ -37,7 +37,7 @@ TEST_CASE("playgrounds: left alone for ten minutes, no request fails and no clai
     scenario.setup.until_us = minutes(10);
     const auto run = run_headless(scenario);
     REQUIRE(run.ok());
-    CHECK(all_as_expected(run.value().properties));
+    CHECK(verdict_on(run.value().properties) == RunVerdict::as_expected);
     CHECK(run.value().session->now_us() > minutes(9));
     const auto history = run.value().session->history();
     CHECK(std::all_of(history.begin(), history.end(), [](const OperationRecord& operation) {

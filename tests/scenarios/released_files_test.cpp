@@ -90,7 +90,7 @@ TEST_CASE("released files: scenarios run, and the report says what it said") {
     CAPTURE(name);
     const Scenario scenario = scenario_in(name + ".json");
     const HeadlessRun run = run_of(scenario);
-    CHECK(all_as_expected(run.properties));
+    CHECK(verdict_on(run.properties) == RunVerdict::as_expected);
     says_still(Json::parse(report_json(scenario, run, "#v1.x")),
                Json::parse(released(name + ".report.json")), name);
     // Written as today's file it is the same scenario.

@@ -8,6 +8,7 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
+#include "core/search/check_search.h"
 #include "core/search/checking_setup.h"
 
 namespace netsplit::test {
@@ -18,6 +19,13 @@ struct SmallSetupCase {
   CheckingSetup correct;
   CheckingSetup broken;
 };
+
+inline check::CheckOptions options_of(const CheckingSetup& small) {
+  check::CheckOptions options =
+      small.timed ? timed_check_options_of(small.scenario) : check_options_of(small.scenario);
+  options.repeats = small.repeats;
+  return options;
+}
 
 // A design is small already; tests/cli/designs_test.sh verifies it as it is.
 inline bool is_design(const Scenario& scenario) {

@@ -104,7 +104,7 @@ TEST_CASE(
       const Result<ShareLink> link = decode_share_link(found.link);
       REQUIRE_MESSAGE(link.ok(), (link.ok() ? "" : link.error()));
       const HeadlessRun again = run_headless(link.value().scenario).value();
-      CHECK(all_as_expected(again.properties));
+      CHECK(verdict_on(again.properties) == RunVerdict::as_expected);
       CHECK(again.session->trace_hash() == found.trace_hash);
       CHECK(again.session->trace_hash() == *link.value().hash);
       const PropertyState& state = again.properties[0].state;

@@ -171,7 +171,7 @@ TEST_CASE("varied script: a sweep has it only when it is asked for, and what fai
     const FoundScenario found =
         found_scenario(scenario, varied.setup_of(seed.seed), "found").value();
     const HeadlessRun again = run_headless(decode_share_link(found.link).value().scenario).value();
-    CHECK(all_as_expected(again.properties));
+    CHECK(verdict_on(again.properties) == RunVerdict::as_expected);
     CHECK(again.session->trace_hash() == found.trace_hash);
     CHECK(again.properties[0].state.first_step == seed.violations[0].step);
   }

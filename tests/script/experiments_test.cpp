@@ -66,7 +66,7 @@ TEST_CASE("experiments: each ends as it expects, with its golden trace") {
     const Scenario& scenario = experiment(golden.scenario);
     CAPTURE(scenario.id);
     const HeadlessRun run = run_headless(scenario).value();
-    CHECK(all_as_expected(run.properties));
+    CHECK(verdict_on(run.properties) == RunVerdict::as_expected);
     CHECK(format_hash(run.session->trace_hash()) == golden.hash);
   }
 }

@@ -17,14 +17,14 @@ TEST_CASE("small setups: the correct variant passes exhaustively, and the broken
       without_setup.push_back(one.protocol);
       continue;
     }
-    const auto correct = explore_setup(one.correct.scenario.setup, one.correct.options());
+    const auto correct = explore_setup(one.correct.scenario.setup, options_of(one.correct));
     REQUIRE_MESSAGE(correct.ok(), correct.error());
     CHECK(correct.value().exploration.stop == check::Stop::complete);
     CHECK(check_verdict_of(one.correct.scenario, correct.value()).outcome ==
           RunVerdict::as_expected);
     CHECK(status_of(correct.value(), one.caught_by) == PropertyStatus::holds);
 
-    check::CheckOptions options = one.broken.options();
+    check::CheckOptions options = options_of(one.broken);
     options.widening = false;  // the search itself must find the bug
     for (const check::CheckedProperty& property : correct.value().properties) {
       if (property.name != one.caught_by) options.expected_violations.push_back(property.name);
