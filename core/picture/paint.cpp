@@ -216,26 +216,13 @@ class Canvas {
     Outline outline;
     const std::size_t count = points.size();
     const std::size_t segments = closed ? count : count - 1;
-    float phase = 0;
     for (std::size_t i = 0; i < segments; ++i) {
       const Point a = points[i];
       const Point b = points[(i + 1) % count];
-      const float total = length(b - a);
-      if (style.dash <= 0) {
-        segment(outline, a, b, style.width);
-        // A small disc closes the corner.
-        if (style.width * scale_ > 1.2f && (closed || i + 1 < segments))
-          add(outline, round(b, style.width / 2, 0, 2 * pi));
-        continue;
-      }
-      // The phase runs on across corners.
-      const float period = style.dash + style.gap;
-      for (float at = -phase; at < total; at += period) {
-        const float from = std::max(at, 0.f);
-        const float to = std::min(at + style.dash, total);
-        if (to > from) segment(outline, a + unit(b - a) * from, a + unit(b - a) * to, style.width);
-      }
-      phase = std::fmod(phase + total, period);
+      segment(outline, a, b, style.width);
+      // A small disc closes the corner.
+      if (style.width * scale_ > 1.2f && (closed || i + 1 < segments))
+        add(outline, round(b, style.width / 2, 0, 2 * pi));
     }
     fill(outline, style.stroke);
   }
@@ -293,19 +280,6 @@ float text_width(std::string_view text, Font font, float size) {
                                                                              : glyph.advance;
   }
   return width * size;
-}
-
-std::string fitted(std::string_view text, Font font, float size, float width) {
-  if (text_width(text, font, size) <= width) return std::string(text);
-  std::string short_text(text);
-  while (!short_text.empty()) {
-    // Whole code points only.
-    while (!short_text.empty() && (static_cast<unsigned char>(short_text.back()) & 0xC0) == 0x80)
-      short_text.pop_back();
-    if (!short_text.empty()) short_text.pop_back();
-    if (text_width(short_text + "\xE2\x80\xA6", font, size) <= width) break;
-  }
-  return short_text + "\xE2\x80\xA6";
 }
 
 float paintable_scale(const Picture& picture, float scale) {

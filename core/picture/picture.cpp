@@ -13,16 +13,6 @@ Point unit(Point v) {
   return l > 0 ? v * (1 / l) : Point{1, 0};
 }
 
-Color mixed(Color a, Color b, float part) {
-  std::uint32_t rgb = 0;
-  for (int shift = 0; shift < 24; shift += 8) {
-    const auto from = static_cast<float>((a.rgb >> shift) & 255);
-    const auto to = static_cast<float>((b.rgb >> shift) & 255);
-    rgb |= static_cast<std::uint32_t>(from + (to - from) * part + 0.5f) << shift;
-  }
-  return {rgb, a.alpha + (b.alpha - a.alpha) * part};
-}
-
 void Picture::clip(const Box& box) {
   Box inside = box;
   if (!clipping.empty()) {

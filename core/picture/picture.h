@@ -41,7 +41,6 @@ struct Color {
   float alpha = 1;
   Color faded(float by) const { return {rgb, alpha * by}; }
 };
-Color mixed(Color a, Color b, float part);
 
 enum class Font : std::uint8_t { regular, strong, mono };
 enum class Anchor : std::uint8_t { start, middle, end };
@@ -50,7 +49,6 @@ struct Style {
   Color fill{0, 0};
   Color stroke{0, 0};
   float width = 1;
-  float dash = 0, gap = 0;  // 0: no dashes
 };
 
 struct Item {
@@ -102,8 +100,6 @@ struct Picture {
 
 // How wide a text is. Without embedded fonts, roughly.
 float text_width(std::string_view text, Font font, float size);
-// Cut with an ellipsis until it fits.
-std::string fitted(std::string_view text, Font font, float size, float width);
 
 std::string to_svg(const Picture& picture);
 

@@ -35,10 +35,7 @@ std::string paint_of(std::string_view name, Color color) {
 std::string style_of(const Style& style) {
   std::string text = paint_of("fill", style.fill);
   if (style.stroke.alpha <= 0 || style.width <= 0) return text;
-  text += paint_of("stroke", style.stroke) + attribute("stroke-width", number(style.width));
-  if (style.dash > 0)
-    text += attribute("stroke-dasharray", number(style.dash) + " " + number(style.gap));
-  return text;
+  return text + paint_of("stroke", style.stroke) + attribute("stroke-width", number(style.width));
 }
 
 std::string family_of(Font font) {

@@ -167,8 +167,6 @@ TEST_CASE("picture: letters are painted where the text is, and only there") {
   }
   CHECK(dark > 150);
   CHECK(outside == 0);
-  CHECK(text_width(fitted("a long sentence that does not fit", Font::regular, 12, 80),
-                   Font::regular, 12) <= 80);
 }
 
 TEST_CASE("picture: the window saves both kinds") {

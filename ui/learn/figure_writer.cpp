@@ -85,8 +85,6 @@ std::string FigureWriter::class_of(const Item& light, const Item& dark) {
   if (style.stroke.alpha > 0 && style.width > 0) {
     rule += ";stroke:" + paint(style.stroke, dark.style.stroke) +
             ";stroke-width:" + svg_number(style.width);
-    if (style.dash > 0)
-      rule += ";stroke-dasharray:" + svg_number(style.dash) + " " + svg_number(style.gap);
   }
   if (light.kind == Item::Kind::text) {
     rule += ";font-size:" + svg_number(light.size) + "px";
