@@ -354,7 +354,7 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
   float x = r.right() - 3 * side;
   for (const bool up : {true, false}) {
     if (button(controls, field_of_step(at, up ? "up" : "down"), {x, r.y, side, r.h},
-               {.icon = up ? Icon::up : Icon::down,
+               {.icon = up ? Icon::chevron_up : Icon::chevron_down,
                 .tip = up ? t("Move up") : t("Move down"),
                 .plain = true,
                 .enabled = up ? at > 0 : at + 1 < lesson.size()})) {

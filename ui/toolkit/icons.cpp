@@ -42,8 +42,14 @@ struct Grid {
   }
 };
 
-void media(const Grid& g, Icon icon) {
+}  // namespace
+
+void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 color) {
+  const float unit = size / 16;
+  const Grid g{surface, center, unit, color, std::max(1.2f * scale(), 1.6f * unit)};
   switch (icon) {
+    case Icon::none:
+      break;
     case Icon::play:
       g.triangle(-4, -6.5f, 6.5f, 0, -4, 6.5f);
       break;
@@ -60,15 +66,10 @@ void media(const Grid& g, Icon icon) {
       g.triangle(5.5f, -5.5f, -2.5f, 0, 5.5f, 5.5f);
       g.bar(-5.4f, -5.5f, -3.2f, 5.5f);
       break;
-    default:
+    case Icon::restart:
       g.arc(0, 0.5f, 5.6f, -0.9f, 4.2f);
       g.triangle(-6.4f, -6.2f, 0.6f, -5.6f, -3.6f, -0.4f);
       break;
-  }
-}
-
-void tool(const Grid& g, Icon icon) {
-  switch (icon) {
     case Icon::pointer:
       g.path({{-4, -6.5f},
               {-4, 5},
@@ -101,13 +102,6 @@ void tool(const Grid& g, Icon icon) {
       g.path({{-6, -3}, {-2, -3}, {1, 3}, {6, 3}}, false);
       g.line(-2, -3, 6, -3);
       break;
-    default:
-      break;
-  }
-}
-
-void message(const Grid& g, Icon icon) {
-  switch (icon) {
     case Icon::drop:
       g.line(-6, -4, 1, -4);
       g.line(2.4f, -1, 6.4f, 3.4f);
@@ -121,19 +115,14 @@ void message(const Grid& g, Icon icon) {
       g.line(-6, 0, 3, 0);
       g.triangle(2, -4, 7, 0, 2, 4);
       break;
-    default:
+    case Icon::delay:
       g.ring(0, 0, 6);
       g.path({{0, -3.4f}, {0, 0}, {2.8f, 1.8f}}, false);
       break;
-  }
-}
-
-void network(const Grid& g, Icon icon) {
-  constexpr float turn = 6.2832f;
-  switch (icon) {
     case Icon::lasso:
       // A loop of dashes, and its end.
       for (int i = 0; i < 7; ++i) {
+        constexpr float turn = 6.2832f;
         const float from = turn * static_cast<float>(i) / 7;
         g.arc(0, -1.4f, 5.6f, from, from + turn / 12);
       }
@@ -155,7 +144,8 @@ void network(const Grid& g, Icon icon) {
           g.path({{x * 2.4f, y * 6}, {x * 6, y * 6}, {x * 6, y * 2.4f}}, false);
       }
       break;
-    default:  // a padlock; open, its bow stands to the side
+    case Icon::locked:
+    case Icon::unlocked:  // the open padlock has its bow to the side
       g.bar(-5, -0.8f, 5, 6.4f, 1.4f);
       if (icon == Icon::locked) {
         g.path({{-3, -0.8f}, {-3, -3.6f}, {-1.8f, -5.8f}, {1.8f, -5.8f}, {3, -3.6f}, {3, -0.8f}},
@@ -164,11 +154,6 @@ void network(const Grid& g, Icon icon) {
         g.path({{3, -0.8f}, {3, -3.6f}, {4.2f, -5.8f}, {6.6f, -5.8f}, {7.6f, -3.6f}}, false);
       }
       break;
-  }
-}
-
-void menu(const Grid& g, Icon icon) {
-  switch (icon) {
     case Icon::more:
       for (const float x : {-5.5f, 0.f, 5.5f}) g.disc(x, 0, 1.5f);
       break;
@@ -190,12 +175,6 @@ void menu(const Grid& g, Icon icon) {
       g.line(-6, -4, 6, -4);
       g.line(-2, -6, 2, -6);
       g.path({{-4.5f, -4}, {-3.5f, 6}, {3.5f, 6}, {4.5f, -4}}, false);
-      break;
-    case Icon::up:
-      g.path({{-4, 2}, {0, -2}, {4, 2}}, false);
-      break;
-    case Icon::down:
-      g.path({{-4, -2}, {0, 2}, {4, -2}}, false);
       break;
     case Icon::folder:
       g.path({{-6, 5}, {-6, -5}, {-2, -5}, {0, -3}, {6, -3}, {6, 5}}, true);
@@ -228,14 +207,9 @@ void menu(const Grid& g, Icon icon) {
       g.ring(-1.2f, -1.2f, 4.4f);
       g.line(2.2f, 2.2f, 6, 6);
       break;
-    default:
+    case Icon::dot:
       g.disc(0, 0, 3);
       break;
-  }
-}
-
-void sign(const Grid& g, Icon icon) {
-  switch (icon) {
     case Icon::share:
       g.disc(4, -4.8f, 2.2f);
       g.disc(-4.6f, 0, 2.2f);
@@ -260,17 +234,6 @@ void sign(const Grid& g, Icon icon) {
     case Icon::warning:
       g.bar(-1.3f, -7, 1.3f, 2.4f);
       g.disc(0, 5.8f, 1.6f);
-      break;
-    case Icon::moon:
-      g.arc(-0.6f, 0, 6, 0.75f, 5.55f);
-      g.arc(3.6f, -0.02f, 4.15f, 1.45f, 4.85f);
-      break;
-    case Icon::sun:
-      g.ring(0, 0, 3);
-      for (int i = 0; i < 8; ++i) {
-        const float a = 0.7854f * static_cast<float>(i);
-        g.line(std::cos(a) * 5, std::sin(a) * 5, std::cos(a) * 7, std::sin(a) * 7);
-      }
       break;
     case Icon::panel:
       g.box(-7, -5.5f, 7, 5.5f);
@@ -300,52 +263,6 @@ void sign(const Grid& g, Icon icon) {
       break;
     case Icon::list:
       for (const float y : {-4.5f, 0.f, 4.5f}) g.line(-6, y, 6, y);
-      break;
-    default:
-      menu(g, icon);
-      break;
-  }
-}
-
-}  // namespace
-
-void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 color) {
-  const float unit = size / 16;
-  const Grid g{surface, center, unit, color, std::max(1.2f * scale(), 1.6f * unit)};
-  switch (icon) {
-    case Icon::none:
-      break;
-    case Icon::play:
-    case Icon::pause:
-    case Icon::pause_bars:
-    case Icon::step:
-    case Icon::step_back:
-    case Icon::restart:
-      media(g, icon);
-      break;
-    case Icon::pointer:
-    case Icon::scissors:
-    case Icon::isolate:
-    case Icon::link:
-    case Icon::branch:
-      tool(g, icon);
-      break;
-    case Icon::drop:
-    case Icon::duplicate:
-    case Icon::deliver:
-    case Icon::delay:
-      message(g, icon);
-      break;
-    case Icon::lasso:
-    case Icon::clock:
-    case Icon::hand:
-    case Icon::fit:
-    case Icon::locked:
-    case Icon::unlocked:
-      network(g, icon);
-      break;
-    default:
-      sign(g, icon);
       break;
   }
 }
