@@ -65,12 +65,9 @@ void BranchComparison::compare(const Timeline& timeline) {
   const auto& b = head_b.properties();
   for (std::size_t i = 0; i < std::min(a.size(), b.size()); ++i) {
     // Runs of two protocols have no property in common.
-    if (a[i].name != b[i].name) continue;
-    if (a[i].standing == b[i].standing)
-      ++result_.same_verdicts;
-    else
-      result_.verdicts.push_back(
-          {a[i].name, a[i].standing, b[i].standing, a[i].first_us, b[i].first_us});
+    if (a[i].name != b[i].name || a[i].standing == b[i].standing) continue;
+    result_.verdicts.push_back(
+        {a[i].name, a[i].standing, b[i].standing, a[i].first_us, b[i].first_us});
   }
   done_ = true;
 }

@@ -25,7 +25,6 @@ class BranchComparison {
     std::string in_a, in_b;  // what happens there; "" where nothing does any more
     Time in_a_us = 0, in_b_us = 0;
     std::vector<Verdicts> verdicts;  // those that differ
-    std::size_t same_verdicts = 0;
   };
 
   void start(BranchId a, BranchId b);

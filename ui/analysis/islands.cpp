@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "ui/analysis/talking_roles.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -23,40 +24,22 @@ std::string listed(const Session& session, const Group& ids) {
   return text;
 }
 
-class Flood {
- public:
-  Flood(std::size_t count, const std::vector<LinkShown>& links) : out_(count), in_(count) {
-    for (const LinkShown& link : links) {
-      if (!link.cut_ab) add(link.a, link.b);
-      if (!link.cut_ba) add(link.b, link.a);
+// `edges` lists the successors of each node.
+std::vector<bool> reachable_from(const std::vector<Group>& edges, NodeId first) {
+  std::vector<bool> seen(edges.size());
+  Group open{first};
+  seen[at(first)] = true;
+  while (!open.empty()) {
+    const NodeId id = open.back();
+    open.pop_back();
+    for (const NodeId next : edges[at(id)]) {
+      if (seen[at(next)]) continue;
+      seen[at(next)] = true;
+      open.push_back(next);
     }
   }
-  std::vector<bool> from(NodeId id) const { return walk(out_, id); }
-  std::vector<bool> to(NodeId id) const { return walk(in_, id); }
-
- private:
-  using Edges = std::vector<Group>;
-  void add(NodeId from, NodeId to) {
-    out_[at(from)].push_back(to);
-    in_[at(to)].push_back(from);
-  }
-  static std::vector<bool> walk(const Edges& edges, NodeId first) {
-    std::vector<bool> seen(edges.size());
-    Group open{first};
-    seen[at(first)] = true;
-    while (!open.empty()) {
-      const NodeId id = open.back();
-      open.pop_back();
-      for (const NodeId next : edges[at(id)]) {
-        if (seen[at(next)]) continue;
-        seen[at(next)] = true;
-        open.push_back(next);
-      }
-    }
-    return seen;
-  }
-  Edges out_, in_;
-};
+  return seen;
+}
 
 // Whom it cannot reach, and who cannot reach it.
 Island described(const Session& session, const Group& nodes, const Group& unreached,
@@ -81,14 +64,22 @@ std::vector<Part> parts_of(const Session& session, const std::vector<LinkShown>&
   const auto count = static_cast<std::size_t>(session.node_count());
   std::vector<bool> has_link(count);
   for (const LinkShown& link : links) has_link[at(link.a)] = has_link[at(link.b)] = true;
-  const Flood reach(count, links);
+  std::vector<Group> successors(count), predecessors(count);
+  const auto add_edge = [&](NodeId from, NodeId to) {
+    successors[at(from)].push_back(to);
+    predecessors[at(to)].push_back(from);
+  };
+  for (const LinkShown& link : links) {
+    if (!link.cut_ab) add_edge(link.a, link.b);
+    if (!link.cut_ba) add_edge(link.b, link.a);
+  }
   std::vector<Part> parts;
   std::vector<bool> placed(count);
   for (std::size_t i = 0; i < count; ++i) {
     if (placed[i] || !has_link[i]) continue;
     const NodeId first{static_cast<std::int32_t>(i)};
-    const std::vector<bool> from = reach.from(first);
-    const std::vector<bool> to = reach.to(first);
+    const std::vector<bool> from = reachable_from(successors, first);
+    const std::vector<bool> to = reachable_from(predecessors, first);
     Part part;
     for (std::size_t k = 0; k < count; ++k) {
       if (!has_link[k]) continue;
@@ -132,10 +123,7 @@ bool join_what_nothing_parts(const Session& session, const std::vector<Part>& pa
 // Clients forward nothing, so servers that only a client connects are partitioned all the same.
 // Parts count only where several links between them are cut: a single cut keeps its scissors.
 std::vector<Part> parts_of_servers(const Session& session, std::vector<LinkShown> links) {
-  const auto is_client = [&](NodeId id) {
-    const auto role = static_cast<std::size_t>(session.node_role(id));
-    return session.protocol().roles[role].shape == Shape::client;
-  };
+  const auto is_client = [&](NodeId id) { return role_info(session, id).shape == Shape::client; };
   std::erase_if(links,
                 [&](const LinkShown& link) { return is_client(link.a) || is_client(link.b); });
   const auto is_cut = [](const LinkShown& link) { return link.cut_ab && link.cut_ba; };

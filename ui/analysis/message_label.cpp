@@ -18,16 +18,6 @@ std::string named(const Row& field, const std::string& value) {
   return name + "=" + value;
 }
 
-// "5 s" for "5.000 s": in a label no column has to be aligned.
-std::string short_time(const std::string& text) {
-  const std::size_t unit = text.find(' ');
-  if (unit == std::string::npos || text.find('.') >= unit) return text;
-  std::size_t end = unit;
-  while (text[end - 1] == '0') --end;
-  if (text[end - 1] == '.') --end;
-  return with_decimal_sign(text.substr(0, end) + text.substr(unit));
-}
-
 // A short list in full, a longer one by its number: "3 entries". Of one that is not called in the
 // plural (a vector) a number would say nothing.
 std::string list_part(const Row& field) {
@@ -91,7 +81,7 @@ std::string part_of(const Row& field, bool dated) {
     case Hint::number:
       return field.number == 0 ? std::string() : named(field, field.text);
     case Hint::time:
-      return named(field, short_time(field.text));
+      return named(field, with_decimal_sign(without_zeros(field.text)));
     case Hint::flag:
       return flag_part(field);
     case Hint::list:
@@ -105,6 +95,15 @@ std::string part_of(const Row& field, bool dated) {
 }
 
 }  // namespace
+
+std::string without_zeros(std::string text) {
+  const std::size_t point = text.find_first_of(".,");
+  if (point == std::string::npos) return text;
+  const std::size_t end = std::min(text.find_first_not_of("0123456789", point + 1), text.size());
+  const std::size_t last = text.find_last_not_of('0', end - 1);
+  const std::size_t kept = last == point ? point : last + 1;
+  return text.erase(kept, end - kept);
+}
 
 std::string singular(std::string name) {
   if (name.ends_with("ies")) return name.replace(name.size() - 3, 3, "y");

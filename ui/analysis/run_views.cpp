@@ -7,22 +7,13 @@
 #include <utility>
 
 #include "core/scenario/meters.h"
+#include "ui/analysis/message_label.h"
 #include "ui/analysis/state_tables.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
-
-// "1.5 s" instead of "1.500 s".
-std::string without_zeros(std::string text) {
-  const std::size_t point = text.find_first_of(".,");
-  if (point == std::string::npos) return text;
-  const std::size_t end = std::min(text.find_first_not_of("0123456789", point + 1), text.size());
-  const std::size_t last = text.find_last_not_of('0', end - 1);
-  const std::size_t kept = last == point ? point : last + 1;
-  return text.erase(kept, end - kept);
-}
 
 std::string signed_duration(Time duration_us) {
   if (duration_us == 0) return "0 ms";

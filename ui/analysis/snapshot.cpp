@@ -6,6 +6,7 @@
 #include "core/recording/recording.h"
 #include "ui/analysis/lesson_detail.h"
 #include "ui/analysis/node_summary.h"
+#include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
@@ -90,8 +91,7 @@ void WorldSnapshot::take_nodes(const Session& session, double now_s, bool fresh)
     const NodeId id{static_cast<std::int32_t>(i)};
     NodeShown& node = nodes[i];
     if (renamed) {
-      const auto role = static_cast<std::size_t>(session.node_role(id));
-      node.shape = session.protocol().roles[role].shape;
+      node.shape = role_info(session, id).shape;
       if (count <= drawn_links_nodes_max) node.name = session.node_name(id);
     }
     const Condition condition = session.node_condition(id);
@@ -124,6 +124,12 @@ void WorldSnapshot::describe(const Timeline& timeline, NodeId id) {
   const NodeView seen = timeline.session().node(id);
   node.name = seen.name;
   read_node(seen, node);
+}
+
+std::string WorldSnapshot::message_text(const Session& session, std::size_t index) const {
+  return index < labels.size()
+             ? labels[index].text()
+             : message_name(session.protocol().messages[messages[index].kind].name);
 }
 
 void WorldSnapshot::take_links(const Session& session) {

@@ -2,6 +2,7 @@
 // run changes, so that a frame costs no inspection of nodes.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -77,6 +78,12 @@ struct NodeShown {
   std::optional<LogShown> log;
   double changed_s = -1e9;  // when its state last changed, on the window's clock
   std::uint64_t state_mark = 0;
+
+  bool is_gone() const { return condition == Condition::down || condition == Condition::absent; }
+  // NTP leaves an error of a few milliseconds, which is not worth a mark.
+  bool has_wrong_clock() const {
+    return std::max(wall_error_us, -wall_error_us) >= milliseconds(5);
+  }
 };
 
 struct WorldSnapshot {
@@ -104,6 +111,8 @@ struct WorldSnapshot {
   // Takes effect with the next refresh().
   void set_detail(const LessonDetail& detail);
   const LessonDetail& detail() const { return detail_; }
+  // The label of messages[index], or only its type if there are too many messages for labels.
+  std::string message_text(const Session& session, std::size_t index) const;
   // Name and caption of one node, also where refresh() leaves them out.
   void describe(const Timeline& timeline, NodeId id);
 

@@ -10,6 +10,10 @@
 
 namespace netsplit::ui {
 
+inline const RoleInfo& role_info(const Session& session, NodeId node) {
+  return session.protocol().roles[static_cast<std::size_t>(session.node_role(node))];
+}
+
 class TalkingRoles {
  public:
   // Observes the beginning of a copy of the run. The result is empty if the protocol declares its

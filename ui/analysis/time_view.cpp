@@ -53,6 +53,13 @@ void TimeView::zoom(double factor, double share) {
   fitted = whole();
 }
 
+void TimeView::turn_wheel(float vertical, float sideways, bool shift, float share) {
+  const auto along = static_cast<double>(shift && vertical != 0 ? vertical : sideways);
+  if (along != 0) pan(-along * 0.1 * width());
+  if (vertical == 0 || shift) return;
+  zoom(std::pow(zoom_notch, static_cast<double>(vertical)), static_cast<double>(share));
+}
+
 void TimeView::show_range(double a, double b) {
   const double w = std::clamp(b - a, std::min(narrowest, end), end);
   from = std::clamp((a + b - w) / 2, 0.0, end - w);

@@ -27,6 +27,8 @@ struct Place {
 
 struct TimeView {
   static constexpr double narrowest = 4;  // microseconds, or Lamport numbers
+  static constexpr double zoom_notch = 0.84;  // the factor of one key press or notch of the wheel
+
   Axis axis = Axis::real;
   double from = 0, to = 1e6;  // what is in view, in units of the axis
   double end = 1e6;           // of the run
@@ -44,6 +46,8 @@ struct TimeView {
   void pan(double by);
   // Shows `factor` of what is in view now; `share` of it (0 to 1) stays where it is.
   void zoom(double factor, double share);
+  // The wheel zooms around `share` of the view. Sideways, or with Shift, it pans.
+  void turn_wheel(float vertical, float sideways, bool shift, float share);
   void show_range(double a, double b);
   void switch_axis(Axis to_axis);
   void hide(NodeId id);

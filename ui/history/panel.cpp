@@ -11,8 +11,6 @@
 namespace netsplit::ui {
 namespace {
 
-constexpr double zoom_notch = 0.84;  // as of the space-time diagram
-
 struct Verdict {
   std::string_view word;
   Icon icon;
@@ -127,8 +125,8 @@ bool HistoryPanel::keyboard(Workspace& workspace) {
   }
   if (hit(ImGuiKey_RightArrow)) choose_next(workspace, false);
   if (hit(ImGuiKey_LeftArrow)) choose_next(workspace, true);
-  if (hit(ImGuiKey_UpArrow)) history_.time.zoom(zoom_notch, 0.5);
-  if (hit(ImGuiKey_DownArrow)) history_.time.zoom(1 / zoom_notch, 0.5);
+  if (hit(ImGuiKey_UpArrow)) history_.time.zoom(TimeView::zoom_notch, 0.5);
+  if (hit(ImGuiKey_DownArrow)) history_.time.zoom(1 / TimeView::zoom_notch, 0.5);
   return true;
 }
 
@@ -225,14 +223,8 @@ void HistoryPanel::act(Workspace& workspace) {
   drawing_.hovered = hovered && !moved_ ? drawing_.bar_at(history_.chart, io.MousePos,
                                                           px(workspace.touch ? 14 : 5))
                                         : -1;
-  if (hovered && io.MouseWheelH != 0)
-    time.pan(-0.1 * time.width() * static_cast<double>(io.MouseWheelH));
-  if (hovered && io.MouseWheel != 0 && io.KeyShift) {
-    time.pan(-0.1 * time.width() * static_cast<double>(io.MouseWheel));
-  } else if (hovered && io.MouseWheel != 0) {
-    const float share = std::clamp((io.MousePos.x - all.x) / all.w, 0.f, 1.f);
-    time.zoom(std::pow(zoom_notch, static_cast<double>(io.MouseWheel)), static_cast<double>(share));
-  }
+  if (hovered)
+    time.turn_wheel(io.MouseWheel, io.MouseWheelH, io.KeyShift, (io.MousePos.x - all.x) / all.w);
   if (ImGui::IsItemActivated()) {
     moved_ = false;
     on_overview_ = io.MousePos.y < overview_.bottom() + px(4);
@@ -293,7 +285,7 @@ void HistoryPanel::verdict(Workspace& workspace, Column& column) {
                 Type::title, said.ink, said.word);
   column.skip(8);
   misfits(workspace, column);
-  chosen(workspace, column);
+  chosen(column);
   sentences(column, translated(view.text));
   const float h = px(workspace.places.form == Form::narrow ? 44 : 32);
   if (!view.first_value.empty()) {
@@ -330,8 +322,7 @@ void HistoryPanel::misfits(Workspace& workspace, Column& column) {
   column.skip(8);
 }
 
-void HistoryPanel::chosen(Workspace& workspace, Column& column) {
-  (void)workspace;
+void HistoryPanel::chosen(Column& column) const {
   if (history_.chosen < 0) {
     column.paragraph(Type::caption, palette().muted,
                      t("Click an operation to see which results it could have returned."));

@@ -39,7 +39,7 @@ class HistoryPanel {
   void results(Workspace& workspace, const Rect& rect);
   void verdict(Workspace& workspace, Column& column);
   void misfits(Workspace& workspace, Column& column);
-  void chosen(Workspace& workspace, Column& column);
+  void chosen(Column& column) const;
   void explain() const;
   void choose_next(Workspace& workspace, bool back);
 

@@ -57,6 +57,7 @@ class Canvas : private NetworkDrawing {
   void end_drag(Workspace& workspace);
   void press(Workspace& workspace, const Hit& at);
   void press_link(Workspace& workspace, const LinkShown& link);
+  void press_waiting_message(Workspace& workspace, std::size_t index, ImVec2 anchor);
   void press_row(Workspace& workspace, const InboxRow& row);
   void finish_knife(Workspace& workspace);
   void finish_lasso(Workspace& workspace);
@@ -91,8 +92,7 @@ class Canvas : private NetworkDrawing {
   void ask_for(Menu menu, ImVec2 anchor, bool by_key = false);
   void menus(Workspace& workspace);
   ImVec2 pivot_for(const Scene& scene) const;
-  bool begin_menu(const Scene& scene, Menu menu);
-  void end_menu();
+  bool begin_menu(const Scene& scene);
   // One row; `less_css` is left free at its right.
   bool entry(Workspace& workspace, std::string_view name, Icon icon, std::string_view label,
              float less_css = 0);
@@ -116,6 +116,7 @@ class Canvas : private NetworkDrawing {
   std::vector<ImVec2> lasso_;
 
   Menu asked_ = Menu::none;  // to be opened in this frame
+  Menu shown_ = Menu::none;  // the one that was opened last
   ImVec2 anchor_;
   ImVec2 pivot_;
   ImVec2 menu_size_{0, 0};   // of the one that was shown last

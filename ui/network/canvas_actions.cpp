@@ -16,8 +16,7 @@ namespace netsplit::ui {
 std::vector<Canvas::NodeAction> Canvas::actions_of(const Scene& scene, NodeId node) {
   const Session& session = scene.session();
   const Condition condition = session.node_condition(node);
-  const std::string& role =
-      session.protocol().roles[static_cast<std::size_t>(session.node_role(node))].name;
+  const std::string& role = role_info(session, node).name;
   std::vector<NodeAction> actions;
   for (const RequestInfo& request : session.protocol().requests) {
     const bool understood =

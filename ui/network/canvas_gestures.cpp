@@ -214,12 +214,13 @@ void Canvas::press_row(Workspace& workspace, const InboxRow& row) {
   if (row.timer >= 0) return workspace.fire_timer(row.node, static_cast<std::size_t>(row.timer));
   if (row.message < 0 || static_cast<std::size_t>(row.message) >= workspace.moment.messages.size())
     return;
+  press_waiting_message(workspace, static_cast<std::size_t>(row.message), row.rect.center());
+}
+
+void Canvas::press_waiting_message(Workspace& workspace, std::size_t index, ImVec2 anchor) {
   if (workspace.manual())
-    return workspace.on_message(
-        Action::deliver, workspace.moment.messages[static_cast<std::size_t>(row.message)].id);
-  Hit at;
-  at.message = row.message;
-  open_menu(workspace, at, row.rect.center());
+    return workspace.on_message(Action::deliver, workspace.moment.messages[index].id);
+  open_menu(workspace, {.node = nobody, .message = static_cast<std::int64_t>(index)}, anchor);
 }
 
 // Cuts what the stroke crossed; when all of it was cut already, heals it.
@@ -339,7 +340,7 @@ void Canvas::draw_lasso(const Scene& scene) const {
   const Palette& p = palette();
   ImGui::GetWindowDrawList()->AddConcavePolyFilled(lasso_.data(), static_cast<int>(lasso_.size()),
                                                    with_alpha(p.vermilion, 0.09f));
-  draw::dashed_loop(surface_, lasso_, p.vermilion, px(1.8f), px(6), px(4));
+  draw::dashed(surface_, draw::Path::closed, lasso_, p.vermilion, px(1.8f), px(6), px(4));
   const std::vector<NodeId> caught = nodes_in_lasso(scene);
   for (const NodeId id : caught) {
     const ImVec2 c = scene.network.nodes[static_cast<std::size_t>(id.value)];

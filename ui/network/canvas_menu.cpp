@@ -1,7 +1,9 @@
 // The small menus of nodes, links, partitions, clocks and inboxes. A message has a card of its own
 // (canvas_message_card.cpp). All open from a click, a long press or the Enter key.
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <utility>
 
 #include "ui/network/canvas.h"
 #include "ui/network/canvas_menu.h"
@@ -52,21 +54,29 @@ void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor) {
 }
 
 void Canvas::menus(Workspace& workspace) {
+  constexpr std::array<void (Canvas::*)(Workspace&), popup_names.size()> menu_contents{
+      nullptr,
+      &Canvas::node_menu,
+      &Canvas::link_menu,
+      &Canvas::message_menu,
+      &Canvas::partition_menu,
+      &Canvas::island_menu,
+      &Canvas::clock_menu,
+      &Canvas::inbox_menu};
   if (asked_ != Menu::none) {
     ImGui::OpenPopup(popup_names[static_cast<std::size_t>(asked_)]);
     pivot_ = pivot_for(workspace);
     // A guess, until it has been laid out; that is before it is seen.
     menu_size_ = {px(menu_width_css + 12), px(asked_ == Menu::message ? 250 : 200)};
     if (asked_ == Menu::message && delay_us_ == 0) delay_us_ = workspace.usual_delay_us();
-    asked_ = Menu::none;
+    shown_ = std::exchange(asked_, Menu::none);
   }
-  node_menu(workspace);
-  link_menu(workspace);
-  message_menu(workspace);
-  partition_menu(workspace);
-  island_menu(workspace);
-  clock_menu(workspace);
-  inbox_menu(workspace);
+  if (!begin_menu(workspace)) return;
+  (this->*menu_contents[static_cast<std::size_t>(shown_)])(workspace);
+  ImGui::Dummy({px(menu_width_css), 0});
+  // ImGui does not know the popup's size in its first frame.
+  menu_size_ = ImGui::GetItemRectMax() - ImGui::GetWindowPos() + ImVec2(px(6), px(6));
+  ImGui::EndPopup();
 }
 
 // The corner of the menu that lies at what it belongs to: so that it covers few nodes and stays in
@@ -95,9 +105,9 @@ ImVec2 Canvas::pivot_for(const Scene& scene) const {
 
 // Arrow keys move through the entries, Enter takes one, Escape closes. All of it lies in the
 // window, and none over the column at its right.
-bool Canvas::begin_menu(const Scene& scene, Menu menu) {
-  const char* name = popup_names[static_cast<std::size_t>(menu)];
-  if (!ImGui::IsPopupOpen(name)) return false;
+bool Canvas::begin_menu(const Scene& scene) {
+  const char* name = popup_names[static_cast<std::size_t>(shown_)];
+  if (shown_ == Menu::none || !ImGui::IsPopupOpen(name)) return false;
   const ImVec2 off{pivot_.x > 0 ? -px(14) : px(14), pivot_.y > 0 ? px(10) : -px(10)};
   const Rect& bounds = scene.places.canvas;
   const float below = ImGui::GetIO().DisplaySize.y - px(6) - menu_size_.y;
@@ -109,11 +119,7 @@ bool Canvas::begin_menu(const Scene& scene, Menu menu) {
     at.y = anchor_.y + (pivot_.y > 0 ? -px(18) - menu_size_.y : px(18));
   const float y = std::clamp(at.y, bounds.y + px(6), std::max(bounds.y + px(6), below));
   ImGui::SetNextWindowPos({x, y}, ImGuiCond_Always);
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
-  if (!ImGui::BeginPopup(name, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
-    ImGui::PopStyleVar();
-    return false;
-  }
+  if (!begin_popup(name)) return false;
   const std::int32_t count = std::max(1, entries_);
   take_focused_ = false;
   if (!ImGui::GetIO().WantTextInput) {
@@ -126,14 +132,6 @@ bool Canvas::begin_menu(const Scene& scene, Menu menu) {
   }
   entries_ = 0;
   return true;
-}
-
-void Canvas::end_menu() {
-  ImGui::Dummy({px(menu_width_css), 0});
-  // As large as it will be: in its first frame it is not yet.
-  menu_size_ = ImGui::GetItemRectMax() - ImGui::GetWindowPos() + ImVec2(px(6), px(6));
-  ImGui::EndPopup();
-  ImGui::PopStyleVar();
 }
 
 bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::string_view label,
@@ -154,14 +152,13 @@ bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::
 }
 
 void Canvas::node_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::node)) return;
   const Session& session = workspace.session();
   menu_title(session.node_name(menu_node_));
   if (entry(workspace, "select", Icon::pointer, t("Inspect"))) {
     workspace.selected_node = menu_node_;
     workspace.drawer_open = true;
   }
-  if (workspace.is_recording()) return end_menu();
+  if (workspace.is_recording()) return;
   for (const NodeAction& action : actions_of(workspace, menu_node_)) {
     if (entry(workspace, action.name, action.icon, action.label)) action.run(workspace);
   }
@@ -172,11 +169,9 @@ void Canvas::node_menu(Workspace& workspace) {
   bool any_cut = false;
   for (const LinkShown& link : workspace.moment.links) any_cut |= link.cut_ab || link.cut_ba;
   if (any_cut && entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
-  end_menu();
 }
 
 void Canvas::link_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::link)) return;
   if (menu_link_ >= 0 && menu_link_ < static_cast<std::int64_t>(workspace.moment.links.size())) {
     const LinkShown link = workspace.moment.links[static_cast<std::size_t>(menu_link_)];
     const std::string a = workspace.session().node_name(link.a);
@@ -198,11 +193,9 @@ void Canvas::link_menu(Workspace& workspace) {
     if (!link.cut_ab) one_way(link.a, link.b, "cut_forth");
     if (!link.cut_ba) one_way(link.b, link.a, "cut_back");
   }
-  end_menu();
 }
 
 void Canvas::partition_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::partition)) return;
   const std::size_t count = menu_nodes_.size();
   menu_title(count == 1 ? workspace.session().node_name(menu_nodes_.front())
                         : t("{} nodes", {count}));
@@ -217,11 +210,9 @@ void Canvas::partition_menu(Workspace& workspace) {
   if (!workspace.moment.islands.empty() &&
       entry(workspace, "heal_around", Icon::link, t("Heal their links")))
     workspace.heal_around(menu_nodes_);
-  end_menu();
 }
 
 void Canvas::island_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::island)) return;
   if (menu_island_ >= 0 &&
       menu_island_ < static_cast<std::int64_t>(workspace.moment.islands.size())) {
     const Island island = workspace.moment.islands[static_cast<std::size_t>(menu_island_)];
@@ -230,12 +221,10 @@ void Canvas::island_menu(Workspace& workspace) {
       workspace.heal_around(island.nodes);
     if (entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
   }
-  end_menu();
 }
 
 // Steps in a row of buttons, drift and NTP below.
 void Canvas::clock_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::clock)) return;
   workspace.moment.describe(*workspace.timeline, menu_node_);
   const NodeShown& node = workspace.moment.nodes[static_cast<std::size_t>(menu_node_.value)];
   const std::int64_t drift = node.drift_ppm;
@@ -275,12 +264,10 @@ void Canvas::clock_menu(Workspace& workspace) {
   }
   if (entry(workspace, "ntp", Icon::link, ntp ? t("Stop NTP") : t("Synchronize with NTP")))
     workspace.set_ntp(menu_node_, !ntp);
-  end_menu();
 }
 
 // All that waits for one node, where its inbox has no room for it.
 void Canvas::inbox_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::inbox)) return;
   constexpr std::int32_t listed_max = 14;
   const Session& session = workspace.session();
   menu_title(t("Inbox of {}", {session.node_name(menu_node_)}));
@@ -289,18 +276,10 @@ void Canvas::inbox_menu(Workspace& workspace) {
     const MessageView message = workspace.moment.messages[i];
     if (message.to != menu_node_ || message.status != MessageStatus::waiting) continue;
     ++listed;
-    const std::string label = (i < workspace.moment.labels.size()
-                                   ? workspace.moment.labels[i].text()
-                                   : message_name(session.protocol().messages[message.kind].name)) +
-                              " \xC2\xB7 " + session.node_name(message.from);
+    const std::string label =
+        workspace.moment.message_text(session, i) + " \xC2\xB7 " + session.node_name(message.from);
     if (!entry(workspace, "inbox." + std::to_string(message.id), Icon::deliver, label)) continue;
-    if (workspace.manual()) {
-      workspace.on_message(Action::deliver, message.id);
-    } else {
-      Hit at;
-      at.message = static_cast<std::int64_t>(i);
-      open_menu(workspace, at, anchor_);
-    }
+    press_waiting_message(workspace, i, anchor_);
     break;
   }
   std::size_t own = 0;
@@ -314,7 +293,6 @@ void Canvas::inbox_menu(Workspace& workspace) {
       break;
     }
   }
-  end_menu();
 }
 
 }  // namespace netsplit::ui

@@ -21,6 +21,11 @@ float name_width(const std::vector<FieldShown>& fields) {
   return std::min(width, px(menu_width_css / 2));
 }
 
+std::string message_title(const Session& session, const MessageView& message) {
+  return t("{} from {} to {}", {message_name(session.protocol().messages[message.kind].name),
+                                session.node_name(message.from), session.node_name(message.to)});
+}
+
 std::string when(const MessageView& message) {
   const char* pattern =
       message.status == MessageStatus::held      ? translatable("sent {} · held at the cut")
@@ -42,21 +47,32 @@ std::string stamp(const Scene& scene, const MessageView& message) {
 
 }  // namespace
 
+void Canvas::message_tip(Workspace& workspace, std::size_t index) {
+  const Palette& p = palette();
+  const MessageView& message = workspace.moment.messages[index];
+  const Session& session = workspace.session();
+  std::vector<TipLine> lines{{Type::caption_strong, p.text, message_title(session, message)}};
+  const std::string content = field_value(session.message_content(message.id));
+  if (!content.empty()) lines.push_back({Type::mono_small, p.text, content});
+  lines.push_back({Type::small, p.muted, when(message)});
+  if (message.status == MessageStatus::waiting && workspace.manual())
+    lines.push_back(
+        {Type::small, p.orange, std::string(t("Click to deliver; right-click for more"))});
+  tip_lines(lines, px(330));
+}
+
 void Canvas::message_menu(Workspace& workspace) {
-  if (!begin_menu(workspace, Menu::message)) return;
   const auto found =
       std::find_if(workspace.moment.messages.begin(), workspace.moment.messages.end(),
                    [&](const MessageView& each) { return each.id == menu_message_; });
   if (found == workspace.moment.messages.end()) {
     // It arrived meanwhile.
     ImGui::CloseCurrentPopup();
-    return end_menu();
+    return;
   }
   const MessageView message = *found;
   const Session& session = workspace.session();
-  menu_title(
-      t("{} from {} to {}", {message_name(session.protocol().messages[message.kind].name),
-                             session.node_name(message.from), session.node_name(message.to)}));
+  menu_title(message_title(session, message));
   const ImVec2 at = ImGui::GetCursorScreenPos();
   float y = at.y - px(6);
   for (const std::string& line : {when(message), stamp(workspace, message)}) {
@@ -67,7 +83,7 @@ void Canvas::message_menu(Workspace& workspace) {
   }
   ImGui::SetCursorScreenPos({at.x, y + px(6)});
   message_fields(workspace, message);
-  if (workspace.is_recording()) return end_menu();
+  if (workspace.is_recording()) return;
   if (entry(workspace, "drop", Icon::drop, t("Drop")))
     workspace.on_message(Action::drop, menu_message_);
   if (entry(workspace, "duplicate", Icon::duplicate, t("Duplicate")))
@@ -75,7 +91,6 @@ void Canvas::message_menu(Workspace& workspace) {
   if (entry(workspace, "deliver", Icon::deliver, t("Deliver now")))
     workspace.on_message(Action::deliver, menu_message_);
   if (!workspace.manual()) delay_row(workspace);
-  end_menu();
 }
 
 // How much is set by the two buttons at the right, or with the left and right arrow.
@@ -161,8 +176,6 @@ void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
     ImGui::SetCursorScreenPos({at.x, at.y + h});
   }
   ImGui::Dummy({1, px(2)});
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  ImGui::SetCursorScreenPos({at.x, at.y});
 }
 
 }  // namespace netsplit::ui

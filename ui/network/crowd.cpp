@@ -35,19 +35,12 @@ void Crowd::find_choices(const Session& session) {
     const auto role = static_cast<std::size_t>(session.node_role({i}));
     if (seen[role]) continue;
     seen[role] = true;
-    const auto walk = [&](const auto& self, const Row& group, const std::string& path) -> void {
-      for (const Row& child : group.children) {
-        const std::string name = path.empty() ? child.name : path + "." + child.name;
-        const bool known = std::any_of(choices_.begin(), choices_.end(),
-                                       [&](const Choice& c) { return c.path == name; });
-        if (child.hint == Hint::group) {
-          self(self, child, name);
-        } else if (has_number(child.hint) && !known && choices_.size() < choices_max) {
-          choices_.push_back({name, child.hint});
-        }
-      }
-    };
-    walk(walk, session.node({i}).state, {});
+    for (const FieldShown& field : fields_of(session.node({i}).state)) {
+      const bool known = std::any_of(choices_.begin(), choices_.end(),
+                                     [&](const Choice& c) { return c.path == field.path; });
+      if (has_number(field.hint) && !known && choices_.size() < choices_max)
+        choices_.push_back({field.path, field.hint});
+    }
     if (std::find(seen.begin(), seen.end(), false) == seen.end()) break;
   }
 }
@@ -179,11 +172,9 @@ void Crowd::draw(Surface surface, const Scene& scene, const Rect& clip) {
   for (std::size_t i = 0; i < scene.network.nodes.size() && i < class_of_.size(); ++i) {
     const ImVec2 c = scene.network.nodes[i];
     if (!seen.contains(c)) continue;
-    const Condition condition = scene.moment.nodes[i].condition;
-    const bool gone = condition == Condition::down || condition == Condition::absent;
     const ImU32 color = classes_[class_of_[i]].color;
     // A node that is gone is hollow, whatever value is shown.
-    if (gone) {
+    if (scene.moment.nodes[i].is_gone()) {
       surface.frame(Rect::between({c.x - r, c.y - r}, {c.x + r, c.y + r}), color, 0, px(1));
     } else if (square) {
       surface.fill(Rect::between({c.x - r, c.y - r}, {c.x + r, c.y + r}), color, 0);
@@ -195,8 +186,7 @@ void Crowd::draw(Surface surface, const Scene& scene, const Rect& clip) {
 
 void Crowd::chooser(Playback& playback, const Rect& card) {
   ImGui::SetNextWindowPos({card.x, card.y - px(4)}, ImGuiCond_Always, {0, 1});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
-  if (ImGui::BeginPopup("field chooser", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
+  if (begin_popup("field chooser")) {
     const float row_h = px(playback.touch ? 44 : 28);
     for (std::size_t i = 0; i < choices_.size(); ++i) {
       const std::string& path = choices_[i].path;
@@ -214,7 +204,6 @@ void Crowd::chooser(Playback& playback, const Rect& card) {
     close_on_escape();
     ImGui::EndPopup();
   }
-  ImGui::PopStyleVar();
 }
 
 Rect Crowd::legend(Playback& playback, const Rect& rect) {

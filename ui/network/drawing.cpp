@@ -2,29 +2,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/scenario/highlights.h"
 #include "ui/network/drawing.h"
-#include "ui/network/lesson_highlight.h"
 #include "ui/toolkit/symbols.h"
 
 namespace netsplit::ui {
 namespace {
-
-void draw_dashed(Surface surface, std::span<const ImVec2> points, ImU32 color, float width,
-                 float on, float off) {
-  float phase = 0;
-  for (std::size_t i = 1; i < points.size(); ++i) {
-    const float total = length(points[i] - points[i - 1]);
-    const ImVec2 along = unit(points[i] - points[i - 1]);
-    for (int dash = 0; (on + off) * static_cast<float>(dash) - phase < total; ++dash) {
-      const float start = (on + off) * static_cast<float>(dash) - phase;
-      const float from = std::max(start, 0.f);
-      const float to = std::min(start + on, total);
-      if (to > from)
-        surface.line(points[i - 1] + along * from, points[i - 1] + along * to, color, width);
-    }
-    phase = std::fmod(phase + total, on + off);
-  }
-}
 
 // On a bent link, the scissors lie on a short tangent, and dashes follow the rest of the curve.
 void draw_cut(Surface surface, const Route& route, const LinkShown& link, bool hot, float part) {
@@ -36,7 +19,8 @@ void draw_cut(Surface surface, const Route& route, const LinkShown& link, bool h
   const float gap = route.part_of(px(29));
   for (const auto& rest :
        {route.points(std::max(0.f, part - gap), 0), route.points(std::min(1.f, part + gap), 1)})
-    draw_dashed(surface, rest, palette().vermilion, px(hot ? 2.6f : 2), px(6), px(6));
+    draw::dashed(surface, draw::Path::open, rest, palette().vermilion, px(hot ? 2.6f : 2), px(6),
+                 px(6));
 }
 
 }  // namespace
@@ -54,7 +38,7 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   place_scissors(scene);
   draw_zones(scene);
   draw_islands(scene);
-  draw_lesson_marks(scene, surface, reaches(scene), routes_);
+  draw_lesson_marks(scene);
   draw_links(scene);
   draw_rings(scene);
   draw_plates(scene);
@@ -137,6 +121,42 @@ float NetworkDrawing::scissors_part(const Scene& scene, NodeId from, NodeId to) 
   return 0.5f;
 }
 
+// Rings around the nodes and messages that the lesson's step highlights, and halos along its links.
+void NetworkDrawing::draw_lesson_marks(const Scene& scene) const {
+  const LessonStep* step = step_told(scene);
+  if (step == nullptr) return;
+  const ImU32 color = palette().orange;
+  const std::vector<ImVec2>& nodes = scene.network.nodes;
+  for (const Highlight& highlight : step->highlight) {
+    const NodeId node = scene.session().find_node(highlight.node);
+    const auto at = static_cast<std::size_t>(node.value);
+    if (highlight.kind == Highlight::Kind::node || highlight.kind == Highlight::Kind::field) {
+      if (node == nobody || scene.guide.open) continue;  // the lesson view dims the other nodes
+      symbols::spoken_of(surface_, nodes[at], spoken_reach_[at] - px(1));
+    } else if (highlight.kind == Highlight::Kind::link) {
+      const NodeId other = scene.session().find_node(highlight.other);
+      if (node == nobody || other == nobody) continue;
+      const Route route(nodes[at], nodes[static_cast<std::size_t>(other.value)], 0,
+                        routes_.bend(node, other), 0);
+      surface_.path(route.points(), with_alpha(color, 0.3f), px(9));
+    } else if (highlight.kind == Highlight::Kind::message) {
+      if (scene.guide.open && step->wait) continue;  // a ring would invite a click
+      const auto& messages = scene.moment.messages;
+      const std::size_t count = std::min(messages.size(), scene.network.messages.size());
+      const auto is_meant = [&](const MessageView& message) {
+        return highlights_message(highlight, scene.session(), message.kind, message.from,
+                                  message.to);
+      };
+      constexpr std::ptrdiff_t rings_max = 4;  // more would hide the messages
+      if (std::count_if(messages.begin(), messages.end(), is_meant) > rings_max) continue;
+      for (std::size_t i = 0; i < count; ++i) {
+        if (is_meant(messages[i]))
+          surface_.ring(scene.network.messages[i].at, px(15), color, px(2));
+      }
+    }
+  }
+}
+
 void NetworkDrawing::draw_links(const Scene& scene) const {
   const Palette& p = palette();
   // Hundreds of quiet links would be one grey surface: the more there are, the fainter each.
@@ -155,7 +175,8 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
     if (scene.staged() && !is_target && (walled || intact) && !spoken_.is_used(link.a, link.b))
       continue;
     if (walled && !hot) {
-      draw_dashed(surface, route.points(), with_alpha(p.link, 0.7f), px(1), px(2), px(6));
+      draw::dashed(surface, draw::Path::open, route.points(), with_alpha(p.link, 0.7f), px(1),
+                   px(2), px(6));
       continue;
     }
     if (link.cut_ab || link.cut_ba) {
@@ -226,7 +247,7 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
   draw_votes(scene, index);
   if (marked) {
     const std::vector<ImVec2> ring = symbols::outline(node.shape, c, r + px(6));
-    draw::dashed_loop(surface_, ring, p.vermilion, px(2), px(4), px(3));
+    draw::dashed(surface_, draw::Path::closed, ring, p.vermilion, px(2), px(4), px(3));
   }
   if (hot) {
     const bool harm = scene.tool == Tool::crash;

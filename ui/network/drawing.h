@@ -119,6 +119,7 @@ class NetworkDrawing {
   static void draw_ground(const Rect& rect, Surface surface);
   void place_scissors(const Scene& scene);
   float scissors_part(const Scene& scene, NodeId from, NodeId to) const;
+  void draw_lesson_marks(const Scene& scene) const;
   void draw_links(const Scene& scene) const;
   void draw_nodes(const Scene& scene);
   static bool is_filled(const Scene& scene, std::size_t index);  // as a leader is

@@ -14,7 +14,6 @@ namespace {
 
 constexpr float cell_height_css = 17;
 constexpr float clock_radius_css = 11;
-constexpr Time wrong_clock_us = milliseconds(5);  // what a time server leaves is not worth a mark
 
 float cell_width(const std::vector<LogCell>& cells, bool brief) {
   float width = px(18);
@@ -132,9 +131,7 @@ bool NetworkDrawing::log_lies_clear(const Scene& scene, std::size_t index, const
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
     if (i == index) continue;
     const ImVec2 c = scene.network.nodes[i];
-    const ImVec2 near{std::clamp(c.x, rect.x, rect.right()),
-                      std::clamp(c.y, rect.y, rect.bottom())};
-    if (length(near - c) < scene.network.node_radius) return false;
+    if (length(rect.nearest(c) - c) < scene.network.node_radius) return false;
     if (!name_fits(scene, i) && name_place(scene, i).rect.overlaps(rect)) return false;
     if (i < index && logs_[i] && logs_[i]->rect.overlaps(rect)) return false;
   }
@@ -238,8 +235,7 @@ ImVec2 NetworkDrawing::clock_at(const Scene& scene, std::size_t index) const {
 bool NetworkDrawing::shows_clock(const Scene& scene, const NodeShown& node) const {
   if (scene.tool == Tool::clock) return true;
   if (scene.staged() || !scene.views.shown().stamps.empty()) return false;  // views show clocks
-  const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);
-  return node.drift_ppm != 0 || wrong_us >= wrong_clock_us;
+  return node.drift_ppm != 0 || node.has_wrong_clock();
 }
 
 // What the node's wall clock shows.
@@ -251,8 +247,7 @@ void NetworkDrawing::draw_clock(const Scene& scene, std::size_t index) {
   const ImVec2 c = clock_at(scene, index);
   const float r = px(scene.network.node_radius < px(worded_radius_css) ? clock_radius_css * 0.8f
                                                                        : clock_radius_css);
-  const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);
-  const bool right = wrong_us < wrong_clock_us && node.drift_ppm == 0 && !dragged;
+  const bool right = !node.has_wrong_clock() && node.drift_ppm == 0 && !dragged;
   const Time now_us = scene.timeline->cursor_us();
   const auto since_us = static_cast<double>(now_us - scene.session().now_us());
   const auto wall_us = static_cast<double>(node.wall_us) +
@@ -285,9 +280,7 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
     row.node = message.to;
     row.message = static_cast<std::int64_t>(i);
     row.control = "inbox.message." + std::to_string(message.id);
-    row.text = i < moment.labels.size()
-                   ? moment.labels[i].text()
-                   : message_name(scene.session().protocol().messages[message.kind].name);
+    row.text = moment.message_text(scene.session(), i);
     if (i < moment.labels.size() && draw::text_width(Type::caption, row.text) > px(150))
       row.text = moment.labels[i].name;  // cut fields would say less than none
     row.from = "\xE2\x86\x90 " + moment.nodes[static_cast<std::size_t>(message.from.value)].name;
@@ -387,9 +380,7 @@ void NetworkDrawing::draw_inboxes(const Scene& scene) {
     const auto owner = static_cast<std::size_t>(rows_[row].node.value);
     const ImVec2 node = scene.network.nodes[owner];
     surface_ = surface_of(owner);
-    const ImVec2 near{std::clamp(node.x, card.x, card.right()),
-                      std::clamp(node.y, card.y, card.bottom())};
-    const ImVec2 edge = node + unit(near - node) * scene.network.node_radius;
+    const ImVec2 edge = node + unit(card.nearest(node) - node) * scene.network.node_radius;
     symbols::inbox(surface_, edge, card);
     for (; row < rows_.size() && card.contains(rows_[row].rect.center()); ++row) {
       const InboxRow& each = rows_[row];
@@ -397,8 +388,6 @@ void NetworkDrawing::draw_inboxes(const Scene& scene) {
       if (gesture_.over.row == static_cast<std::int64_t>(row))
         draw::fill(surface_, r, p.hover, px(5));
       const ImVec2 sign{r.x + px(12), r.center().y};
-      const std::string& name = scene.moment.nodes[static_cast<std::size_t>(each.node.value)].name;
-      std::string control = "inbox." + name + ".more";
       float room = r.w - px(28);
       // If the row is too narrow, the sender is left out first, and then the message's fields.
       std::string_view text = each.text;

@@ -269,7 +269,7 @@ void NetworkDrawing::draw_name(const Scene& scene, std::size_t index) const {
   ImVec2 c = scene.network.nodes[index];
   const float r = scene.network.node_radius;
   const bool paused = node.condition == Condition::paused;
-  const bool gone = node.condition == Condition::down || node.condition == Condition::absent;
+  const bool gone = node.is_gone();
   if (!scene.moment.detailed()) {
     if (paused && r > px(6)) symbols::condition(surface_, node.condition, c, r);
     return;
@@ -361,8 +361,7 @@ bool NetworkDrawing::lies_on(const Scene& scene, std::size_t index, const Rect& 
   const ImVec2 c = scene.network.nodes[index];
   const float side = scene.network.node_radius;
   if (Rect{c.x - side, c.y - side, 2 * side, 2 * side}.overlaps(rect)) return true;
-  const ImVec2 near{std::clamp(c.x, rect.x, rect.right()), std::clamp(c.y, rect.y, rect.bottom())};
-  if (length(near - c) < foot_of(scene, index, lesson)) return true;
+  if (length(rect.nearest(c) - c) < foot_of(scene, index, lesson)) return true;
   const Badges badges = badges_of(scene, index);
   for (const Rect& badge : {badges.token, badges.epoch, badges.lock, badges.owner}) {
     if (badge.w > 0 && badge.overlaps(rect)) return true;
@@ -467,9 +466,7 @@ float NetworkDrawing::caption_opacity(const Scene& scene, const Rect& caption) c
   if (scene.network.messages.size() > labelled_messages_max) return 1;
   float nearest = px(8);
   const auto approach = [&](ImVec2 mark) {
-    const ImVec2 edge{std::clamp(mark.x, caption.x, caption.right()),
-                      std::clamp(mark.y, caption.y, caption.bottom())};
-    nearest = std::min(nearest, length(edge - mark));
+    nearest = std::min(nearest, length(caption.nearest(mark) - mark));
   };
   for (const NetworkPlaces::Message& message : scene.network.messages) approach(message.at);
   for (const auto& loss : losses_) approach(loss.second);
@@ -510,7 +507,7 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
   if (node.condition == Condition::absent) add(t("not joined"), p.muted);
   // Who is down neither believes nor reads a clock. Many nodes stand too close for what each
   // believes; the chosen one still says it.
-  const bool gone = node.condition == Condition::down || node.condition == Condition::absent;
+  const bool gone = node.is_gone();
   const bool small = scene.network.node_radius < px(worded_radius_css);
   const bool chosen = scene.selected_node.value == static_cast<std::int32_t>(index);
   // A lesson's text refers to the nodes' values, also on a phone, where the nodes are small.
@@ -527,9 +524,8 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
     const bool spare =
         !has_state && node.below.empty() && !has_log && node.condition == Condition::up;
     add(spare && !inside_fits(scene, index) ? node.inside : node.below, p.muted);
-    // A few milliseconds are what a time server leaves.
-    const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);
-    if (wrong_us >= milliseconds(5)) {
+    if (node.has_wrong_clock()) {
+      const Time wrong_us = std::max(node.wall_error_us, -node.wall_error_us);
       const char* pattern =
           node.wall_error_us > 0 ? translatable("clock {} ahead") : translatable("clock {} behind");
       add(t(pattern, {wrong_us >= seconds(1) ? clock_text(wrong_us, 1)

@@ -70,13 +70,9 @@ ImVec2 label_size(std::string_view text) {
   return {rect.w, rect.h};
 }
 
-ImVec2 nearest_in(const Rect& rect, ImVec2 point) {
-  return {std::clamp(point.x, rect.x, rect.right()), std::clamp(point.y, rect.y, rect.bottom())};
-}
-
 void draw_label(Surface surface, ImVec2 mark, const Rect& rect, std::string_view text, ImU32 color,
                 ImU32 border) {
-  const ImVec2 edge = nearest_in(rect, mark);
+  const ImVec2 edge = rect.nearest(mark);
   if (length(edge - mark) > px(22))
     draw::line(surface, mark + unit(edge - mark) * px(10), edge, with_alpha(color, 0.5f), px(1));
   draw::card(surface, rect, with_alpha(border, 0.8f), mix(palette().raised, color, 0.14f),

@@ -91,10 +91,7 @@ void NetworkDrawing::draw_islands(const Scene& scene) {
         round({x, r.bottom() - px(4)}, px(12));
     }
     inside.h = std::min(inside.bottom(), lowest) - inside.y;
-    for (ImVec2& point : points) {
-      point = {std::clamp(point.x, inside.x, inside.right()),
-               std::clamp(point.y, inside.y, inside.bottom())};
-    }
+    for (ImVec2& point : points) point = inside.nearest(point);
     coasts_.push_back(convex_hull(std::move(points)));
     symbols::region(surface_, coasts_.back(), island.one_way);
   }
@@ -105,12 +102,9 @@ void NetworkDrawing::draw_island_captions(const Scene& scene) {
   const Palette& p = palette();
   for (std::size_t i = 0; i < coasts_.size(); ++i) {
     const std::string& caption = scene.moment.islands[i].caption;
-    ImVec2 low = coasts_[i].front();
-    ImVec2 high = low;
-    for (const ImVec2 point : coasts_[i]) {
-      low = {std::min(low.x, point.x), std::min(low.y, point.y)};
-      high = {std::max(high.x, point.x), std::max(high.y, point.y)};
-    }
+    const Rect bounds = bounds_of(coasts_[i]);
+    const ImVec2 low = bounds.min();
+    const ImVec2 high = bounds.max();
     std::vector<Rect> spots;
     const float left = whole_.x + px(12);
     const auto put = [&](float x, float y, float w, float h) {

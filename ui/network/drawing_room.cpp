@@ -311,16 +311,13 @@ Route NetworkDrawing::route_between(const Scene& scene, NodeId from, NodeId to, 
 
 bool NetworkDrawing::crosses_link(const Scene& scene, const Rect& rect) const {
   const bool may_bend = scene.network.nodes.size() <= ring_nodes_max;
-  return std::any_of(scene.moment.links.begin(), scene.moment.links.end(),
-                     [&](const LinkShown& link) {
-                       if (may_bend) return route_between(scene, link.a, link.b).crosses(rect);
-                       // Among thousands of straight links, building each route would cost too
-                       // much.
-                       const ImVec2 a = scene.network.nodes[static_cast<std::size_t>(link.a.value)];
-                       const ImVec2 b = scene.network.nodes[static_cast<std::size_t>(link.b.value)];
-                       return segments_cross(a, b, rect.min(), rect.max()) ||
-                              segments_cross(a, b, {rect.x, rect.bottom()}, {rect.right(), rect.y});
-                     });
+  const auto crosses = [&](const LinkShown& link) {
+    if (may_bend) return route_between(scene, link.a, link.b).crosses(rect);
+    // Among thousands of straight links, building each route would cost too much.
+    return segment_crosses(scene.network.nodes[static_cast<std::size_t>(link.a.value)],
+                           scene.network.nodes[static_cast<std::size_t>(link.b.value)], rect);
+  };
+  return std::any_of(scene.moment.links.begin(), scene.moment.links.end(), crosses);
 }
 
 ImVec2 NetworkDrawing::message_place(const Scene& scene, const MessageView& message,

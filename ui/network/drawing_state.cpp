@@ -9,8 +9,7 @@
 namespace netsplit::ui {
 
 const viz::Cell* NetworkDrawing::state_of(const Scene& scene, std::size_t index) {
-  const Condition condition = scene.moment.nodes[index].condition;
-  if (condition == Condition::down || condition == Condition::absent) return nullptr;
+  if (scene.moment.nodes[index].is_gone()) return nullptr;
   return scene.views.state_of({static_cast<std::int32_t>(index)});
 }
 

@@ -49,8 +49,7 @@ bool on_two_rings(const Session& session, float aspect, std::vector<ImVec2>& pla
   if (count > two_rings_nodes_max) return false;
   std::vector<std::size_t> inner, outer;
   for (std::int32_t i = 0; i < count; ++i) {
-    const auto role = static_cast<std::size_t>(session.node_role({i}));
-    const bool client = session.protocol().roles[role].shape == Shape::client;
+    const bool client = role_info(session, {i}).shape == Shape::client;
     (client ? outer : inner).push_back(static_cast<std::size_t>(i));
   }
   if (inner.empty() || outer.empty() || inner.size() > outer.size()) return false;
@@ -70,10 +69,8 @@ bool on_server_ring(const Session& session, std::vector<ImVec2>& places) {
   constexpr std::size_t clients_max = 4;
   std::vector<NodeId> servers;
   std::vector<NodeId> clients;
-  for (std::int32_t i = 0; i < session.node_count(); ++i) {
-    const auto role = static_cast<std::size_t>(session.node_role({i}));
-    (session.protocol().roles[role].shape == Shape::client ? clients : servers).push_back({i});
-  }
+  for (std::int32_t i = 0; i < session.node_count(); ++i)
+    (role_info(session, {i}).shape == Shape::client ? clients : servers).push_back({i});
   if (servers.size() < servers_min || clients.empty() || clients.size() > clients_max) return false;
   const auto is_peer = [&](NodeId id) {
     return session.node_role(id) == session.node_role(servers.front());
@@ -100,7 +97,7 @@ std::vector<std::size_t> hops_from_clients(const Session& session, const Talking
     return session.node_role({static_cast<std::int32_t>(node)});
   };
   const auto is_client = [&](std::size_t node) {
-    return session.protocol().roles[static_cast<std::size_t>(role_of(node))].shape == Shape::client;
+    return role_info(session, {static_cast<std::int32_t>(node)}).shape == Shape::client;
   };
   bool has_clients = false;
   for (std::size_t node = 0; node < count; ++node) has_clients = has_clients || is_client(node);
@@ -138,8 +135,7 @@ bool in_layers(const Session& session, const TalkingRoles& talking, float aspect
   float along = 0;
   for (auto& [hop, layer] : layers) {
     std::stable_partition(layer.begin(), layer.end(), [&](NodeId node) {
-      const auto role = static_cast<std::size_t>(session.node_role(node));
-      return session.protocol().roles[role].shape != Shape::storage;
+      return role_info(session, node).shape != Shape::storage;
     });
     for (std::size_t i = 0; i < layer.size(); ++i) {
       const float across = 1000 * (static_cast<float>(i) + 0.5f) / static_cast<float>(layer.size());
@@ -153,17 +149,12 @@ bool in_layers(const Session& session, const TalkingRoles& talking, float aspect
 
 // Spreads a few nodes over the whole area, whatever margins their positions were given.
 void stretch(std::vector<ImVec2>& places) {
-  ImVec2 low = places.front();
-  ImVec2 high = places.front();
-  for (const ImVec2 place : places) {
-    low = {std::min(low.x, place.x), std::min(low.y, place.y)};
-    high = {std::max(high.x, place.x), std::max(high.y, place.y)};
-  }
-  const auto spread = [](float at, float from, float to) {
-    return to - from < 200 ? at : (at - from) / (to - from) * 1000;
+  const Rect bounds = bounds_of(places);
+  const auto spread = [](float at, float from, float extent) {
+    return extent < 200 ? at : (at - from) / extent * 1000;
   };
   for (ImVec2& place : places)
-    place = {spread(place.x, low.x, high.x), spread(place.y, low.y, high.y)};
+    place = {spread(place.x, bounds.x, bounds.w), spread(place.y, bounds.y, bounds.h)};
 }
 
 // Furthest from the nodes that stand already.

@@ -2,20 +2,14 @@
 #pragma once
 
 #include <string_view>
-#include <vector>
 
 #include "ui/toolkit/widgets.h"
 
 namespace netsplit::ui {
 
-class LinkRoutes;
 struct Scene;
 struct Playback;
 
-// Rings round nodes, halos along links and round messages, to lie below them. `reach`: of each
-// node, with the arcs round it.
-void draw_lesson_marks(const Scene& scene, Surface surface, const std::vector<float>& reach,
-                       const LinkRoutes& routes);
 // A panel's heading, marked when the step points at the panel ("clients"); the column then knows
 // where.
 void panel_heading(const Scene& scene, Column& column, std::string_view panel,

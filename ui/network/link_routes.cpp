@@ -90,16 +90,6 @@ class BendSearch {
   float best_clearance_ = -1;
 };
 
-Rect bounds_of(std::span<const ImVec2> points) {
-  ImVec2 low = points.front();
-  ImVec2 high = low;
-  for (const ImVec2 point : points) {
-    low = {std::min(low.x, point.x), std::min(low.y, point.y)};
-    high = {std::max(high.x, point.x), std::max(high.y, point.y)};
-  }
-  return Rect::between(low, high);
-}
-
 }  // namespace
 
 Route::Route(ImVec2 from, ImVec2 to, float node_radius, Bend bend, float lane)
@@ -161,8 +151,7 @@ bool Route::crosses(ImVec2 a, ImVec2 b) const {
 
 bool Route::crosses(const Rect& rect) const {
   return any_segment([&](ImVec2 a, ImVec2 b) {
-    return rect.contains(a) || rect.contains(b) || segments_cross(a, b, rect.min(), rect.max()) ||
-           segments_cross(a, b, {rect.x, rect.bottom()}, {rect.right(), rect.y});
+    return rect.contains(a) || rect.contains(b) || segment_crosses(a, b, rect);
   });
 }
 

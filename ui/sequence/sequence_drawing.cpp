@@ -30,13 +30,6 @@ ImU32 step_color(const ExplainedStep& step) {
   return step.is_message() ? p.sky : p.muted;
 }
 
-void draw_arrowhead(Surface surface, ImVec2 from, ImVec2 tip, ImU32 color) {
-  const ImVec2 along = unit(tip - from);
-  const ImVec2 base = tip - along * px(10);
-  const ImVec2 across{-along.y * px(4.5f), along.x * px(4.5f)};
-  draw::triangle(surface, tip, base + across, base - across, color);
-}
-
 }  // namespace
 
 SequenceDrawing::SequenceDrawing(const Explanation& explanation, float width)
@@ -243,7 +236,8 @@ void SequenceDrawing::draw_arrow(Surface surface, ImVec2 origin, std::size_t ind
       draw::line(surface, points[i - 1], points[i], ink, px(is_rail ? 1.2f : 1.8f));
     }
   }
-  if (arrives) return draw_arrowhead(surface, points[points.size() - 2], points.back(), color);
+  const ImVec2 along = unit(points.back() - points[points.size() - 2]);
+  if (arrives) return draw::arrowhead(surface, points.back(), along, px(10), px(4.5f), color);
   draw_icon(surface, step.kind == SequenceKind::lost ? Icon::cross : Icon::clock,
             points.back() + ImVec2(side * px(8), 0), px(14), color);
 }

@@ -2,8 +2,6 @@
 // to, compared and deleted.
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
-#include <cstring>
 
 #include "ui/space_time/space_time.h"
 #include "ui/text/strings.h"
@@ -159,10 +157,9 @@ void SpaceTime::draw_branches(Lab& lab) {
 
 void SpaceTime::branches_menu(Lab& lab) {
   const Palette& p = palette();
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(8), px(8)});
   const float w = std::min(px(380), lab.places.canvas.w - px(24));
   place_menu();
-  if (ImGui::BeginPopup("branches", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
+  if (begin_popup("branches", 8)) {
     const Timeline& timeline = *lab.timeline;
     const ImVec2 at = ImGui::GetCursorScreenPos();
     Column column(at.x, at.y, w);
@@ -176,7 +173,7 @@ void SpaceTime::branches_menu(Lab& lab) {
       const bool here = info.id == timeline.branch();
       const Rect name{row.x, row.y, row.w - 3 * h, h};
       if (renaming_ == info.id) {
-        rename_field(lab, name);
+        rename_field(lab, name, named);
       } else if (button(lab.controls, "branch.switch." + number, name,
                         {.icon = here ? Icon::dot : Icon::branch,
                          .label = named,
@@ -190,8 +187,8 @@ void SpaceTime::branches_menu(Lab& lab) {
       if (button(lab.controls, "branch.name." + number, {row.right() - 3 * h, row.y, h, h},
                  {.icon = Icon::pen, .tip = t("Rename"), .plain = true})) {
         renaming_ = info.id;
-        std::snprintf(new_name_, sizeof new_name_, "%s", named.c_str());
-        focus_name_ = true;
+        name_field_ = {};
+        name_field_.asked = "branch.new_name";
       }
       if (button(lab.controls, "branch.compare." + number, {row.right() - 2 * h, row.y, h, h},
                  {.icon = Icon::compare,
@@ -234,33 +231,15 @@ void SpaceTime::branches_menu(Lab& lab) {
   } else {
     renaming_ = -1;
   }
-  ImGui::PopStyleVar();
 }
 
-void SpaceTime::rename_field(Lab& lab, const Rect& area) {
-  const Palette& p = palette();
-  draw::card(ImGui::GetWindowDrawList(), area, p.sky, p.ground, px(7));
-  const Face body = face(Type::body);
-  ImGui::SetCursorScreenPos({area.x + px(10), area.y + std::round((area.h - body.size) / 2)});
-  ImGui::SetNextItemWidth(area.w - px(20));
-  lab.controls.add("branch.new_name", area);
-  ImGui::PushFont(body.font, body.size);
-  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {px(2), 0});
-  if (focus_name_) ImGui::SetKeyboardFocusHere();
-  const bool entered =
-      ImGui::InputText("##branch name", new_name_, sizeof new_name_,
-                       ImGuiInputTextFlags_AutoSelectAll | ImGuiInputTextFlags_EnterReturnsTrue);
-  const bool left = !focus_name_ && ImGui::IsItemDeactivated();
-  focus_name_ = false;
-  ImGui::PopStyleVar();
-  ImGui::PopFont();
-  if (!entered && !left) return;
-  const bool given_up = !entered && ImGui::IsKeyPressed(ImGuiKey_Escape);
-  // A name that the engine gave is kept as it was, not as it is translated.
-  const BranchInfo* info = lab.timeline->find_branch(renaming_);
-  const bool same = info != nullptr && branch_name(info->name) == new_name_;
-  if (!given_up && !same) lab.name_branch(renaming_, new_name_);
-  renaming_ = -1;
+// The field closes when it loses the keyboard.
+void SpaceTime::rename_field(Lab& lab, const Rect& area, const std::string& name) {
+  const bool was_active = !name_field_.active.empty();
+  std::string entered;
+  if (text_field(lab.controls, name_field_, "branch.new_name", area, name, entered, Type::body))
+    lab.name_branch(renaming_, entered);
+  if (was_active && name_field_.active.empty()) renaming_ = -1;
 }
 
 }  // namespace netsplit::ui

@@ -527,11 +527,8 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
 void SpaceTimeDrawing::draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const {
   if (length(to - from) < px(14)) return;
   const ImVec2 along = unit(to - from);
-  const ImVec2 tip = to - along * px(4);
   const float half_width = px(in_lesson_ ? 4.2f : 3);
-  const ImVec2 side{-along.y * half_width, along.x * half_width};
-  const ImVec2 base = tip - along * (half_width * 7 / 3);
-  draw::triangle(surface_, tip, base + side, base - side, color);
+  draw::arrowhead(surface_, to - along * px(4), along, half_width * 7 / 3, half_width, color);
 }
 
 // On its way: as far as it has come, were it to arrive when it is due. On the logical axis it has

@@ -28,10 +28,7 @@ bool SpaceTimeDrawing::claim(const Rect& area) {
 }
 
 bool SpaceTimeDrawing::crosses_a_line(const Rect& area) const {
-  const auto crosses = [&](const Span& span) {
-    return segments_cross(span.a, span.b, area.min(), area.max()) ||
-           segments_cross(span.a, span.b, {area.x, area.bottom()}, {area.right(), area.y});
-  };
+  const auto crosses = [&](const Span& span) { return segment_crosses(span.a, span.b, area); };
   return std::any_of(spans_.begin(), spans_.end(), crosses);
 }
 

@@ -157,68 +157,59 @@ void SpaceTime::place_menu() const {
 
 // Which nodes have a line, and in which order.
 void SpaceTime::rows_menu(Lab& lab) {
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
   place_menu();
-  if (ImGui::BeginPopup("lines", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
-    const float h = px(lab.touch ? 44 : 30);
-    const float w = px(250);
-    ImDrawList* list = ImGui::GetWindowDrawList();
-    const auto line = [&](NodeId id, bool on) {
-      const ImVec2 at = ImGui::GetCursorScreenPos();
-      const NodeShown& node = lab.moment.nodes[static_cast<std::size_t>(id.value)];
-      const auto place = std::find(view_->order.begin(), view_->order.end(), id);
-      const auto line_number = static_cast<std::int32_t>(place - view_->order.begin());
-      if (button(lab.controls, "line.show." + node.name, {at.x, at.y, w - 2 * h, h},
-                 {.icon = on ? Icon::check : Icon::none,
-                  .label = node.name,
-                  .plain = true,
-                  .enabled = !on || view_->order.size() > 1,
-                  .left = true})) {
-        on ? view_->hide(id) : view_->show(id);
-      }
-      if (on) {
-        if (button(lab.controls, "line.up." + node.name, {at.x + w - 2 * h, at.y, h, h},
-                   {.icon = Icon::chevron_up, .plain = true, .enabled = line_number > 0}))
-          view_->move(id, line_number - 1);
-        if (button(lab.controls, "line.down." + node.name, {at.x + w - h, at.y, h, h},
-                   {.icon = Icon::chevron_down,
-                    .plain = true,
-                    .enabled = line_number + 1 < std::ssize(view_->order)}))
-          view_->move(id, line_number + 1);
-      }
-      ImGui::SetCursorScreenPos({at.x, at.y + h});
-    };
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    draw::text_in(list, {at.x + px(11), at.y, w, px(24)}, Type::caption_strong, palette().muted,
-                  t("Nodes in the diagram"));
-    ImGui::SetCursorScreenPos({at.x, at.y + px(26)});
-    const std::vector<NodeId> order = view_->order;
-    for (const NodeId id : order) line(id, true);
-    for (std::int32_t i = 0; i < view_->node_count; ++i) {
-      if (std::find(order.begin(), order.end(), NodeId{i}) == order.end()) line({i}, false);
+  if (!begin_popup("lines")) return;
+  const float h = px(lab.touch ? 44 : 30);
+  const float w = px(250);
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  Column column(at.x, at.y, w);
+  const auto line = [&](NodeId id, bool on) {
+    const Rect row = column.take(h);
+    const NodeShown& node = lab.moment.nodes[static_cast<std::size_t>(id.value)];
+    const auto place = std::find(view_->order.begin(), view_->order.end(), id);
+    const auto line_number = static_cast<std::int32_t>(place - view_->order.begin());
+    if (button(lab.controls, "line.show." + node.name, {row.x, row.y, w - 2 * h, h},
+               {.icon = on ? Icon::check : Icon::none,
+                .label = node.name,
+                .plain = true,
+                .enabled = !on || view_->order.size() > 1,
+                .left = true})) {
+      on ? view_->hide(id) : view_->show(id);
     }
-    if (index_.has_heartbeats()) {
-      const ImVec2 here = ImGui::GetCursorScreenPos();
-      const std::string_view label = t("Show heartbeats");
-      if (button(lab.controls, "line.heartbeats", {here.x, here.y, w, h},
-                 {.icon = hides_heartbeats_ ? Icon::none : Icon::check,
-                  .label = label,
-                  .plain = true,
-                  .left = true}))
-        lab.heartbeats_shown = hides_heartbeats_;
-      ImGui::SetCursorScreenPos({here.x, here.y + h});
-    }
-    if (view_->hides_some()) {
-      const ImVec2 here = ImGui::GetCursorScreenPos();
-      const float note = draw::paragraph(
-          list, here.x + px(11), here.y + px(6), w - px(22), Type::small, palette().muted,
-          t("Dashed arrows show messages relayed through a hidden node."));
-      ImGui::SetCursorScreenPos({here.x, here.y + note + px(12)});
-    }
-    ImGui::Dummy({w, 0});
-    ImGui::EndPopup();
+    if (!on) return;
+    if (button(lab.controls, "line.up." + node.name, {row.right() - 2 * h, row.y, h, h},
+               {.icon = Icon::chevron_up, .plain = true, .enabled = line_number > 0}))
+      view_->move(id, line_number - 1);
+    if (button(lab.controls, "line.down." + node.name, {row.right() - h, row.y, h, h},
+               {.icon = Icon::chevron_down,
+                .plain = true,
+                .enabled = line_number + 1 < std::ssize(view_->order)}))
+      view_->move(id, line_number + 1);
+  };
+  draw::text_in(list, {at.x + px(11), at.y, w, px(24)}, Type::caption_strong, palette().muted,
+                t("Nodes in the diagram"));
+  column.skip(26);
+  const std::vector<NodeId> order = view_->order;
+  for (const NodeId id : order) line(id, true);
+  for (std::int32_t i = 0; i < view_->node_count; ++i) {
+    if (std::find(order.begin(), order.end(), NodeId{i}) == order.end()) line({i}, false);
   }
-  ImGui::PopStyleVar();
+  if (index_.has_heartbeats() && button(lab.controls, "line.heartbeats", column.take(h),
+                                        {.icon = hides_heartbeats_ ? Icon::none : Icon::check,
+                                         .label = t("Show heartbeats"),
+                                         .plain = true,
+                                         .left = true}))
+    lab.heartbeats_shown = hides_heartbeats_;
+  if (view_->hides_some()) {
+    column.advance(
+        px(12) + draw::paragraph(list, at.x + px(11), column.y() + px(6), w - px(22), Type::small,
+                                 palette().muted,
+                                 t("Dashed arrows show messages relayed through a hidden node.")));
+  }
+  ImGui::SetCursorScreenPos({at.x, column.y()});
+  ImGui::Dummy({w, 0});
+  ImGui::EndPopup();
 }
 
 }  // namespace netsplit::ui

@@ -20,8 +20,6 @@ EventIndex comparable_event(const Scene& scene, EventIndex event) {
 }
 
 constexpr double lock_budget_ms = 3;
-// How much of what is in view one key or notch of the wheel moves.
-constexpr double notch = 0.84;
 
 // The events of one step share a dot. Of these, the one with a vector clock is meant, if there is
 // one.
@@ -153,12 +151,8 @@ std::int64_t SpaceTime::touched_input(Lab& lab) {
 void SpaceTime::wheel(Lab& lab) {
   const ImGuiIO& io = ImGui::GetIO();
   if (!hovered_ || (io.MouseWheel == 0 && io.MouseWheelH == 0)) return;
-  const double along = static_cast<double>(io.KeyShift ? io.MouseWheel : io.MouseWheelH);
-  if (along != 0) view_->pan(-along * 0.1 * view_->width());
-  if (io.MouseWheel != 0 && !io.KeyShift) {
-    view_->zoom(std::pow(notch, static_cast<double>(io.MouseWheel)),
-                static_cast<double>((io.MousePos.x - plot_.x) / plot_.w));
-  }
+  view_->turn_wheel(io.MouseWheel, io.MouseWheelH, io.KeyShift,
+                    (io.MousePos.x - plot_.x) / plot_.w);
   lab.touched_s = lab.now_s;
 }
 
@@ -303,20 +297,13 @@ void SpaceTime::explain(const Scene& scene) {
   const Trace& trace = scene.timeline->trace();
   if (hot_ < trace.first() || hot_ >= trace.size()) return;
   const Event& event = trace[hot_];
-  if (!begin_bubble()) return;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  ImDrawList* list = ImGui::GetWindowDrawList();
   std::string sentence = translated(event_phrase(scene.session(), event));
   if (const std::string_view output = trace.output(hot_); !output.empty())
     sentence.append("\n").append(output.substr(0, output.size() - 1));
   const std::string when =
       t("event {} · {}", {event.index, clock_text(event.at_us)}) + stamp_words(scene, event);
-  const float width = std::min(px(320), draw::text_width(Type::caption, sentence) + 1);
-  float y = at.y;
-  y += draw::paragraph(list, at.x, y, px(320), Type::caption, palette().text, sentence);
-  y += draw::paragraph(list, at.x, y, px(320), Type::small, palette().muted, when);
-  ImGui::Dummy({std::max(width, draw::text_width(Type::small, when)), y - at.y});
-  end_bubble();
+  tip_lines({{Type::caption, palette().text, sentence}, {Type::small, palette().muted, when}},
+            px(320));
 }
 
 }  // namespace netsplit::ui

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "ui/space_time/drawing.h"
+#include "ui/toolkit/inputs.h"
 #include "ui/workspace/lab.h"
 
 namespace netsplit::ui {
@@ -15,8 +16,6 @@ class SpaceTime : private SpaceTimeDrawing {
  public:
   void frame(Lab& lab, const Rect& rect);
   bool moving() const { return dragging_ != Drag::none || (!shows_clients_ && locks_.running()); }
-  Rect track() const { return track_; }
-  const SpaceTimeIndex& index() const { return index_; }
 
  private:
   enum class Drag : std::uint8_t { none, scrub, pan, press, row };
@@ -42,7 +41,7 @@ class SpaceTime : private SpaceTimeDrawing {
   // branches.cpp
   void draw_branches(Lab& lab);
   void branches_menu(Lab& lab);
-  void rename_field(Lab& lab, const Rect& area);
+  void rename_field(Lab& lab, const Rect& area, const std::string& name);
 
   Drag dragging_ = Drag::none;
   bool moved_ = false;
@@ -50,8 +49,7 @@ class SpaceTime : private SpaceTimeDrawing {
   std::vector<Rect> over_;  // controls that lay on the diagram in the last frame
   bool hovered_ = false;
   BranchId renaming_ = -1;
-  char new_name_[128] = "";
-  bool focus_name_ = false;
+  Inputs name_field_;
 };
 
 }  // namespace netsplit::ui

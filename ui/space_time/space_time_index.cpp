@@ -51,50 +51,25 @@ void Reach::end(std::size_t index, const Place& to) {
   b.high[1] = std::max(b.high[1], to.on(Axis::logical));
 }
 
-void SpaceTimeIndex::clear() {
-  marks.clear();
-  flights.clear();
-  stretches.clear();
-  flights_reach.clear();
-  stretches_reach.clear();
-  flying_.clear();
-  running_.clear();
-  ticks_.clear();
-  heartbeats_.clear();
-  has_heartbeat_ = has_other_message_ = false;
-  reached_.clear();
-  latest_.clear();
-}
-
 void SpaceTimeIndex::follow(const Timeline& timeline, std::uint64_t generation) {
   const Trace& trace = timeline.trace();
-  if (generation != generation_ || timeline.branch() != branch_ || trace.size() < taken()) {
-    clear();
+  const auto nodes = static_cast<std::size_t>(timeline.session().node_count());
+  // The trace may also have discarded events that the index has not yet taken.
+  if (generation != generation_ || timeline.branch() != branch_ || trace.size() < taken() ||
+      taken() < trace.first() || marks.size() != nodes) {
+    *this = {};
     first_ = trace.first();
     branch_ = timeline.branch();
     generation_ = generation;
-  }
-  const auto nodes = static_cast<std::size_t>(timeline.session().node_count());
-  if (const ProtocolInfo& protocol = timeline.session().protocol(); taken() == first_) {
-    heartbeat_timers_.clear();
-    heartbeat_messages_.clear();
+    const ProtocolInfo& protocol = timeline.session().protocol();
     for (const TimerInfo& timer : protocol.timers)
       heartbeat_timers_.push_back(is_heartbeat_name(timer.name));
     for (const MessageInfo& message : protocol.messages)
       heartbeat_messages_.push_back(is_heartbeat_name(message.name));
-  }
-  if (marks.size() < nodes) {
     marks.resize(nodes);
     latest_.resize(nodes);
   }
-  if (taken() < trace.first()) {
-    clear();  // more was let go than had been taken
-    marks.resize(nodes);
-    latest_.resize(nodes);
-    first_ = trace.first();
-  } else if (trace.first() - first_ > (trace.size() - trace.first()) / 2) {
-    let_go(trace);
-  }
+  if (trace.first() - first_ > (trace.size() - trace.first()) / 2) let_go(trace);
   for (EventIndex i = taken(); i < trace.size(); ++i) take(trace, trace[i]);
 }
 
@@ -200,17 +175,14 @@ void SpaceTimeIndex::take(const Trace& trace, const Event& event) {
     case EventKind::send:
       flying_[event.message] = flights.size();
       flights_reach.begin(flights.size(), at);
-      flights.push_back({event.index,
-                         no_event,
-                         event.node,
-                         event.peer,
-                         at,
-                         {},
-                         event.label,
-                         false,
-                         false,
-                         event.message,
-                         heartbeat});
+      flights.push_back({.send = event.index,
+                         .from = event.node,
+                         .to = event.peer,
+                         .sent = at,
+                         .ended = {},
+                         .kind = event.label,
+                         .message = event.message,
+                         .heartbeat = heartbeat});
       break;
     case EventKind::deliver:
     case EventKind::lost:

@@ -115,7 +115,6 @@ struct SpaceTimeIndex {
   void begin(Stretch::Kind kind, const Event& event, const Place& at);
   void end(Stretch::Kind kind, const Event& event, const Place& at);
   void let_go(const Trace& trace);
-  void clear();
   static std::uint64_t key(Stretch::Kind kind, const Event& event);
 
   std::unordered_map<MessageId, std::size_t> flying_;

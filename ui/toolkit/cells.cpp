@@ -139,7 +139,7 @@ void draw_box(Surface surface, const Rect& rect, const viz::Cell& cell, std::str
   if (dashed) {
     const std::array<ImVec2, 4> corners{
         rect.min(), {rect.right(), rect.y}, rect.max(), {rect.x, rect.bottom()}};
-    draw::dashed_loop(surface, corners, frame, px(1.2f), px(3), px(2.5f));
+    draw::dashed(surface, draw::Path::closed, corners, frame, px(1.2f), px(3), px(2.5f));
   } else if (!filled) {
     draw::frame(surface, rect, frame, px(3), px(1.2f));
   }

@@ -34,6 +34,21 @@ bool segments_cross(ImVec2 a, ImVec2 b, ImVec2 c, ImVec2 d) {
   return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
 }
 
+bool segment_crosses(ImVec2 a, ImVec2 b, const Rect& rect) {
+  return segments_cross(a, b, rect.min(), rect.max()) ||
+         segments_cross(a, b, {rect.x, rect.bottom()}, {rect.right(), rect.y});
+}
+
+Rect bounds_of(std::span<const ImVec2> points) {
+  ImVec2 low{FLT_MAX, FLT_MAX};
+  ImVec2 high{-FLT_MAX, -FLT_MAX};
+  for (const ImVec2 point : points) {
+    low = {std::min(low.x, point.x), std::min(low.y, point.y)};
+    high = {std::max(high.x, point.x), std::max(high.y, point.y)};
+  }
+  return Rect::between(low, high);
+}
+
 namespace draw {
 namespace {
 
@@ -56,10 +71,10 @@ const char* end_of_line(const Face& f, const char* at, const char* end, float wi
   return end;
 }
 
-std::vector<ImVec2> corners(ImVec2 center, float radius, int sides) {
+std::vector<ImVec2> corners(ImVec2 center, float radius, int sides, float first_angle = 0) {
   std::vector<ImVec2> points;
   for (int i = 0; i < sides; ++i) {
-    const float angle = 2 * pi * static_cast<float>(i) / static_cast<float>(sides);
+    const float angle = first_angle + 2 * pi * static_cast<float>(i) / static_cast<float>(sides);
     points.push_back(center + ImVec2(std::cos(angle), std::sin(angle)) * radius);
   }
   return points;
@@ -169,18 +184,13 @@ void line(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width) {
 }
 
 void dashed(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width, float on, float off) {
-  const float total = length(b - a);
-  const ImVec2 d = unit(b - a);
-  for (float at = 0; at < total; at += on + off) {
-    surface.line(a + d * at, a + d * std::min(at + on, total), color, width);
-  }
+  dashed(surface, Path::open, std::array{a, b}, color, width, on, off);
 }
 
-void dashed_loop(Surface surface, std::span<const ImVec2> points, ImU32 color, float width,
-                 float on, float off) {
-  // The phase runs on across corners, so that the dashes stay even round the whole outline.
+void dashed(Surface surface, Path path, std::span<const ImVec2> points, ImU32 color, float width,
+            float on, float off) {
   float phase = 0;
-  for (std::size_t i = 0; i < points.size(); ++i) {
+  for (std::size_t i = 0; i + (path == Path::open ? 1 : 0) < points.size(); ++i) {
     const ImVec2 a = points[i];
     const ImVec2 b = points[(i + 1) % points.size()];
     const float total = length(b - a);
@@ -231,17 +241,20 @@ void arc(Surface surface, ImVec2 center, float radius, float part, ImU32 color, 
 
 void hexagon(Surface surface, ImVec2 center, float radius, ImU32 fill_color, ImU32 stroke,
              float width) {
-  ImVec2 points[6];
-  for (int i = 0; i < 6; ++i) {
-    const float angle = -pi / 2 + pi / 3 * static_cast<float>(i);
-    points[i] = center + ImVec2(std::cos(angle), std::sin(angle)) * radius;
-  }
+  const std::vector<ImVec2> points = corners(center, radius, 6, -pi / 2);
   surface.polygon(points, fill_color);
   surface.outline(points, stroke, width);
 }
 
 void triangle(Surface surface, ImVec2 a, ImVec2 b, ImVec2 c, ImU32 color) {
   surface.polygon(std::array<ImVec2, 3>{a, b, c}, color);
+}
+
+void arrowhead(Surface surface, ImVec2 tip, ImVec2 along, float size, float half_width,
+               ImU32 color) {
+  const ImVec2 base = tip - along * size;
+  const ImVec2 side{-along.y * half_width, along.x * half_width};
+  triangle(surface, tip, base + side, base - side, color);
 }
 
 void ngon(Surface surface, ImVec2 center, float radius, int sides, ImU32 color) {

@@ -2,6 +2,7 @@
 // nothing here knows what it shows.
 #pragma once
 
+#include <algorithm>
 #include <numbers>
 #include <span>
 #include <string_view>
@@ -31,6 +32,10 @@ struct Rect {
     return {low.x, low.y, high.x - low.x, high.y - low.y};
   }
   Rect grown(float by) const { return {x - by, y - by, w + 2 * by, h + 2 * by}; }
+  // The point of the rectangle that is nearest to `p`.
+  ImVec2 nearest(ImVec2 p) const {
+    return {std::clamp(p.x, x, right()), std::clamp(p.y, y, bottom())};
+  }
 };
 
 inline ImVec2 operator+(ImVec2 a, ImVec2 b) { return {a.x + b.x, a.y + b.y}; }
@@ -41,6 +46,9 @@ ImVec2 unit(ImVec2 v);
 inline ImVec2 lerp(ImVec2 a, ImVec2 b, float t) { return a + (b - a) * t; }
 float distance_to_segment(ImVec2 p, ImVec2 a, ImVec2 b);
 bool segments_cross(ImVec2 a, ImVec2 b, ImVec2 c, ImVec2 d);
+// Whether the segment crosses one of the rectangle's diagonals.
+bool segment_crosses(ImVec2 a, ImVec2 b, const Rect& rect);
+Rect bounds_of(std::span<const ImVec2> points);
 
 namespace draw {
 
@@ -66,8 +74,10 @@ void frame(Surface surface, const Rect& rect, ImU32 color, float radius = 0, flo
 void card(Surface surface, const Rect& rect, ImU32 border, ImU32 color, float radius);
 void line(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width);
 void dashed(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width, float on, float off);
-void dashed_loop(Surface surface, std::span<const ImVec2> points, ImU32 color, float width,
-                 float on, float off);
+enum class Path : std::uint8_t { open, closed };
+// The dashes continue across corners.
+void dashed(Surface surface, Path path, std::span<const ImVec2> points, ImU32 color, float width,
+            float on, float off);
 // Diagonal stripes inside a circle or a rounded bar.
 void hatch_circle(Surface surface, ImVec2 center, float radius, ImU32 color);
 void hatch_rect(Surface surface, const Rect& rect, ImU32 color);
@@ -75,6 +85,9 @@ void hatch_rect(Surface surface, const Rect& rect, ImU32 color);
 void arc(Surface surface, ImVec2 center, float radius, float part, ImU32 color, float width);
 void hexagon(Surface surface, ImVec2 center, float radius, ImU32 fill, ImU32 stroke, float width);
 void triangle(Surface surface, ImVec2 a, ImVec2 b, ImVec2 c, ImU32 color);
+// `along` is the arrow's direction, of length 1.
+void arrowhead(Surface surface, ImVec2 tip, ImVec2 along, float size, float half_width,
+               ImU32 color);
 // Regular, with a corner at the right.
 void ngon(Surface surface, ImVec2 center, float radius, int sides, ImU32 color);
 void ngon_outline(Surface surface, ImVec2 center, float radius, int sides, ImU32 color,

@@ -139,8 +139,7 @@ std::size_t dropdown(Controls& controls, const std::string& name, const Rect& re
   const float row = px(controls.touch ? 44 : 30);
   ImGui::SetNextWindowPos({rect.x, rect.bottom() + px(4)}, ImGuiCond_Appearing);
   ImGui::SetNextWindowSizeConstraints({rect.w, 0}, {FLT_MAX, row * 9 + px(12)});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
-  if (ImGui::BeginPopup("choices", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
+  if (begin_popup("choices")) {
     float width = rect.w - px(12);
     for (const std::string& choice : choices)
       width = std::max(width, draw::text_width(Type::body, choice) + px(36));
@@ -157,7 +156,6 @@ std::size_t dropdown(Controls& controls, const std::string& name, const Rect& re
     close_on_escape();
     ImGui::EndPopup();
   }
-  ImGui::PopStyleVar();
   ImGui::PopID();
   return result;
 }

@@ -36,13 +36,8 @@ bool is_clipped_away(const ImDrawList& list, ImVec2 low, ImVec2 high, float marg
 }
 
 bool is_clipped_away(const ImDrawList& list, std::span<const ImVec2> points, float margin) {
-  ImVec2 low{FLT_MAX, FLT_MAX};
-  ImVec2 high{-FLT_MAX, -FLT_MAX};
-  for (const ImVec2 point : points) {
-    low = {std::min(low.x, point.x), std::min(low.y, point.y)};
-    high = {std::max(high.x, point.x), std::max(high.y, point.y)};
-  }
-  return is_clipped_away(list, low, high, margin);
+  const Rect bounds = bounds_of(points);
+  return is_clipped_away(list, bounds.min(), bounds.max(), margin);
 }
 
 }  // namespace

@@ -100,7 +100,7 @@ void node(Surface surface, Shape shape, Condition condition, ImVec2 c, float rad
     surface.disc(c, radius * 0.62f, with_alpha(fill, 0.86f));
   }
   if (condition != Condition::up) {
-    draw::dashed_loop(surface, points, line, width, px(5), px(4));
+    draw::dashed(surface, draw::Path::closed, points, line, width, px(5), px(4));
   } else {
     surface.outline(points, line, width);
   }
@@ -167,14 +167,14 @@ void cut(Surface surface, ImVec2 from, ImVec2 to, bool there, bool back, bool ho
   const float reach = std::min(px(30), length(to - from) * std::min(part, 1 - part) - px(6));
   const ImVec2 tip = middle + open * reach + n * px(8);
   draw::line(surface, tip - open * px(34), tip, p.green, px(2));
-  draw::triangle(surface, tip + open * px(6), tip + n * px(4), tip - n * px(4), p.green);
+  draw::arrowhead(surface, tip + open * px(6), open, px(6), px(4), p.green);
 }
 
 void region(Surface surface, const std::vector<ImVec2>& coast, bool one_way) {
   const ImU32 color = palette().vermilion;
   surface.polygon(coast, with_alpha(color, 0.075f));
-  draw::dashed_loop(surface, coast, with_alpha(color, 0.6f), px(1.4f), px(one_way ? 2 : 5),
-                    px(one_way ? 6 : 4));
+  draw::dashed(surface, draw::Path::closed, coast, with_alpha(color, 0.6f), px(1.4f),
+               px(one_way ? 2 : 5), px(one_way ? 6 : 4));
 }
 
 ImU32 message_color(std::uint16_t kind) { return palette().kinds[kind % 8]; }
@@ -283,9 +283,7 @@ void log_place(Surface surface, ImVec2 tip) {
 
 void inbox(Surface surface, ImVec2 edge, const Rect& card) {
   const Palette& p = palette();
-  const ImVec2 near{std::clamp(edge.x, card.x, card.right()),
-                    std::clamp(edge.y, card.y, card.bottom())};
-  draw::line(surface, edge, near, p.orange, px(1.2f));
+  draw::line(surface, edge, card.nearest(edge), p.orange, px(1.2f));
   draw::card(surface, card, with_alpha(p.orange, 0.7f), with_alpha(p.panel, 0.96f), px(7));
 }
 

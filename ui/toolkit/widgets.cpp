@@ -155,6 +155,14 @@ float label_room(const ButtonLook& look, float width) {
   return std::max(0.f, width - before - key - px(6));
 }
 
+bool begin_bubble() {
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(12), px(9)});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, px(9));
+  const bool open = ImGui::BeginTooltip();
+  ImGui::PopStyleVar(2);
+  return open;
+}
+
 }  // namespace
 
 float button_height(const ButtonLook& look, float width, float least) {
@@ -251,19 +259,6 @@ bool text_link(Controls& controls, std::string_view name, float x, float baselin
   return touch.pressed;
 }
 
-bool begin_bubble() {
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(12), px(9)});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, px(9));
-  const bool open = ImGui::BeginTooltip();
-  if (!open) ImGui::PopStyleVar(2);
-  return open;
-}
-
-void end_bubble() {
-  ImGui::EndTooltip();
-  ImGui::PopStyleVar(2);
-}
-
 void tip(std::string_view text) {
   if (!ImGui::IsItemHovered(ImGuiHoveredFlags_DelayShort | ImGuiHoveredFlags_NoSharedDelay)) return;
   const std::size_t cut = text.find('\n');
@@ -281,8 +276,21 @@ void tip(std::string_view text) {
       draw::text_in(list, badge, Type::small, palette().muted, key, draw::Align::center);
     }
     ImGui::Dummy({width + (key_width > 0 ? key_width + px(12) : 0), h});
-    end_bubble();
+    ImGui::EndTooltip();
   }
+}
+
+void tip_lines(const std::vector<TipLine>& lines, float width_max) {
+  if (!begin_bubble()) return;
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  Column column(at.x, at.y, width_max);
+  float width = 0;
+  for (const TipLine& line : lines) {
+    column.paragraph(line.type, line.color, line.text);
+    width = std::max(width, draw::text_width(line.type, line.text) + 1);
+  }
+  ImGui::Dummy({std::min(width, width_max), column.y() - at.y});
+  ImGui::EndTooltip();
 }
 
 void begin_region(const char* name, const Rect& rect, ImU32 background, Region kind) {
@@ -321,6 +329,13 @@ void Column::heading(std::string_view text, std::string_view aside) {
     draw::text_in(list, {r.x + w + px(8), r.y, width_ - w - px(8), px(20)}, Type::caption,
                   palette().text, aside);
   }
+}
+
+bool begin_popup(const char* name, float padding_css) {
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(padding_css), px(padding_css)});
+  const bool open = ImGui::BeginPopup(name, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav);
+  ImGui::PopStyleVar();
+  return open;
 }
 
 void close_on_escape() {

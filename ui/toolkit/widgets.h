@@ -122,9 +122,13 @@ bool text_link(Controls& controls, std::string_view name, float x, float baselin
 
 // A bubble near the mouse that says what an item does; what stands after a line feed is its key.
 void tip(std::string_view text);
-// The same for other contents. Draw between the two only when begin_bubble() is true.
-bool begin_bubble();
-void end_bubble();
+// A bubble of several paragraphs, shown at once.
+struct TipLine {
+  Type type;
+  ImU32 color;
+  std::string text;
+};
+void tip_lines(const std::vector<TipLine>& lines, float width_max);
 
 // A region of the window: no frame, no title. A floating one lies above the others.
 enum class Region : std::uint8_t { fixed, scrolls, floats, floats_and_scrolls };
@@ -132,6 +136,8 @@ void begin_region(const char* name, const Rect& rect, ImU32 background,
                   Region kind = Region::fixed);
 void end_region();
 
+// If the popup is open, returns true; the caller then fills it and calls ImGui::EndPopup().
+bool begin_popup(const char* name, float padding_css = 6);
 // Escape closes the popup that is being drawn.
 void close_on_escape();
 
