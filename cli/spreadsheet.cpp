@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/plain_text.h"
+#include "core/history/csv.h"
 
 namespace netsplit::cli {
 namespace {
@@ -49,24 +50,6 @@ char separator_of(std::string_view text, std::string_view sample) {
   return counts[1] > lines / 2 ? ';' : ',';
 }
 
-// Reads the quoted cell that begins at `at`. Returns false if its quotes are not well formed; the
-// quote is then ordinary text, so that one damaged row does not swallow the rows after it.
-bool read_quoted(std::string_view text, char separator, std::size_t& at, std::string& cell) {
-  std::string content;
-  for (std::size_t i = at + 1; i < text.size(); ++i) {
-    const char after = i + 1 < text.size() ? text[i + 1] : '\n';
-    if (text[i] == '"' && after != '"') {
-      if (after != separator && after != '\n') return false;
-      cell = std::move(content);
-      at = i;
-      return true;
-    }
-    content += text[i];
-    if (text[i] == '"') ++i;
-  }
-  return false;
-}
-
 // A spreadsheet would drop the zeros of "007", expand "1E5" and round a long number.
 bool is_altered_as_number(const std::string& cell) {
   if (cell.size() < 2 || cell.find_first_not_of("0123456789eE") != cell.npos || cell[0] > '9')
@@ -81,16 +64,9 @@ std::vector<SpreadsheetRow> read_spreadsheet(std::string_view bytes, std::string
   std::replace(text.begin(), text.end(), '\r', '\n');
   const char separator = separator_of(text, sample);
   if (text.starts_with("sep=")) text.erase(0, text.find('\n'));
-  std::vector<SpreadsheetRow> rows(1, SpreadsheetRow(1));
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    std::string& cell = rows.back().back();
-    if (text[at] == '\n')
-      rows.emplace_back(1);
-    else if (text[at] == separator)
-      rows.back().emplace_back();
-    else if (text[at] != '"' || !cell.empty() || !read_quoted(text, separator, at, cell))
-      cell += text[at];
-  }
+  std::vector<SpreadsheetRow> rows;
+  for (std::size_t at = 0; at < text.size();)
+    rows.push_back(check::read_csv_row(text, at, separator).cells);
   return rows;
 }
 

@@ -1,6 +1,7 @@
 #include "core/history/csv.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/names.h"
 #include "core/history/edn.h"
@@ -8,35 +9,24 @@
 namespace netsplit::check {
 namespace {
 
-// The cells of the row that begins at `at`, which moves behind it. Cells in quotes may hold the
-// separator, line ends, and quotes written twice. `quoted`: the text ends inside quotes.
-std::vector<std::string> take_row(std::string_view text, std::size_t& at, char separator,
-                                  bool& quoted) {
-  std::vector<std::string> cells(1);
-  quoted = false;
-  for (; at < text.size(); ++at) {
-    const char c = text[at];
-    if (quoted) {
-      if (c != '"') {
-        cells.back() += c;
-      } else if (at + 1 < text.size() && text[at + 1] == '"') {
-        cells.back() += text[++at];
-      } else {
-        quoted = false;
-      }
-    } else if (c == '"' && cells.back().find_first_not_of(' ') == std::string::npos) {
-      cells.back().clear();
-      quoted = true;
-    } else if (c == separator) {
-      cells.emplace_back();
-    } else if (c == '\n') {
-      ++at;
-      break;
-    } else if (c != '\r') {
-      cells.back() += c;
-    }
+// Reads the cell whose opening quote is at `at`, and moves `at` to the cell's last character.
+// Returns false if the quote is malformed.
+bool read_quoted_cell(std::string_view text, std::size_t& at, char separator, CsvRow& row) {
+  std::string content;
+  std::size_t i = at + 1;
+  for (; i < text.size() && (text[i] != '"' || text.substr(i, 2) == "\"\""); ++i) {
+    content += text[i];
+    if (text[i] == '"') ++i;
   }
-  return cells;
+  const std::size_t end = text.find_first_not_of(" \r", i + 1);
+  const bool ends_cell = end == text.npos || text[end] == separator || text[end] == '\n';
+  if (i == text.size() || !ends_cell) {
+    row.has_open_quote = row.has_open_quote || content.find('\n') != content.npos;
+    return false;
+  }
+  row.cells.back() = std::move(content);
+  at = std::min(end, text.size()) - 1;
+  return true;
 }
 
 std::string trimmed(const std::string& text) {
@@ -64,11 +54,25 @@ std::string value_of_cell(const std::string& cell) {
 
 }  // namespace
 
+CsvRow read_csv_row(std::string_view text, std::size_t& at, char separator) {
+  CsvRow row{std::vector<std::string>(1)};
+  for (; at < text.size() && text[at] != '\n'; ++at) {
+    const bool opens_cell = text[at] == '"' && row.cells.back().find_first_not_of(' ') == text.npos;
+    if (opens_cell && read_quoted_cell(text, at, separator, row)) continue;
+    if (text[at] == separator) {
+      row.cells.emplace_back();
+    } else if (text[at] != '\r') {
+      row.cells.back() += text[at];
+    }
+  }
+  at = std::min(at + 1, text.size());
+  return row;
+}
+
 std::vector<std::string> csv_header(std::string_view line, char& separator) {
   for (const char candidate : {',', ';', '\t'}) {
     std::size_t at = 0;
-    bool quoted = false;
-    std::vector<std::string> columns = take_row(line, at, candidate, quoted);
+    std::vector<std::string> columns = read_csv_row(line, at, candidate).cells;
     for (std::string& column : columns) {
       column = trimmed(column);
       if (column.starts_with(':')) column.erase(0, 1);
@@ -91,11 +95,12 @@ Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::str
   std::string edn;
   for (std::size_t at = 0; at < rows.size();) {
     const std::size_t begun = at;
-    bool quoted = false;
-    const std::vector<std::string> cells = take_row(rows, at, separator, quoted);
+    const auto [cells, has_open_quote] = read_csv_row(rows, at, separator);
     const std::string_view row = rows.substr(begun, at - begun);
     const auto lines = static_cast<std::size_t>(std::count(row.begin(), row.end(), '\n'));
-    if (quoted && lines > 1) return fault_at(where, line, "a quote in this row is never closed");
+    // The last row may have been cut off.
+    if (has_open_quote && at < rows.size())
+      return fault_at(where, line, "a quote in this row is never closed");
     const bool empty = std::all_of(cells.begin(), cells.end(),
                                    [](const std::string& cell) { return trimmed(cell).empty(); });
     if (!empty && cells.size() > columns.size()) {

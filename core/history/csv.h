@@ -1,6 +1,8 @@
-// Histories as tables: a header that names the columns, and a row for each line of a history.
+// The CSV reader (RFC 4180), and histories as tables: a header that names the columns, and a row
+// for each line of a history.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -9,6 +11,16 @@
 #include "core/base/result.h"
 
 namespace netsplit::check {
+
+struct CsvRow {
+  std::vector<std::string> cells;
+  bool has_open_quote = false;  // a malformed quote is not closed on its line
+};
+
+// Reads the row that begins at `at`, and moves `at` past it. A quoted cell may contain the
+// separator, line breaks and doubled quotes. A malformed quote is ordinary text, so that one
+// damaged row does not swallow the rows after it.
+CsvRow read_csv_row(std::string_view text, std::size_t& at, char separator);
 
 // The columns' names, in small letters, when the line is a header: it names at least `process`,
 // `type` and `f`. Else empty. `separator`: what stands between them, a comma, semicolon or tab.
