@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/run/fault_end.h"
+
 namespace netsplit::challenge {
 namespace {
 
@@ -90,18 +92,9 @@ Phrase describe_message_move(const Input& move, const Session& session,
 }  // namespace
 
 std::optional<Input> repair_of(const Input& move, const Session& session) {
-  if (move.action == Action::pause) return on_nodes(Action::resume, 0, move.groups[0]);
-  if (move.action == Action::crash) return on_nodes(Action::restart, 0, move.groups[0]);
-  if (move.action != Action::cut && move.action != Action::isolate) return std::nullopt;
-  Input heal = on_nodes(Action::heal, 0, {});
-  heal.groups = move.groups;
-  heal.one_way = move.one_way;
-  if (move.action == Action::cut) return heal;
-  std::vector<NodeId>& others = heal.groups.emplace_back();
-  for (NodeId other{0}; other.value < session.node_count(); ++other.value) {
-    if (other != move.groups[0][0]) others.push_back(other);
-  }
-  return heal;
+  std::optional<Input> repair = end_of_fault(move, session.node_count());
+  if (repair) repair->one_way = move.one_way;
+  return repair;
 }
 
 std::int32_t moves_left(const AllowedMove& allowed, std::span<const Input> made) {
