@@ -80,7 +80,8 @@ list(FILTER support_sources EXCLUDE REGEX "_test\\.cpp$")
 list(REMOVE_ITEM test_sources ${support_sources})
 add_library(test_support STATIC ${support_sources})
 netsplit_test_options(test_support)
-set_source_files_properties(tests/core/source_rules_test.cpp tests/script/coverage_test.cpp tests/ui/phrases_test.cpp PROPERTIES
+set_source_files_properties(tests/core/source_rules_test.cpp tests/script/coverage_test.cpp tests/script/released_code_test.cpp
+  tests/ui/phrases_test.cpp PROPERTIES
   COMPILE_DEFINITIONS NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # netsplit_doctest(name tier target alone_target option...): the same test cases, in the shared and in the own program.

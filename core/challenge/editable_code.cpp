@@ -5,6 +5,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/names.h"
+#include "core/run/script_tokens.h"
 
 namespace netsplit::challenge {
 namespace {
@@ -67,107 +68,88 @@ std::vector<std::string_view> split_at_markers(std::string_view source) {
   return parts;
 }
 
-// Reads a region, and stops at the first thing that it may not contain. The reader only has to
+// The region as the lexer must see it: with plain spaces, and with a last token that is missing
+// if the region ends inside a comment or a string.
+std::string prepared_for_lexer(std::string_view region) {
+  std::string text(region);
+  for (std::size_t at = 0; (at = text.find("\xC2\xA0", at)) != text.npos;)
+    text.replace(at, 2, "  ");
+  return text + "\n@";
+}
+
+// Reads a region, and stops at the first thing that it may not contain. The lexer only has to
 // agree with a JavaScript parser on valid programs, because the interpreter rejects all others.
 class RegionReader {
  public:
-  explicit RegionReader(std::string_view text) : text_(text) {}
+  explicit RegionReader(std::string_view region)
+      : region_size_(region.size()), text_(prepared_for_lexer(region)) {}
 
-  std::size_t position() const { return std::min(at_, text_.size()); }
+  // The offset of the problem.
+  std::size_t position() const {
+    const std::size_t stop = at_ < tokens_.size() ? tokens_[at_].begin : region_size_;
+    return std::min(line_separator_ != text_.npos ? line_separator_ : stop, region_size_);
+  }
 
   Phrase problem() {
-    // These characters end a comment in JavaScript, but not in this reader.
-    at_ = std::min(text_.find("\xE2\x80\xA8"), text_.find("\xE2\x80\xA9"));
-    if (at_ != text_.npos) return phrase("the line contains an unusual line separator");
-    at_ = 0;
-    while (skip_space() && at_ < text_.size()) {
+    if (line_separator_ != text_.npos) return phrase("the line contains an unusual line separator");
+    while (!is_at_end()) {
       if (take(";")) continue;
       std::string_view name = word();
-      if (name == "async") {
-        const std::string_view method = word();
-        if (!method.empty()) name = method;
-      }
+      if (name == "async" && tokens_.is_word(at_)) name = word();
       if (!name.empty() && take(";")) continue;
       if (!name.empty() && take("=")) {
         if (literal(0) && ends_field()) continue;
         return phrase("a field needs a literal value and a semicolon, as in seen = new Set();");
       }
-      if (name.empty() || name == "constructor" || !take("(")) break;
-      const bool has_parameters = code_until(')', 0);
-      if (has_parameters && !take("{"))
+      if (name.empty() || name == "constructor" || !tokens_.is(at_, {"("}))
+        return phrase("expected a method or a field, but no constructor, getter or static member");
+      const bool has_parameters = skip_brackets();
+      if (has_parameters && !tokens_.is(at_, {"{"}))
         return phrase("expected { to begin a method; a statement belongs inside a method");
-      if (has_parameters && code_until('}', 0)) continue;
-      if (has_ambiguous_slash_)
+      if (has_parameters && skip_brackets()) continue;
+      if (may_be_pattern())
         return phrase(
             "regular expressions are not allowed; if this is a division, remove the other slash "
             "from the line");
       return phrase("a method is not closed, or contains a character that is not allowed");
     }
-    if (at_ == text_.size()) return {};
-    return phrase("expected a method or a field, but no constructor, getter or static member");
+    return {};
   }
 
  private:
   static constexpr int nesting_max = 100;
 
-  char next() const { return at_ < text_.size() ? text_[at_] : '\0'; }
-  bool starts_with(std::string_view sign) const {
-    return text_.substr(position()).starts_with(sign);
-  }
-
-  // False if a comment is not closed.
-  bool skip_space() {
-    while (true) {
-      if (next() == ' ' || next() == '\n' || next() == '\t') {
-        ++at_;
-      } else if (starts_with("\xC2\xA0")) {  // a no-break space
-        at_ += 2;
-      } else if (starts_with("//")) {
-        at_ = std::min(text_.find('\n', at_), text_.size());
-      } else if (starts_with("/*")) {
-        const std::size_t end = text_.find("*/", at_ + 2);
-        if (end == text_.npos) return false;
-        at_ = end + 2;
-      } else {
-        return true;
-      }
-    }
+  bool is_at_end() const {
+    return tokens_.is(at_, {"@"}) && tokens_[at_].begin + 1 == text_.size() &&
+           tokens_[at_].depth == 0;
   }
 
   bool take(std::string_view sign) {
-    if (!skip_space() || !starts_with(sign)) return false;
-    at_ += sign.size();
+    if (!tokens_.is(at_, {sign})) return false;
+    ++at_;
     return true;
   }
 
+  // Takes only ASCII words: the lexer counts Unicode spaces as letters, which could hide a keyword.
   std::string_view word() {
-    skip_space();
-    const std::size_t begin = position();
-    while (detail::is_name_character(next()) || next() == '$') ++at_;
-    return text_.substr(begin, position() - begin);
+    if (!tokens_.is_word(at_)) return {};
+    const std::string_view text = tokens_[at_].text;
+    const auto is_plain = [](char c) {
+      return detail::is_name_character(c) || c == '$' || c == '.';
+    };
+    return std::all_of(text.begin(), text.end(), is_plain) && take(text) ? text : "";
   }
 
-  bool string(char quote, int depth) {
-    while (at_ < text_.size() && next() != quote) {
-      if (quote == '`' && starts_with("${")) {
-        at_ += 2;
-        if (!code_until('}', depth + 1)) return false;
-      } else {
-        at_ += next() == '\\' ? 2 : 1;
-      }
-    }
-    return at_++ < text_.size();
+  bool quoted() {
+    if (!tokens_.is_string(at_)) return false;
+    ++at_;
+    return true;
   }
-
-  bool quoted() { return take("\"") ? string('"', 0) : take("'") && string('\'', 0); }
 
   // Without a semicolon, the next member must not be able to continue the field's value.
   bool ends_field() {
-    if (take(";") || at_ == text_.size()) return true;
-    const std::size_t end = at_;
-    const std::string_view name = word();
-    at_ = end;
-    return !name.empty() && name != "in" && name != "instanceof";
+    return take(";") || is_at_end() ||
+           (tokens_.is_word(at_) && !tokens_.is(at_, {"in", "instanceof"}));
   }
 
   // A slash after a name or a number on the same line is a division, unless the name is a keyword.
@@ -176,24 +158,25 @@ class RegionReader {
     while (end > 0 && text_[end - 1] == ' ') --end;
     std::size_t begin = end;
     while (begin > 0 && detail::is_name_character(text_[begin - 1])) --begin;
-    const std::string name = " " + std::string(text_.substr(begin, end - begin)) + " ";
+    const std::string name = " " + text_.substr(begin, end - begin) + " ";
     constexpr std::string_view keywords =
         " await case delete do else extends in instanceof new of return throw typeof void yield ";
     return begin < end && keywords.find(name) == keywords.npos;
   }
 
-  // Skips code up to and including the closing bracket.
-  bool code_until(char closing, int depth) {
-    while (depth < nesting_max && skip_space() && at_ < text_.size()) {
-      const char c = text_[at_++];
-      if (c == ')' || c == ']' || c == '}') return c == closing;
-      const std::size_t bracket = std::string_view("([{").find(c);
-      if (bracket != text_.npos && !code_until(")]}"[bracket], depth + 1)) return false;
-      if ((c == '"' || c == '\'' || c == '`') && !string(c, depth)) return false;
-      // A regular expression could hide brackets. It needs a second slash on its line.
-      has_ambiguous_slash_ =
-          c == '/' && !follows_operand(at_ - 1) && text_.find('/', at_) < text_.find('\n', at_);
-      if (has_ambiguous_slash_ || c == '\\') return false;
+  // A regular expression could hide brackets, and only a parser can tell it from a division. It
+  // needs a second slash on its line.
+  bool may_be_pattern() const {
+    if (tokens_.is_text(at_)) return tokens_[at_].opener == '/';
+    return tokens_.is(at_, {"/"}) && !follows_operand(tokens_[at_].begin) &&
+           text_.find('/', tokens_[at_].begin + 1) < text_.find('\n', tokens_[at_].begin);
+  }
+
+  // Skips from an opening bracket past its partner.
+  bool skip_brackets() {
+    const TokenIndex open = at_;
+    for (++at_; at_ < tokens_.size() && !may_be_pattern() && !tokens_.is(at_, {"\\"}); ++at_) {
+      if (tokens_.partner(at_) == open) return take(tokens_.is(open, {"("}) ? ")" : "}");
     }
     return false;
   }
@@ -222,11 +205,9 @@ class RegionReader {
     take("-");
     std::string_view name = word();
     if (name == "null" || name == "true" || name == "false") return true;
-    const auto is_number = [](std::string_view digits) {
-      return !digits.empty() && digits[0] != '_' &&
-             digits.find_first_not_of("0123456789_") == digits.npos;
-    };
-    if (is_number(name)) return !take(".") || is_number(word());
+    // A second dot after a number would read one of its members.
+    if (!name.empty() && name.find_first_not_of("0123456789_.") == name.npos)
+      return name[0] != '_' && name.back() != '.' && name.find("._") == name.npos;
     if (name == "new") name = word();
     constexpr std::string_view makers[] = {"Map", "Set",      "token", "epoch",
                                            "log", "logIndex", "lock"};
@@ -234,9 +215,12 @@ class RegionReader {
            list_until(")", depth);
   }
 
-  std::string_view text_;
-  std::size_t at_ = 0;
-  bool has_ambiguous_slash_ = false;
+  std::size_t region_size_;
+  std::string text_;
+  // These characters end a comment in JavaScript, but not in the lexer.
+  std::size_t line_separator_ = std::min(text_.find("\xE2\x80\xA8"), text_.find("\xE2\x80\xA9"));
+  SourceTokens tokens_{text_};
+  TokenIndex at_ = 0;
 };
 
 Phrase at_line(std::string_view source, const char* place, Phrase problem) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/plain_text.h"
+#include "core/run/script_tokens.h"
 #include "core/run/setup.h"
 
 namespace netsplit {
@@ -15,16 +16,23 @@ std::int32_t lines_in(std::string_view text) {
   return static_cast<std::int32_t>(std::count(text.begin(), text.end(), '\n'));
 }
 
-// The path in `import … from "./a.js"`, `export … from "./a.js"`, `} from "./a.js"` or
-// `import "./a.js"`. The interpreter reports an import that is laid out in another way as missing.
-std::string_view specifier_in(std::string_view line) {
-  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-  const std::size_t quote = line.find_first_of("\"'`");
-  if (quote == std::string_view::npos || line.starts_with("/") || line.starts_with("*")) return {};
-  const std::string_view before = line.substr(0, line.find_last_not_of(" \t", quote - 1) + 1);
-  if (before != "import" && !before.ends_with("from")) return {};
-  if (before.find("//") != std::string_view::npos) return {};
-  return line.substr(quote + 1, line.find(line[quote], quote + 1) - quote - 1);
+struct FileImport {
+  std::string importer;  // empty for the script itself
+  std::int32_t line = 0;
+  std::string path;
+};
+
+// Finds `import "./a.js"`, and `from "./a.js"` in an import or an export.
+void add_file_imports(const std::string& importer, std::string_view code,
+                      std::vector<FileImport>& imports) {
+  const SourceTokens tokens(code);
+  for (TokenIndex i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_string(i) || !tokens.is(i - 1, {"import", "from"}) ||
+        !is_relative_import(tokens[i].text))
+      continue;
+    imports.push_back({importer, source_place(code, tokens[i].begin).line,
+                       import_path(importer, tokens[i].text)});
+  }
 }
 
 }  // namespace
@@ -71,31 +79,28 @@ std::string import_path(std::string_view importer, std::string_view specifier) {
 
 Result<std::string> with_imported_files(
     std::string script, const std::function<Result<std::string>(const std::string&)>& read) {
+  const std::vector<BundledFile> files = bundled_files(script);
   std::vector<std::string> paths;
-  for (BundledFile& file : bundled_files(script)) paths.push_back(std::move(file.path));
-  std::string importer;
-  std::int32_t number = 0;
-  // The loop also reads the lines that it appends.
-  for (std::size_t at = 0; at < script.size() && script.size() <= code_bytes_max;) {
-    const std::string line = script.substr(at, script.find('\n', at) - at);
-    at += line.size() + 1;
-    ++number;
-    if (line.starts_with(file_marker.substr(1))) {
-      importer = line.substr(file_marker.size() - 1);
-      number = 0;
-    }
-    const std::string_view specifier = specifier_in(line);
-    if (!is_relative_import(specifier)) continue;
-    const std::string path = import_path(importer, specifier);
+  std::vector<FileImport> imports;
+  add_file_imports({}, files.empty() ? script : script.substr(0, files[0].marker), imports);
+  for (const BundledFile& file : files) {
+    paths.push_back(file.path);
+    add_file_imports(file.path, script.substr(file.begin, file.end - file.begin), imports);
+  }
+  // The loop also visits the imports that it appends.
+  for (std::size_t i = 0; i < imports.size() && script.size() <= code_bytes_max; ++i) {
+    const auto [importer, line, path] = imports[i];
     if (std::find(paths.begin(), paths.end(), path) != paths.end()) continue;
     const std::string place =
-        (importer.empty() ? "" : importer + ", ") + "line " + std::to_string(number) + ": ";
+        (importer.empty() ? "" : importer + ", ") + "line " + std::to_string(line) + ": ";
     if (!path.ends_with(".js") && !path.ends_with(".mjs"))
       return Error{place + "cannot import \"" + path + "\": expected a name that ends in .js"};
     const Result<std::string> text = read(path);
     if (!text) return Error{place + text.error_phrase()};
     paths.push_back(path);
-    script.append(file_marker).append(path).append("\n").append(plain_text(text.value()));
+    const std::string code = plain_text(text.value());
+    script.append(file_marker).append(path).append("\n").append(code);
+    add_file_imports(path, code, imports);
   }
   return script;
 }

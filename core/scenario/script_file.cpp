@@ -5,6 +5,7 @@
 
 #include "core/base/plain_text.h"
 #include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 
@@ -21,17 +22,20 @@ Result<ProtocolEntry> protocol_in(std::string_view source) {
 // "line 9, column 5: ": where the first word that a refusal quotes stands in the script's scenario,
 // or else where that begins.
 Phrase place_of_refusal(std::string_view source, std::string_view refusal) {
-  std::size_t at = source.rfind("const scenario");
-  if (at == source.npos) return {};
+  const SourceTokens tokens(source);
+  TokenIndex at = tokens.size();
+  while (at >= 0 && !(tokens.is(at, {"const"}) && tokens.is(at + 1, {"scenario"}))) --at;
+  if (at < 0) return {};
   if (const std::size_t quote = refusal.find('"'); quote != refusal.npos) {
-    const std::string word(refusal.substr(quote + 1, refusal.find('"', quote + 1) - quote - 1));
-    const std::size_t found = std::min(source.find(word + "\"", at), source.find(word + ":", at));
-    if (found != source.npos) at = found;
+    const auto word = refusal.substr(quote + 1, refusal.find('"', quote + 1) - quote - 1);
+    for (TokenIndex i = at; i < tokens.size(); ++i) {
+      if (tokens[i].text != word || !(tokens.is_text(i) || tokens.is(i + 1, {":"}))) continue;
+      at = i;
+      break;
+    }
   }
-  const std::string_view before = source.substr(0, at);
-  return phrase("line {}, column {}",
-                {std::count(before.begin(), before.end(), '\n') + 1, at - before.rfind('\n')}) +
-         ": ";
+  const SourcePlace place = source_place(source, tokens[at].begin);
+  return phrase("line {}, column {}", {place.line, place.column}) + ": ";
 }
 
 // Two changes of one scenario. Of a key that both have changed the written one counts, but lines

@@ -307,6 +307,15 @@ TEST_CASE("challenge: code cannot weaken the properties") {
                              "async x = evil();",
                              "a() {} /*",
                              "a() { `",
+                             "a() {} '",
+                             "a() { `${ b() {} }",
+                             "static",
+                             "@",
+                             "x = 1.5.constructor;",
+                             "x = /a/;",
+                             "\xE2\x80\x83"
+                             "constructor() {}",
+                             "a() {\xE2\x80\x83return /{/; } } evil(); class R { b() { c; /}/; }",
                              "  // END your code\n} evil(); class Rest {\n  // BEGIN your code"}) {
     CAPTURE(region);
     check_grade(reference, with_code(reference, region), Outcome::rejected, "line ");

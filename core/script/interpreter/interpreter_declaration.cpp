@@ -16,11 +16,8 @@ constexpr std::array<std::string_view, 15> known_exports = {
     "history",    "stopwatches", "scenario",  "linked",     "operations"};
 
 Fault at_name(const Machine& machine, std::string_view name, std::string text) {
-  const auto& tokens = machine.source().tokens();
-  const auto found = std::find_if(tokens.begin(), tokens.end(), [&](const SourceToken& token) {
-    return token.kind != SourceToken::Kind::sign && token.text == name;
-  });
-  return machine.source().fault_at(found != tokens.end() ? found->begin : 0, std::move(text));
+  const SourceToken* found = machine.source().tokens().find(name);
+  return machine.source().fault_at(found != nullptr ? found->begin : 0, std::move(text));
 }
 
 bool is_array(JSValueConst value) {
@@ -89,7 +86,7 @@ class Reader {
       }
     }
     const auto& tokens = machine_.source().tokens();
-    for (std::size_t i = 0; i + 3 < tokens.size(); ++i) {
+    for (TokenIndex i = 0; i + 3 < tokens.size(); ++i) {
       const std::string name(tokens[i + 1].text);
       if (tokens[i].text != "const" || tokens[i + 3].text != "{") continue;
       if (name != "always" && name != "eventually" && name != "sometimes") continue;
@@ -291,8 +288,7 @@ class Reader {
   }
 
   std::optional<Fault> read_operations() {
-    for (const SourceToken& token : machine_.source().tokens())
-      if (token.text == "tookEffect") machine_.declaration.tells_effects = true;
+    machine_.declaration.tells_effects = machine_.source().tokens().find("tookEffect") != nullptr;
     const Owned all = machine_.field(exports_, "operations");
     for (auto& [name, given] : entries_of(machine_, all.get())) {
       const bool is_function = JS_IsFunction(machine_.context(), given.get()) != 0;

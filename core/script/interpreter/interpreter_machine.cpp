@@ -63,9 +63,8 @@ Machine::Machine(std::string_view source) : source_(std::string(source)) {
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);
-  mentions_author = std::any_of(
-      source_.tokens().begin(), source_.tokens().end(),
-      [](const SourceToken& token) { return token.text == "by" || token.text == "establishedAt"; });
+  mentions_author =
+      source_.tokens().find("by") != nullptr || source_.tokens().find("establishedAt") != nullptr;
 }
 Machine::~Machine() { quickjs_free_variables(context_, variables_); }
 

@@ -144,7 +144,7 @@ void Mistakes::note_false_from(std::size_t property) {
 
 void Mistakes::note_hidden_field(const std::string& message, const std::string& field) {
   if (!is_new("hidden " + message + " " + field)) return;
-  const std::vector<SourceToken>& tokens = machine_.source().tokens();
+  const SourceTokens& tokens = machine_.source().tokens();
   const auto call = std::find_if(tokens.begin(), tokens.end(), [](const SourceToken& token) {
     return token.kind == SourceToken::Kind::word && token.text == "messages";
   });

@@ -68,9 +68,8 @@ std::string_view first_quoted(std::string_view text) {
 }
 
 std::vector<std::string> part_names() {
-  const SourceText index{std::string(part_text("index.js"))};
   std::vector<std::string> names;
-  for (const SourceToken& token : index.tokens()) {
+  for (const SourceToken& token : SourceTokens(part_text("index.js"))) {
     if (token.kind == SourceToken::Kind::word && token.depth > 0) names.emplace_back(token.text);
   }
   return names;
@@ -96,10 +95,8 @@ bool is_part_name(std::string_view name) {
 
 Fault at_import(const Machine& machine, Fault fault) {
   const std::string name(first_quoted(fault.text));
-  const std::vector<SourceToken>& tokens = machine.source().tokens();
-  const auto token = std::find_if(tokens.begin(), tokens.end(),
-                                  [&](const SourceToken& one) { return one.text == name; });
-  if (fault.line != 0 || name.empty() || token == tokens.end()) return fault;
+  const SourceToken* token = machine.source().tokens().find(name);
+  if (fault.line != 0 || name.empty() || token == nullptr) return fault;
   if (fault.text.starts_with("Could not find export")) {
     fault.text = fault.text.ends_with(bundled_suffix() + "'")
                      ? "the imported file does not export " + name

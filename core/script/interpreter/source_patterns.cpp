@@ -1,59 +1,19 @@
 #include "core/script/interpreter/source_patterns.h"
 
 #include <algorithm>
-#include <initializer_list>
 #include <map>
 #include <string_view>
 
 namespace netsplit::script {
 namespace {
 
-using At = std::ptrdiff_t;  // a token's position; looking beyond either end finds nothing
-using Texts = std::initializer_list<std::string_view>;
+using At = TokenIndex;
+using Tokens = SourceTokens;
+using Texts = SourceTokens::Texts;
 
 struct TokenRange {
   At begin = 0;
   At end = 0;
-};
-
-// The tokens of a source with their brackets matched.
-class Tokens {
- public:
-  explicit Tokens(const SourceText& source)
-      : all_(source.tokens()), partner_(all_.size(), -1), parent_(all_.size(), -1) {
-    std::vector<At> open;
-    for (At i = 0; i < size(); ++i) {
-      if (is(i, {")", "]", "}"}) && !open.empty()) {
-        partner_[index(i)] = open.back();
-        partner_[index(open.back())] = i;
-        open.pop_back();
-      }
-      if (!open.empty()) parent_[index(i)] = open.back();
-      if (is(i, {"(", "[", "{"})) open.push_back(i);
-    }
-  }
-
-  At size() const { return std::ssize(all_); }
-  const SourceToken& operator[](At i) const { return all_[index(i)]; }
-  bool is_word(At i) const { return has(i) && all_[index(i)].kind == SourceToken::Kind::word; }
-  bool is_text(At i) const { return has(i) && all_[index(i)].kind == SourceToken::Kind::text; }
-  bool is(At i, Texts texts) const {
-    return has(i) && !is_text(i) &&
-           std::find(texts.begin(), texts.end(), all_[index(i)].text) != texts.end();
-  }
-  // The matching bracket, or `i` itself when it has none.
-  At partner(At i) const { return has(i) && partner_[index(i)] >= 0 ? partner_[index(i)] : i; }
-  At parent(At i) const { return has(i) ? parent_[index(i)] : -1; }
-  bool is_assignment(At i) const { return is(i, {"="}) && !is(i + 1, {"=", ">"}); }
-  bool is_arrow(At i) const { return is(i, {"="}) && is(i + 1, {">"}); }
-
- private:
-  bool has(At i) const { return i >= 0 && i < size(); }
-  static std::size_t index(At i) { return static_cast<std::size_t>(i); }
-
-  const std::vector<SourceToken>& all_;
-  std::vector<At> partner_;
-  std::vector<At> parent_;
 };
 
 // Whether the braces that open at `open` take an object apart instead of making one.
@@ -192,7 +152,7 @@ TokenRange operand_after(const Tokens& tokens, At begin) {
 }  // namespace
 
 std::set<std::string, std::less<>> written_fields(const SourceText& source) {
-  const Tokens tokens(source);
+  const Tokens& tokens = source.tokens();
   std::set<std::string, std::less<>> names;
   for (At i = 0; i < tokens.size(); ++i) {
     if (!tokens.is_word(i) && !tokens.is_text(i)) continue;
@@ -207,7 +167,7 @@ std::set<std::string, std::less<>> written_fields(const SourceText& source) {
 }
 
 std::set<std::string, std::less<>> changed_fields(const SourceText& source) {
-  const Tokens tokens(source);
+  const Tokens& tokens = source.tokens();
   const auto is_increment = [&](At i) {
     return tokens.is(i, {"+", "-"}) && tokens.is(i + 1, {tokens[i].text});
   };
@@ -242,9 +202,9 @@ bool may_return_text(const SourceText& function, const SourceText& source) {
     }
     return false;
   };
-  const Tokens own(function);
+  const Tokens& own = function.tokens();
   if (has_text(own, {0, own.size()})) return true;
-  const Tokens all(source);
+  const Tokens& all = source.tokens();
   auto unseen = definitions_in(all);
   while (!named.empty()) {
     const auto found = unseen.equal_range(named.back());
@@ -258,7 +218,7 @@ bool may_return_text(const SourceText& function, const SourceText& source) {
 }
 
 std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
-  const Tokens tokens(source);
+  const Tokens& tokens = source.tokens();
   const SeenNodes seen(tokens);
   const auto is_field = [&](TokenRange operand) {
     return operand.end - operand.begin >= 3 && tokens.is_word(operand.end - 1);
@@ -287,11 +247,11 @@ const SourceToken* queue_without_delete(const SourceText& source) {
 }
 
 std::vector<const SourceToken*> unwritten_tables(const SourceText& source) {
-  const std::vector<SourceToken>& tokens = source.tokens();
+  const Tokens& tokens = source.tokens();
   std::set<std::string_view> written;
   std::vector<const SourceToken*> used;
   bool has_database = false;
-  for (std::size_t i = 1; i + 4 < tokens.size(); ++i) {
+  for (At i = 1; i + 4 < tokens.size(); ++i) {
     const std::string_view word = tokens[i].text;
     has_database = has_database || (word == "Database" && source.has_import());
     const bool lists_rows = tokens[i + 1].text == ":" && tokens[i + 2].text == "[" &&

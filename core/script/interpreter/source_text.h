@@ -7,20 +7,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
 #include "core/script/declaration.h"
 
 namespace netsplit::script {
-
-struct SourceToken {
-  enum class Kind : std::uint8_t { word, text, sign };
-  Kind kind{};
-  std::int32_t depth = 0;  // of braces, brackets and parentheses around it
-  std::size_t begin = 0;
-  std::string_view text;  // of a text without its quotation marks
-};
 
 class SourceText {
  public:
@@ -28,7 +22,7 @@ class SourceText {
   SourceText(const SourceText&) = delete;
 
   const std::string& text() const { return source_; }
-  const std::vector<SourceToken>& tokens() const { return tokens_; }
+  const SourceTokens& tokens() const { return tokens_; }
 
   bool has_async() const { return has_async_; }
   bool has_import() const { return has_import_; }
@@ -58,18 +52,10 @@ class SourceText {
 
  private:
   std::optional<Fault> unknown_fact() const;
-  bool is_at(std::size_t index, std::string_view text) const;
-  // Whether that token is this word, and not the name of a member.
-  bool is_keyword(std::size_t index, std::string_view word) const;
-  void read();
-  std::size_t skip_text(std::size_t at, char quote) const;
-  std::size_t skip_pattern(std::size_t at) const;
-  bool pattern_may_begin() const;
-  void add(SourceToken::Kind kind, std::size_t begin, std::size_t end);
 
   std::string source_;
-  std::vector<SourceToken> tokens_;
-  std::int32_t depth_ = 0;
+  SourceTokens tokens_{source_};
+  std::pair<std::size_t, std::size_t> views_ = tokens_.views_range();
   bool has_async_ = false;
   bool has_import_ = false;
   std::vector<BundledFile> files_;
