@@ -67,8 +67,9 @@ void add_bound(Command& command, const CheckBound& bound, CheckRequest& request)
     request.*bound.value = value.value();
     return Done{};
   };
-  command.parsed(std::string("--") + bound.option, bound.is_duration ? "DURATION" : "N", bound.help,
-                 parse);
+  const char* number = bound.value == &CheckRequest::drift_ppm ? "PPM" : "N";
+  command.parsed(std::string("--") + bound.option, bound.is_duration ? "DURATION" : number,
+                 bound.help, parse);
 }
 
 // Opens the checkpoint that --save names, if any, and makes the search use it.

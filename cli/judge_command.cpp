@@ -10,8 +10,6 @@
 #include "cli/output_file.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
-#include "core/linearizability/history_from_run.h"
-#include "core/linearizability/object_names.h"
 #include "core/picture/system_fonts.h"
 #include "core/platform/files.h"
 #include "core/recording/recording.h"
@@ -56,16 +54,11 @@ bool looks_like_path(std::string_view what) {
 Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& question) {
   if (is_recording(scenario.setup))
     return Error{"a recording has only an excerpt of the history; use the history.edn next to it"};
-  std::optional<ObjectKind> model = object_of_model(question.model);
   const Result<HeadlessRun> run = run_headless(scenario);
   if (!run) return run.failure();
   const Session& session = *run.value().session;
-  std::vector<std::string> names;
-  for (std::int32_t i = 0; i < session.node_count(); ++i)
-    names.push_back(session.node_name(NodeId{i}));
   const std::string source = scenario.id.empty() ? scenario.setup.protocol : scenario.id;
-  if (!model) model = session.protocol().history;
-  Result<check::History> history = check::history_of_run(session.history(), names, model);
+  Result<check::History> history = history_of_session(session, object_of_model(question.model));
   if (!history) return Error{source + ": " + history.error()};
   history.value().ownerless = question.model == "mutex";
   Result<JudgedHistory> judged = judge_object(std::move(history).value(), source, question.limits);

@@ -51,7 +51,7 @@ void Command::size(const char* help, std::optional<std::int64_t>& bytes) {
   parsed("--memory", "SIZE", help, [&bytes](const std::string& text) -> Status {
     std::int64_t count = 0;
     const char* end = text.data() + text.size();
-    const std::string_view unit(std::from_chars(text.data(), end, count).ptr, end);
+    const std::string unit(std::from_chars(text.data(), end, count).ptr, end);
     if (count < 1 || count > 1'000'000 || (unit != "MiB" && unit != "GiB"))
       return Error{"--memory " + text + ": expected a size such as 512MiB or 4GiB"};
     bytes = count << (unit == "MiB" ? 20 : 30);

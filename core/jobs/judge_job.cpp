@@ -2,10 +2,10 @@
 #include <array>
 
 #include "core/jobs/job_kinds.h"
-#include "core/linearizability/history_from_run.h"
 #include "core/linearizability/linearizability.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/operation_text.h"
+#include "core/report/judged_history.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::jobs {
@@ -78,12 +78,8 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
     }
     at.done = at.done == session.steps() ? at.done + 1 : session.steps();
   }
-  std::vector<std::string> names;
-  names.reserve(static_cast<std::size_t>(session.node_count()));
-  for (std::int32_t i = 0; i < session.node_count(); ++i)
-    names.push_back(session.node_name(NodeId{i}));
   const std::vector<OperationRecord> records = session.history();
-  const Result<check::History> history = check::history_of_run(records, names);
+  const Result<check::History> history = history_of_session(session);
   if (!history) return history.failure();
   check::JudgeLimits limits;
   limits.bytes_max = request.bytes_max / 2;

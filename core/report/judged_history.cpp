@@ -1,7 +1,6 @@
 #include "core/report/judged_history.h"
 
 #include <zlib.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -11,6 +10,7 @@
 #include "core/history/workload.h"
 #include "core/linearizability/explanation.h"
 #include "core/linearizability/history_from_file.h"
+#include "core/linearizability/history_from_run.h"
 #include "core/linearizability/ignored_observations.h"
 #include "core/linearizability/object_names.h"
 #include "core/transactions/isolation_level.h"
@@ -212,6 +212,15 @@ Status check_model(const std::string& model) {
   if (model.empty() || is_in(judged_models(), model)) return Done{};
   return Error{"--model " + model + ": there is no such model; " +
                expected_choices(model, judged_models())};
+}
+
+Result<check::History> history_of_session(const Session& session,
+                                          std::optional<ObjectKind> object) {
+  std::vector<std::string> names;
+  for (NodeId id{0}; id.value < session.node_count(); ++id.value)
+    names.push_back(session.node_name(id));
+  return check::history_of_run(session.history(), names,
+                               object ? object : session.protocol().history);
 }
 
 JudgedHistory judge_object(check::History history, const std::string& source,

@@ -14,6 +14,7 @@
 #include "core/history/history_reader.h"
 #include "core/history/workload.h"
 #include "core/linearizability/linearizability.h"
+#include "core/run/session.h"
 
 namespace netsplit {
 
@@ -80,6 +81,9 @@ Result<JudgedHistory> judge_read(HistoryInFile file, const std::string& source,
 // Both.
 Result<JudgedHistory> judge_file(std::string bytes, const std::string& source,
                                  const JudgeQuestion& question);
+// The history of the session's clients. Without `object`, it is about the protocol's own object.
+Result<check::History> history_of_session(const Session& session,
+                                          std::optional<check::ObjectKind> object = {});
 // The history of a run's clients, or of a file that was read before.
 JudgedHistory judge_object(check::History history, const std::string& source,
                            const check::JudgeLimits& limits);

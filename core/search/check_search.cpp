@@ -115,8 +115,7 @@ std::span<const CheckBound> check_bounds() {
        "With --timed: size of a clock step, forward or back [default: from the fault model, or the "
        "length of the run]"},
       {"drift", &CheckRequest::drift_ppm, 0, drift_max_ppm, false, true,
-       "With --timed: each clock can run N parts per million fast or slow [default: from the fault "
-       "model]"},
+       "With --timed: each clock can run this much fast or slow [default: from the fault model]"},
       {"grid", &CheckRequest::grid_us, 1, time_max_us, true, true,
        "With --timed: also run handlers that read a clock at each multiple of DURATION [default: "
        "none]"},
@@ -128,12 +127,6 @@ std::span<const CheckBound> check_bounds() {
        "Stop after N levels of the breadth-first search [default: no limit]"},
   };
   return bounds;
-}
-
-check::CheckOptions check_options_of(const Scenario& scenario) {
-  check::CheckOptions options = unrelaxed_options_of(scenario, false);
-  relax_crash_limits(options, scenario.setup);
-  return options;
 }
 
 check::CheckOptions timed_check_options_of(const Scenario& scenario) {

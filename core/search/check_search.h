@@ -57,8 +57,7 @@ struct CheckPlan {
 // Errors: a bound is out of range or belongs to the other kind of check; there is no small setup.
 Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request);
 
-// The default options of the untimed and the timed check.
-check::CheckOptions check_options_of(const Scenario& scenario);
+// The default options of the timed check, for the scenario with its end unchanged.
 check::CheckOptions timed_check_options_of(const Scenario& scenario);
 
 // The kinds of fault that the scenario's model allows, but that the check does not inject.

@@ -21,8 +21,8 @@ struct SmallSetupCase {
 };
 
 inline check::CheckOptions options_of(const CheckingSetup& small) {
-  check::CheckOptions options =
-      small.timed ? timed_check_options_of(small.scenario) : check_options_of(small.scenario);
+  check::CheckOptions options = small.timed ? timed_check_options_of(small.scenario)
+                                            : plan_check(small.scenario, {}).value().options;
   options.repeats = small.repeats;
   return options;
 }

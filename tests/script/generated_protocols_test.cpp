@@ -99,7 +99,7 @@ bool is_violated_in(const Scenario& scenario, std::size_t property) {
 
 void compare_searches(const Scenario& scenario, Compared& compared) {
   const std::vector<std::string> names = judged_properties(scenario).value();
-  check::CheckOptions options = check_options_of(scenario);
+  check::CheckOptions options = plan_check(scenario, {}).value().options;
   options.repeats = check::repeats_unbounded;
   options.limits.states_max = 20'000;
   options.expected_violations = names;

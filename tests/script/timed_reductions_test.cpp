@@ -94,7 +94,7 @@ TEST_CASE("timed reductions: the verdicts of every experiment stay the same") {
 TEST_CASE("paced runs: a path with several late messages and a duplicate becomes a timed run") {
   const Scenario scenario =
       with_server("this.seen.push(request.call);", "w.first(Server).seen.join() === '3,2,1,2'");
-  check::CheckOptions options = check_options_of(scenario);
+  check::CheckOptions options = plan_check(scenario, {}).value().options;
   options.faults = {0, 1, 0};
   const check::CheckReport report = explore_setup(scenario.setup, options).value();
   REQUIRE(report.properties[0].way.has_value());
