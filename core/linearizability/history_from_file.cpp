@@ -9,7 +9,6 @@
 
 #include "core/base/error_text.h"
 #include "core/base/names.h"
-#include "core/history/plain_text.h"
 #include "core/history/workload.h"
 #include "core/linearizability/object_names.h"
 
@@ -435,14 +434,6 @@ Result<History> history_of_file(const RecordedHistory& recorded, const FileMeani
   Result<History> history = plain.interpret();
   if (history.ok() || !plain.met_other_values()) return history;
   return Interpreter(recorded, meaning, Values::named).interpret();
-}
-
-Result<History> read_history(std::string_view text, std::string_view where,
-                             const FileMeaning& meaning) {
-  const Result<RecordedHistory> recorded =
-      read_recorded(plain_text(std::string(text)), std::string(where));
-  if (!recorded) return recorded.failure();
-  return history_of_file(recorded.value(), meaning);
 }
 
 }  // namespace netsplit::check

@@ -6,7 +6,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "core/base/result.h"
 #include "core/history/history_reader.h"
@@ -27,9 +26,5 @@ struct FileMeaning {
 // Places are line numbers of the file. Errors: start with `where:line:` and say what was found and
 // what was expected.
 Result<History> history_of_file(const RecordedHistory& recorded, const FileMeaning& meaning = {});
-
-// Of a file's text as it was saved.
-Result<History> read_history(std::string_view text, std::string_view where,
-                             const FileMeaning& meaning = {});
 
 }  // namespace netsplit::check

@@ -20,35 +20,30 @@
 #include "core/linearizability/linearizability.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 
+#include "core/linearizability/level_search.h"
 #include "core/linearizability/object_names.h"
 #include "core/linearizability/register_search.h"
 #include "core/linearizability/register_sweep.h"
 #include "core/linearizability/sequential_object.h"
 #include "core/linearizability/unique_elements.h"
 #include "core/linearizability/unique_writes.h"
-#include "core/linearizability/visited_configurations.h"
 
 namespace netsplit::check {
 namespace {
 
-class Search {
+class Search : LevelSearch {
  public:
   // `part` is sorted by invocation, and `object` made from it.
-  Search(const History& history, std::vector<std::int32_t> part, SequentialObject object);
+  Search(const History& history, const std::vector<std::int32_t>& part, SequentialObject& object)
+      : LevelSearch(history, part, object, responses_of(history, part),
+                    std::vector<bool>(part.size())),
+        part_(part) {}
   PartRuling run(const JudgeLimits& limits, std::uint64_t& configurations);
 
  private:
-  struct Operation {
-    StepOperation step;
-    std::int32_t level = -1;  // of its answer; -1 when its outcome is unknown
-    std::int32_t bit = 0;     // in put_ while it is open; of unknown ones in unknown_put_
-    std::int32_t alike = 0;   // equal for operations that do the same
-    bool only_looks = false;
-  };
   struct Move {
     std::int32_t operation;
     std::int64_t state;  // after it
@@ -72,53 +67,23 @@ class Search {
     std::int64_t state;
     std::int32_t tip;
     BitWords put;
-    BitWords unknown_put;
+    BitWords free_put;
   };
   enum class End : std::uint8_t { ordered, failed, limit };
 
-  Operation& operation(std::int32_t i) { return operations_[static_cast<std::size_t>(i)]; }
-  std::int32_t levels() const { return static_cast<std::int32_t>(answers_.size()); }
-  static bool has(const BitWords& set, std::int32_t bit) {
-    return (set[static_cast<std::size_t>(bit) / 64] >> (bit % 64) & 1) != 0;
-  }
-  static void toggle(BitWords& set, std::int32_t bit) {
-    set[static_cast<std::size_t>(bit) / 64] ^= std::uint64_t{1} << (bit % 64);
-  }
-  bool is_put(const Operation& one) const {
-    return has(one.level < 0 ? unknown_put_ : put_, one.bit);
-  }
-
-  void sort_moments(const History& history);
-  void find_alike();
-  void open_level();
-  void close_level();
   void pass_level();
   void unpass_level();
   void put(std::int32_t i, std::int64_t next);
   void absorb();
   void list_moves();
   void undo_to(const Frame& frame);
-  bool is_new(bool unseen);
   void reach();
   End try_from(const Reached& start);
-  End search();
   bool is_out_of_bounds();
   std::vector<std::int32_t> order_of(std::int32_t tip) const;
 
-  std::vector<std::int32_t> part_;  // by invocation
-  SequentialObject object_;
-  std::vector<Operation> operations_;
-  std::vector<std::int32_t> answers_;      // certain operations by their answers
-  std::vector<std::int32_t> begun_until_;  // how many have begun before each answer
-
-  // The configuration.
+  const std::vector<std::int32_t>& part_;
   std::int64_t state_ = 0;
-  std::int32_t level_ = 0;
-  BitWords put_;
-  BitWords unknown_put_;
-  // What follows from its level.
-  std::vector<std::int32_t> open_;  // certain ones, the next to answer last
-  std::vector<std::int32_t> open_unknown_;
   std::int32_t dropped_ = -1;  // the level whose operation has just been found not to fit
 
   std::vector<Step> steps_;
@@ -128,10 +93,8 @@ class Search {
   std::vector<Frame> frames_;
   std::vector<Move> moves_;
   std::vector<Move> late_moves_;
-  std::vector<std::uint32_t> tried_alike_;  // by `alike`: the last listing that had one
   std::uint32_t listing_ = 0;
 
-  VisitedConfigurations tried_;
   std::vector<Reached> reached_;
   std::int32_t highest_ = -1;
   JudgeLimits limits_;
@@ -144,96 +107,6 @@ std::vector<std::int32_t> by_invocation(const History& history, std::vector<std:
            history.operations[static_cast<std::size_t>(b)].invoked;
   });
   return part;
-}
-
-std::size_t words_for(std::int64_t bits) { return static_cast<std::size_t>((bits + 63) / 64); }
-
-Search::Search(const History& history, std::vector<std::int32_t> part, SequentialObject object)
-    : part_(std::move(part)),
-      object_(std::move(object)),
-      tried_(words_for(std::count_if(part_.begin(), part_.end(), [&](std::int32_t i) {
-        return history.operations[static_cast<std::size_t>(i)].outcome != Outcome::ok;
-      }))) {
-  for (const StepOperation& step : object_.operations())
-    operations_.push_back({step, -1, 0, 0, object_.only_looks(step)});
-  sort_moments(history);
-  find_alike();
-}
-
-void Search::sort_moments(const History& history) {
-  const auto at = [&](std::int32_t i) -> const HistoryOperation& {
-    return history.operations[static_cast<std::size_t>(part_[static_cast<std::size_t>(i)])];
-  };
-  const auto count = static_cast<std::int32_t>(part_.size());
-  std::int32_t unknown = 0;
-  for (std::int32_t i = 0; i < count; ++i) {
-    if (at(i).outcome == Outcome::ok) {
-      answers_.push_back(i);
-    } else {
-      operation(i).bit = unknown++;
-    }
-  }
-  std::stable_sort(answers_.begin(), answers_.end(), [&](std::int32_t a, std::int32_t b) {
-    return at(a).completed < at(b).completed;
-  });
-  // An open operation has a bit for itself, which goes to another one after its answer.
-  std::vector<std::int32_t> free_bits;
-  std::int32_t bits = 0;
-  std::int32_t begun = 0;
-  for (std::int32_t level = 0; level < levels(); ++level) {
-    const std::int32_t answering = answers_[static_cast<std::size_t>(level)];
-    operation(answering).level = level;
-  }
-  for (const std::int32_t answering : answers_) {
-    // At one instant invocations come first: operations that touch count as overlapping.
-    for (; begun < count && at(begun).invoked <= at(answering).completed; ++begun) {
-      if (operation(begun).level < 0) continue;
-      if (free_bits.empty()) free_bits.push_back(bits++);
-      operation(begun).bit = free_bits.back();
-      free_bits.pop_back();
-    }
-    begun_until_.push_back(begun);
-    free_bits.push_back(operation(answering).bit);
-  }
-  put_.resize(words_for(bits));
-  unknown_put_.resize(words_for(unknown));
-}
-
-void Search::find_alike() {
-  std::map<std::array<std::int64_t, 3>, std::int32_t> known;
-  for (Operation& one : operations_) {
-    // Where an exchange of unknown outcome is put, it does what a certain one does.
-    const StepKind kind = one.step.kind == StepKind::try_write ? StepKind::exchange : one.step.kind;
-    one.alike = known
-                    .try_emplace({static_cast<std::int64_t>(kind), one.step.a, one.step.b},
-                                 static_cast<std::int32_t>(known.size()))
-                    .first->second;
-  }
-  tried_alike_.resize(known.size());
-}
-
-// Lets in what begins before the level's answer.
-void Search::open_level() {
-  if (level_ >= levels()) return;
-  const std::int32_t from = level_ == 0 ? 0 : begun_until_[static_cast<std::size_t>(level_) - 1];
-  for (std::int32_t i = from; i < begun_until_[static_cast<std::size_t>(level_)]; ++i) {
-    if (operation(i).level < 0) {
-      open_unknown_.push_back(i);
-    } else {
-      const auto later = [&](std::int32_t a, std::int32_t b) {
-        return operation(a).level > operation(b).level;
-      };
-      open_.insert(std::upper_bound(open_.begin(), open_.end(), i, later), i);
-    }
-  }
-}
-
-void Search::close_level() {
-  if (level_ >= levels()) return;
-  const std::int32_t from = level_ == 0 ? 0 : begun_until_[static_cast<std::size_t>(level_) - 1];
-  const auto is_new = [&](std::int32_t i) { return i >= from; };
-  open_.erase(std::remove_if(open_.begin(), open_.end(), is_new), open_.end());
-  while (!open_unknown_.empty() && is_new(open_unknown_.back())) open_unknown_.pop_back();
 }
 
 // Requires: the operation that answers next has been put, or does not fit.
@@ -254,7 +127,7 @@ void Search::unpass_level() {
 
 void Search::put(std::int32_t i, std::int64_t next) {
   const Operation& one = operation(i);
-  toggle(one.level < 0 ? unknown_put_ : put_, one.bit);
+  toggle(one.level < 0 ? free_put_ : put_, one.bit);
   state_ = next;
   path_.push_back(i);
   steps_.push_back({tip_, i});
@@ -282,7 +155,7 @@ void Search::list_moves() {
   late_moves_.clear();
   const auto consider = [&](std::int32_t i) {
     const Operation& one = operation(i);
-    std::uint32_t& listed = tried_alike_[static_cast<std::size_t>(one.alike)];
+    std::uint32_t& listed = alike_listed_[static_cast<std::size_t>(one.alike)];
     if (listed == listing_ || is_put(one)) return;
     listed = listing_;
     const std::int64_t next = object_.step(state_, one.step);
@@ -292,7 +165,7 @@ void Search::list_moves() {
     (helps ? moves_ : late_moves_).push_back({i, next});
   };
   for (std::size_t at = open_.size(); at-- > 0;) consider(open_[at]);
-  for (const std::int32_t i : open_unknown_) consider(i);
+  for (const std::int32_t i : open_free_) consider(i);
   moves_.insert(moves_.end(), late_moves_.begin(), late_moves_.end());
   // Taken from the back.
   std::reverse(moves_.begin() + static_cast<std::ptrdiff_t>(frames_.back().moves), moves_.end());
@@ -305,7 +178,7 @@ void Search::undo_to(const Frame& frame) {
     if (i < 0) {
       unpass_level();
     } else {
-      toggle(operation(i).level < 0 ? unknown_put_ : put_, operation(i).bit);
+      toggle(operation(i).level < 0 ? free_put_ : put_, operation(i).bit);
     }
   }
   state_ = frame.state;
@@ -313,32 +186,19 @@ void Search::undo_to(const Frame& frame) {
   steps_.resize(static_cast<std::size_t>(std::max(kept_steps_, tip_ + 1)));
 }
 
-bool Search::is_new(bool unseen) {
-  const std::uint64_t place = static_cast<std::uint64_t>(level_) * 2 + (unseen ? 1 : 0);
-  std::uint64_t high = mix64(static_cast<std::uint64_t>(state_) + 0x9e3779b97f4a7c15u);
-  std::uint64_t low = mix64(static_cast<std::uint64_t>(state_) ^ 0xd1b54a32d192ed03u);
-  high = mix64(high ^ place);
-  low = mix64(low + place);
-  for (const std::uint64_t word : put_) {
-    high = mix64(high ^ word);
-    low = mix64(low + word);
-  }
-  return tried_.insert(high, low, unknown_put_);
-}
-
 // Keeps the configuration when no other one has come further.
 void Search::reach() {
   if (level_ < highest_) return;
   if (level_ > highest_) reached_.clear();
   highest_ = level_;
-  reached_.push_back({state_, tip_, put_, unknown_put_});
+  reached_.push_back({state_, tip_, put_, free_put_});
   kept_steps_ = static_cast<std::int32_t>(steps_.size());
 }
 
 bool Search::is_out_of_bounds() {
   if (++configurations_ > limits_.configurations_max) return true;
   if (configurations_ % VisitedConfigurations::insertions_ahead != 1) return false;
-  const std::size_t words = put_.size() + unknown_put_.size();
+  const std::size_t words = put_.size() + free_put_.size();
   const std::size_t given =
       operations_.size() * (sizeof(Operation) + sizeof(StepOperation) + 4 * sizeof(std::int32_t));
   const std::size_t bytes = given +
@@ -355,7 +215,7 @@ Search::End Search::try_from(const Reached& start) {
   state_ = start.state;
   tip_ = start.tip;
   put_ = start.put;
-  unknown_put_ = start.unknown_put;
+  free_put_ = start.free_put;
   path_.clear();
   const Frame root{state_, level_, tip_, 0, 0, false};
   frames_.clear();
@@ -372,7 +232,7 @@ Search::End Search::try_from(const Reached& start) {
     if (level_ >= levels()) return End::ordered;
     const bool unseen = path_.size() == length && length > 0 && path_.back() >= 0 &&
                         operation(path_.back()).level < 0;
-    if (is_new(unseen)) {
+    if (visit(state_, static_cast<std::uint64_t>(level_) * 2 + (unseen ? 1 : 0))) {
       if (is_out_of_bounds()) return End::limit;
       if (level_ > level || frames_.empty()) reach();
       frames_.push_back({state_, level_, tip_, path_.size(), moves_.size(), unseen});
@@ -404,7 +264,7 @@ PartRuling Search::run(const JudgeLimits& limits, std::uint64_t& configurations)
   limits_ = limits;
   configurations_ = configurations;
   PartRuling ruling;
-  std::vector<Reached> starts{{object_.initial(), -1, put_, unknown_put_}};
+  std::vector<Reached> starts{{object_.initial(), -1, put_, free_put_}};
   open_level();
   while (true) {
     End end = End::failed;
@@ -444,7 +304,7 @@ constexpr std::uint64_t patience = 500'000;
 // Where values repeat and many operations overlap, the search for registers alone finds what this
 // one does not.
 PartRuling judge_part(const History& history, const std::vector<std::int32_t>& part,
-                      SequentialObject object, const JudgeLimits& limits,
+                      SequentialObject& object, const JudgeLimits& limits,
                       std::uint64_t& configurations) {
   JudgeLimits first = limits;
   if (suits_sweep(object)) {
@@ -466,8 +326,7 @@ PartRuling judge_part(const History& history, const std::vector<std::int32_t>& p
   second.configurations_max = configurations + (limits.configurations_max - configurations) / 2;
   std::optional<PartRuling> found =
       judge_repeated_values(history, part, object, second, configurations);
-  return found ? std::move(*found)
-               : Search(history, part, std::move(object)).run(limits, configurations);
+  return found ? std::move(*found) : Search(history, part, object).run(limits, configurations);
 }
 
 }  // namespace
@@ -489,9 +348,8 @@ Judgement judge(const History& history, const JudgeLimits& limits) {
     std::optional<PartRuling> quick = history.object == ObjectKind::queue
                                           ? judge_unique_elements(history, part)
                                           : judge_unique_writes(history, part, object);
-    PartRuling ruling =
-        quick ? std::move(*quick)
-              : judge_part(history, part, std::move(object), limits, judgement.configurations);
+    PartRuling ruling = quick ? std::move(*quick)
+                              : judge_part(history, part, object, limits, judgement.configurations);
     ruling.key = key;
     if (ruling.ruling == Ruling::not_linearizable) judgement.ruling = Ruling::not_linearizable;
     if (ruling.ruling == Ruling::unknown && judgement.ruling == Ruling::linearizable)

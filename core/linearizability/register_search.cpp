@@ -1,14 +1,13 @@
-// Levels are as in linearizability.cpp: how many answers have been passed. A configuration is a
+// Levels are as in level_search.h: how many answers have been passed. A configuration is a
 // level, the value, which open operations have been put, and when something was last written, which
 // tells what open writes it hides.
 #include "core/linearizability/register_search.h"
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <utility>
 
-#include "core/linearizability/visited_configurations.h"
+#include "core/linearizability/level_search.h"
 
 namespace netsplit::check {
 namespace {
@@ -18,7 +17,7 @@ constexpr std::int64_t no_value = -2;  // two would have to be there at once
 constexpr std::int64_t at_the_start = INT64_MIN;
 constexpr std::int64_t without_end = INT64_MAX;
 
-class RegisterSearch {
+class RegisterSearch : LevelSearch {
  public:
   enum class End : std::uint8_t { ordered, none, limit };
 
@@ -33,14 +32,6 @@ class RegisterSearch {
   std::vector<std::int32_t> order() const;
 
  private:
-  struct Operation {
-    StepOperation step;
-    std::int32_t level = -1;  // of its answer; -1: it need not have happened
-    std::int32_t begun = -1;  // the first level at which it is open; -1: never
-    std::int32_t bit = 0;
-    std::int32_t alike = 0;
-    bool only_looks = false;
-  };
   struct Step {
     std::int32_t before;
     std::int32_t operation;
@@ -57,26 +48,12 @@ class RegisterSearch {
     std::size_t moves;
   };
 
-  Operation& at(std::int32_t i) { return operations_[static_cast<std::size_t>(i)]; }
-  const Operation& at(std::int32_t i) const { return operations_[static_cast<std::size_t>(i)]; }
-  std::int32_t levels() const { return static_cast<std::int32_t>(answers_.size()); }
-  static bool has(const BitWords& set, std::int32_t bit) {
-    return (set[static_cast<std::size_t>(bit) / 64] >> (bit % 64) & 1) != 0;
-  }
-  static void toggle(BitWords& set, std::int32_t bit) {
-    set[static_cast<std::size_t>(bit) / 64] ^= std::uint64_t{1} << (bit % 64);
-  }
-  bool is_put(const Operation& one) const { return has(one.level < 0 ? free_put_ : put_, one.bit); }
   bool is_hidden(const Operation& one) const {
     return one.step.kind == StepKind::write && one.begun <= written_;
   }
 
-  void find_levels(const History& history, const std::vector<std::int32_t>& part,
-                   const std::vector<bool>& left_out);
   void find_values_that_stay(const History& history, const std::vector<std::int32_t>& part);
   void mark_stay(std::vector<std::pair<std::int32_t, std::int64_t>> stays);
-  void open_level();
-  void close_level();
   void go_to(std::int32_t level);
   void put(std::int32_t i);
   bool pass();
@@ -90,19 +67,11 @@ class RegisterSearch {
   void restore(const Frame& frame);
   bool is_out_of_bounds(const JudgeLimits& limits, std::uint64_t configurations) const;
 
-  SequentialObject& object_;
-  std::vector<Operation> operations_;
-  std::vector<std::int32_t> answers_;
-  std::vector<std::int32_t> begun_until_;
   std::vector<std::int64_t> stays_;  // the value that must be there when a level begins
   std::vector<Demand> demands_;      // by value
 
   std::int64_t value_ = 0;
-  std::int32_t level_ = 0;
   std::int32_t written_ = -1;  // the level at which something was written last
-  BitWords put_, free_put_;
-  std::vector<std::int32_t> open_;  // by their answers, the next one last
-  std::vector<std::int32_t> open_free_;
 
   std::vector<Step> steps_;
   std::int32_t tip_ = -1;
@@ -110,69 +79,21 @@ class RegisterSearch {
   BitWords frame_sets_;              // put_ and free_put_ of each frame
   std::vector<std::int32_t> moves_;  // operations; -1: the answer passes, since its write is hidden
   std::array<std::vector<std::int32_t>, 3> listed_;  // by how much they promise
-  std::vector<std::uint32_t> alike_listed_, wanted_, available_;
+  std::vector<std::uint32_t> wanted_, available_;
   std::vector<std::int64_t> gone_;  // values that were left, or that nobody can write any more
   std::uint32_t listing_ = 0;
-  VisitedConfigurations tried_{0};
 };
-
-std::size_t words_of(std::int64_t bits) { return static_cast<std::size_t>((bits + 63) / 64); }
 
 RegisterSearch::RegisterSearch(const History& history, const std::vector<std::int32_t>& part,
                                SequentialObject& object, const std::vector<bool>& left_out,
                                const std::vector<std::int32_t>& answering, std::size_t answers)
-    : object_(object),
-      answers_(answering.begin(), answering.begin() + static_cast<std::ptrdiff_t>(answers)) {
-  std::map<std::array<std::int64_t, 3>, std::int32_t> known;
-  for (const StepOperation& step : object.operations()) {
-    Operation one;
-    one.step = step;
-    one.only_looks = object.only_looks(step);
-    const StepKind kind = step.kind == StepKind::try_write ? StepKind::exchange : step.kind;
-    const std::array<std::int64_t, 3> what{static_cast<std::int64_t>(kind), step.a, step.b};
-    one.alike = known.try_emplace(what, static_cast<std::int32_t>(known.size())).first->second;
-    operations_.push_back(one);
-  }
-  alike_listed_.resize(known.size());
+    : LevelSearch(history, part, object,
+                  {answering.begin(), answering.begin() + static_cast<std::ptrdiff_t>(answers)},
+                  left_out) {
   wanted_.resize(static_cast<std::size_t>(object.largest_value()) + 1);
   available_.resize(wanted_.size());
-  find_levels(history, part, left_out);
   find_values_that_stay(history, part);
   find_demands();
-}
-
-void RegisterSearch::find_levels(const History& history, const std::vector<std::int32_t>& part,
-                                 const std::vector<bool>& left_out) {
-  const auto record = [&](std::int32_t i) -> const HistoryOperation& {
-    return history.operations[static_cast<std::size_t>(part[static_cast<std::size_t>(i)])];
-  };
-  const auto count = static_cast<std::int32_t>(part.size());
-  for (std::int32_t level = 0; level < levels(); ++level)
-    at(answers_[static_cast<std::size_t>(level)]).level = level;
-  std::vector<std::int32_t> unused;
-  std::int32_t bits = 0;
-  std::int32_t free_bits = 0;
-  std::int32_t begun = 0;
-  for (std::int32_t level = 0; level < levels(); ++level) {
-    const std::int32_t answering = answers_[static_cast<std::size_t>(level)];
-    for (; begun < count && record(begun).invoked <= record(answering).completed; ++begun) {
-      Operation& one = at(begun);
-      if (left_out[static_cast<std::size_t>(begun)]) continue;
-      one.begun = level;
-      if (one.level < 0) {
-        if (!one.only_looks) one.bit = free_bits++;
-        continue;
-      }
-      if (unused.empty()) unused.push_back(bits++);
-      one.bit = unused.back();
-      unused.pop_back();
-    }
-    begun_until_.push_back(begun);
-    unused.push_back(at(answering).bit);
-  }
-  put_.resize(words_of(bits));
-  free_put_.resize(words_of(free_bits));
-  tried_ = VisitedConfigurations(free_put_.size());
 }
 
 // A value that an answer needs, and that nobody wrote meanwhile, has been there since the last one
@@ -188,7 +109,7 @@ void RegisterSearch::find_values_that_stay(const History& history,
   };
   std::vector<std::vector<Maker>> makers(wanted_.size());
   for (std::int32_t i = 0; i < static_cast<std::int32_t>(operations_.size()); ++i) {
-    const Operation& one = at(i);
+    const Operation& one = operation(i);
     if (one.begun < 0 || one.only_looks) continue;
     const std::int64_t made = one.step.kind == StepKind::write ? one.step.a : one.step.b;
     std::vector<Maker>& list = makers[static_cast<std::size_t>(made)];
@@ -198,7 +119,7 @@ void RegisterSearch::find_values_that_stay(const History& history,
   // From which level on, until when, and which value.
   std::vector<std::pair<std::int32_t, std::int64_t>> stays(answers_.size() + 1, {-1, any_value});
   for (const std::int32_t i : answers_) {
-    const Operation& one = at(i);
+    const Operation& one = operation(i);
     if (one.step.kind != StepKind::read && one.step.kind != StepKind::exchange) continue;
     const std::vector<Maker>& list = makers[static_cast<std::size_t>(one.step.a)];
     const auto next = std::upper_bound(
@@ -240,27 +161,6 @@ void RegisterSearch::mark_stay(std::vector<std::pair<std::int32_t, std::int64_t>
   }
 }
 
-void RegisterSearch::open_level() {
-  if (level_ >= levels()) return;
-  const std::int32_t from = level_ == 0 ? 0 : begun_until_[static_cast<std::size_t>(level_) - 1];
-  const auto later = [&](std::int32_t a, std::int32_t b) { return at(a).level > at(b).level; };
-  for (std::int32_t i = from; i < begun_until_[static_cast<std::size_t>(level_)]; ++i) {
-    if (at(i).level >= 0) {
-      open_.insert(std::upper_bound(open_.begin(), open_.end(), i, later), i);
-    } else if (at(i).begun >= 0 && !at(i).only_looks) {
-      open_free_.push_back(i);
-    }
-  }
-}
-
-void RegisterSearch::close_level() {
-  if (level_ >= levels()) return;
-  const std::int32_t from = level_ == 0 ? 0 : begun_until_[static_cast<std::size_t>(level_) - 1];
-  const auto is_new = [&](std::int32_t i) { return i >= from; };
-  open_.erase(std::remove_if(open_.begin(), open_.end(), is_new), open_.end());
-  while (!open_free_.empty() && is_new(open_free_.back())) open_free_.pop_back();
-}
-
 void RegisterSearch::go_to(std::int32_t level) {
   while (level_ > level) {
     close_level();
@@ -270,7 +170,7 @@ void RegisterSearch::go_to(std::int32_t level) {
 }
 
 void RegisterSearch::put(std::int32_t i) {
-  const Operation& one = at(i);
+  const Operation& one = operation(i);
   toggle(one.level < 0 ? free_put_ : put_, one.bit);
   const std::int64_t before = std::exchange(value_, object_.step(value_, one.step));
   if (before != value_) gone_.push_back(before);
@@ -281,7 +181,7 @@ void RegisterSearch::put(std::int32_t i) {
 
 // False when another value would have to be there now.
 bool RegisterSearch::pass() {
-  const Operation& one = at(open_.back());
+  const Operation& one = operation(open_.back());
   if (has(put_, one.bit))
     toggle(put_, one.bit);
   else
@@ -298,11 +198,11 @@ bool RegisterSearch::pass() {
 bool RegisterSearch::settle() {
   while (true) {
     for (std::size_t i = open_.size(); i-- > 0;) {
-      const Operation& one = at(open_[i]);
+      const Operation& one = operation(open_[i]);
       if (one.only_looks && !has(put_, one.bit) && object_.step(value_, one.step) != does_not_fit)
         put(open_[i]);
     }
-    if (level_ >= levels() || !has(put_, at(open_.back()).bit)) return true;
+    if (level_ >= levels() || !has(put_, operation(open_.back()).bit)) return true;
     if (!pass()) return false;
   }
 }
@@ -345,8 +245,8 @@ bool RegisterSearch::is_hopeless() {
     const bool writes = one.step.kind == StepKind::write;
     available_[static_cast<std::size_t>(writes ? one.step.a : one.step.b)] = listing_;
   };
-  for (const std::int32_t i : open_) offer(at(i));
-  for (const std::int32_t i : open_free_) offer(at(i));
+  for (const std::int32_t i : open_) offer(operation(i));
+  for (const std::int32_t i : open_free_) offer(operation(i));
   const auto is_missing = [&](std::int64_t value) {
     return value != value_ && available_[static_cast<std::size_t>(value)] != listing_;
   };
@@ -354,7 +254,7 @@ bool RegisterSearch::is_hopeless() {
     if (is_missing(value) && is_doomed(value)) return true;
   }
   return std::any_of(open_.begin(), open_.end(), [&](std::int32_t i) {
-    const Operation& one = at(i);
+    const Operation& one = operation(i);
     const bool looks = one.step.kind == StepKind::read || one.step.kind == StepKind::exchange;
     if (!looks || has(put_, one.bit) || !is_missing(one.step.a)) return false;
     const std::vector<std::int32_t>& makers = demands_[static_cast<std::size_t>(one.step.a)].makers;
@@ -367,27 +267,19 @@ bool RegisterSearch::is_new() {
   // Of what was last written counts only which open writes it does not hide.
   std::int32_t bare = INT32_MAX;
   for (const std::int32_t i : open_) {
-    const Operation& one = at(i);
+    const Operation& one = operation(i);
     if (one.step.kind == StepKind::write && !is_hidden(one) && !has(put_, one.bit))
       bare = std::min(bare, one.begun);
   }
   const std::uint64_t place =
       static_cast<std::uint64_t>(level_) << 32 | static_cast<std::uint32_t>(bare);
-  std::uint64_t high = mix64(static_cast<std::uint64_t>(value_) + 0x9e3779b97f4a7c15u);
-  std::uint64_t low = mix64(static_cast<std::uint64_t>(value_) ^ 0xd1b54a32d192ed03u);
-  high = mix64(high ^ place);
-  low = mix64(low + place);
-  for (const std::uint64_t word : put_) {
-    high = mix64(high ^ word);
-    low = mix64(low + word);
-  }
-  return tried_.insert(high, low, free_put_);
+  return visit(value_, place);
 }
 
 // What can be done next, the most promising last.
 void RegisterSearch::list_moves() {
   const std::int32_t answering = open_.back();
-  const Operation& next = at(answering);
+  const Operation& next = operation(answering);
   ++listing_;
   // Values that someone waits for. Others are written when their own time is over.
   bool all_wanted = false;
@@ -398,12 +290,12 @@ void RegisterSearch::list_moves() {
         one.step.kind == StepKind::try_write)
       wanted_[static_cast<std::size_t>(one.step.a)] = listing_;
   };
-  for (const std::int32_t i : open_) want(at(i));
-  for (const std::int32_t i : open_free_) want(at(i));
+  for (const std::int32_t i : open_) want(operation(i));
+  for (const std::int32_t i : open_free_) want(operation(i));
   const std::int64_t stays = stays_[static_cast<std::size_t>(level_) + 1];
   for (auto& list : listed_) list.clear();
   const auto consider = [&](std::int32_t i) {
-    const Operation& one = at(i);
+    const Operation& one = operation(i);
     std::uint32_t& listed = alike_listed_[static_cast<std::size_t>(one.alike)];
     if (one.only_looks || listed == listing_ || is_put(one)) return;
     const std::int64_t made = object_.step(value_, one.step);
@@ -496,13 +388,14 @@ std::vector<std::int32_t> RegisterSearch::order() const {
   for (const std::int32_t i : answers_) {
     if (!stands[static_cast<std::size_t>(i)]) hidden.push_back(i);
   }
-  std::stable_sort(hidden.begin(), hidden.end(),
-                   [&](std::int32_t a, std::int32_t b) { return at(a).begun < at(b).begun; });
+  std::stable_sort(hidden.begin(), hidden.end(), [&](std::int32_t a, std::int32_t b) {
+    return operation(a).begun < operation(b).begun;
+  });
   std::vector<std::int32_t> order;
   std::size_t next = 0;
   for (const Step& step : path) {
-    const bool writes = at(step.operation).step.kind == StepKind::write;
-    for (; writes && next < hidden.size() && at(hidden[next]).begun <= step.level; ++next)
+    const bool writes = operation(step.operation).step.kind == StepKind::write;
+    for (; writes && next < hidden.size() && operation(hidden[next]).begun <= step.level; ++next)
       order.push_back(hidden[next]);
     order.push_back(step.operation);
   }
@@ -516,16 +409,7 @@ std::optional<PartRuling> judge_repeated_values(const History& history,
                                                 SequentialObject& object, const JudgeLimits& limits,
                                                 std::uint64_t& configurations) {
   if (object.largest_value() < 0) return std::nullopt;
-  const auto record = [&](std::int32_t i) -> const HistoryOperation& {
-    return history.operations[static_cast<std::size_t>(part[static_cast<std::size_t>(i)])];
-  };
-  std::vector<std::int32_t> answers;
-  for (std::int32_t i = 0; i < static_cast<std::int32_t>(part.size()); ++i) {
-    if (record(i).outcome == Outcome::ok) answers.push_back(i);
-  }
-  std::stable_sort(answers.begin(), answers.end(), [&](std::int32_t a, std::int32_t b) {
-    return record(a).completed < record(b).completed;
-  });
+  std::vector<std::int32_t> answers = responses_of(history, part);
   std::vector<bool> left_out(part.size());
   PartRuling ruling;
   std::size_t fits = 0;  // so many answers have an order

@@ -124,13 +124,7 @@ class RegisterSweep {
 
 RegisterSweep::RegisterSweep(const History& history, const std::vector<std::int32_t>& part,
                              SequentialObject& object)
-    : history_(history), part_(part), object_(object) {
-  for (std::int32_t i = 0; i < std::ssize(part); ++i) {
-    if (record(i).outcome == Outcome::ok) responses_.push_back(i);
-  }
-  std::stable_sort(responses_.begin(), responses_.end(), [&](std::int32_t a, std::int32_t b) {
-    return record(a).completed < record(b).completed;
-  });
+    : history_(history), part_(part), object_(object), responses_(responses_of(history, part)) {
   current_.push_back({.value = static_cast<std::int32_t>(object.initial())});
 }
 

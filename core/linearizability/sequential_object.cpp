@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/assert.h"
+#include "core/linearizability/object_names.h"
 
 namespace netsplit::check {
 namespace {
@@ -23,6 +24,21 @@ std::uint64_t hash_of_list(const std::vector<std::int64_t>& list) {
 }
 
 }  // namespace
+
+std::vector<std::int32_t> responses_of(const History& history,
+                                       const std::vector<std::int32_t>& part) {
+  const auto record = [&](std::int32_t i) -> const HistoryOperation& {
+    return history.operations[static_cast<std::size_t>(part[static_cast<std::size_t>(i)])];
+  };
+  std::vector<std::int32_t> responses;
+  for (std::int32_t i = 0; i < std::ssize(part); ++i) {
+    if (record(i).outcome == Outcome::ok) responses.push_back(i);
+  }
+  std::stable_sort(responses.begin(), responses.end(), [&](std::int32_t a, std::int32_t b) {
+    return record(a).completed < record(b).completed;
+  });
+  return responses;
+}
 
 SequentialObject::SequentialObject(const History& history, const std::vector<std::int32_t>& part) {
   operations_.reserve(part.size());
@@ -94,10 +110,7 @@ void SequentialObject::compile_numbers(const History& history,
     operation.a = number(operation.a);
     operation.b = number(operation.b);
   }
-  const bool is_register = history.object == ObjectKind::reg ||
-                           history.object == ObjectKind::cas_register ||
-                           history.object == ObjectKind::key_value;
-  initial_ = number(is_register ? initial_of_part(history, part) : 0);
+  initial_ = number(is_register(history.object) ? initial_of_part(history, part) : 0);
 }
 
 void SequentialObject::compile_texts(const History& history,

@@ -39,6 +39,10 @@ struct StepOperation {
 
 inline constexpr std::int64_t does_not_fit = -1;
 
+// The positions in `part` of the operations that succeeded, in the order of their responses.
+std::vector<std::int32_t> responses_of(const History& history,
+                                       const std::vector<std::int32_t>& part);
+
 class SequentialObject {
  public:
   // `part` are indices into the history's operations. Requires: none of them failed; the history

@@ -231,15 +231,8 @@ void ClusterJudge::place_what_fits_anywhere(std::vector<std::int32_t>& order) co
 
 PartRuling ClusterJudge::run() {
   PartRuling ruling;
-  std::vector<std::int32_t> answers;
-  for (std::int32_t i = 0; i < static_cast<std::int32_t>(part_.size()); ++i) {
-    if (operation(i).outcome == Outcome::ok) answers.push_back(i);
-  }
-  std::stable_sort(answers.begin(), answers.end(), [&](std::int32_t a, std::int32_t b) {
-    return operation(a).completed < operation(b).completed;
-  });
   left_out_.assign(part_.size(), false);
-  for (const std::int32_t i : answers) {
+  for (const std::int32_t i : responses_of(history_, part_)) {
     if (cluster_[static_cast<std::size_t>(i)] < 0 || answer(i)) continue;
     left_out_[static_cast<std::size_t>(i)] = true;
     ruling.misfits.push_back(part_[static_cast<std::size_t>(i)]);

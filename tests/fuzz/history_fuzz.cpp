@@ -4,6 +4,7 @@
 //
 // Two neighbouring lines of different processes are independent when both begin an operation or
 // both end one: which operations were over before which others began stays the same.
+#include "tests/core/read_history.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <algorithm>

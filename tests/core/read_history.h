@@ -1,0 +1,20 @@
+// Reads the text of a history file as the history of an object.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/history/plain_text.h"
+#include "core/linearizability/history_from_file.h"
+
+namespace netsplit::check {
+
+inline Result<History> read_history(std::string_view text, std::string_view where,
+                                    const FileMeaning& meaning = {}) {
+  const Result<RecordedHistory> recorded =
+      read_recorded(plain_text(std::string(text)), std::string(where));
+  if (!recorded) return recorded.failure();
+  return history_of_file(recorded.value(), meaning);
+}
+
+}  // namespace netsplit::check
