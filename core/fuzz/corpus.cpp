@@ -20,29 +20,26 @@ std::int64_t weight_of(const Snapshot& snapshot) {
 }  // namespace
 
 bool Corpus::wants(std::uint64_t state, Cost cost) const {
-  const std::uint32_t number = states_.find(state);
-  if (number == HashIndex::absent) return states_.size() < states_max;
-  const Cost lowest = details_[number].lowest;
-  return cost.time < lowest.time || cost.faults < lowest.faults;
+  const State* known = states_.find(state);
+  if (known == nullptr) return states_.size() < states_max;
+  return cost.time < known->lowest.time || cost.faults < known->lowest.faults;
 }
 
 void Corpus::count_visit(std::uint64_t state) {
-  const std::uint32_t number =
-      states_.size() < states_max ? states_.add(state) : states_.find(state);
-  if (number == HashIndex::absent) return;
-  details_.resize(states_.size());
-  ++details_[number].visits;
+  State* known = states_.find(state);
+  if (known == nullptr && states_.size() < states_max) known = &states_.add(state, {});
+  if (known != nullptr) ++known->visits;
 }
 
 void Corpus::add(std::uint64_t state, Snapshot snapshot) {
-  const std::uint32_t number = states_.find(state);
+  State* known = states_.find(state);
   const Cost cost = snapshot.cost;
-  if (number == HashIndex::absent || !wants(state, cost)) return;
-  Cost& lowest = details_[number].lowest;
+  if (known == nullptr || !wants(state, cost)) return;
+  Cost& lowest = known->lowest;
   lowest = {std::min(lowest.time, cost.time), std::min(lowest.faults, cost.faults)};
   weight_ += weight_of(snapshot);
   groups_[std::size_t{cost.time} * Cost::fault_levels + cost.faults].push_back(
-      {std::move(snapshot), number});
+      {std::move(snapshot), known});
   while (weight_ > weight_max) halve_largest_group();
 }
 
@@ -58,14 +55,10 @@ const Snapshot& Corpus::choose(Rng& rng) {
   Entry* best = &(*group)[rng.below(size)];
   for (std::uint32_t rivals = 1u << rng.below(6); rivals > 0; --rivals) {
     Entry& rival = (*group)[rng.below(size)];
-    if (uses(rival) < uses(*best)) best = &rival;
+    if (rival.uses() < best->uses()) best = &rival;
   }
   ++best->branches;
   return best->snapshot;
-}
-
-std::uint64_t Corpus::uses(const Entry& entry) const {
-  return std::uint64_t{details_[entry.state].visits} + entry.branches;
 }
 
 void Corpus::halve_largest_group() {
@@ -73,7 +66,7 @@ void Corpus::halve_largest_group() {
       *std::max_element(groups_.begin(), groups_.end(),
                         [](const auto& a, const auto& b) { return a.size() < b.size(); });
   std::stable_sort(group.begin(), group.end(),
-                   [&](const Entry& a, const Entry& b) { return uses(a) < uses(b); });
+                   [](const Entry& a, const Entry& b) { return a.uses() < b.uses(); });
   for (const std::size_t kept = group.size() / 2; group.size() > kept; group.pop_back())
     weight_ -= weight_of(group.back().snapshot);
 }

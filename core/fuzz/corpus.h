@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/fuzz/hash_index.h"
+#include "core/check/model/intern_table.h"
 #include "core/run/session.h"
 
 namespace netsplit::fuzz {
@@ -29,7 +29,7 @@ struct Snapshot {
 
 class Corpus {
  public:
-  std::uint32_t state_count() const { return states_.size(); }
+  std::size_t state_count() const { return states_.size(); }
   bool empty() const { return weight_ == 0; }
 
   // Whether a run should take a snapshot: the state is new, or no run has reached it as early or
@@ -53,15 +53,15 @@ class Corpus {
   };
   struct Entry {
     Snapshot snapshot;
-    std::uint32_t state = 0;
+    const State* state = nullptr;
     std::uint32_t branches = 0;
+
+    std::uint64_t uses() const { return std::uint64_t{state->visits} + branches; }
   };
 
-  std::uint64_t uses(const Entry& entry) const;
   void halve_largest_group();
 
-  HashIndex states_;
-  std::vector<State> details_;  // by number in states_
+  check::InternTable<State> states_;
   std::array<std::vector<Entry>, std::size_t{Cost::time_levels} * Cost::fault_levels> groups_;
   std::int64_t weight_ = 0;
 };

@@ -125,9 +125,8 @@ Nemesis::Rule Nemesis::rule_for(const Trigger& trigger) const {
 
 void Nemesis::react(Session& session, const Trigger& trigger) {
   if (faults_left_ == 0 && rapid_restarts_left_ == 0 && depositions_left_ == 0) return;
-  const std::uint32_t number = classes_.add(trigger.trigger_class);
-  if (number == rules_.size()) rules_.push_back(rule_for(trigger));
-  Rule& rule = rules_[number];
+  Rule* known = rules_.find(trigger.trigger_class);
+  Rule& rule = known != nullptr ? *known : rules_.add(trigger.trigger_class, rule_for(trigger));
   ++rule.triggers;
   if (rule.active && rng_.below(rule.one_in) == 0 && rng_.below(rule.triggers) < rule.patience) {
     apply(session, rule, trigger.node, trigger.messages_sent);

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/check/model/intern_table.h"
 #include "core/faults/fault_rules.h"
-#include "core/fuzz/hash_index.h"
 #include "core/run/session.h"
 #include "core/sweep/fault_injection.h"
 
@@ -91,8 +91,7 @@ class Nemesis {
   std::int32_t faults_left_ = 0;
   std::int64_t outages_max_ = 0;
   bool replaces_outages_ = false;  // at outages_max_, a new outage ends the oldest one
-  HashIndex classes_;
-  std::vector<Rule> rules_;  // by number in classes_
+  check::InternTable<Rule> rules_;  // by trigger class
 };
 
 }  // namespace netsplit::fuzz

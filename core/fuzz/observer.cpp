@@ -87,7 +87,9 @@ const NodeSummary& Observer::update(NodeId node) {
 }
 
 void Observer::reach(Scope scope, std::uint64_t hash) {
-  if (seen_.add(hash) == states_.size()) states_.push_back({hash, scope});
+  if (seen_.find(hash) != nullptr) return;
+  seen_.add(hash, true);
+  states_.push_back({hash, scope});
 }
 
 void Observer::note_handler() {

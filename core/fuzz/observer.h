@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
+#include "core/check/model/intern_table.h"
 #include "core/fuzz/abstract_state.h"
-#include "core/fuzz/hash_index.h"
 #include "core/fuzz/nemesis.h"
 #include "core/run/session.h"
 
@@ -49,7 +49,7 @@ class Observer {
   std::vector<Condition> conditions_;
   NodeSummary previous_;
   std::uint64_t messages_sent_;
-  HashIndex seen_;
+  check::InternTable<bool> seen_;
   std::vector<AbstractState> states_;
   std::vector<bool> handlers_run_;
 };

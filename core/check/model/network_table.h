@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/large_array.h"
+#include "core/check/model/pointer_index.h"
 
 namespace netsplit::check {
 
@@ -24,21 +24,19 @@ struct Network {
 
 class NetworkTable {
  public:
-  std::size_t size() const { return size_; }
-  bool has(std::uint64_t key) const { return record_of(key) != nullptr; }
+  std::size_t size() const { return index_.size(); }
+  bool has(std::uint64_t key) const { return index_.find(key) != nullptr; }
 
   // Requires: it is there.
-  Network at(std::uint64_t key) const { return network_of(record_of(key)); }
+  Network at(std::uint64_t key) const { return network_of(index_.find(key)); }
 
   // Requires: there is none under this key.
   void add(std::uint64_t key, std::span<const std::uint64_t> letters, std::size_t loose) {
-    if ((size_ + 1) * 2 > slots_.size()) grow();
     std::uint64_t* record = room_for(head + letters.size());
     record[0] = key;
     record[1] = std::uint64_t{letters.size()} << 32 | loose;
     std::copy(letters.begin(), letters.end(), record + head);
-    put({key, record});
-    ++size_;
+    index_.add(key, record);
   }
 
   // visit(key, network), in the order in which they were added.
@@ -62,35 +60,24 @@ class NetworkTable {
 
   // Keeps the memory for what comes next.
   void clear() {
-    if (size_ == 0) return;
+    if (size() == 0) return;
     for (Piece& piece : pieces_) piece.used = 0;
     pieces_in_use_ = 0;
-    size_ = words_ = 0;
-    slots_.assign(std::min<std::size_t>(slots_.size(), 1024), Slot{});
+    words_ = 0;
+    index_.clear();
   }
 
   // Brings near where it is looked for, and then what is found there first.
-  void fetch(std::uint64_t key, int stage) const {
-    if (slots_.empty()) return;
-    const Slot& slot = slots_[key & (slots_.size() - 1)];
-    if (stage == 0)
-      prefetch(&slot);
-    else if (slot.record != nullptr)
-      prefetch(slot.record);
-  }
+  void fetch(std::uint64_t key, int stage) const { index_.fetch(key, stage); }
 
   std::int64_t bytes_held() const {
-    return static_cast<std::int64_t>(slots_.size() * sizeof(Slot) + words_ * sizeof(std::uint64_t));
+    return index_.bytes_held() + static_cast<std::int64_t>(words_ * sizeof(std::uint64_t));
   }
 
  private:
   // A record is its key, how many letters it has and how many of them are loose, and the letters.
   static constexpr std::size_t head = 2;
   static constexpr std::size_t first_piece = std::size_t{1} << 8;
-  struct Slot {
-    std::uint64_t key = 0;
-    const std::uint64_t* record = nullptr;  // null: free
-  };
   struct Piece {
     std::unique_ptr<std::uint64_t[]> words;
     std::size_t size = 0;
@@ -100,24 +87,6 @@ class NetworkTable {
   static Network network_of(const std::uint64_t* record) {
     return {{record + head, static_cast<std::size_t>(record[1] >> 32)},
             static_cast<std::size_t>(record[1] & 0xffff'ffff)};
-  }
-  const std::uint64_t* record_of(std::uint64_t key) const {
-    if (size_ == 0) return nullptr;
-    for (std::size_t at = key & (slots_.size() - 1);; at = (at + 1) & (slots_.size() - 1)) {
-      if (slots_[at].record == nullptr || slots_[at].key == key) return slots_[at].record;
-    }
-  }
-  void put(Slot slot) {
-    std::size_t at = slot.key & (slots_.size() - 1);
-    while (slots_[at].record != nullptr) at = (at + 1) & (slots_.size() - 1);
-    slots_[at] = slot;
-  }
-  void grow() {
-    LargeArray<Slot> old(slots_.empty() ? 64 : slots_.size() * 2);
-    old.swap(slots_);
-    for (const Slot& slot : old) {
-      if (slot.record != nullptr) put(slot);
-    }
   }
   std::uint64_t* room_for(std::size_t words) {
     const auto has_room = [&](const Piece& piece) { return piece.size - piece.used >= words; };
@@ -137,10 +106,9 @@ class NetworkTable {
     return room;
   }
 
-  LargeArray<Slot> slots_;
+  PointerIndex<const std::uint64_t> index_;
   std::vector<Piece> pieces_;  // those in use come first
   std::size_t pieces_in_use_ = 0;
-  std::size_t size_ = 0;
   std::uint64_t words_ = 0;
 };
 
