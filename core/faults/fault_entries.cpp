@@ -37,6 +37,11 @@ std::vector<Input> entries_of(const NodeFault& fault, const std::vector<NodeGrou
   }
 }
 
+bool cuts_links(Action action) {
+  return action == Action::cut || action == Action::partition || action == Action::isolate ||
+         action == Action::cut_random;
+}
+
 bool has_fifo_links(const Setup& setup) {
   return setup.network.link.fifo ||
          std::any_of(setup.links.begin(), setup.links.end(),

@@ -24,6 +24,9 @@ struct NodeFault {
 // The entries that begin and end the fault, in order. `groups` are the scenario's nodes.
 std::vector<Input> entries_of(const NodeFault& fault, const std::vector<NodeGroup>& groups);
 
+// Whether the action cuts links: single ones, random ones, or those between groups of nodes.
+bool cuts_links(Action action);
+
 // Whether a search must set `in_order` in the entries that delay or duplicate a message.
 bool has_fifo_links(const Setup& setup);
 

@@ -32,11 +32,6 @@ constexpr std::array<KindWeight, 11> kind_weights{{{FaultKind::crash, 8},
                                                    {FaultKind::duplicate, 1},
                                                    {FaultKind::reorder, 1}}};
 
-bool cuts_links(Action action) {
-  return action == Action::cut || action == Action::partition || action == Action::isolate ||
-         action == Action::cut_random;
-}
-
 // A lost disk is also a crash, and must stay within the bounds of both.
 FaultKind outage_kind(FaultKind kind) {
   return kind == FaultKind::lost_disk ? FaultKind::crash : kind;
@@ -59,7 +54,7 @@ NodeId take_random_node(std::vector<NodeId>& nodes, Rng& rng) {
 }  // namespace
 
 void ChaosGenerator::note_scheduled(const Input& input, const Setup& setup) {
-  if (cuts_links(input.action)) has_scheduled_cuts_ = true;
+  if (check::cuts_links(input.action)) has_scheduled_cuts_ = true;
   if (input.action == Action::heal && input.groups.empty()) has_scheduled_cuts_ = false;
   if (input.action != Action::chaos) return;
   if (spec_ == nullptr) rng_ = Rng(setup.seed, chaos_rng_stream, 0);

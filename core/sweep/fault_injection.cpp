@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <set>
 
 #include "core/faults/fault_entries.h"
 #include "core/run/random_requests.h"
@@ -206,33 +207,18 @@ class Storm {
 
   void calm_down() {
     bool cut = false;
-    std::vector<NodeId> paused, down, drifting;
+    std::set<NodeId> paused, down, drifting;
     for (const Input& input : setup_.script) {
-      const auto note = [&](std::vector<NodeId>& nodes) {
-        nodes.insert(nodes.end(), input.groups[0].begin(), input.groups[0].end());
+      const auto note = [&](std::set<NodeId>& nodes) {
+        nodes.insert(input.groups[0].begin(), input.groups[0].end());
       };
-      switch (input.action) {
-        case Action::cut:
-        case Action::partition:
-        case Action::isolate:
-        case Action::cut_random:
-          cut = true;
-          break;
-        case Action::pause:
-          note(paused);
-          break;
-        case Action::crash:
-        case Action::wipe:
-          if (!plan_.permanent_crashes ||
-              std::find(usual_.script.begin(), usual_.script.end(), input) != usual_.script.end())
-            note(down);
-          break;
-        case Action::clock_drift:
-          note(drifting);
-          break;
-        default:
-          break;
-      }
+      cut = cut || cuts_links(input.action);
+      if (input.action == Action::pause) note(paused);
+      if (input.action == Action::clock_drift) note(drifting);
+      if (!takes_node_down(input.action)) continue;
+      if (!plan_.permanent_crashes ||
+          std::find(usual_.script.begin(), usual_.script.end(), input) != usual_.script.end())
+        note(down);
     }
     if (cut) {
       Input heal;
@@ -246,16 +232,10 @@ class Storm {
     put_usual_drift(drifting);
   }
 
-  static void make_unique(std::vector<NodeId>& nodes) {
-    std::sort(nodes.begin(), nodes.end());
-    nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
+  void put_for(Action action, const std::set<NodeId>& nodes) {
+    if (!nodes.empty()) put(on_nodes(action, plan_.storm_us, {nodes.begin(), nodes.end()}));
   }
-  void put_for(Action action, std::vector<NodeId>& nodes) {
-    make_unique(nodes);
-    if (!nodes.empty()) put(on_nodes(action, plan_.storm_us, nodes));
-  }
-  void put_usual_drift(std::vector<NodeId>& nodes) {
-    make_unique(nodes);
+  void put_usual_drift(const std::set<NodeId>& nodes) {
     for (const NodeId node : nodes) {
       Input usual = on_nodes(Action::clock_drift, plan_.storm_us, {node});
       usual.ppm = own_drift_ppm(usual_.nodes, node);

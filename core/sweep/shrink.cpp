@@ -4,7 +4,6 @@
 #include <array>
 #include <utility>
 
-#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/run/faulty_property.h"
 
@@ -114,18 +113,9 @@ Status Shrinker::begin(const Setup& setup) {
   Result<std::unique_ptr<Session>> made = make_(setup);
   if (!made) return made.failure();
   original_ = std::move(made).value();
-  std::vector<std::string> known;
-  for (const PropertyState& state : original_->properties()) known.emplace_back(state.name);
-  if (find_property(*original_, property_) == nullptr) {
-    return Error{unknown_name(phrase("property"), property_, known)};
-  }
+  const auto judged = swept_properties(original_->properties(), {property_}, std::nullopt);
+  if (!judged) return judged.failure();
   kind_ = find_property(*original_, property_)->kind;
-  if (kind_ == PropertyKind::sometimes) {
-    return Error{
-        phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
-               "safety, liveness or budget property",
-               {supplied(property_)})};
-  }
   original_->run_unrecorded(std::make_shared<const Setup>(setup));
   best_ = setup;
   if (!violates(setup)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/rng.h"
+#include "core/faults/fault_entries.h"
 
 namespace netsplit::check {
 namespace {
@@ -31,21 +32,12 @@ bool ends(const Input& end, const Input& begin) {
   const auto is = [&](Action first, Action then) {
     return begin.action == first && end.action == then && on_same_nodes(end, begin);
   };
-  switch (begin.action) {
-    case Action::cut:
-    case Action::partition:
-    case Action::isolate:
-    case Action::cut_random:
-      return end.action == Action::heal && on_same_links(end, begin);
-    case Action::link:
-      return end.action == Action::link && on_same_links(end, begin);
-    default:
-      return is(Action::pause, Action::resume) || is(Action::crash, Action::restart) ||
-             is(Action::wipe, Action::restart) || is(Action::buffer_writes, Action::flush_writes) ||
-             is(Action::join, Action::leave) || is(Action::leave, Action::join) ||
-             is(Action::clock_drift, Action::clock_drift) ||
-             is(Action::clock_ntp, Action::clock_ntp);
-  }
+  if (cuts_links(begin.action)) return end.action == Action::heal && on_same_links(end, begin);
+  if (begin.action == Action::link) return end.action == Action::link && on_same_links(end, begin);
+  return is(Action::pause, Action::resume) || is(Action::crash, Action::restart) ||
+         is(Action::wipe, Action::restart) || is(Action::buffer_writes, Action::flush_writes) ||
+         is(Action::join, Action::leave) || is(Action::leave, Action::join) ||
+         is(Action::clock_drift, Action::clock_drift) || is(Action::clock_ntp, Action::clock_ntp);
 }
 
 struct Fault {

@@ -7,22 +7,13 @@
 #include <utility>
 
 #include "core/base/time.h"
+#include "core/faults/fault_entries.h"
 
 namespace netsplit::check {
 namespace {
 
 bool changes_links(const Input& input) {
-  switch (input.action) {
-    case Action::cut:
-    case Action::partition:
-    case Action::isolate:
-    case Action::cut_random:
-    case Action::link:
-    case Action::delay:
-      return true;
-    default:
-      return false;
-  }
+  return cuts_links(input.action) || input.action == Action::link || input.action == Action::delay;
 }
 
 template <class Map, class Wanted>
