@@ -27,14 +27,6 @@ FaultBudget faults_of(const std::vector<Input>& script) {
   return {count(FaultKind::loss), count(FaultKind::duplicate), count(FaultKind::crash)};
 }
 
-FaultBudget faults_of(const Setup& setup) {
-  FaultBudget faults = faults_of(setup.script);
-  if (any_link(setup, &LinkSpec::loss_ppm)) faults.drops = std::max(faults.drops, 1u);
-  if (any_link(setup, &LinkSpec::duplicate_ppm))
-    faults.duplicates = std::max(faults.duplicates, 1u);
-  return faults;
-}
-
 std::set<NodeId> left_down(const std::vector<Input>& script) {
   std::set<NodeId> down;
   for (const Input& input : script) {

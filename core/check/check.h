@@ -32,8 +32,6 @@ inline constexpr std::uint32_t repeats_unbounded = UINT32_MAX;
 
 // As many of each kind as the script makes.
 FaultBudget faults_of(const std::vector<Input>& script);
-// And one of each kind that links do by chance.
-FaultBudget faults_of(const Setup& setup);
 
 // The nodes that the script crashes and never restarts.
 std::set<NodeId> left_down(const std::vector<Input>& script);

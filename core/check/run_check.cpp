@@ -56,20 +56,6 @@ Status go_on(Explorer<M>& explorer, const CheckOptions& options) {
   return Done{};
 }
 
-}  // namespace
-
-std::shared_ptr<const Topology> topology_of(const ProtocolInfo& info, const Setup& setup) {
-  return std::make_shared<const Topology>(Topology::make(setup.nodes, info.role_names()).value());
-}
-
-std::shared_ptr<const HandlerRunner> handlers_of(const CheckedProtocol& protocol,
-                                                 const Setup& setup, const CheckOptions& options) {
-  return std::make_shared<const HandlerRunner>(protocol, topology_of(*protocol.info, setup),
-                                               protocol.params(setup), options.repeats);
-}
-
-namespace {
-
 // One check: what is found on the way, and in the end the report.
 class Check {
  public:
@@ -206,9 +192,7 @@ class Check {
       CheckOptions open;
       open.faults = {faults_max, faults_max, faults_max};
       open.repeats = repeats_unbounded;
-      unbounded_.emplace(WorldModel::make(setup_, topology_of(*protocol_.info, setup_),
-                                          handlers_of(protocol_, setup_, open), open)
-                             .value());
+      unbounded_.emplace(WorldModel::make(protocol_, setup_, open).value());
       trail = follow_run(*unbounded_, setup_);
     }
     for (std::size_t i = 0; i < found_.size(); ++i) {
@@ -346,9 +330,7 @@ class Check {
     options.symmetry = false;
     options.limits.states_max = std::min(options.limits.states_max, states_max);
     options.limits.bytes_max -= report_.exploration.bytes;
-    const WorldModel model = WorldModel::make(setup_, topology_of(*protocol_.info, setup_),
-                                              handlers_of(protocol_, setup_, options), options)
-                                 .value();
+    const WorldModel model = WorldModel::make(protocol_, setup_, options).value();
     LivenessResult result =
         search_for_lassos(model, properties, latency_bound(setup_), options.limits,
                           [&](const Progress&) { return !on_progress_ || on_progress_(progress); });
@@ -566,8 +548,7 @@ Result<CheckReport> check_world(const CheckedProtocol& protocol, const Setup& se
     return check_timed(protocol, setup, *topology_of(*protocol.info, setup), options, execute,
                        on_progress);
   }
-  const auto made = WorldModel::make(setup, topology_of(*protocol.info, setup),
-                                     handlers_of(protocol, setup, options), options);
+  const auto made = WorldModel::make(protocol, setup, options);
   if (!made) return made.failure();
   return Check(protocol, setup, options, made.value(), execute, on_progress).run();
 }

@@ -24,7 +24,6 @@ namespace netsplit::check {
 // - `invariants()`: what must hold in every state (`always`); in some state (`sometimes`); and what
 //   must never be out of reach (`finally`): from every state some way, perhaps of no steps, leads
 //   to one in which it holds. So it holds wherever nothing leads on;
-// - `describe(state)` and `action(state, n)`, in words, for counter-examples;
 // - optionally `canonical(state)`: one representative for all states that differ only by a
 //   symmetry;
 // - optionally `within(state)`: states for which it is false are generated, but neither counted nor
@@ -104,12 +103,10 @@ constexpr std::uint64_t pairs_q20(std::uint64_t count) {
 }
 
 template <class M>
-concept Model = requires(const M& model, const typename M::State& state) {
+concept Model = requires(const M& model) {
   requires std::is_trivially_copyable_v<typename M::State>;
   requires std::has_unique_object_representations_v<typename M::State>;
   { model.invariants() } -> std::same_as<std::vector<Invariant<M>>>;
-  { model.describe(state) } -> std::same_as<std::string>;
-  { model.action(state, std::uint32_t{}) } -> std::same_as<std::string>;
 };
 
 // A state's 64-bit fingerprint. For states of at most 64 bits it is a bijection: two states never

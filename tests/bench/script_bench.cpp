@@ -9,6 +9,7 @@
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/bench/yardsticks.h"
+#include "tests/core/scenario_faults.h"
 #include "tests/script/twin.h"
 
 namespace netsplit::bench {

@@ -20,8 +20,7 @@ WorldModel model_of(const Scenario& scenario) {
   check::CheckOptions options;
   options.faults = {1, 1, 1};
   const check::CheckedProtocol& protocol = *find_protocol(scenario.setup.protocol)->checked;
-  auto made = WorldModel::make(scenario.setup, check::topology_of(*protocol.info, scenario.setup),
-                               check::handlers_of(protocol, scenario.setup, options), options);
+  auto made = WorldModel::make(protocol, scenario.setup, options);
   REQUIRE_MESSAGE(made.ok(), made.error());
   return std::move(made).value();
 }

@@ -8,6 +8,7 @@
 #include "core/check/run_check.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "tests/core/scenario_faults.h"
 
 namespace netsplit::test::doomed_states_test {
 

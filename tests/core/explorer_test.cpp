@@ -186,8 +186,6 @@ struct Graph {
     return {{"good", PropertyKind::finally,
              [](const Graph& graph, const State& state) { return bool(graph.good[state.at]); }}};
   }
-  std::string describe(const State& state) const { return std::to_string(state.at); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace
@@ -208,8 +206,6 @@ struct Wide {
     for (std::uint64_t i = 1; i <= 1'000; ++i) emit(State{state.at * 1'000 + i});
   }
   std::vector<check::Invariant<Wide>> invariants() const { return {}; }
-  std::string describe(const State& state) const { return std::to_string(state.at); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace

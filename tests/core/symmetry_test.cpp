@@ -35,8 +35,7 @@ struct Counts {
 };
 Counts counted(const check::CheckedProtocol& protocol, const Setup& setup, CheckOptions options) {
   options.symmetry = true;
-  const auto made = check::WorldModel::make(setup, check::topology_of(*protocol.info, setup),
-                                            check::handlers_of(protocol, setup, options), options);
+  const auto made = check::WorldModel::make(protocol, setup, options);
   REQUIRE_MESSAGE(made.ok(), made.error());
   using Model = check::WorldModel;
   using State = Model::State;

@@ -45,8 +45,7 @@ Setup two_runners() {
 
 WorldModel model_of(const Setup& setup, const CheckOptions& options) {
   const auto& protocol = check::checked_protocol<errands::Protocol>();
-  auto made = WorldModel::make(setup, check::topology_of(*protocol.info, setup),
-                               check::handlers_of(protocol, setup, options), options);
+  auto made = WorldModel::make(protocol, setup, options);
   REQUIRE_MESSAGE(made.ok(), made.error());
   return std::move(made).value();
 }

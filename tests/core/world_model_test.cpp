@@ -89,9 +89,7 @@ void walk(const Setup& setup, std::uint64_t seed) {
   using Model = check::WorldModel;
   CheckOptions options;
   options.faults = {2, 2, 2};
-  const auto topology = check::topology_of(protocol_info<P>(), setup);
-  const auto made = Model::make(
-      setup, topology, check::handlers_of(check::checked_protocol<P>(), setup, options), options);
+  const auto made = Model::make(check::checked_protocol<P>(), setup, options);
   REQUIRE(made.ok());
   const Model& model = made.value();
   Rng rng(seed, 77, 0);
@@ -186,8 +184,7 @@ TEST_CASE("check: what happens in a world with time is one of the ways of the mo
     options.repeats = check::repeats_unbounded;
     const auto topology = check::topology_of(protocol_info<P>(), setup);
     const P::Params params{};
-    const auto made = Model::make(
-        setup, topology, check::handlers_of(check::checked_protocol<P>(), setup, options), options);
+    const auto made = Model::make(check::checked_protocol<P>(), setup, options);
     REQUIRE(made.ok());
     const Model& model = made.value();
 

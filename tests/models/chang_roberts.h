@@ -3,7 +3,6 @@
 #pragma once
 
 #include <array>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -90,8 +89,6 @@ struct ChangRoberts {
                return false;
              }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.states); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

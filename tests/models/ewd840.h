@@ -3,8 +3,6 @@
 // EWD840 of the TLA+ examples).
 #pragma once
 
-#include <string>
-
 #include "core/explorer/model.h"
 
 namespace netsplit::models {
@@ -78,8 +76,6 @@ struct Ewd840 {
                return !detected || s.active == 0;
              }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.token_at); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <array>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -60,8 +59,6 @@ struct IncrementLock {
                return inside <= 1;
              }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.counter); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <algorithm>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -104,8 +103,6 @@ struct LamportMutex {
     return {{"exclusion", PropertyKind::always,
              [](const LamportMutex&, const State& s) { return (s.inside & (s.inside - 1)) == 0; }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.inside); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -132,8 +131,6 @@ struct Paxos {
             {"a value can be chosen", PropertyKind::sometimes,
              [](const Paxos& m, const State& s) { return chosen(m, s, 0); }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.promised); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 
  private:
   static bool chosen(const Paxos& m, const State& s, int v) {

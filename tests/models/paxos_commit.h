@@ -5,8 +5,6 @@
 // has sent.
 #pragma once
 
-#include <string>
-
 #include "core/explorer/model.h"
 
 namespace netsplit::models {
@@ -90,8 +88,6 @@ struct PaxosCommit {
                return !(commits && aborts);
              }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.outcome); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 
  private:
   // A leader asks in ballot 1 what an instance has accepted, and proposes it, or else "aborted".

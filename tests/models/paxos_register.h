@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -140,8 +139,6 @@ struct PaxosRegister {
             {"value chosen", PropertyKind::sometimes,
              [](const PaxosRegister&, const State& s) { return s.get_ok != 0; }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.get_ok); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 
  private:
   static void put(State& s, int own, int c) {

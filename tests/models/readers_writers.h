@@ -2,8 +2,6 @@
 // ReadersWriters.
 #pragma once
 
-#include <string>
-
 #include "core/explorer/model.h"
 
 namespace netsplit::models {
@@ -72,8 +70,6 @@ struct ReadersWriters {
                return (s.readers == 0 || s.writers == 0) && (s.writers & (s.writers - 1)) == 0;
              }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.waiting); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

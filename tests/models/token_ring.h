@@ -4,7 +4,6 @@
 #pragma once
 
 #include <array>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -60,8 +59,6 @@ struct TokenRing {
             {"just one", PropertyKind::sometimes,
              [](const TokenRing& m, const State& s) { return tokens(m, s) == 1; }}};
   }
-  std::string describe(const State& s) const { return std::to_string(s.counter[0]); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

@@ -2,8 +2,6 @@
 // ("Consensus on transaction commit", ACM TODS 31(1), 2006; module TCommit of the TLA+ examples).
 #pragma once
 
-#include <string>
-
 #include "core/explorer/model.h"
 
 namespace netsplit::models {
@@ -56,12 +54,6 @@ struct TransactionCommit {
                return !(commits && aborts);
              }}};
   }
-  std::string describe(const State& s) const {
-    std::string text;
-    for (int i = 0; i < n; ++i) text += "wpca"[manager(s, i)];
-    return text;
-  }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

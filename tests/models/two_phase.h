@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
 
 #include "core/explorer/model.h"
 
@@ -115,12 +114,6 @@ struct TwoPhase {
                return !(commits && aborts);
              }}};
   }
-  std::string describe(const State& s) const {
-    std::string text;
-    for (int i = 0; i < n; ++i) text += "wpca"[manager(s, i)];
-    return text;
-  }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 };
 
 }  // namespace netsplit::models

@@ -3,8 +3,6 @@
 #include <set>
 #include <vector>
 
-#include "core/check/run_check.h"
-
 namespace netsplit::check {
 namespace {
 
@@ -12,9 +10,7 @@ WorldModel without_faults(const CheckedProtocol& protocol, const Setup& setup) {
   CheckOptions options;
   options.repeats = 1;
   options.timers_repeat = true;
-  return WorldModel::make(setup, topology_of(*protocol.info, setup),
-                          handlers_of(protocol, setup, options), options)
-      .value();
+  return WorldModel::make(protocol, setup, options).value();
 }
 
 // Takes what follows a state; not by steps that need never be taken.

@@ -24,12 +24,17 @@ Status fits_checker(const CheckedProtocol& protocol, std::int32_t node_count) {
                too_many(liveness, "liveness properties", liveness_properties_max)};
 }
 
-Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const Topology> topology,
-                                    std::shared_ptr<const HandlerRunner> handlers,
+std::shared_ptr<const Topology> topology_of(const ProtocolInfo& info, const Setup& setup) {
+  return std::make_shared<const Topology>(Topology::make(setup.nodes, info.role_names()).value());
+}
+
+Result<WorldModel> WorldModel::make(const CheckedProtocol& protocol, const Setup& setup,
                                     const CheckOptions& options) {
+  const std::shared_ptr<const Topology> topology = topology_of(*protocol.info, setup);
   const std::int32_t count = topology->node_count();
-  if (const Status fits = fits_checker(handlers->protocol(), count); !fits) return fits.failure();
-  WorldModel model(std::move(topology), std::move(handlers));
+  if (const Status fits = fits_checker(protocol, count); !fits) return fits.failure();
+  WorldModel model(topology, std::make_shared<const HandlerRunner>(
+                                 protocol, topology, protocol.params(setup), options.repeats));
   model.faults_ = options.faults;
   for (const NodeId node : options.never_crash) model.never_crash_ |= 1U << node.value;
   for (const NodeId node : options.never_restart) model.never_restart_ |= 1U << node.value;
@@ -87,8 +92,7 @@ Result<WorldModel> WorldModel::make(const Setup& setup, std::shared_ptr<const To
 // What an event makes of a node, from memory or computed now.
 auto WorldModel::local_steps(const Event& event, Memory& memory) const -> const LocalSteps& {
   const std::uint64_t key = event.key();
-  if (const auto* known = memory_.steps.find(key)) return *known;
-  if (const auto* known = memory.steps.find(key)) return *known;
+  if (const auto* known = lookup(&Memory::steps, key, memory)) return *known;
   Outcomes outcomes = compute(event, memory);
   if (!renamings_.empty()) see_symmetry(event, outcomes, memory);
   LocalSteps steps{event,
@@ -139,7 +143,7 @@ Outcomes WorldModel::compute(const Event& event, const Memory& memory) const {
 
 std::uint64_t WorldModel::keep_node(HashedNodeState node, Memory& memory) const {
   const std::uint64_t key = node.key;
-  if (!has(&Memory::nodes, key, memory)) memory.nodes.add(key, std::move(node));
+  if (lookup(&Memory::nodes, key, memory) == nullptr) memory.nodes.add(key, std::move(node));
   return key;
 }
 
@@ -158,7 +162,7 @@ auto WorldModel::adopted(const WorldModel& other, const State& state) const -> S
 
 std::uint64_t WorldModel::keep_letter(Envelope letter, Memory& memory) const {
   const std::uint64_t key = letter.key;
-  if (has(&Memory::letters, key, memory)) return key;
+  if (lookup(&Memory::letters, key, memory) != nullptr) return key;
   letter.in_order = in_order_[index(letter.from) * lines_.size() + index(letter.to)];
   memory.letters.add(key, std::move(letter));
   return key;
@@ -255,7 +259,7 @@ auto WorldModel::plain_successor(const State& state, const Successor& made, Memo
 
 std::uint64_t WorldModel::keep_past(ClientHistory past, Memory& memory) const {
   const std::uint64_t key = past.hash();
-  if (has(&Memory::pasts, key, memory)) return key;
+  if (lookup(&Memory::pasts, key, memory) != nullptr) return key;
   past.build_records();
   memory.pasts.add(key, std::move(past));
   return key;
@@ -264,8 +268,7 @@ std::uint64_t WorldModel::keep_past(ClientHistory past, Memory& memory) const {
 std::uint64_t WorldModel::history_after(std::uint64_t history, NodeId client, const LocalStep& step,
                                         Memory& memory) const {
   const std::uint64_t question = mix64(history + step.history_key);
-  if (const std::uint64_t* known = memory_.pasts_after.find(question)) return *known;
-  if (const std::uint64_t* known = memory.pasts_after.find(question)) return *known;
+  if (const std::uint64_t* known = lookup(&Memory::pasts_after, question, memory)) return *known;
   const ClientHistory& before = get(&Memory::pasts, history, memory);
   return memory.pasts_after.add(question, keep_past(before.after(client, step.history), memory));
 }
@@ -326,8 +329,7 @@ const Verdict& WorldModel::judge(std::size_t property, const State& state, Memor
   const bool of_history = properties()[property].of_history;
   const std::uint64_t key = mix64(state.history + property);
   if (of_history) {
-    if (const Verdict* known = memory_.verdicts.find(key)) return *known;
-    if (const Verdict* known = memory.verdicts.find(key)) return *known;
+    if (const Verdict* known = lookup(&Memory::verdicts, key, memory)) return *known;
   }
   const std::uint64_t bit = std::uint64_t{1} << property;
   const bool with_messages = ((memory_.asked_for_messages | memory.asked_for_messages) & bit) != 0;
@@ -338,7 +340,7 @@ const Verdict& WorldModel::judge(std::size_t property, const State& state, Memor
     memory.asked_for_messages |= bit;
     verdict = judge_at(state, true, memory).judge(property, asked);
   }
-  if (!of_history && memory_.probed.find(key) == nullptr && memory.probed.find(key) == nullptr) {
+  if (!of_history && lookup(&Memory::probed, key, memory) == nullptr) {
     memory.probed.add(key, true);
     asked.more = asked.more || memory.judge->reads_operation_details(property, verdict);
   }

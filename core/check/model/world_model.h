@@ -46,6 +46,9 @@ namespace netsplit::check {
 inline constexpr std::int32_t checked_nodes_max = 13;
 Status fits_checker(const CheckedProtocol& protocol, std::int32_t node_count);
 
+// Requires: the setup fits the protocol.
+std::shared_ptr<const Topology> topology_of(const ProtocolInfo& info, const Setup& setup);
+
 class WorldModel {
  public:
   // Timers only where their number is bounded, lines for links only where the script has any.
@@ -224,8 +227,8 @@ class WorldModel {
   };
 
   // Errors: more nodes than a state has places for; more interchangeable ones than can be tried.
-  static Result<WorldModel> make(const Setup& setup, std::shared_ptr<const Topology> topology,
-                                 std::shared_ptr<const HandlerRunner> handlers,
+  // Requires: the setup fits the protocol.
+  static Result<WorldModel> make(const CheckedProtocol& protocol, const Setup& setup,
                                  const CheckOptions& options);
   // The same with other bounds; what is computed once both have in common.
   WorldModel within(const FaultBudget& faults, bool changes_links, std::uint32_t expiries) const {
@@ -278,8 +281,6 @@ class WorldModel {
   bool restore(CheckpointReader& reader) const;
   bool knows(const State& state) const;
   std::vector<Invariant<WorldModel>> invariants() const;
-  std::string describe(const State& state) const;
-  std::string action(const State& state, std::uint32_t number) const;
 
   // visit(state, choices of each node's start)
   template <class Visit>
@@ -368,15 +369,17 @@ class WorldModel {
       : topology_(std::move(topology)), handlers_(std::move(handlers)) {}
 
   static std::size_t index(NodeId id) { return static_cast<std::size_t>(id.value); }
+  // Searches the shared table, and then the thread's own. Null if neither has the key.
+  template <class Value>
+  const Value* lookup(InternTable<Value> Memory::*table, std::uint64_t key,
+                      const Memory& memory) const {
+    const Value* known = (memory_.*table).find(key);
+    return known != nullptr ? known : (memory.*table).find(key);
+  }
   template <class Value>
   const Value& get(InternTable<Value> Memory::*table, std::uint64_t key,
                    const Memory& memory) const {
-    if (const Value* known = (memory_.*table).find(key)) return *known;
-    return *(memory.*table).find(key);
-  }
-  template <class Value>
-  bool has(InternTable<Value> Memory::*table, std::uint64_t key, const Memory& memory) const {
-    return (memory_.*table).find(key) != nullptr || (memory.*table).find(key) != nullptr;
+    return *lookup(table, key, memory);
   }
   const LocalSteps& local_steps(const Event& event, Memory& memory) const;
   Outcomes compute(const Event& event, const Memory& memory) const;

@@ -1,33 +1,10 @@
-// WorldModel: states, actions and events in words.
+// WorldModel: actions and events in words.
 #include "core/base/row_text.h"
 #include "core/check/model/world_model.h"
 
 #include "core/base/names.h"
 
 namespace netsplit::check {
-
-std::string WorldModel::describe(const State& state) const {
-  std::string text;
-  for (std::int32_t i = 0; i < topology_->node_count(); ++i) {
-    text += (i == 0 ? "" : "; ") + topology_->name(NodeId{i}) + ": " +
-            brief(handlers_->in_words(node(state.nodes[static_cast<std::size_t>(i)])).content);
-  }
-  return text;
-}
-
-std::string WorldModel::action(const State& state, std::uint32_t number) const {
-  Memory memory;
-  std::string text;
-  std::uint32_t at = 0;
-  for_each_needed(
-      state, memory,
-      [&](const Transition& act, const Successor&, std::uint64_t) {
-        if (at++ == number) text = in_words(state, act, memory).english();
-      },
-      [](const auto&) {});
-  absorb(memory);
-  return text;
-}
 
 // The name of the message, timer, request or fault: "Granted", "lease_over", "restart".
 std::string WorldModel::name_of_event(const Event& event, const Memory& memory) const {

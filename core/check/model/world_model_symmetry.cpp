@@ -49,8 +49,7 @@ bool WorldModel::fits(const Permutation& renaming) const {
 
 std::uint64_t WorldModel::renamed_node(std::uint64_t key, std::size_t which, Memory& memory) const {
   const std::uint64_t question = mix64(key + mix64(which * 4 + 1));
-  if (const auto* known = memory_.renamed.find(question)) return *known;
-  if (const auto* known = memory.renamed.find(question)) return *known;
+  if (const auto* known = lookup(&Memory::renamed, question, memory)) return *known;
   const HashedNodeState& node = get(&Memory::nodes, key, memory);
   return memory.renamed.add(question,
                             keep_node(handlers_->renamed(node, renamings_[which]), memory));
@@ -59,8 +58,7 @@ std::uint64_t WorldModel::renamed_node(std::uint64_t key, std::size_t which, Mem
 std::uint64_t WorldModel::renamed_letter(std::uint64_t key, std::size_t which,
                                          Memory& memory) const {
   const std::uint64_t question = mix64(key + mix64(which * 4 + 2));
-  if (const auto* known = memory_.renamed.find(question)) return *known;
-  if (const auto* known = memory.renamed.find(question)) return *known;
+  if (const auto* known = lookup(&Memory::renamed, question, memory)) return *known;
   const Envelope& letter = get(&Memory::letters, key, memory);
   return memory.renamed.add(question,
                             keep_letter(handlers_->renamed(letter, renamings_[which]), memory));
@@ -68,8 +66,7 @@ std::uint64_t WorldModel::renamed_letter(std::uint64_t key, std::size_t which,
 
 std::uint64_t WorldModel::renamed_past(std::uint64_t key, std::size_t which, Memory& memory) const {
   const std::uint64_t question = mix64(key + mix64(which * 4 + 3));
-  if (const auto* known = memory_.renamed.find(question)) return *known;
-  if (const auto* known = memory.renamed.find(question)) return *known;
+  if (const auto* known = lookup(&Memory::renamed, question, memory)) return *known;
   const ClientHistory& before = get(&Memory::pasts, key, memory);
   ClientHistory past{before.entries, {}, {}};
   for (auto& entry : past.entries) {

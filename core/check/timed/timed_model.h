@@ -89,8 +89,6 @@ class TimedModel {
   void absorb(Memory& memory) const;
   std::int64_t bytes_held() const;
   std::uint64_t part_pairs_q20() const;
-  std::string describe(const State& state) const { return format_hash(state.key); }
-  std::string action(const State&, std::uint32_t number) const { return std::to_string(number); }
 
   // `kept` lists the transition's variables that become the successor's variables 1, 2, and so on.
   using Visit = std::function<void(const TimedTransition& transition,
