@@ -45,7 +45,7 @@ class Recorder {
   Status add(const RecordedLine& event);
   Status begin(const RecordedLine& event, std::int32_t client);
   Status end(const RecordedLine& event, std::int32_t client);
-  void begin_unseen(const RecordedLine& event, std::int32_t client);
+  Status add_operation(const RecordedLine& event, std::int32_t client, std::int64_t invoked);
   bool is_cut(std::int64_t line) const;
   void warn_skipped(std::int64_t line);
   void warn_cut(std::int64_t line);
@@ -158,10 +158,26 @@ Status Recorder::add(const RecordedLine& event) {
                                "\"; expected :invoke, :ok, :fail or :info");
 }
 
-Status Recorder::begin(const RecordedLine& event, std::int32_t client) {
+// Adds the operation, which becomes the client's pending one.
+Status Recorder::add_operation(const RecordedLine& event, std::int32_t client,
+                               std::int64_t invoked) {
   if (history_.operations.size() >= operations_max)
     return fault(event.line,
                  "the history has more than " + std::to_string(operations_max) + " operations");
+  clients_[static_cast<std::size_t>(client)].pending = std::ssize(history_.operations);
+  RecordedOperation& made = history_.operations.emplace_back();
+  made.client = client;
+  made.function = function_number(event.function);
+  made.final = event.final;
+  made.begins_unseen = event.type != "invoke";
+  made.key = span(event.key);
+  made.asked = span(event.value);
+  made.invoked = invoked;
+  made.line = event.line;
+  return Done{};
+}
+
+Status Recorder::begin(const RecordedLine& event, std::int32_t client) {
   Client& who = clients_[static_cast<std::size_t>(client)];
   if (who.pending >= 0) {
     const RecordedOperation& last = history_.operations[static_cast<std::size_t>(who.pending)];
@@ -169,34 +185,8 @@ Status Recorder::begin(const RecordedLine& event, std::int32_t client) {
                                  " invokes an operation before its previous one (line " +
                                  std::to_string(last.line) + ") has completed");
   }
-  who.pending = static_cast<std::int64_t>(history_.operations.size());
   who.begins = true;
-  RecordedOperation made;
-  made.client = client;
-  made.function = function_number(event.function);
-  made.final = event.final;
-  made.key = span(event.key);
-  made.asked = span(event.value);
-  made.invoked = place_;
-  made.line = event.line;
-  history_.operations.push_back(made);
-  return Done{};
-}
-
-// The end of an operation whose beginning the file does not have: a log of which only the end was
-// kept, or only the answers. It began after the client's last one, at any time.
-void Recorder::begin_unseen(const RecordedLine& event, std::int32_t client) {
-  Client& who = clients_[static_cast<std::size_t>(client)];
-  who.pending = static_cast<std::int64_t>(history_.operations.size());
-  RecordedOperation made;
-  made.client = client;
-  made.function = function_number(event.function);
-  made.begins_unseen = true;
-  made.key = span(event.key);
-  made.asked = span(event.value);
-  made.invoked = who.ended > 0 ? who.ended + 1 : 0;
-  made.line = event.line;
-  history_.operations.push_back(made);
+  return add_operation(event, client, place_);
 }
 
 Status Recorder::end(const RecordedLine& event, std::int32_t client) {
@@ -206,10 +196,10 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
       return fault(event.line, history_.clients[static_cast<std::size_t>(client)] +
                                    " completes an operation that it never invoked");
     }
-    if (history_.operations.size() >= operations_max)
-      return fault(event.line,
-                   "the history has more than " + std::to_string(operations_max) + " operations");
-    begin_unseen(event, client);
+    // The file lacks the invocation, for example because only the end of a log was kept. The
+    // operation began at any time after the client's previous one.
+    const Status added = add_operation(event, client, who.ended > 0 ? who.ended + 1 : 0);
+    if (!added) return added;
   }
   RecordedOperation& operation = history_.operations[static_cast<std::size_t>(who.pending)];
   const bool other_function =

@@ -35,7 +35,7 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
         add_case(judgement.violations, "no-balance",
                  phrase("A read returned {} for account {}, which is not a valid balance.",
                         {shown(balance), written(accounts.items[i])}),
-                 {named(history, one)}, {one.line});
+                 history, {&one});
         continue;
       }
       sum += balance.integer;
@@ -43,7 +43,7 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
         add_case(judgement.violations, "negative-balance",
                  phrase("A read returned the negative balance {} for account {}.",
                         {balance.integer, written(accounts.items[i])}),
-                 {named(history, one)}, {one.line});
+                 history, {&one});
       }
     }
     if (!total) {
@@ -53,7 +53,7 @@ Result<WorkloadJudgement> judge_bank(const RecordedHistory& history) {
       add_case(
           judgement.violations, "wrong-total",
           phrase("The balances total {} in one read, but {} in the first read.", {sum, *total}),
-          {named(history, *first), named(history, one)}, {first->line, one.line});
+          history, {first, &one});
     }
   }
   if (total)

@@ -130,7 +130,7 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
     add_case(judgement_.violations, "impossible-sum",
              phrase("A read returned {}, but even a stale read must be between {} and {}.",
                     {answer.integer, lowest, highest}),
-             {named(history_, read)}, {read.line});
+             history_, {&read});
     return Done{};
   }
   const Phrase sentence =
@@ -141,7 +141,7 @@ Status CounterJudge::look_at_read(const RecordedOperation& read) {
           : phrase("A read returned {}, but the counter was between {} and {}.",
                    {answer.integer, least, most});
   add_case(may_be_late ? judgement_.delays : judgement_.violations,
-           may_be_late ? "stale" : "wrong-sum", sentence, {named(history_, read)}, {read.line});
+           may_be_late ? "stale" : "wrong-sum", sentence, history_, {&read});
   return Done{};
 }
 

@@ -17,8 +17,8 @@ Result<WorkloadJudgement> judge_echo(const RecordedHistory& history) {
     const std::string echo = written(inner != nullptr ? *inner : answer.value());
     if (one.begins_unseen || echo == written(asked.value())) continue;
     add_case(judgement.violations, "wrong-echo",
-             phrase("The response does not echo the request {}.", {shown(asked.value())}),
-             {named(history, one)}, {one.line});
+             phrase("The response does not echo the request {}.", {shown(asked.value())}), history,
+             {&one});
   }
   judgement.facts.push_back(phrase("Echo requests completed: {}.", {answered}));
   return judgement;

@@ -58,7 +58,9 @@ class LogJudge {
   void look_for_lost();
   void look_for_cycles();
   void violated(const char* name, const Phrase& sentence,
-                const std::vector<const RecordedOperation*>& by);
+                const std::vector<const RecordedOperation*>& by) {
+    add_case(judgement_.violations, name, sentence, history_, by);
+  }
 
   const RecordedHistory& history_;
   std::vector<LogOperation> operations_;
@@ -67,18 +69,6 @@ class LogJudge {
   std::map<std::int32_t, LogClient> clients_;
   WorkloadJudgement judgement_;
 };
-
-void LogJudge::violated(const char* name, const Phrase& sentence,
-                        const std::vector<const RecordedOperation*>& by) {
-  std::vector<Phrase> steps;
-  std::vector<std::int64_t> lines;
-  for (const RecordedOperation* one : by) {
-    if (one == nullptr) continue;
-    steps.push_back(named(history_, *one));
-    lines.push_back(one->line);
-  }
-  add_case(judgement_.violations, name, sentence, std::move(steps), std::move(lines));
-}
 
 // An indeterminate transaction has committed as a whole if one of its messages was polled.
 bool LogJudge::committed(const LogOperation& operation) {

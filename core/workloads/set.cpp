@@ -99,25 +99,23 @@ Status SetJudge::look_at_read(std::int32_t reader) {
     const auto at = elements.find(name);
     if (at == elements.end() || at->second.added < 0) {
       add_case(judgement_.violations, "unexpected",
-               phrase("A read returned {}, which no operation added.", {name}),
-               {named(history_, read)}, {read.line});
+               phrase("A read returned {}, which no operation added.", {name}), history_, {&read});
       continue;
     }
     Element& element = at->second;
     const RecordedOperation& addition = operation(element.added);
     if (element.failed) {
       add_case(judgement_.violations, "failed-addition",
-               phrase("A read returned {}, but every attempt to add it failed.", {name}),
-               {named(history_, addition), named(history_, read)}, {addition.line, read.line});
+               phrase("A read returned {}, but every attempt to add it failed.", {name}), history_,
+               {&addition, &read});
     } else if (addition.invoked > read.completed) {
       add_case(judgement_.violations, "future-read",
-               phrase("A read returned {} before its add was invoked.", {name}),
-               {named(history_, read), named(history_, addition)}, {read.line, addition.line});
+               phrase("A read returned {} before its add was invoked.", {name}), history_,
+               {&read, &addition});
     }
     if (element.seen_in == reader) {
       add_case(judgement_.violations, "duplicated",
-               phrase("A single read returned {} more than once.", {name}), {named(history_, read)},
-               {read.line});
+               phrase("A single read returned {} more than once.", {name}), history_, {&read});
     }
     element.seen_in = reader;
     element.known = std::min(element.known, read.completed);
@@ -176,22 +174,20 @@ void SetJudge::judge_removed(const Phrase& name, const Element& element) {
   const std::int32_t change =
       element.last_is_wrong && element.last_shows_it ? element.removals.back() : element.added;
   const std::int32_t reader = element.last_is_wrong ? element.last_read : element.first_wrong;
-  const std::vector<Phrase> steps{named(history_, operation(change)),
-                                  named(history_, operation(reader))};
-  const std::vector<std::int64_t> lines{operation(change).line, operation(reader).line};
+  const std::vector<const RecordedOperation*> by{&operation(change), &operation(reader)};
   if (!element.last_is_wrong) {
     add_case(judgement_.delays, "stale",
              phrase("A read missed a completed add or remove of {}. The last read is up to date.",
                     {name}),
-             steps, lines);
+             history_, by);
   } else if (element.last_shows_it) {
     add_case(judgement_.violations, "not-removed",
-             phrase("Element {} was removed, but the last read still contains it.", {name}), steps,
-             lines);
+             phrase("Element {} was removed, but the last read still contains it.", {name}),
+             history_, by);
   } else {
     add_case(judgement_.violations, "lost",
-             phrase("Element {} was added, but the last read does not contain it.", {name}), steps,
-             lines);
+             phrase("Element {} was added, but the last read does not contain it.", {name}),
+             history_, by);
   }
 }
 
@@ -203,20 +199,21 @@ void SetJudge::judge(const Phrase& name, const Element& element) {
   const bool missed = begun(element.last_absent) > element.known;
   if (missed && begun(element.last_absent) > begun(element.last_present)) {
     const RecordedOperation& last = operation(element.last_absent);
-    std::vector<Phrase> steps{named(history_, addition)};
-    if (element.last_present >= 0)
-      steps.push_back(named(history_, operation(element.last_present)));
-    steps.push_back(named(history_, last));
-    add_case(judgement_.violations, "lost",
-             phrase("Element {} was added, but the last read does not contain it.", {name}), steps,
-             {addition.line, last.line});
+    HistoryFinding* first_case =
+        add_case(judgement_.violations, "lost",
+                 phrase("Element {} was added, but the last read does not contain it.", {name}),
+                 history_, {&addition, &last});
+    if (first_case != nullptr && element.last_present >= 0) {
+      first_case->steps.insert(first_case->steps.begin() + 1,
+                               named(history_, operation(element.last_present)));
+    }
   } else if (missed) {
     const RecordedOperation& first = operation(element.first_absent);
     add_case(judgement_.delays, "stale",
              phrase("A read missed {}, which was added before the read was invoked. A later read "
                     "contains it.",
                     {name}),
-             {named(history_, addition), named(history_, first)}, {addition.line, first.line});
+             history_, {&addition, &first});
   } else if (element.last_present < 0) {
     ++never_read_;
   }

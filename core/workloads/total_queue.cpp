@@ -34,8 +34,7 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
     ++element.taken;
     if (element.attempts > 0) return;
     add_case(judgement.violations, "unexpected",
-             phrase("Element {} was dequeued but never enqueued.", {name}), {named(history, by)},
-             {by.line});
+             phrase("Element {} was dequeued but never enqueued.", {name}), history, {&by});
   };
   for (const RecordedOperation& one : history.operations) {
     const std::string& function = history.function_of(one);
@@ -56,8 +55,8 @@ Result<WorkloadJudgement> judge_total_queue(const RecordedHistory& history) {
     if (element.taken >= element.additions) continue;
     ++left;
     add_case(judgement.violations, "lost",
-             phrase("Element {} was enqueued but never dequeued.", {name}),
-             {named(history, *element.enqueued)}, {element.enqueued->line});
+             phrase("Element {} was enqueued but never dequeued.", {name}), history,
+             {element.enqueued});
   }
   if (!drained && left > 0)
     judgement.facts.push_back(

@@ -16,8 +16,8 @@ Result<WorkloadJudgement> judge_unique_ids(const RecordedHistory& history) {
     const auto [at, fresh] = given.try_emplace(written(value.value()), &one);
     if (fresh) continue;
     add_case(judgement.violations, "duplicated",
-             phrase("The ID {} was generated more than once.", {at->first}),
-             {named(history, *at->second), named(history, one)}, {at->second->line, one.line});
+             phrase("The ID {} was generated more than once.", {at->first}), history,
+             {at->second, &one});
   }
   judgement.facts.push_back(phrase("Unique IDs generated: {}.", {given.size()}));
   return judgement;

@@ -51,14 +51,21 @@ Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOpe
   return made;
 }
 
-void add_case(std::vector<HistoryFinding>& findings, const std::string& name,
-              const Phrase& sentence, std::vector<Phrase> steps, std::vector<std::int64_t> lines) {
+HistoryFinding* add_case(std::vector<HistoryFinding>& findings, const std::string& name,
+                         const Phrase& sentence, const RecordedHistory& history,
+                         const std::vector<const RecordedOperation*>& by) {
   for (HistoryFinding& known : findings) {
     if (known.name != name) continue;
     ++known.count;
-    return;
+    return nullptr;
   }
-  findings.push_back({name, sentence, std::move(steps), std::move(lines), 1});
+  HistoryFinding& made = findings.emplace_back(HistoryFinding{name, sentence, {}, {}, 1});
+  for (const RecordedOperation* one : by) {
+    if (one == nullptr) continue;
+    made.steps.push_back(named(history, *one));
+    made.lines.push_back(one->line);
+  }
+  return &made;
 }
 
 std::string worded(const RecordedHistory& history, const RecordedOperation& operation) {

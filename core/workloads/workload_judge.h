@@ -44,9 +44,11 @@ struct KeyedValue {
 Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOperation& operation,
                                Span span, std::int64_t line, bool keyed);
 
-// Adds a case to the finding of this name, or the finding with its first case. `steps` are shown.
-void add_case(std::vector<HistoryFinding>& findings, const std::string& name,
-              const Phrase& sentence, std::vector<Phrase> steps, std::vector<std::int64_t> lines);
+// Counts a case of the finding with this name. The first case creates the finding, which shows the
+// operations in `by` that are not null. Returns the finding if it is new, and otherwise null.
+HistoryFinding* add_case(std::vector<HistoryFinding>& findings, const std::string& name,
+                         const Phrase& sentence, const RecordedHistory& history,
+                         const std::vector<const RecordedOperation*>& by);
 
 // Warns that a successful read had no value to check.
 void warn_of_empty_read(HistoryWarnings& warnings, const RecordedOperation& read);
