@@ -60,6 +60,15 @@ struct CommitClient {
   std::string caption(NodeNames) const { return waiting.empty() ? "" : "waiting for a response"; }
 };
 
+// Sends the message to one node after the other. A crash between two sends loses the rest.
+template <class Ctx, class Nodes, class M>
+void tell(Ctx& ctx, const Nodes& whom, const M& message) {
+  for (const NodeId node : whom) {
+    ctx.work(ctx.params().send_us);
+    ctx.send(node, message);
+  }
+}
+
 // The write-ahead log: what stands in it survives a crash, and nothing else does. `Record` is the
 // protocol's enumeration, with `none`, `committed` and `aborted` among others.
 template <class Record>

@@ -15,6 +15,7 @@ using atomic_commit::Answer;
 using atomic_commit::Begin;
 using atomic_commit::GiveUp;
 using atomic_commit::RefuseNext;
+using atomic_commit::tell;
 using atomic_commit::Transact;
 using atomic_commit::Transaction;
 
@@ -74,14 +75,6 @@ struct Client : atomic_commit::CommitClient<Client, Ctx, Coordinator> {
   FIELDS(waiting)
 };
 
-// A crash between two of these loses the rest.
-template <class M>
-void tell(Ctx& ctx, const std::vector<NodeId>& whom, const M& message) {
-  for (const NodeId node : whom) {
-    ctx.work(ctx.params().send_us);
-    ctx.send(node, message);
-  }
-}
 inline void announce(Ctx& ctx, Transaction transaction, bool committed) {
   std::vector<NodeId> all = ctx.all<Shard>();
   const std::vector<NodeId> acceptors = ctx.all<Acceptor>();

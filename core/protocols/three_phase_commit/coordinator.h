@@ -99,14 +99,6 @@ struct Coordinator {
   // What was under way is settled by the shards. What was decided stands in the log.
   void restart(Ctx& ctx) { note_crash(ctx, disk); }
 
-  // A crash between two of these loses the rest.
-  template <class M>
-  static void tell(Ctx& ctx, const std::set<NodeId>& whom, const M& message) {
-    for (const NodeId shard : whom) {
-      ctx.work(ctx.params().send_us);
-      ctx.send(shard, message);
-    }
-  }
   static std::set<NodeId> shards(Ctx& ctx) {
     const std::vector<NodeId> all = ctx.all<Shard>();
     return {all.begin(), all.end()};

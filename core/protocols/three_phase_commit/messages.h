@@ -11,6 +11,7 @@ using atomic_commit::Answer;
 using atomic_commit::Begin;
 using atomic_commit::GiveUp;
 using atomic_commit::RefuseNext;
+using atomic_commit::tell;
 using atomic_commit::Transact;
 using atomic_commit::Transaction;
 

@@ -104,14 +104,6 @@ struct Coordinator {
     });
   }
 
-  // A crash between two of these loses the rest.
-  template <class M>
-  static void tell(Ctx& ctx, const std::set<NodeId>& whom, const M& message) {
-    for (const NodeId shard : whom) {
-      ctx.work(ctx.params().send_us);
-      ctx.send(shard, message);
-    }
-  }
   static std::set<NodeId> shards(Ctx& ctx) {
     const std::vector<NodeId> all = ctx.all<Shard>();
     return {all.begin(), all.end()};
