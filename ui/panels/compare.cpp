@@ -452,36 +452,33 @@ void Compare::frame(Workspace& workspace, const Rect& rect) {
 void Compare::menu(Workspace& workspace) {
   if (!ImGui::IsPopupOpen("compare menu")) return;
   ImGui::SetNextWindowSizeConstraints({0, 0}, {px(menu_width_css + 26), px(420)});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
-  if (ImGui::BeginPopup("compare menu", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
-    const Scenario* remedy = find_listed(workspace.scenario.compare);
-    if (remedy != nullptr) {
-      menu_title(t("Suggested"));
-      choice(workspace, translated(*remedy, remedy->title), remedy->id);
-    }
-    const std::string_view series = series_of(workspace.scenario.id);
-    const auto others = [&](std::string_view title, bool of_series) {
-      bool titled = false;
-      for (const Scenario& scenario : netsplit::catalogue()) {
-        const bool own =
-            scenario.id == workspace.scenario.id || scenario.id == workspace.scenario.compare;
-        if (own || scenario.chapter != workspace.scenario.chapter) continue;
-        if ((series_of(scenario.id) == series) != of_series) continue;
-        if (!titled) menu_title(title);
-        titled = true;
-        choice(workspace, translated(scenario, scenario.title), scenario.id);
-      }
-    };
-    others(t("From the same series"), true);
-    const std::vector<std::string> changes = changes_of(workspace.scenario, workspace.session());
-    if (!changes.empty()) menu_title(t("Change one parameter"));
-    for (const std::string& change : changes) choice(workspace, in_menu(change), change);
-    others(t("Another experiment"), false);
-    close_on_escape();
-    ImGui::Dummy({px(menu_width_css), 0});
-    ImGui::EndPopup();
+  if (!begin_popup("compare menu")) return;
+  const Scenario* remedy = find_listed(workspace.scenario.compare);
+  if (remedy != nullptr) {
+    menu_title(t("Suggested"));
+    choice(workspace, translated(*remedy, remedy->title), remedy->id);
   }
-  ImGui::PopStyleVar();
+  const std::string_view series = series_of(workspace.scenario.id);
+  const auto others = [&](std::string_view title, bool of_series) {
+    bool titled = false;
+    for (const Scenario& scenario : netsplit::catalogue()) {
+      const bool own =
+          scenario.id == workspace.scenario.id || scenario.id == workspace.scenario.compare;
+      if (own || scenario.chapter != workspace.scenario.chapter) continue;
+      if ((series_of(scenario.id) == series) != of_series) continue;
+      if (!titled) menu_title(title);
+      titled = true;
+      choice(workspace, translated(scenario, scenario.title), scenario.id);
+    }
+  };
+  others(t("From the same series"), true);
+  const std::vector<std::string> changes = changes_of(workspace.scenario, workspace.session());
+  if (!changes.empty()) menu_title(t("Change one parameter"));
+  for (const std::string& change : changes) choice(workspace, in_menu(change), change);
+  others(t("Another experiment"), false);
+  close_on_escape();
+  ImGui::Dummy({px(menu_width_css), 0});
+  ImGui::EndPopup();
 }
 
 void Compare::overlay(Workspace& workspace, const Rect& rect, const Rect& view_bar) {

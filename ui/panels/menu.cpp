@@ -105,13 +105,10 @@ void main_menu(Workspace& workspace, const Rect& at) {
              {.icon = Icon::more, .tip = t("Menu: files, undo, theme, language"), .plain = true}))
     ImGui::OpenPopup("main menu");
   ImGui::SetNextWindowPos({at.right(), at.bottom() + px(6)}, ImGuiCond_Appearing, {1, 0});
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {px(6), px(6)});
-  if (ImGui::BeginPopup("main menu", ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
-    contents(workspace);
-    ImGui::Dummy({px(width_css), 0});
-    ImGui::EndPopup();
-  }
-  ImGui::PopStyleVar();
+  if (!begin_popup("main menu")) return;
+  contents(workspace);
+  ImGui::Dummy({px(width_css), 0});
+  ImGui::EndPopup();
 }
 
 }  // namespace netsplit::ui
