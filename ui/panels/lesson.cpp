@@ -283,12 +283,13 @@ void next_panel(Workspace& workspace, Column& column) {
       workspace.scenario.next.empty() ? nullptr : find_listed(workspace.scenario.next);
   const CourseStep* step = next_in_course(workspace.scenario.id);
   const Scenario* lesson = step == nullptr ? nullptr : find_scenario(step->scenario);
-  if (lesson != nullptr && lesson != next &&
+  const bool is_same = lesson != nullptr && next != nullptr && lesson->id == next->id;
+  if (lesson != nullptr && !is_same &&
       next_one(workspace, column, "next_lesson", t("Next in the course"), *lesson))
     return;
   if (next != nullptr)
     next_one(workspace, column, "next",
-             lesson == next ? t("Next in the course") : t("Next in the library"), *next);
+             is_same ? t("Next in the course") : t("Next in the library"), *next);
   if (workspace.scenario.id != course().back().scenario) return;
   column.skip(6);
   const ButtonLook look{.icon = Icon::check, .label = t("The course"), .left = true};
