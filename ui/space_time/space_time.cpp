@@ -41,37 +41,35 @@ void SpaceTime::frame(Lab& lab, const Rect& rect) {
   surface_ = ImGui::GetWindowDrawList();
   surface_.line({rect.x, rect.y + px(0.5f)}, {rect.right(), rect.y + px(0.5f)}, palette().line,
                 px(1));
-  if (lab.open()) {
-    may_show_clients = true;
-    arrange(lab, rect);
-    act(lab);
-    EventPair& compared = lab.compared_events;
-    if (compared.first != lab.selected_event || !lab.views.can_compare(compared)) compared = {};
-    held_ = dragging_ != Drag::none;
-    if (dragging_ != Drag::row) dragged_row_ = nobody;
-    const std::size_t above = lab.controls.list.size();
-    if (!shows_clients_) locks_.follow(*lab.timeline, index_, lab.generation, lock_budget_ms);
-    arrange(lab, rect);  // a gesture may have changed the branch, the axis or the lines
-    draw_run(lab);
-    const std::int64_t pressed_flag = touched_flag(lab);
-    draw_flags(lab);
-    draw_branches(lab);
-    const std::int64_t pressed_input = touched_input(lab);
-    draw_track(lab);
-    draw_scrubber(lab);
-    draw_header(lab);
-    explain(lab);
-    over_.clear();
-    for (std::size_t i = above; i < lab.controls.list.size(); ++i)
-      over_.push_back(lab.controls.list[i].rect);
-    if (pressed_flag >= 0) go_to_flag(lab, static_cast<std::size_t>(pressed_flag));
-    if (pressed_input >= 0) {
-      lab.playing = false;
-      lab.seek_time(lab.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
-    }
+  may_show_clients = true;
+  arrange(lab, rect);
+  act(lab);
+  EventPair& compared = lab.compared_events;
+  if (compared.first != lab.selected_event || !lab.views.can_compare(compared)) compared = {};
+  held_ = dragging_ != Drag::none;
+  if (dragging_ != Drag::row) dragged_row_ = nobody;
+  const std::size_t above = lab.controls.list.size();
+  if (!shows_clients_) locks_.follow(*lab.timeline, index_, lab.generation, lock_budget_ms);
+  arrange(lab, rect);  // a gesture may have changed the branch, the axis or the lines
+  draw_run(lab);
+  const std::int64_t pressed_flag = touched_flag(lab);
+  draw_flags(lab);
+  draw_branches(lab);
+  const std::int64_t pressed_input = touched_input(lab);
+  draw_track(lab);
+  draw_scrubber(lab);
+  draw_header(lab);
+  explain(lab);
+  over_.clear();
+  for (std::size_t i = above; i < lab.controls.list.size(); ++i)
+    over_.push_back(lab.controls.list[i].rect);
+  if (pressed_flag >= 0) go_to_flag(lab, static_cast<std::size_t>(pressed_flag));
+  if (pressed_input >= 0) {
+    lab.playing = false;
+    lab.seek_time(lab.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
   }
   end_region();
-  if (lab.open()) vector_comparison_card(lab, comparable_event(lab, hot_));
+  vector_comparison_card(lab, comparable_event(lab, hot_));
 }
 
 // Which flag was pressed; -1: none.
