@@ -260,13 +260,6 @@ Packed packed_of(PackedTree tree) {
   return {std::move(writer.bytes)};
 }
 
-bool packed_before(std::string_view a, std::string_view b) {
-  const auto first = packed_tree(a);
-  const auto second = packed_tree(b);
-  NETSPLIT_ASSERT(first && second);
-  return order(*first, *second) < 0;
-}
-
 Row inspect_packed(std::string_view name, std::string_view bytes, NodeNames names) {
   const auto tree = packed_tree(bytes);
   if (!tree) return {std::string(name), Hint::none, "unreadable", 0, {}};

@@ -67,10 +67,6 @@ std::optional<PackedTree> packed_tree(std::string_view bytes);
 // Puts sets and maps in order.
 Packed packed_of(PackedTree tree);
 
-// The order of a set's values and a map's keys: by kind, then numbers and texts as one expects.
-// Requires: both are values.
-bool packed_before(std::string_view a, std::string_view b);
-
 // As core/base/inspect.h has them for compiled types.
 Row inspect_packed(std::string_view name, std::string_view bytes, NodeNames names);
 std::optional<std::int64_t> packed_number_at(std::string_view bytes, std::string_view path);

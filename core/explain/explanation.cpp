@@ -48,19 +48,18 @@ std::size_t first_inspected_step(const std::vector<RunStep>& steps, const Sessio
 Row state_as_saved(const Session& session, NodeId node, const viz::Views& views) {
   Row state = session.node(node).state;
   const auto role = static_cast<std::size_t>(session.node_role(node));
-  for (const viz::UnsavedField& unsaved : views.unsaved) {
-    std::vector<Row>& fields = state.children;
-    const auto disk = std::find_if(fields.begin(), fields.end(),
-                                   [](const Row& row) { return row.name == "disk"; });
-    if (unsaved.role != session.protocol().roles[role].name || disk == fields.end()) continue;
-    std::vector<Row> in_memory;
-    std::erase_if(disk->children, [&](const Row& field) {
-      const bool is_unsaved = unsaved.path == "disk" || unsaved.path == "disk." + field.name;
-      if (is_unsaved) in_memory.push_back(field);
-      return is_unsaved;
-    });
-    fields.insert(fields.end(), in_memory.begin(), in_memory.end());
-  }
+  std::vector<Row>& fields = state.children;
+  const auto disk =
+      std::find_if(fields.begin(), fields.end(), [](const Row& row) { return row.name == "disk"; });
+  if (disk == fields.end()) return state;
+  std::vector<Row> in_memory;
+  std::erase_if(disk->children, [&](const Row& field) {
+    const bool is_lost =
+        is_unsaved(views, session.protocol().roles[role].name, "disk." + field.name);
+    if (is_lost) in_memory.push_back(field);
+    return is_lost;
+  });
+  fields.insert(fields.end(), in_memory.begin(), in_memory.end());
   return state;
 }
 

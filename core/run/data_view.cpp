@@ -127,6 +127,13 @@ DataView& Views::plot(std::string title, MeterUnit unit) {
   return view;
 }
 
+bool is_unsaved(const Views& views, std::string_view role, std::string_view path) {
+  return std::any_of(views.unsaved.begin(), views.unsaved.end(), [&](const UnsavedField& one) {
+    return one.role == role && path.starts_with(one.path) &&
+           (path.size() == one.path.size() || path[one.path.size()] == '.');
+  });
+}
+
 void Views::saved_only_if(bool saved, const char* role, const char* path) {
   if (!saved) unsaved.push_back({role, path});
 }

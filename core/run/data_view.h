@@ -167,6 +167,9 @@ struct Views {
   bool wants(std::string_view name);
 };
 
+// Whether the protocol declares that a crash loses this field ("disk.voted_for") of this role.
+bool is_unsaved(const Views& views, std::string_view role, std::string_view path);
+
 // Larger runs have no views, because computing them would cost more than a frame.
 inline constexpr std::int32_t nodes_max = 5'000;
 

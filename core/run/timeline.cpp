@@ -319,14 +319,6 @@ bool Timeline::seek_time(Time time_us) {
 
 bool Timeline::step_forward() { return seek_step(cursor_->steps() + 1); }
 
-bool Timeline::step_back() {
-  if (cursor_us_ > cursor_->now_us() && cursor_->steps() > 0) {
-    cursor_us_ = cursor_->now_us();
-    return true;
-  }
-  return cursor_->steps() > 0 && seek_step(cursor_->steps() - 1);
-}
-
 bool Timeline::run_ahead(std::uint64_t steps_max) {
   for (std::uint64_t i = 0; i < steps_max; ++i) {
     if (!advance_head()) return false;

@@ -69,7 +69,6 @@ class Timeline {
   bool seek_time(Time time_us);
   bool seek_step(std::uint64_t step);
   bool step_forward();
-  bool step_back();
   // Simulates ahead without moving the cursor, at most `steps_max` steps; false when at the end.
   bool run_ahead(std::uint64_t steps_max);
   // The same as far as seek_time(time_us) needs; true when that has nothing left to simulate. A

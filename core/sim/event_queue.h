@@ -126,18 +126,6 @@ class EventQueue {
     }
   }
 
-  // Removes the entries for which pred(entry) holds. Cost: O(n).
-  template <class Pred>
-  void erase_if(Pred pred) {
-    std::vector<EventEntry> kept;
-    for_each([&](const EventEntry& entry) {
-      if (!pred(entry)) kept.push_back(entry);
-    });
-    if (kept.size() == size_) return;
-    clear();
-    for (const EventEntry& entry : kept) push(entry);
-  }
-
  private:
   static constexpr std::int64_t never_us = std::numeric_limits<std::int64_t>::max();
   static constexpr std::uint32_t no_chunk = 0xffff'ffff;

@@ -53,18 +53,6 @@ class HandlerWorld : public WorldBase {
   const NodeSlot& node(NodeId id) const {
     return static_cast<const NodeSlot&>(WorldBase::node(id));
   }
-  template <class Visit>
-  void for_each_message(Visit visit) const {
-    each_message([&](const MessageRecord& record, const void*) {
-      visit(static_cast<const Envelope&>(record));
-    });
-  }
-  template <class Visit>
-  void for_each_timer(NodeId id, Visit visit) const {
-    each_timer(id, [&](const TimerRecord& record, const void*) {
-      visit(static_cast<const TimerSlot&>(record));
-    });
-  }
 
  protected:
   HandlerWorld(const WorldTypes& types, std::shared_ptr<const Topology> topology,

@@ -302,30 +302,6 @@ TEST_CASE("event queue: moving empties neither the order nor the room for more")
   CHECK(pair.pop_all());
 }
 
-TEST_CASE("event queue: erase_if removes what it is told to and nothing else") {
-  for (const Load load : all_loads) {
-    for (const std::uint64_t pending : {1U, 50U, 1'000U, 20'000U}) {
-      CAPTURE(static_cast<int>(load));
-      CAPTURE(pending);
-      Pair pair;
-      Xorshift random{pending};
-      std::int64_t now_us = 0;
-      for (std::uint64_t i = 0; i < pending; ++i) {
-        pair.push(due_of(load, now_us, random), pair.pushed);
-      }
-      for (std::uint64_t i = 0; i < pending / 3; ++i) REQUIRE(pair.pop(now_us));
-      const auto is_third = [](const EventEntry& entry) { return entry.sequence % 3 == 0; };
-      pair.queue.erase_if(is_third);
-      std::erase_if(pair.reference, is_third);
-      CHECK(pair.queue.size() == pair.reference.size());
-      for (std::uint64_t i = 0; i < 100; ++i) {
-        pair.push(due_of(load, now_us, random), pair.pushed);
-      }
-      REQUIRE(pair.pop_all());
-    }
-  }
-}
-
 TEST_CASE("event queue: for_each visits every entry once") {
   for (const Load load : all_loads) {
     CAPTURE(static_cast<int>(load));

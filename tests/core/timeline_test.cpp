@@ -115,18 +115,16 @@ TEST_CASE("timeline: the cursor stands between steps, and steps go forward and b
   CHECK(timeline.cursor_us() == 2'500);
   CHECK(timeline.session().now_us() == 2'000);
   const std::uint64_t step = timeline.cursor_step();
-  CHECK(timeline.step_back());  // back to the event itself …
+  CHECK(timeline.seek_step(step));  // back to the event itself …
   CHECK(timeline.cursor_us() == 2'000);
   CHECK(timeline.cursor_step() == step);
-  CHECK(timeline.step_back());  // … and to the one before it
+  CHECK(timeline.seek_step(step - 1));  // … and to the one before it
   CHECK(timeline.cursor_step() == step - 1);
   CHECK(timeline.step_forward());
   CHECK(timeline.step_forward());
   CHECK(numbers(timeline.session(), 'a', "got") == std::vector<std::int64_t>{0, -1, -2});
-  while (timeline.step_back()) {
-  }
+  CHECK(timeline.seek_step(0));
   CHECK(timeline.cursor_step() == 0);
-  CHECK_FALSE(timeline.step_back());
   while (timeline.step_forward()) {
   }
   CHECK(timeline.session().ending() == Ending::quiet);

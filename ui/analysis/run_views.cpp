@@ -149,13 +149,6 @@ std::span<const PlotHistory::Sample> RunViews::samples(std::size_t view, std::si
   return history_.samples(series_[view][row]);
 }
 
-bool is_unsaved(const viz::Views& views, std::string_view role, std::string_view path) {
-  return std::any_of(views.unsaved.begin(), views.unsaved.end(), [&](const viz::UnsavedField& one) {
-    return one.role == role && path.starts_with(one.path) &&
-           (path.size() == one.path.size() || path[one.path.size()] == '.');
-  });
-}
-
 std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
   using Kind = viz::Cell::Kind;
   const std::int64_t value = cell.value_after(elapsed_us);

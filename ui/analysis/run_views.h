@@ -78,9 +78,6 @@ class RunViews {
 // Every text of the views that a translation could replace.
 std::vector<std::string*> texts_of(viz::Views& views);
 
-// Whether the protocol declares that a crash loses this field ("disk.voted_for") of this role.
-bool is_unsaved(const viz::Views& views, std::string_view role, std::string_view path);
-
 // A cell as it is read aloud or written in a table, `elapsed_us` after the last step.
 std::string cell_text(const viz::Cell& cell, Time elapsed_us);
 // How two vector clocks are ordered, in a sentence. Requires: they have the same size.
