@@ -18,6 +18,7 @@ const members = Object.fromEntries(Object.entries({
   ctx: 'Context', world: 'World', cache: 'CacheHandle', db: 'DatabaseHandle', tx: 'Statements', queue: 'QueueHandle', topic: 'TopicHandle',
   locks: 'LocksHandle', payments: 'PaymentsHandle', email: 'EmailHandle',
 }).map(([name, type]) => [name, members_of(type)]));
+const owner_with_parts = new RegExp(`(?<![.\\w])(this|${Object.keys(members).join('|')})\\.\\w*$`);
 
 /** @type {(context: import('@codemirror/autocomplete').CompletionContext) => Completion[]} */
 function members_of_role({ state, pos }) {
@@ -35,7 +36,7 @@ export function complete_protocol(context) {
   const before = context.state.sliceDoc(context.state.doc.lineAt(context.pos).from, context.pos);
   const from = context.matchBefore(/\w*/)?.from ?? context.pos;
   const has_parts = context.state.doc.toString().includes('netsplit/parts');
-  const owner = before.match(has_parts ? /(?<![.\w])(ctx|world|this|cache|db|tx|queue|topic|locks|payments|email)\.\w*$/ : /\b(ctx|world|this)\.\w*$/)?.[1];
+  const owner = before.match(has_parts ? owner_with_parts : /\b(ctx|world|this)\.\w*$/)?.[1];
   if (owner) return { from, options: members[owner] ?? members_of_role(context), validFor: /^\w*$/ };
   const call = before.match(/\.(send|call|after)\([^{]*,\s*"\w*$|\.(reply|cancel)\("\w*$|\bonTimeout:\s*"\w*$/);
   if (!call) return null;
