@@ -13,7 +13,7 @@ expect 0 "$work/names-of-the-world.json" "${still[@]}" --screenshot "$work/other
 
 echo before >"$work/before.png"
 (trap '' XFSZ && ulimit -f 1 && exec "$netsplit" "$names" "${still[@]}" --screenshot "$work/before.png") 2>"$work/err"
-grep -q 'before.png cannot be written' "$work/err" || fail "a file that has no room is told"
+grep -q 'before.png: cannot be written' "$work/err" || fail "a file that has no room is told"
 [ "$(cat "$work"/before.png*)" = before ] || fail "half a file is left"
 
 "$netsplit" --help >/dev/full 2>"$work/err"
