@@ -273,8 +273,7 @@ void App::take_translations(std::string text) {
     workspace_->speak(language());
   else
     workspace_->say_toast(
-        phrase("The translated lessons could not be loaded, so they are shown in English."),
-        Tone::bad);
+        phrase("The translations could not be loaded, so the text is in English."), Tone::bad);
   workspace_->touched_s = workspace_->now_s;
 }
 

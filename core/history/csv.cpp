@@ -18,10 +18,11 @@ bool read_quoted_cell(std::string_view text, std::size_t& at, char separator, Cs
     content += text[i];
     if (text[i] == '"') ++i;
   }
-  const std::size_t end = text.find_first_not_of(" \r", i + 1);
+  const std::size_t end = text.find_first_not_of(separator == '\t' ? " \r" : " \t\r", i + 1);
   const bool ends_cell = end == text.npos || text[end] == separator || text[end] == '\n';
   if (i == text.size() || !ends_cell) {
-    row.has_open_quote = row.has_open_quote || content.find('\n') != content.npos;
+    row.has_open_quote =
+        row.has_open_quote || i == text.size() || content.find('\n') != content.npos;
     return false;
   }
   row.cells.back() = std::move(content);
@@ -95,12 +96,16 @@ Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::str
   std::string edn;
   for (std::size_t at = 0; at < rows.size();) {
     const std::size_t begun = at;
-    const auto [cells, has_open_quote] = read_csv_row(rows, at, separator);
+    auto [cells, has_open_quote] = read_csv_row(rows, at, separator);
     const std::string_view row = rows.substr(begun, at - begun);
     const auto lines = static_cast<std::size_t>(std::count(row.begin(), row.end(), '\n'));
-    // The last row may have been cut off.
-    if (has_open_quote && at < rows.size())
-      return fault_at(where, line, "a quote in this row is never closed");
+    if (has_open_quote) {
+      if (at < rows.size()) return fault_at(where, line, "a quote in this row is never closed");
+      // The file was cut off inside the last cell's quotes.
+      std::size_t start = 0;
+      cells =
+          read_csv_row(std::string(row.substr(0, row.find('\n'))) + '"', start, separator).cells;
+    }
     const bool empty = std::all_of(cells.begin(), cells.end(),
                                    [](const std::string& cell) { return trimmed(cell).empty(); });
     if (!empty && cells.size() > columns.size()) {

@@ -76,7 +76,10 @@ Status write_file(const std::string& path, std::string_view bytes) {
 
 Result<File> open_locked(const std::string& where, const std::string& path,
                          const std::function<void()>& before_waiting) {
-  for (bool has_waited = false;;) {
+  // Some network file systems report a new identity for each lookup, so the attempts are limited.
+  constexpr int attempts_max = 100;
+  bool has_waited = false;
+  for (int attempt = 1;; ++attempt) {
     File file(open_file(path, Access::change));
     if (!file) return write_error(where);
     if (!lock_file(file.get(), false)) {
@@ -89,7 +92,7 @@ Result<File> open_locked(const std::string& where, const std::string& path,
       lock_file(file.get(), true);
     }
     // The previous holder may have replaced or removed the file.
-    if (has_path(file.get(), path)) return file;
+    if (has_path(file.get(), path) || attempt == attempts_max) return file;
   }
 }
 

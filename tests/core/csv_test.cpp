@@ -31,7 +31,8 @@ TEST_CASE("csv: an open quote is an error in a history, except in its last row")
   const auto edn = [](const char* rows) {
     return check::edn_of_csv(rows, {"a", "b"}, ',', "h", 2);
   };
-  CHECK(edn("1,2\n1,\"x\n"));
+  CHECK(edn("1,2\n1,\"[2, 3]\n").value() == edn("1,2\n1,\"[2, 3]\"\t\n").value());
+  CHECK(edn("1,\"2").value() == edn("1,2").value());
   CHECK(edn("1,\"x\n1,2\n").error().ends_with("a quote in this row is never closed"));
 }
 

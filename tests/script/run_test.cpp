@@ -92,6 +92,20 @@ const PropertyState& property(const Session& session, std::string_view name) {
 
 }  // namespace
 
+TEST_CASE("script: names after an increment and a division keep their released trace hash") {
+  const auto session = begin(read(R"js(
+export class Node {
+  start(ctx) {
+    let i = 4; const h = i++ / 2; ctx.send(ctx.self, "Note", { zed: h, alpha: 1 });
+  }
+  Note(ctx, from, { alpha, zed }) {}
+}
+)js")
+                                 .setup);
+  finish(*session);
+  CHECK(session->trace_hash() == 0xe93d93e7881c4828U);
+}
+
 TEST_CASE("script: the run is the same in every build") {
   const auto session = begin(read(lock).setup);
   finish(*session);

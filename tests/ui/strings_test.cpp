@@ -42,6 +42,14 @@ TEST_CASE("strings: where a translation is missing, English stands in") {
   CHECK(t("Library") == "Library");
 }
 
+TEST_CASE("strings: German has a decimal comma in quantities, but not in options or paths") {
+  const WithLanguage german(Language::german);
+  CHECK(with_decimal_sign("2.6 s, 0.5× and 1.25.") == "2,6 s, 0,5× and 1,25.");
+  CHECK(with_decimal_sign("1.5 MB/s") == "1,5 MB/s");
+  for (const char* text : {"--set lease=1.5s", "in /home/v-0.3/a.json", "127.0.0.1", "3.5.json"})
+    CHECK(with_decimal_sign(text) == text);
+}
+
 TEST_CASE("strings: a system's tag names a language") {
   CHECK(language_of("de") == Language::german);
   CHECK(language_of("de-CH") == Language::german);

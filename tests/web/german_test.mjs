@@ -29,7 +29,7 @@ lab.test('what does not arrive is told, and English stands in; choosing German a
   await at.page.route('**/german.txt*', (route) => route.abort());
   await at.command('language', 'de');
   const state = await at.shows((state) => state.toast !== '', 'a sentence says so');
-  assert.match(state.toast, /auf Englisch/);
+  assert.match(state.toast, /could not be loaded, so the text is in English/);
   assert.equal(state.told_in, 'en');
   assert.equal(state.scenario.title, 'A paused client breaks a lease-based lock');
   await at.page.unroute('**/german.txt*');

@@ -14,6 +14,20 @@ std::string grouped_digits(std::string digits) {
   return digits;
 }
 
+// "2.6", also at the end of a sentence. "2.6s" is how users type a duration, so it does not count.
+bool is_decimal_number(std::string_view word) {
+  if (word.ends_with('.')) word.remove_suffix(1);
+  const std::size_t point = word.find_first_not_of("0123456789");
+  return point > 0 && point != word.npos && word[point] == '.' && point + 1 < word.size() &&
+         word.find_first_not_of("0123456789", point + 1) == word.npos;
+}
+
+// Whether a slash or a backslash is between the spaces around this position.
+bool is_in_path(std::string_view text, std::size_t at) {
+  text = text.substr(0, text.find(' ', at));
+  return text.find_first_of("/\\", text.rfind(' ') + 1) != text.npos;
+}
+
 }  // namespace
 
 Language language() { return current; }
@@ -67,17 +81,8 @@ std::string with_decimal_sign(std::string text) {
     }
     std::size_t end = at;
     while (end < text.size() && in_name(text[end])) ++end;
-    std::size_t point = at;
-    while (point < end && digit(text[point])) ++point;
-    std::size_t unit = std::min(point + 1, end);
-    while (unit < end && digit(text[unit])) ++unit;
-    const bool number = point > at && point < end && text[point] == '.' && unit > point + 1;
-    const bool ends = std::none_of(text.begin() + static_cast<std::ptrdiff_t>(unit),
-                                   text.begin() + static_cast<std::ptrdiff_t>(end),
-                                   [&](char sign) { return digit(sign) || sign == '.'; });
-    // A full stop may follow.
-    const bool stop = unit + 1 == end && text[unit] == '.';
-    if (number && (ends || stop)) text[point] = ',';
+    const std::string_view word = std::string_view(text).substr(at, end - at);
+    if (is_decimal_number(word) && !is_in_path(text, at)) text[at + word.find('.')] = ',';
     at = end;
   }
   return text;

@@ -24,9 +24,15 @@ void FieldNames::add_all(const SourceText& source) {
   // A text that is packed like a word is another spelling of it, as lessons have them.
   for (const auto kind : {SourceToken::Kind::word, SourceToken::Kind::text}) {
     std::uint32_t place = 0;
-    for (const SourceToken& token : source.tokens()) {
-      ++place;
-      if (token.kind != kind || token.text.size() > 100) continue;
+    std::size_t skipped_until = 0;
+    const SourceTokens& tokens = source.tokens();
+    for (const SourceToken& token : tokens) {
+      const auto index = static_cast<TokenIndex>(place++);
+      // Releases up to 0.2 ignored the rest of the line after `i++ /`. The order of the names is
+      // part of the trace hash, so their share links reproduce only if those names stay ignored.
+      if (tokens.is(index, {"/"}) && tokens.is(index - 1, {"+", "-"}))
+        skipped_until = source.text().find('\n', token.begin);
+      if (token.kind != kind || token.text.size() > 100 || token.begin < skipped_until) continue;
       const JSAtom atom = JS_NewAtomLen(context_, token.text.data(), token.text.size());
       if (!by_atom_.contains(atom)) add(JS_DupAtom(context_, atom), token.text, place);
       JS_FreeAtom(context_, atom);
