@@ -190,7 +190,8 @@ void add_judge_command(Commands& commands) {
          {"netsplit judge quorum-not-linearizable --picture history.svg"}}},
        {{as_expected, "The history satisfies the consistency model"},
         {not_as_expected,
-         "The history violates the consistency model, or a limit left the result undecided"},
+         "The history violates the consistency model, or the verdict is unknown: a limit stopped "
+         "the search, or the history is damaged or tests nothing"},
         {bad_input, bad_input_help}}});
 }
 

@@ -206,7 +206,7 @@ void add_verify_command(Commands& commands) {
          {"netsplit verify lock-fenced --set fencing=off --out bug.json"}},
         {"Get the same verdict on every machine", {"netsplit verify lock-fenced --runs 2000"}}},
        {{as_expected, "No unexpected violation was found"},
-        {not_as_expected, "A property is violated, or --strict found a warning"},
+        {not_as_expected, "A property is violated unexpectedly, or --strict found a warning"},
         {bad_input, bad_input_help},
         {undecided, "No violation was found, but a property was not tested"}}});
 }
