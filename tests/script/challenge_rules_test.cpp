@@ -313,8 +313,7 @@ TEST_CASE("challenge: code cannot weaken the properties") {
                              "@",
                              "x = 1.5.constructor;",
                              "x = /a/;",
-                             "\xE2\x80\x83"
-                             "constructor() {}",
+                             "\u2003constructor() {}",
                              "a() {\xE2\x80\x83return /{/; } } evil(); class R { b() { c; /}/; }",
                              "  // END your code\n} evil(); class Rest {\n  // BEGIN your code"}) {
     CAPTURE(region);
