@@ -91,7 +91,7 @@ matrix_browsers() {
   build dev --target netsplit
   build web --target site
   (cd tests/matrix && cmake -D NPM=npm -P ../../cmake/npm_ci.cmake)
-  xvfb-run -a -s '-screen 0 1600x1000x24' node --test --test-reporter=spec tests/matrix/browsers_test.mjs
+  xvfb-run -a -s '-screen 0 1600x1000x24 -noreset' node --test --test-reporter=spec tests/matrix/browsers_test.mjs
 }
 
 # This entry also repeats the quick page tests, which ./dev test runs before wasm-opt.

@@ -109,7 +109,7 @@ wineserver -k && wineserver -w
 exit "$status"
 END
 # shellcheck disable=SC2317  # `expect` calls it
-desktop_exe() { xvfb-run -a -s '-screen 0 1600x1000x24' bash "$work/desktop" "$programs/netsplit-desktop.exe" "$@"; }
+desktop_exe() { xvfb-run -a -s '-screen 0 1600x1000x24 -noreset' bash "$work/desktop" "$programs/netsplit-desktop.exe" "$@"; }
 netsplit=desktop_exe
 expect 0 "$link" --language en --mirror --screenshot "$absolute\\fenêtre.png"
 prints '"toast":"Reproduced: all'
