@@ -1,6 +1,6 @@
 // A recorded history as a job: between a window and a thread or Worker go a request and an answer,
 // both texts. The answer has all that a window draws: lanes, bars, the order found, what does not
-// fit and why, and the faults of the test. docs/design.md describes them.
+// fit and why, and the faults of the test. docs/architecture.md describes them.
 #pragma once
 
 #include <cstdint>

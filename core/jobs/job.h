@@ -1,6 +1,6 @@
 // Long work about one scenario, in a form that fits between a window and a thread, or a Worker that
 // is an instance of its own: a request as text, news as text on the way, and a result as text.
-// The texts are JSON with the fields of these structs; see docs/design.md.
+// The texts are JSON with the fields of these structs; see docs/architecture.md.
 #pragma once
 
 #include <cstdint>

@@ -19,7 +19,7 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
 // The run stays open as an ordinary scenario.
 void leave_challenge(Workspace& workspace);
 
-// The command `challenge`, whose arguments docs/window.md lists.
+// The command `challenge`, whose arguments docs/window-commands.md lists.
 Status act_in_challenge(Workspace& workspace, std::string_view action);
 // Returns true if the challenge view has carried out another command. A command that belongs to the
 // lab opens the lab.
