@@ -231,7 +231,7 @@ void add_draw_command(Commands& commands) {
   command.text("--property", "NAME", options.property,
                "Explain the violation of this property in the sequence diagram");
   command.text("--page", "URL", options.page,
-               "Prefix the share link in Markdown with the address of the browser lab");
+               "Prefix the share link in Markdown with the address of the web app");
   command.text("--theme", "THEME", options.theme, "Use light or dark colours [default: light]");
   command.text("--size", "WIDTHxHEIGHT", options.size,
                "Size in pixels [default: 1200x800 for both views, 1200x600 for network, "

@@ -292,7 +292,7 @@ void add_link_command(Commands& commands) {
   LinkOptions& options = command.runs(link_command);
   command.scenario(options.what);
   command.text("--page", "URL", options.page,
-               "Prefix the link with the address at which the browser lab is served");
+               "Prefix the link with the address at which the web app is served");
   command.flag("--no-run", options.no_run, "Do not run the scenario, and omit the trace hash");
   command.memory_limit();
   command.help(

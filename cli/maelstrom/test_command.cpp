@@ -89,7 +89,7 @@ class ProgramTest {
     if (stored) stored = store_report(folder_, report_ + result);
     if (!stored) return stop_test(test_crashed, stored.error());
     print("\nFiles: " + folder_.string() +
-          "\nOpen in the GUI: " + shell_quoted((shown / "run.json").string()) + "\n" + result);
+          "\nOpen in the window: " + shell_quoted((shown / "run.json").string()) + "\n" + result);
     return status;
   }
 

@@ -2,9 +2,9 @@
 
 import { fileURLToPath } from 'node:url';
 
-export const serve_summary = '  serve [--port N]  Serve the browser lab on 127.0.0.1';
+export const serve_summary = '  serve [--port N]  Serve the web app on 127.0.0.1';
 
-const serve_help = `Serve the browser lab on 127.0.0.1
+const serve_help = `Serve the web app on 127.0.0.1
 
 Usage: netsplit serve [OPTIONS]
 

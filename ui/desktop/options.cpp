@@ -26,7 +26,7 @@ Options:
   --language LANGUAGE  Use en or de [default: the system's language]
   --size WIDTHxHEIGHT  Size of the window [default: 1440x900]
   --scale FACTOR       Pixels per point [default: the monitor's scale]
-  --page URL           Prefix share links with the address of the browser lab
+  --page URL           Prefix share links with the address of the web app
                        [default: $NETSPLIT_PAGE, or as set under Share]
   --settings FOLDER    Store progress and recent files in FOLDER [default: the
                        user's settings; none with --screenshot or --mirror]

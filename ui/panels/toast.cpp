@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <string>
 #include <vector>
 
 #include "ui/panels/panels.h"
@@ -39,7 +40,8 @@ Bubble bubble_in(const Rect& area, std::string_view text, float lead) {
 // Where it covers no open menu: at the bottom of the network, beside the menu, above it, or at the
 // window's bottom. A phone's network has its buttons at the bottom, and its window has the time;
 // there it is first below the tools, in place of the line that tells the story.
-Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canvas, float lead) {
+Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canvas,
+                 std::string_view text, float lead) {
   const ImVec2 size = ImGui::GetIO().DisplaySize;
   const Rect window{0, 0, size.x, size.y};
   const std::vector<Rect> menus = open_menus();
@@ -50,7 +52,7 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
       areas[0].h = std::min(areas[0].h, control.rect.y - canvas.y);
   }
   if (narrow) {
-    const float height = bubble_in(canvas, scene.toast.text(), lead).rect.h;
+    const float height = bubble_in(canvas, text, lead).rect.h;
     areas[0].h = std::max(px(80), px(64 + 6 + 10) + height - scene.places.higher);
   }
   for (const Rect& menu : menus) {
@@ -61,13 +63,13 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
   areas.push_back(window);
   for (const Rect& area : areas) {
     if (area.w < px(240) || area.h < px(80)) continue;
-    const Bubble bubble = bubble_in(area, scene.toast.text(), lead);
+    const Bubble bubble = bubble_in(area, text, lead);
     const bool covers = bubble.rect.y < area.y ||
                         std::any_of(menus.begin(), menus.end(),
                                     [&](const Rect& menu) { return menu.overlaps(bubble.rect); });
     if (!covers) return bubble;
   }
-  return bubble_in(areas.front(), scene.toast.text(), lead);
+  return bubble_in(areas.front(), text, lead);
 }
 
 }  // namespace
@@ -86,7 +88,9 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
   }
   const bool sign = scene.toast.tone != Tone::plain;
   const float lead = sign ? px(24) : 0;
-  const Bubble bubble = bubble_of(scene, controls, canvas, lead + (scene.toast.stays ? px(24) : 0));
+  const std::string text = scene.toast.text();
+  const Bubble bubble =
+      bubble_of(scene, controls, canvas, text, lead + (scene.toast.stays ? px(24) : 0));
   const Rect& r = bubble.rect;
   ImDrawList* list = ImGui::GetForegroundDrawList();
   const ImU32 edge = scene.toast.tone == Tone::good  ? p.green
@@ -103,7 +107,7 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
               {r.x + px(24), r.y + px(20)}, px(13), with_alpha(edge, strength));
   }
   draw::paragraph(list, r.x + px(16) + lead, r.y + px(11), bubble.text_w, Type::body,
-                  with_alpha(p.text, strength), scene.toast.text());
+                  with_alpha(p.text, strength), text);
   controls.add("toast", r);
   if (!scene.toast.stays) return false;
   draw_icon(list, Icon::cross, {r.right() - px(18), r.y + px(20)}, px(11), p.muted);

@@ -53,7 +53,8 @@ std::optional<std::uint16_t> kind_of(Machine& machine, JSValueConst name, bool i
              std::string("there is no ") + (is_message ? "message " : "timer ") + given +
                  (meant.empty() ? std::string(": a role handles it in a method ") + given +
                                       (is_message ? "(ctx, from, message)"
-                                                  : "(ctx), which must not also be a request")
+                                                  : "(ctx), which must not also be a request; a "
+                                                    "part also lists it in static timers")
                                 : ": did you mean " + meant + "?"),
              given);
   return std::nullopt;
