@@ -48,6 +48,25 @@ TEST_CASE("commands: each is found by its name and argument, and has words where
   CHECK(find_command("no such thing") == nullptr);
 }
 
+TEST_CASE("commands: an unknown word as the argument is an error that lists the known words") {
+  for (const char* name : {"zoom", "pan", "time_zoom", "time_pan", "time_axis", "save_picture",
+                           "system_theme", "embed", "motion", "text_size", "chart"}) {
+    CAPTURE(name);
+    Harness window;
+    window.app->command(name, "bogus");
+    window.frames(1);
+    CHECK(window.seen()["toast_tone"] == "bad");
+    CHECK(window.seen()["toast"].get<std::string>().starts_with("Expected one of "));
+  }
+  Harness window;
+  window.app->command("zoom");
+  window.frames(1);
+  CHECK(window.seen()["toast_tone"] != "bad");
+  window.app->command("zoom", "up");
+  window.frames(1);
+  CHECK(window.seen()["toast"] == "Expected one of in, out; found \"up\".");
+}
+
 TEST_CASE("commands: a key does what its command does by name") {
   // Each from the same moment, with something to act on.
   const auto after = [](const Command& command, bool by_key) {

@@ -130,7 +130,7 @@ Status write_code(Workspace& workspace, std::string_view what) {
     workspace.host.edit_code(std::string(what));
   } else if (what == "lesson" || !workspace.host.code_to_begin_with) {
     return Error{
-        phrase("The code editor and its lesson are only in the web version. Run netsplit new "
+        phrase("The code editor and its lesson are only in the web app. Run netsplit new "
                "mine.js to create a protocol for your own editor.")};
   } else {
     workspace.save_bytes("mine.js",

@@ -14,6 +14,13 @@ std::pair<std::string_view, std::string_view> parts_of(std::string_view text, ch
   return {text.substr(0, at), text.substr(std::min(at + 1, text.size()))};
 }
 
+Status expect_word(std::string_view argument, std::initializer_list<std::string_view> words) {
+  if (std::find(words.begin(), words.end(), argument) != words.end()) return Done{};
+  std::string expected;
+  for (const std::string_view word : words) expected.append(expected.empty() ? "" : ", ") += word;
+  return Error{phrase("Expected one of {}; found \"{}\".", {expected, argument.substr(0, 60)})};
+}
+
 Result<NodeId> node_called(const Workspace& w, std::string_view name) {
   const NodeId id = w.session().find_node(name);
   if (id == nobody) return Error{phrase("There is no node \"{}\".", {name.substr(0, 60)})};
@@ -64,10 +71,18 @@ Status set_parameter(Workspace& w, std::string_view argument) {
 // --- The space-time diagram, branches, properties ------------------------------------------------
 
 Status zoom_time(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "in", "out"}); !known) return known;
   return w.zoom_time(argument == "out" ? 1 / 0.7 : 0.7), Done{};
 }
 Status pan_time(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "left", "right"}); !known) return known;
   return w.time_view.pan((argument == "left" ? -0.25 : 0.25) * w.time_view.width()), Done{};
+}
+
+Status choose_axis(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "real", "logical"}); !known) return known;
+  w.time_view.switch_axis(argument == "logical" ? Axis::logical : Axis::real);
+  return Done{};
 }
 
 Status show_range(Workspace& w, std::string_view argument) {
@@ -232,9 +247,12 @@ Status set_manual(Workspace& w, std::string_view argument) {
 // --- The network's view --------------------------------------------------------------------------
 
 Status zoom_network(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "in", "out"}); !known) return known;
   return w.network_wish.zoom *= argument == "out" ? 0.8f : 1.25f, Done{};
 }
 Status pan_network(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "left", "right", "up", "down"}); !known)
+    return known;
   constexpr float step_css = 60;
   ImVec2& by = w.network_wish.pan;
   if (argument == "left") by.x += px(step_css);
@@ -293,8 +311,7 @@ Status record(Workspace& w, std::string_view) {
 }
 
 Status choose_text_size(Workspace& w, std::string_view argument) {
-  if (argument != "usual" && argument != "large")
-    return Error{phrase("There is no text size \"{}\".", {argument.substr(0, 60)})};
+  if (Status known = expect_word(argument, {"usual", "large"}); !known) return known;
   w.text_size = argument == "large" ? TextSize::large : TextSize::usual;
   return Done{};
 }
@@ -331,10 +348,29 @@ Status play_freely(Workspace& w, std::string_view what) {
   return Done{};
 }
 
+Status save_picture(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "svg", "png"}); !known) return known;
+  w.save_picture(argument == "png");
+  return Done{};
+}
+
+Status set_system_theme(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "dark", "light"}); !known) return known;
+  w.host.prefers_light = argument == "light";
+  w.choose_theme(w.theme_choice);
+  return Done{};
+}
+
+Status embed(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "lesson"}); !known) return known;
+  w.embeds_lesson = argument == "lesson";
+  w.hints.shown = false;
+  w.embedded = true;
+  return Done{};
+}
+
 Status set_motion(Workspace& w, std::string_view argument) {
-  if (argument != "reduced" && argument != "full")
-    return Error{
-        phrase("Motion is \"reduced\" or \"full\", not \"{}\".", {argument.substr(0, 60)})};
+  if (Status known = expect_word(argument, {"reduced", "full"}); !known) return known;
   return w.reduced_motion = argument == "reduced", Done{};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -12,6 +13,8 @@ namespace netsplit::ui::actions {
 
 // Before the first such sign, and after it.
 std::pair<std::string_view, std::string_view> parts_of(std::string_view text, char sign = ',');
+// Fails unless the argument is one of these words. The word "" allows the command without one.
+Status expect_word(std::string_view argument, std::initializer_list<std::string_view> words);
 Result<NodeId> node_called(const Workspace& w, std::string_view name);
 // "alice,bob": none is an error.
 Result<std::vector<NodeId>> nodes_called(const Workspace& w, std::string_view list);
@@ -25,6 +28,7 @@ void to_branch(Workspace& w, std::int64_t id);
 Status set_parameter(Workspace& w, std::string_view argument);
 Status zoom_time(Workspace& w, std::string_view argument);
 Status pan_time(Workspace& w, std::string_view argument);
+Status choose_axis(Workspace& w, std::string_view argument);
 Status show_range(Workspace& w, std::string_view argument);
 Status move_line(Workspace& w, std::string_view argument);
 Status select_event(Workspace& w, std::string_view argument);
@@ -58,6 +62,9 @@ Status choose_text_size(Workspace& w, std::string_view argument);
 // One of start_page_names; "" is the first.
 Status show_start(Workspace& w, std::string_view argument);
 Status play_freely(Workspace& w, std::string_view what);
+Status save_picture(Workspace& w, std::string_view argument);
+Status set_system_theme(Workspace& w, std::string_view argument);
+Status embed(Workspace& w, std::string_view argument);
 Status set_motion(Workspace& w, std::string_view argument);
 Status toggle_library(Workspace& w, std::string_view);
 Status edit(Workspace& w, std::string_view argument);

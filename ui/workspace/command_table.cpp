@@ -217,10 +217,7 @@ const Command table[] = {
      .act = [](Workspace& w, std::string_view) -> Status { return w.time_view.fit(), Done{}; },
      .keys = {on(ImGuiKey_Home, Shift::with)},
      .key_does = translatable("Fit the whole run in the diagram")},
-    {.name = "time_axis",
-     .act = [](Workspace& w, std::string_view axis) -> Status {
-       return w.time_view.switch_axis(axis == "logical" ? Axis::logical : Axis::real), Done{};
-     }},
+    {.name = "time_axis", .act = choose_axis},
     {.name = "time_range", .act = show_range},
     {.name = "hide_line", .act = actions::on_line<&TimeView::hide>},
     {.name = "show_line", .act = actions::on_line<&TimeView::show>},
@@ -246,16 +243,17 @@ const Command table[] = {
         "partition", ImGuiKey_L, Icon::lasso, translatable("Partition"),
         translatable(
             "Draw around nodes to partition them from the rest. Click a partition to heal it")),
+    tool_command("pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
+                 translatable(
+                     "Pause a node, as a long garbage collection would. Click again to resume it")),
     tool_command(
-        "pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
-        translatable("Pause a node, as a long garbage collection would. Click again to resume it")),
-    tool_command(
-        "crash", ImGuiKey_X, Icon::cross, translatable("Crash"),
+        "crash",
+        ImGuiKey_X, Icon::cross, translatable("Crash"),
         translatable(
             "Crash a node: it loses its memory and keeps its disk. Click again to restart it")),
-    tool_command(
-        "clock", ImGuiKey_K, Icon::clock, translatable("Clock"),
-        translatable("Drag a node's clock to make it drift. Click the clock to step it or to "
+    tool_command("clock", ImGuiKey_K, Icon::clock, translatable("Clock"),
+                 translatable(
+                     "Drag a node's clock to make it drift. Click the clock to step it or to "
                      "turn NTP on or off")),
     {.name = "manual",
      .argument = "toggle",
@@ -268,26 +266,22 @@ const Command table[] = {
      .key_does = translatable("Manual mode")},
     {.key_does = translatable("Open the menu of a node, link or message")},
     {.name = "next_node",
-     .act = [](Workspace& w, std::string_view) -> Status {
-       return w.select_next_node(false), Done{};
-     },
+     .act = [](Workspace& w,
+               std::string_view) -> Status { return w.select_next_node(false), Done{}; },
      .keys = {on(ImGuiKey_N, Shift::without, true)},
      .key_does = translatable("Select the next node or message (Shift: previous)")},
     {.name = "previous_node",
-     .act = [](Workspace& w, std::string_view) -> Status {
-       return w.select_next_node(true), Done{};
-     },
+     .act = [](Workspace& w,
+               std::string_view) -> Status { return w.select_next_node(true), Done{}; },
      .keys = {on(ImGuiKey_N, Shift::with, true)}},
     {.name = "next_message",
-     .act = [](Workspace& w, std::string_view) -> Status {
-       return w.select_next_message(false), Done{};
-     },
+     .act = [](Workspace& w,
+               std::string_view) -> Status { return w.select_next_message(false), Done{}; },
      .keys = {on(ImGuiKey_M, Shift::without, true)},
      .key_does = translatable("Select the next node or message (Shift: previous)")},
     {.name = "previous_message",
-     .act = [](Workspace& w, std::string_view) -> Status {
-       return w.select_next_message(true), Done{};
-     },
+     .act = [](Workspace& w,
+               std::string_view) -> Status { return w.select_next_message(true), Done{}; },
      .keys = {on(ImGuiKey_M, Shift::with, true)}},
     {.name = "press_selected",
      .act = press_selected,
@@ -485,16 +479,12 @@ const Command table[] = {
      .title = translatable("Copy as JSON")},
     {.name = "save_picture",
      .argument = "svg",
-     .act = [](Workspace& w, std::string_view kind) -> Status {
-       return w.save_picture(kind == "png"), Done{};
-     },
+     .act = save_picture,
      .icon = Icon::picture,
      .title = translatable("Save the picture as SVG")},
     {.name = "save_picture",
      .argument = "png",
-     .act = [](Workspace& w, std::string_view kind) -> Status {
-       return w.save_picture(kind == "png"), Done{};
-     },
+     .act = save_picture,
      .icon = Icon::picture,
      .title = translatable("Save the picture as PNG")},
     {.name = "copy_picture",
@@ -527,9 +517,8 @@ const Command table[] = {
      .title = translatable("Verify"),
      .key_does = translatable("Verify")},
     {.name = "legend",
-     .act = [](Workspace& w, std::string_view) -> Status {
-       return w.legend.open = !w.legend.open, Done{};
-     },
+     .act = [](Workspace& w,
+               std::string_view) -> Status { return w.legend.open = !w.legend.open, Done{}; },
      .keys = {on(ImGuiKey_D)},
      .icon = Icon::legend,
      .title = translatable("Legend"),
@@ -551,12 +540,7 @@ const Command table[] = {
      .act = choose_theme,
      .title = translatable("Light"),
      .group = translatable("Theme")},
-    {.name = "system_theme",
-     .act = [](Workspace& w, std::string_view theme) -> Status {
-       w.host.prefers_light = theme == "light";
-       return w.choose_theme(w.theme_choice), Done{};
-     },
-     .views = in_all_views},
+    {.name = "system_theme", .act = set_system_theme, .views = in_all_views},
     {.name = "language", .act = choose_language, .views = in_all_views},
     {.name = "reading", .act = choose_reading_pace, .views = in_all_views},
     {.name = "record", .act = record},
@@ -571,13 +555,7 @@ const Command table[] = {
      .act = choose_text_size,
      .title = translatable("Presenter"),
      .group = translatable("Text size")},
-    {.name = "embed",
-     .act = [](Workspace& w, std::string_view what) -> Status {
-       w.embeds_lesson = what == "lesson";
-       w.hints.shown = false;
-       return w.embedded = true, Done{};
-     },
-     .views = in_staged_views},
+    {.name = "embed", .act = embed, .views = in_staged_views},
     {.name = "motion", .act = set_motion, .views = in_all_views},
     {.name = "keys",
      .act = toggle_overlay<Overlay::keys>,

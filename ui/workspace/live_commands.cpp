@@ -5,6 +5,7 @@
 
 #include "core/scenario/workload_json.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/command_actions.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui::actions {
@@ -68,9 +69,7 @@ Status show_details(Workspace& w, std::string_view argument) {
 }
 
 Status show_chart(Workspace& w, std::string_view argument) {
-  if (argument != "clients" && argument != "space_time") {
-    return Error{phrase("Expected clients or space_time, found {}.", {argument.substr(0, 60)})};
-  }
+  if (Status known = expect_word(argument, {"clients", "space_time"}); !known) return known;
   w.chart = argument == "clients" ? LowerChart::clients : LowerChart::space_time;
   return Done{};
 }
