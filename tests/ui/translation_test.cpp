@@ -343,6 +343,12 @@ TEST_CASE("translation: a job's error is translated by its format string") {
   set_language(Language::english);
 }
 
+TEST_CASE("translation: the name of a node's state is translated like the value of its field") {
+  set_language(Language::german);
+  CHECK(translated_name("waiting") == "wartet");
+  set_language(Language::english);
+}
+
 TEST_CASE("translation: what is refused is refused in German") {
   set_language(Language::german);
   const Scenario* scenario = find_scenario("lock-gc-pause");

@@ -354,6 +354,7 @@ std::string field_value(const Row& field) {
 std::string translated_name(std::string_view name) {
   if (language() == Language::english) return plain_name(name);
   const auto* found = find_phrase(german_ones().protocols, name);
+  if (found == nullptr) found = find_phrase(german_ones().fields, name);  // a node's state
   return found == nullptr ? with_decimal_sign(words(name)) : std::string(*found);
 }
 
