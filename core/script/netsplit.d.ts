@@ -70,6 +70,8 @@ type OnMessage<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields
 /** A handler for a timer or request whose fields have the type `Fields`. Use plain `On` for `start`, `restart` and other handlers without fields. */
 type On<Fields = void> = (ctx: Context, fields: Fields) => void;
 
+/** A part's message handler that is not async. Its result is the reply. */
+type OnRequest<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields) => any;
 /** An async message handler. Its result is the reply. */
 type OnCall<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields) => Promise<any>;
 /** An async handler for a timer or request. Use plain `OnAsync` for `start` and `restart`. */

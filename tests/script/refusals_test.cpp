@@ -30,6 +30,7 @@ TEST_CASE("script: values that cannot be kept are refused by the handler's line 
 TEST_CASE("script: misspelt names are refused with the one that was meant") {
   check_fault("ctx.send(from, \"Goo\");", "3:21 there is no message Goo: did you mean Go?");
   check_fault("ctx.after(\"1s\", \"agian\");", "3:22 there is no timer agian: did you mean again?");
+  check_fault("ctx.after('1s', 'Go');", "3:22 the method Go is not a timer");
   check_fault("ctx.sned(from, \"Go\");", "3:9 ctx has no sned: did you mean send?");
   check_fault("ctx.first(Sever);", "3:15 there is no Sever: did you mean Server?");
   check_fault("this.agian(ctx);", "3:10 Server has no agian: did you mean again?");

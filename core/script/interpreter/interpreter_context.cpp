@@ -26,6 +26,13 @@ bool may_ask(Machine& machine) {
   return false;
 }
 
+bool is_method_of_a_role(const Machine& machine, const std::string& name) {
+  return std::any_of(machine.roles.begin(), machine.roles.end(), [&](const Role& role) {
+    const Owned member = machine.field(role.prototype.get(), name.c_str());
+    return JS_IsFunction(machine.context(), member.get()) != 0;
+  });
+}
+
 // The message or timer of this name.
 std::optional<std::uint16_t> kind_of(Machine& machine, JSValueConst name, bool is_message) {
   JSContext* context = machine.context();
@@ -41,20 +48,26 @@ std::optional<std::uint16_t> kind_of(Machine& machine, JSValueConst name, bool i
                                    : "name the method to call: ctx.after(\"1s\", \"retry\")");
     return std::nullopt;
   }
+  const std::string given = machine.text(name);
+  if (!is_message && is_method_of_a_role(machine, given)) {
+    throw_text(context,
+               "the method " + given +
+                   " is not a timer: list it in static timers, and do not also use it as a request",
+               given);
+    return std::nullopt;
+  }
   std::vector<std::string> names;
   for (const auto& [atom, kind] : index) {
     const Owned text = machine.own(JS_AtomToString(context, atom));
     names.push_back(machine.text(text.get()));
   }
   std::sort(names.begin(), names.end());
-  const std::string given = machine.text(name);
   const std::string meant = nearest_name(given, names);
   throw_text(context,
              std::string("there is no ") + (is_message ? "message " : "timer ") + given +
                  (meant.empty() ? std::string(": a role handles it in a method ") + given +
                                       (is_message ? "(ctx, from, message)"
-                                                  : "(ctx), which must not also be a request; a "
-                                                    "part also lists it in static timers")
+                                                  : "(ctx), which must not also be a request")
                                 : ": did you mean " + meant + "?"),
              given);
   return std::nullopt;

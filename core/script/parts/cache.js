@@ -1,8 +1,6 @@
 // A key-value cache, after Redis without persistence.
 import { Part, requester } from "netsplit/parts";
 
-/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
-
 export class Cache extends Part {
   static shape = "storage";
   static crashes = true;

@@ -1,8 +1,6 @@
 // A lock service with leases and fencing tokens, after etcd.
 import { Part, requester } from "netsplit/parts";
 
-/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
-
 export class Locks extends Part {
   static shape = "coordinator";
   static options = { ttl: "10s" };

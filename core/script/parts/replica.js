@@ -1,8 +1,6 @@
 // A database's standby. design() adds it as the node NAME_replica.
 import { TableStore, matches } from "./tables.js";
 
-/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
-
 export class Replica extends TableStore {
   /** @type {On} */
   restart() { this.replay(Infinity); }

@@ -13,8 +13,6 @@ import { Part, requester } from "netsplit/parts";
 
 const rebalance_time = "3s";
 
-/** @typedef {(...given: Parameters<OnMessage>) => any} OnRequest  its result is the reply */
-
 export class Topic extends Part {
   static shape = "storage";
   static options = { partitions: 1, autoCommit: "after", session: "45s" };
