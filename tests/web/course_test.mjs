@@ -12,13 +12,12 @@ async function complete_course(at, press) {
   await at.page.goto(at.url);
   await at.started({ first_screen: true });
   await press(await at.control('start.course'));
-  const acted = new Set(), visited = new Set();
+  const acted = new Set(), visited = new Set(), closing_stages = new Set();
   let state = await at.shows((seen) => seen.view === 'lesson', 'the first lesson');
   while (state.overlay !== 'start') {
     const { page, scenario: { id } } = state;
-    await at.control('guide.next');  // the page has been drawn
-    const name = control_to_press(await at.mirror());
-    visited.add(id);
+    const name = control_to_press(await at.shows((seen) => has(seen, 'guide.next'), 'the page is drawn'));
+    (state.lesson.page_kind === 'closing_stage' ? closing_stages : visited).add(id);
     if (name === 'guide.target' || name === 'guide.task') acted.add(id);
     await press(await at.control(name));
     state = await at.shows((seen) => seen.overlay === 'start' || (!seen.moving && (seen.page !== page || seen.scenario.id !== id)),
@@ -29,6 +28,7 @@ async function complete_course(at, press) {
   await at.control('start.search');  // offered when every lesson counts as done
   state = await at.mirror();
   assert.equal(visited.size, state.controls.filter(({ name }) => name.startsWith('start.lesson.')).length);
+  assert.equal(closing_stages.size, visited.size);
   assert.deepEqual(acted, visited);
 }
 
