@@ -243,17 +243,16 @@ const Command table[] = {
         "partition", ImGuiKey_L, Icon::lasso, translatable("Partition"),
         translatable(
             "Draw around nodes to partition them from the rest. Click a partition to heal it")),
-    tool_command("pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
-                 translatable(
-                     "Pause a node, as a long garbage collection would. Click again to resume it")),
     tool_command(
-        "crash",
-        ImGuiKey_X, Icon::cross, translatable("Crash"),
+        "pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
+        translatable("Pause a node, as a long garbage collection would. Click again to resume it")),
+    tool_command(
+        "crash", ImGuiKey_X, Icon::cross, translatable("Crash"),
         translatable(
             "Crash a node: it loses its memory and keeps its disk. Click again to restart it")),
-    tool_command("clock", ImGuiKey_K, Icon::clock, translatable("Clock"),
-                 translatable(
-                     "Drag a node's clock to make it drift. Click the clock to step it or to "
+    tool_command(
+        "clock", ImGuiKey_K, Icon::clock, translatable("Clock"),
+        translatable("Drag a node's clock to make it drift. Click the clock to step it or to "
                      "turn NTP on or off")),
     {.name = "manual",
      .argument = "toggle",
@@ -266,22 +265,26 @@ const Command table[] = {
      .key_does = translatable("Manual mode")},
     {.key_does = translatable("Open the menu of a node, link or message")},
     {.name = "next_node",
-     .act = [](Workspace& w,
-               std::string_view) -> Status { return w.select_next_node(false), Done{}; },
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.select_next_node(false), Done{};
+     },
      .keys = {on(ImGuiKey_N, Shift::without, true)},
      .key_does = translatable("Select the next node or message (Shift: previous)")},
     {.name = "previous_node",
-     .act = [](Workspace& w,
-               std::string_view) -> Status { return w.select_next_node(true), Done{}; },
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.select_next_node(true), Done{};
+     },
      .keys = {on(ImGuiKey_N, Shift::with, true)}},
     {.name = "next_message",
-     .act = [](Workspace& w,
-               std::string_view) -> Status { return w.select_next_message(false), Done{}; },
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.select_next_message(false), Done{};
+     },
      .keys = {on(ImGuiKey_M, Shift::without, true)},
      .key_does = translatable("Select the next node or message (Shift: previous)")},
     {.name = "previous_message",
-     .act = [](Workspace& w,
-               std::string_view) -> Status { return w.select_next_message(true), Done{}; },
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.select_next_message(true), Done{};
+     },
      .keys = {on(ImGuiKey_M, Shift::with, true)}},
     {.name = "press_selected",
      .act = press_selected,
@@ -517,8 +520,9 @@ const Command table[] = {
      .title = translatable("Verify"),
      .key_does = translatable("Verify")},
     {.name = "legend",
-     .act = [](Workspace& w,
-               std::string_view) -> Status { return w.legend.open = !w.legend.open, Done{}; },
+     .act = [](Workspace& w, std::string_view) -> Status {
+       return w.legend.open = !w.legend.open, Done{};
+     },
      .keys = {on(ImGuiKey_D)},
      .icon = Icon::legend,
      .title = translatable("Legend"),
