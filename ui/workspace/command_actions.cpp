@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/names.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/closing_stage.h"
 #include "ui/workspace/free_play.h"
@@ -16,9 +17,10 @@ std::pair<std::string_view, std::string_view> parts_of(std::string_view text, ch
 
 Status expect_word(std::string_view argument, std::initializer_list<std::string_view> words) {
   if (std::find(words.begin(), words.end(), argument) != words.end()) return Done{};
-  std::string expected;
-  for (const std::string_view word : words) expected.append(expected.empty() ? "" : ", ") += word;
-  return Error{phrase("Expected one of {}; found \"{}\".", {expected, argument.substr(0, 60)})};
+  std::vector<std::string> expected(words.begin(), words.end());
+  std::erase(expected, "");
+  return Error{
+      phrase("Expected one of {}; found \"{}\".", {listed(expected), argument.substr(0, 60)})};
 }
 
 Result<NodeId> node_called(const Workspace& w, std::string_view name) {
