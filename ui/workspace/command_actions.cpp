@@ -19,8 +19,8 @@ Status expect_word(std::string_view argument, std::initializer_list<std::string_
   if (std::find(words.begin(), words.end(), argument) != words.end()) return Done{};
   std::vector<std::string> expected(words.begin(), words.end());
   std::erase(expected, "");
-  return Error{
-      phrase("Expected one of {}; found \"{}\".", {listed(expected), argument.substr(0, 60)})};
+  return Error{phrase("Expected one of {}; found \"{}\".",
+                      {netsplit::listed(expected), argument.substr(0, 60)})};
 }
 
 Result<NodeId> node_called(const Workspace& w, std::string_view name) {
