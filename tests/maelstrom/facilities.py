@@ -258,7 +258,7 @@ def futexes():
     with fails_with(errno.EPERM):
         system_call(SYS_FUTEX, ctypes.byref(first), unlock_pi, 0, 0)
 
-    file = os.memfd_create("futex")
+    file = checked(libc.memfd_create(b"futex", 0))  # some builds of Python lack os.memfd_create
     os.ftruncate(file, 4)
     here, there = (ctypes.c_int.from_buffer(mmap.mmap(file, 4)) for _ in range(2))
     with takes(0.1):
