@@ -80,8 +80,9 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
   if (!small && width > room) measure_with(false, false);
   if (narrow) width = rect.w - px(24);
   const float height = px(narrow ? 44 : small ? 42 : 32);
-  Rect bar{rect.x + px(narrow ? 12 : 14), rect.y + px(narrow ? 12 : 14), std::round(width),
-           height + px(8)};
+  // Stacked buttons are taller, so they start higher to stay clear of the compare button below.
+  const float top = px(narrow ? 12 : small ? 7 : 14);
+  Rect bar{rect.x + px(narrow ? 12 : 14), rect.y + top, std::round(width), height + px(8)};
   if (rail.w > 0) bar = rail;
   begin_region("tools", bar, IM_COL32(0, 0, 0, 0), Region::floats);
   if (rail.w > 0)
