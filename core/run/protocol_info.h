@@ -41,6 +41,8 @@ struct RequestInfo {
   std::vector<std::string> roles;      // that understand it
 };
 
+struct DesignInfo;  // core/run/design_info.h
+
 // What a protocol is, apart from any run.
 struct ProtocolInfo {
   std::string name;      // "lease_lock"
@@ -55,6 +57,7 @@ struct ProtocolInfo {
   bool tells_effects = false;         // of operations, whether and when they truly happened
   std::vector<MeterInfo> meters;
   std::string scenario;  // of a script: what it brings with it, as JSON
+  const DesignInfo* design = nullptr;  // null for a compiled protocol
 
   std::vector<std::string> role_names() const;
 };
