@@ -24,10 +24,14 @@ export default [
     languageOptions: { sourceType: 'module', globals: { BUNDLED: 'readonly' } },
   },
   {
-    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
+    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js', 'tests/designs/**/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
     languageOptions: {
       globals: Object.fromEntries(
         ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions'].map((name) => [name, 'readonly'])),
     },
+  },
+  {
+    files: ['tests/designs/corpus/*.js'],  // a design retries after a failure, and keeps the signatures of its twin
+    rules: { 'no-empty': ['error', { allowEmptyCatch: true }], 'no-unused-vars': ['error', { args: 'none', caughtErrors: 'none' }] },
   },
 ];
