@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "core/base/fields.h"
@@ -10,12 +9,6 @@
 namespace netsplit {
 
 struct DesignInfo {
-  // A call to another node, at its opening parenthesis.
-  struct Call {
-    std::int32_t line = 0;
-    std::int32_t column = 0;
-    FIELDS(line, column)
-  };
   struct Part {
     std::int32_t role = 0;
     bool is_client = false;
@@ -25,7 +18,7 @@ struct DesignInfo {
     FIELDS(role, is_client, may_always_fail, submits_twice, never_fails)
   };
 
-  std::vector<Call> calls;
+  std::vector<std::int64_t> calls;  // the offsets of their opening parentheses in the source
   std::vector<Part> parts;
   FIELDS(calls, parts)
 };

@@ -10,6 +10,7 @@
 
 #include "core/base/fields.h"
 #include "core/base/packed.h"
+#include "core/run/design_info.h"
 #include "core/run/meter.h"
 #include "core/run/parameter.h"
 #include "core/run/property.h"
@@ -88,8 +89,9 @@ struct Declaration {
   bool value_is_node = false;  // of a client's operation
   std::vector<Fault> warnings;  // the mistakes that show without a run
   std::vector<std::string> built_in_events;  // the messages and timers that only Netsplit handles
+  DesignInfo design;
   FIELDS(title, sentence, roles, messages, timers, requests, parameters, properties, meters,
-         history, scenario, links, tells_effects, value_is_node, warnings, built_in_events)
+         history, scenario, links, tells_effects, value_is_node, warnings, built_in_events, design)
 };
 
 }  // namespace netsplit::script

@@ -89,6 +89,8 @@ declare class Failure extends Error {
 declare function microseconds(time: Duration): number;
 /** Returns a copy of the options, or throws if they have a key that `names` lacks. `what` names their function in the error. */
 declare function checkedOptions(what: string, options: unknown, names: string[]): Record<string, any>;
+/** Tells `verify` that a property's helper exists, or whether its selector has found any data. A selector that never does leaves the property untested. */
+declare function noteSelector(name: string, hasData?: boolean): void;
 
 interface Timeout {
   /** How long to wait for the reply: by default 1 s for a part, and 3 s for a service. */
@@ -473,7 +475,7 @@ declare module "netsplit/parts" {
   /** Calls the design, and repeats a call whose outcome is unknown. `n` counts the calls from 1. */
   export const Client: Configurable<{
     call?(parts: Handles, n: number, ctx: Context): unknown;
-    calls?: number; at?: Duration; every?: Duration; attempts?: number; backoff?: Duration; doubleSubmit?: boolean;
+    calls?: number; at?: Duration; every?: Duration; attempts?: number; backoff?: Duration; doubleSubmit?: boolean; mayAlwaysFail?: boolean;
   }>;
   /** A database with transactions and row locks, after PostgreSQL. */
   export const Database: Configurable<{
@@ -494,15 +496,17 @@ declare module "netsplit/parts" {
   export const Email: Configurable<ApiOptions>;
 
   /** Returns a scenario with these nodes, the clients' calls and a fault model. Other options replace keys of the scenario. */
-  export function design(nodes: Record<string, Role | [Role, number]>, options?: { longestFault?: Duration; [key: string]: any }): object;
+  export function design(nodes: Record<string, Role | [Role, number]>, options?: { longestFault?: Duration; clockSkew?: Duration; [key: string]: any }): object;
 
   type Property = (world: World) => Witness | undefined;
+  /** With `mayBeEmpty`, the property counts as tested even if its selector never finds anything. */
+  type HelperOptions = { mayBeEmpty?: boolean };
   /** For `always`: no value occurs twice in the list. */
-  export function atMostOnce(list: Selector<Iterable<unknown>>): Property;
+  export function atMostOnce(list: Selector<Iterable<unknown>>, options?: HelperOptions): Property;
   /** For `always`: no number is negative. */
-  export function neverNegative(numbers: Selector<number | number[]>): Property;
+  export function neverNegative(numbers: Selector<number | number[]>, options?: HelperOptions): Property;
   /** For `eventually`: each required value occurs exactly once in the actual list. */
-  export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }): Property;
+  export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }, options?: HelperOptions): Property;
   /** For `eventually`: the two values are equal. */
-  export function agree(one: Selector<unknown>, other: Selector<unknown>): Property;
+  export function agree(one: Selector<unknown>, other: Selector<unknown>, options?: HelperOptions): Property;
 }

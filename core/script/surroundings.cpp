@@ -31,6 +31,15 @@ void EngineSurroundings::warn(const Fault& warning) {
   if (params().warnings != nullptr) params().warnings->add(warning);
 }
 
+void EngineSurroundings::observe(const Observation& observation) {
+  notify_probe(context_ != nullptr ? context_->self() : nobody, observation);
+}
+
+Time EngineSurroundings::wall_clock() {
+  observe({Observation::Kind::wall_clock_read});
+  return no_routine().wall_clock();
+}
+
 void EngineSurroundings::print(const std::string& line) {
   constexpr std::size_t output_bytes_max = 4'000;
   if (routine_ == nullptr) return;
@@ -49,6 +58,7 @@ void EngineSurroundings::send(NodeId to, Event message) {
 void EngineSurroundings::set_timer(Event timer, Time low_us, Time high_us) {
   if (in_routine())
     routine_->steps.push_back({Routine::Step::set_timer, timer, nobody, low_us, high_us});
+  observe({Observation::Kind::timer_set, nobody, timer.kind, high_us});
   context_->set_timer(std::move(timer), low_us, high_us);
 }
 
@@ -63,6 +73,7 @@ void EngineSurroundings::work(Time duration_us) {
 }
 
 void EngineSurroundings::complete(std::uint32_t number, Outcome outcome, std::int64_t result) {
+  if (outcome == Outcome::ok) observe({Observation::Kind::operation_succeeded});
   no_routine().complete(number, outcome, result);
 }
 

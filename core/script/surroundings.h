@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/run/probe.h"
 #include "core/script/declaration.h"
 #include "core/script/script_types.h"
 #include "core/sim/run_view.h"
@@ -42,6 +43,7 @@ class Surroundings {
   virtual std::vector<NodeId> nodes_of(std::int32_t role) = 0;
   virtual const Parameters& params() = 0;
   virtual void warn(const Fault& warning) = 0;
+  virtual void observe(const Observation& observation) = 0;
 
   // For handlers: as in core/sim/context.h.
   virtual NodeId self() = 0;
@@ -130,6 +132,7 @@ class EngineSurroundings final : public Surroundings {
   std::vector<NodeId> nodes_of(std::int32_t role) override { return topology_->nodes_of(role); }
   const Parameters& params() override;
   void warn(const Fault& warning) override;
+  void observe(const Observation& observation) override;
 
   NodeId self() override { return context_->self(); }
   void send(NodeId to, Event message) override;
@@ -140,7 +143,7 @@ class EngineSurroundings final : public Surroundings {
   void work(Time duration_us) override;
   void sync() override { no_routine().sync(); }
   Time monotonic() override { return no_routine().monotonic(); }
-  Time wall_clock() override { return no_routine().wall_clock(); }
+  Time wall_clock() override;
   std::uint32_t invoke(const Operation& operation) override {
     return no_routine().invoke(operation);
   }

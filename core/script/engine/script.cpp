@@ -63,6 +63,7 @@ ProtocolInfo info_of(const Declaration& declaration) {
   info.history = declaration.history;
   info.tells_effects = declaration.tells_effects;
   info.scenario = declaration.scenario;
+  info.design = &declaration.design;
   return info;
 }
 

@@ -39,11 +39,20 @@ void repeat(const Routine::Step& step, ScriptContext& context) {
   }
 }
 
+void notify_of_handler(const Declaration& declaration, NodeId self, const Happening& happening) {
+  if (happening.content == nullptr) return;
+  std::int64_t number = static_cast<const Event*>(happening.content)->kind;
+  if (happening.kind != Happening::Kind::message) number += std::ssize(declaration.messages);
+  if (happening.kind == Happening::Kind::request) number += std::ssize(declaration.timers);
+  notify_probe(self, {Observation::Kind::handler_ran, nobody, number});
+}
+
 }  // namespace
 
 void call_handler(Node& node, ScriptContext& context, const Happening& happening,
                   Routine* routine) {
   const Script& script = *context.params().script;
+  notify_of_handler(script.declaration(), context.self(), happening);
   const std::optional<Fault> fault =
       script.interpreter().handle(EngineSurroundings(context, routine), node, happening);
   if (!fault) return;

@@ -27,6 +27,43 @@ JSValue is_class(JSContext* context, JSValueConst, int, JSValueConst* given, int
                     is_constructor && Machine::of(context).text(given[0]).starts_with("class"));
 }
 
+Observation::Kind observed_kind(JSValueConst value) {
+  return static_cast<Observation::Kind>(JS_VALUE_GET_INT(value));
+}
+
+// Takes the kind, the other node, the call's number and the request's name.
+JSValue observe_call(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  const PackedValues::Number* peer = PackedValues::number_of(given[1]);
+  if (machine.handler == nullptr || peer == nullptr || peer->kind != PackedKind::node ||
+      !JS_IsNumber(given[2]))
+    return JS_UNDEFINED;
+  Observation observed{observed_kind(given[0]), NodeId{static_cast<std::int32_t>(peer->number)}};
+  JS_ToInt64(context, &observed.number, given[2]);
+  if (observed.kind == Observation::Kind::call_sent) {
+    int column = 0;
+    const int line = quickjs_calling_line(context, script_file_name, &column);
+    observed.value = static_cast<std::int64_t>(machine.source().offset_of(line, column));
+    observed.text = machine.text(given[3]);
+  }
+  machine.handler->observe(observed);
+  return JS_UNDEFINED;
+}
+
+// Takes the kind and the selector's name.
+JSValue observe_helper(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  constexpr std::int32_t observations_max = 100;  // in one evaluation
+  Machine& machine = Machine::of(context);
+  Machine::Judged& judged = machine.judged;
+  if (judged.property < 0) return JS_UNDEFINED;
+  const Observation::Kind kind = observed_kind(given[0]);
+  std::int32_t& count =
+      kind == Observation::Kind::helper_created ? judged.helpers_created : judged.helpers_applied;
+  if (++count <= observations_max)
+    machine.view->observe({kind, nobody, judged.property, 0, machine.text(given[1])});
+  return JS_UNDEFINED;
+}
+
 // Each file of the runtime is one function expression.
 Owned run_runtime_file(Machine& machine, std::string_view source, const char* name,
                        std::span<JSValueConst> given) {
@@ -63,6 +100,8 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   machine_.add_function(native, "microseconds", 1, in_microseconds);
   machine_.add_function(native, "isAsync", 1, is_async);
   machine_.add_function(native, "isClass", 1, is_class);
+  machine_.add_function(native, "observeCall", 4, observe_call);
+  machine_.add_function(native, "observeHelper", 2, observe_helper);
   prelude_ = machine_.own(JS_DupValue(machine_.context(), prelude));
   std::array given{native, prelude, machine_.context_object.get(), machine_.world_object.get()};
   runtime_ = run_runtime_file(machine_, async_runtime_text(), "async_runtime.js", given);

@@ -21,6 +21,17 @@
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
+  // These are the numbers of Observation::Kind in core/run/probe.h.
+  const observed = {
+    sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
+    created: 7, nothing: 8, something: 9,
+  };
+
+  /** @type {typeof noteSelector} */
+  const note_selector = (name, has_data) => {
+    if (has_data === undefined) native.observeHelper(observed.created, name);
+    else native.observeHelper(has_data ? observed.something : observed.nothing, name);
+  };
 
   // It is no real Error, whose stack trace would make equal states differ.
   class Failure {
@@ -39,6 +50,7 @@
     Failure: { value: Failure },
     microseconds: { value: native.microseconds },
     checkedOptions: { value: checked_options },
+    noteSelector: { value: note_selector },
   });
 
   // A promise has no other members than its own, so reading one means that an await is missing.
@@ -89,6 +101,7 @@
     const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
     ctx.send(to, message, { ...request, "_#call": number, "_#route": [ctx.self, to] });
     numbers.set(to, number);
+    native.observeCall(observed.sent, to, number, message);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
     return wait_for({ ticket }, true);
   };
@@ -121,10 +134,15 @@
     const index = waits().findIndex(({ ticket }) => ticket && (kind === ending.timer
       ? ticket["_#slot"] === slot && ticket.to === fields.to
       : ticket["_#call"] === number && ticket.to === callee));
-    if (index < 0) return;
+    if (index < 0) return native.observeCall(observed.late, callee, number);
     const [{ ticket = {}, resolve, reject }] = waits().splice(index, 1);
     if (!reject) return resolve();
-    if (kind === ending.timer) return reject(new Failure("timeout", { unknown: true }));
+    if (kind === ending.timer) {
+      native.observeCall(observed.timed_out, ticket.to, ticket["_#call"]);
+      return reject(new Failure("timeout", { unknown: true }));
+    }
+    const outcome = kind === ending.failure ? observed.refused : observed.succeeded;
+    native.observeCall(outcome, callee, number);
     ctx.cancel("timeout", timeout_fields(ticket));
     if (kind === ending.failure) return reject(new Failure(fields.code, fields));
     resolve(kind === ending.record ? fields : fields.value);
@@ -179,6 +197,7 @@
     kind) => {
     const own = awaited ? { "_#call": number, "_#wait": kind } : { call: number };
     ctx.send(caller, message, { ...fields, ...own, "_#callee": callee });
+    native.observeCall(observed.responded, caller, number);
   };
 
   /** @type {(ticket: Fields, value: unknown) => void} */
@@ -213,6 +232,7 @@
     if (!awaited && !native.isAsync(handler)) return undefined;
     const number = awaited ? "_#call" : "call";
     const ticket = { "_#call": content[number], "_#route": content["_#route"], awaited };
+    native.observeCall(observed.handled, content["_#route"][0], content[number]);
     delete content[number];
     delete content["_#route"];
     return ticket;

@@ -241,9 +241,18 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   const Owned& function = machine.properties.at(property);
   JSValueConst world = machine.world_object.get();
   machine.read_unknown_author = false;
+  machine.judged = {static_cast<std::int64_t>(property)};
   const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
+  const Machine::Judged judged = std::exchange(machine.judged, {});
   const PropertyKind kind = machine.declaration.properties[property].kind;
   if (value.failed()) return faulty(with_line(machine.fault(function.get())));
+  // A property that takes the world may apply its helper in another state.
+  if (judged.helpers_created > 0 && judged.helpers_applied == 0 &&
+      (JS_IsFunction(machine.context(), value.get()) != 0 ||
+       machine.text(machine.field(function.get(), "length").get()) == "0"))
+    return faulty(
+        "it creates a helper but never applies it: make the helper the property, as in "
+        "{ once: atMostOnce(…) }");
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
     return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));

@@ -8,6 +8,7 @@
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
+#include "core/script/interpreter/design_reader.h"
 #include "core/script/interpreter/modules.h"
 
 namespace netsplit::script {
@@ -180,6 +181,7 @@ std::optional<Fault> Machine::run_script() {
   if (async_handlers && !async_handlers->connect_nodes(exports.get())) return fault();
   if (auto refused = declare(*this, exports.get())) return refused;
   mistakes.find_in_declaration();
+  if (async_handlers) declaration.design = read_design(*this);
   if (quickjs_fix_heap(context_) < 0) return fault();
   variables_ = quickjs_remember_variables(context_);
   if (async_handlers && !async_handlers->number_heap()) return fault();

@@ -191,6 +191,14 @@ class Machine {
   std::int32_t asked = 0;            // sends and timers of this call
   std::string_view known_operation;  // the last name found to be one of the shared object's
 
+  // The property that is being evaluated, and its use of helpers such as atMostOnce.
+  struct Judged {
+    std::int64_t property = -1;
+    std::int32_t helpers_created = 0;
+    std::int32_t helpers_applied = 0;
+  };
+  Judged judged;
+
   Mistakes mistakes{*this};
   bool mentions_author = false;      // the source may read who established a fact, or when
   bool read_unknown_author = false;  // this call did so in a check, which does not know it

@@ -13,9 +13,11 @@
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => Frame} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
- * @property {(time: Duration) => number} microseconds  these three only in a script with async
+ * @property {(time: Duration) => number} microseconds  these five only in a script with async
  * @property {(value: unknown) => boolean} isAsync
  * @property {(value: unknown) => boolean} isClass
+ * @property {(kind: number, peer: unknown, call: number, request?: string) => void} observeCall
+ * @property {(kind: number, selector: string) => void} observeHelper
  */
 /**
  * @typedef {object} Prelude  what async_runtime.js and named_nodes.js use of this file

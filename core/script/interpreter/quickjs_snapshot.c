@@ -111,6 +111,39 @@ int quickjs_is_async_function(JSValueConst value) {
   return JS_IsObject(value) && JS_VALUE_GET_OBJ(value)->class_id == JS_CLASS_ASYNC_FUNCTION;
 }
 
+/* --- The caller's position -------------------------------------------------------------------- */
+
+static JSStackFrame* awaiting_frame(JSStackFrame* frame) {
+  if (!quickjs_is_async_function(frame->cur_func)) return NULL;
+  const JSValueConst resolve = container_of(frame, JSAsyncFunctionState, frame)->resolving_funcs[0];
+  const JSPromiseFunctionData* function = JS_GetOpaque(resolve, JS_CLASS_PROMISE_RESOLVE_FUNCTION);
+  JSPromiseData* promise = function ? JS_GetOpaque(function->promise, JS_CLASS_PROMISE) : NULL;
+  if (!promise || list_empty(&promise->promise_reactions[0])) return NULL;
+  const JSPromiseReactionData* reaction =
+      list_entry(promise->promise_reactions[0].next, JSPromiseReactionData, link);
+  JSAsyncFunctionState* state = JS_GetOpaque(reaction->handler, JS_CLASS_ASYNC_FUNCTION_RESOLVE);
+  return state ? &state->frame : NULL;
+}
+
+static BOOL atom_ends_with(JSContext* ctx, JSAtom atom, const char* suffix) {
+  char buffer[1024];
+  const char* text = JS_AtomGetStr(ctx, buffer, sizeof buffer, atom);
+  return has_suffix(text, suffix);
+}
+
+int quickjs_calling_line(JSContext* ctx, const char* file, int* column) {
+  JSStackFrame* frame = ctx->rt->current_stack_frame;
+  BOOL is_running = TRUE;
+  for (int depth = 0; frame && depth < QUICKJS_CALLS_MAX; depth++) {
+    JSFunctionBytecode* code = JS_GetFunctionBytecode(frame->cur_func);
+    if (code && code->has_debug && atom_ends_with(ctx, code->debug.filename, file))
+      return find_line_num(ctx, code, frame->cur_pc - code->byte_code_buf - 1, column);
+    is_running = is_running && frame->prev_frame;
+    frame = is_running ? frame->prev_frame : awaiting_frame(frame);
+  }
+  return 0;
+}
+
 #include "core/script/interpreter/quickjs_snapshot_values.inc"
 
 #include "core/script/interpreter/quickjs_snapshot_objects.inc"

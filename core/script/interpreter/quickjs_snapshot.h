@@ -37,6 +37,10 @@ JSValue quickjs_restore(JSContext* ctx, const QuickjsHeap* heap, JSValueConst sn
 void quickjs_discard_jobs(JSContext* ctx);
 int quickjs_is_async_function(JSValueConst value);
 
+/* Returns the line of the innermost call in a file whose name ends with `file`, or 0. The search
+   follows the stack, and then the async functions that await it. */
+int quickjs_calling_line(JSContext* ctx, const char* file, int* column);
+
 #ifdef __cplusplus
 }
 #endif

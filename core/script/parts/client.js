@@ -5,7 +5,7 @@ export class Client extends Part {
   static shape = "client";
   static options = {
     call: null, calls: 1, at: "100ms", every: "1s", attempts: 2, backoff: "500ms",
-    doubleSubmit: false,
+    doubleSubmit: false, mayAlwaysFail: false,
   };
   // Traffic counts an argument named `value` upwards, so each of its calls is a new one.
   static requests = { submit: { value: 1 } };

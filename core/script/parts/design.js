@@ -44,7 +44,7 @@ const calls_of = ({ name, role: { options }, count }) =>
   }));
 
 /** @type {typeof import("netsplit/parts").design} */
-export const design = (nodes, { longestFault, ...changes } = {}) => {
+export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
   const groups = Object.entries(nodes).flatMap(([name, entry]) => groups_of(name, entry));
   const parts = groups.filter(({ role }) => is_a(role, Part));
   const services = groups.filter((group) => !parts.includes(group)).map(({ name }) => name);
@@ -55,6 +55,8 @@ export const design = (nodes, { longestFault, ...changes } = {}) => {
     : Math.max(shortest_fault_bound_us, 2 * Math.max(...timeouts)));
   const crashing =
     [...services, ...parts.filter(({ role }) => role.crashes).map(({ name }) => name)];
+  const skew = clockSkew === undefined ? {}
+    : { clockStep: { nodes: services, maxDuration: duration(microseconds(clockSkew)) } };
   return {
     nodes: Object.fromEntries(groups.map(({ name, entry }) => [name, entry])),
     network: { latency: "50ms" },
@@ -67,6 +69,7 @@ export const design = (nodes, { longestFault, ...changes } = {}) => {
       pause: services.length > 0 && { nodes: services, maxDuration },
       loss: true,
       reorder: { maxDuration },
+      ...skew,
     },
     ...changes,
   };

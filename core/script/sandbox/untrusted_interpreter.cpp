@@ -48,6 +48,7 @@ bool is_valid(const Declaration& all) {
          std::is_partitioned(all.meters.begin(), all.meters.end(), is_meter) &&
          each_is(all.links,
                  [&](const auto& link) { return is_role(link.one) && is_role(link.other); }) &&
+         each_is(all.design.parts, [&](const auto& part) { return is_role(part.role); }) &&
          (all.scenario.empty() || Json::accept(all.scenario));
 }
 
@@ -73,6 +74,11 @@ class Screen final : public Surroundings {
   const Parameters& params() override { return knows_nodes() ? engine_.params() : no_parameters_; }
   void warn(const Fault& warning) override {
     if (knows_nodes()) engine_.warn(warning);
+  }
+  void observe(const Observation& observation) override {
+    if (require(observation.kind <= Observation::Kind::selected_something) &&
+        (observation.peer == nobody || is_node(observation.peer)))
+      engine_.observe(observation);
   }
 
   NodeId self() override { return handles() ? engine_.self() : nobody; }

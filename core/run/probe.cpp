@@ -1,0 +1,19 @@
+#include "core/run/probe.h"
+
+#include <utility>
+
+namespace netsplit {
+namespace {
+
+thread_local Probe* current_probe = nullptr;
+
+}  // namespace
+
+ProbeScope::ProbeScope(Probe* probe) : outer_(std::exchange(current_probe, probe)) {}
+ProbeScope::~ProbeScope() { current_probe = outer_; }
+
+void notify_probe(NodeId node, const Observation& observation) {
+  if (current_probe != nullptr) current_probe->observe(node, observation);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,66 @@
+// Lets a search watch what a script does inside its handlers and properties. A probe only
+// observes, so a run is the same without it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "core/base/fields.h"
+#include "core/base/ids.h"
+
+namespace netsplit {
+
+struct Observation {
+  // async_runtime.js uses the numbers of the kinds up to `selected_something`.
+  enum class Kind : std::uint8_t {
+    // The stages of an awaited call. `peer` is the other node, and `number` the call's number.
+    call_sent,  // `text` is the request's name
+    request_handled,
+    response_sent,
+    late_response,
+    call_succeeded,
+    call_refused,
+    call_timed_out,
+    // A helper such as atMostOnce. `number` is the property's index, and `text` names the selector.
+    helper_created,
+    selected_nothing,
+    selected_something,
+
+    handler_ran,  // `number` counts the protocol's messages, then its timers, then its requests
+    timer_set,    // `number` is the timer's kind
+    wall_clock_read,
+    operation_succeeded,
+  };
+  Kind kind{};
+  NodeId peer = nobody;
+  std::int64_t number = 0;
+  // The offset of a call in the source, or 0 if no user code made it; the length of a timer.
+  std::int64_t value = 0;
+  std::string text = {};
+  FIELDS(kind, peer, number, value, text)
+};
+
+class Probe {
+ public:
+  virtual ~Probe() = default;
+  // `node` runs the handler, and is nobody for a property. A script from a link may have forged
+  // any member of the observation.
+  virtual void observe(NodeId node, const Observation& observation) = 0;
+};
+
+// Sends this thread's observations to the probe, which may be null, until the end of the scope.
+// The probe belongs to the thread because the model checkers call handlers without a session.
+class ProbeScope {
+ public:
+  explicit ProbeScope(Probe* probe);
+  ~ProbeScope();
+  ProbeScope(const ProbeScope&) = delete;
+  ProbeScope& operator=(const ProbeScope&) = delete;
+
+ private:
+  Probe* outer_;
+};
+
+void notify_probe(NodeId node, const Observation& observation);
+
+}  // namespace netsplit

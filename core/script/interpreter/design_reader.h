@@ -1,0 +1,13 @@
+// Finds the calls and the parts of a script that uses async or import.
+#pragma once
+
+#include "core/run/design_info.h"
+#include "core/script/interpreter/interpreter_machine.h"
+
+namespace netsplit::script {
+
+// A call is found only if it is written with the node's own name, as in `db.get(…)`, or with the
+// parameter of a transaction. Requires: the machine has its roles.
+DesignInfo read_design(Machine& machine);
+
+}  // namespace netsplit::script
