@@ -1,10 +1,13 @@
 #include "core/activity/activity.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "core/activity/repetition.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
 #include "core/sim/world_base.h"
@@ -16,6 +19,7 @@ namespace {
 constexpr std::uint64_t probe_steps = 2'000;
 constexpr std::uint64_t first_firing_steps = 20'000;  // spent on reaching a distant timer
 constexpr std::uint64_t probed_steps_max = 100'000;   // larger runs are too costly to repeat
+constexpr std::int64_t near_wait_steps = 300;
 constexpr std::size_t outage_probes = 6;
 constexpr std::uint64_t steps_per_stop_check = 64;
 
@@ -27,17 +31,20 @@ class TimerWatch {
   void observe(const WorldBase& world) {
     for (const NodeId node : world.changes().nodes) {
       world.each_timer(node, [&](const WorldBase::TimerRecord& timer, const void*) {
+        if (timer.set_us != world.now_us()) return;  // a skip may have moved an older timer
         Kind& kind = kinds_[timer.label];
         const Time length_us = timer.due_us - timer.set_us;
         if (kind.increases == increases_max || length_us <= 2 * kind.longest_us) return;
         kind = {length_us, kind.increases + 1};
-        longest_us_ = std::max(longest_us_, length_us);
+        lengths_us_.insert(length_us);
         latest_due_us_ = std::max(latest_due_us_, timer.due_us);
       });
     }
   }
 
-  Time longest_us() const { return longest_us_; }
+  Time longest_us(Time limit_us = never_us) const {
+    return *std::prev(lengths_us_.upper_bound(limit_us));
+  }
   Time latest_due_us() const { return latest_due_us_; }
 
  private:
@@ -48,7 +55,7 @@ class TimerWatch {
   };
 
   std::vector<Kind> kinds_;
-  Time longest_us_ = 0;
+  std::set<Time> lengths_us_{0};
   Time latest_due_us_ = 0;
 };
 
@@ -63,7 +70,7 @@ class ActivityMeter {
     endless_.until_us = std::max(own_end_us_, search_end_max_us);
   }
 
-  void follow_own_run() {
+  void follow_own_run(bool may_skip) {
     run_->restart(std::make_shared<const Setup>(endless_));
     while (run_->next_due_us() <= own_end_us_ && step()) note_time();
     own_steps_ = run_->steps();
@@ -72,7 +79,10 @@ class ActivityMeter {
       return more < probe_steps ||
              (run_->now_us() < timers_.latest_due_us() && more < first_firing_steps);
     };
-    while (may_continue() && step()) {
+    Repetition repetition;
+    bool repeats = false;
+    while (!repeats && may_continue() && step()) {
+      repeats = may_skip && run_->steps() > own_steps_ + probe_steps && repetition.observe(*run_);
     }
     activity_.goes_idle = run_->ending() == Ending::quiet;
     const std::vector<OperationRecord> history = run_->history();
@@ -83,6 +93,7 @@ class ActivityMeter {
     activity_.end_us = activity_.goes_idle ? run_->now_us() : own_end_us_;
     if (!times_us_.empty()) activity_.begin_us = times_us_.front();
     note_rate(0, 0);
+    if (repeats) visit_distant_timers(repetition);
   }
 
   // Cuts every link at several times, and restarts every node, to see which timers that sets.
@@ -104,6 +115,8 @@ class ActivityMeter {
 
   Activity result() {
     activity_.longest_wait_us = timers_.longest_us();
+    const Time near_us = std::max(own_end_us_, activity_.affordable_us(near_wait_steps));
+    activity_.near_wait_us = timers_.longest_us(activity_.goes_idle ? never_us : near_us);
     return activity_;
   }
 
@@ -123,6 +136,17 @@ class ActivityMeter {
       return false;
     timers_.observe(run_->current_world());
     return true;
+  }
+
+  // Skips to the pending timers, to see which further timers their handlers set.
+  void visit_distant_timers(Repetition& repetition) {
+    const std::uint64_t last_step = run_->steps() + probe_steps;
+    while (repetition.next_change_us(*run_) <= timers_.latest_due_us()) {
+      repetition.skip_to(*run_, repetition.next_change_us(*run_));
+      do {
+        if (run_->steps() >= last_step || !step()) return;
+      } while (!repetition.observe(*run_));
+    }
   }
 
   // Collects the times of the steps, from the first one that leaves something to happen.
@@ -175,7 +199,7 @@ Time Activity::affordable_us(std::int64_t step_count) const {
 
 Activity measure_activity(const Session& initial, const std::function<bool()>& should_stop) {
   ActivityMeter meter(initial, should_stop);
-  meter.follow_own_run();
+  meter.follow_own_run(initial.setup().protocol == script_protocol);
   meter.probe_with_faults();
   return meter.result();
 }
@@ -183,7 +207,7 @@ Activity measure_activity(const Session& initial, const std::function<bool()>& s
 Time end_of_pending_work_us(const Session& initial) {
   const std::function<bool()> never_stop;
   ActivityMeter meter(initial, never_stop);
-  meter.follow_own_run();
+  meter.follow_own_run(false);
   return meter.end_of_pending_work_us();
 }
 

@@ -22,6 +22,9 @@ struct Activity {
   bool is_fruitless = false;  // it goes idle, and its clients have made operations that all failed
   // The longest timer, including those that only a lost message or a restart sets.
   Time longest_wait_us = 0;
+  // The longest timer that every run can afford to wait for. It is shorter than longest_wait_us if
+  // a fast loop runs beside a long timer.
+  Time near_wait_us = 0;
   // How much time one step covers while the nodes keep retrying; never_us if they always give up.
   Time us_per_step = never_us;
   std::uint64_t steps = 0;  // that the measurement took

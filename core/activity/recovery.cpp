@@ -1,8 +1,11 @@
 #include "core/activity/recovery.h"
 
 #include <algorithm>
+#include <memory>
+#include <optional>
 
 #include "core/activity/activity.h"
+#include "core/activity/repetition.h"
 #include "core/base/assert.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
@@ -15,6 +18,16 @@ constexpr int rounds_wanted = 8;
 constexpr int rounds_min = 3;  // when the steps or the time run out first
 constexpr std::uint64_t steps_per_interrupt_check = 64;
 constexpr std::uint64_t recovery_spare_steps = 200'000;
+
+// A deadline that is stored as data sets no timer, so a forecast leaps ahead until this time.
+constexpr Time forecast_horizon_us = hours(400 * 24);
+constexpr Time forecast_end_us = time_max_us / 8;
+constexpr Time leap_factor = 3;  // a leap is this many times as long as the forecast so far
+constexpr std::uint64_t forecast_steps_max = 10'000;
+// An inexact forecast of a recovery is checked by simulation if that takes at most so many steps.
+constexpr Time confirmation_steps_max = 3'000;
+// The states of an exact loop repeat, but its latencies and its phase against other loops do not.
+constexpr std::uint64_t exact_loop_steps_max = 1'000;
 
 struct PendingTimes {
   Time first_us = never_us;
@@ -39,6 +52,136 @@ PendingTimes pending_times(const WorldBase& world, Time now_us) {
   return pending;
 }
 
+class RecoveryWait {
+ public:
+  RecoveryWait(Session& run, std::size_t property, Patience patience,
+               const std::function<bool()>& should_stop)
+      : run_(run),
+        property_(property),
+        should_stop_(should_stop),
+        first_end_us_(run.setup().until_us),
+        first_steps_(run.steps()),
+        steps_min_(std::max(static_cast<std::uint64_t>(patience), 3 * first_steps_)) {
+    // Simulating the loops of a compiled protocol is cheaper than watching them.
+    if (run.setup().protocol == script_protocol) repetition_.emplace();
+  }
+
+  Recovery decide() {
+    int rounds = -1;
+    Time round_end_us = 0;
+    for (Time end_us = first_end_us_;;) {
+      const PendingTimes pending = pending_times(run_.current_world(), end_us);
+      if (end_us >= round_end_us) {
+        ++rounds;
+        round_end_us = pending.last_us;
+      }
+      if (is_stall_forecast_) rounds = rounds_wanted;
+      if (rounds >= rounds_wanted && steps() >= steps_min_) return Recovery::stalled;
+      // Only NTP is pending if there is no time. The property is evaluated ever more rarely.
+      const Time next_us = pending.first_us == never_us ? 2 * end_us : pending.first_us;
+      end_us = std::max(next_us, end_us + (end_us - first_end_us_) / 4);
+      if (end_us > search_end_max_us)
+        return rounds >= rounds_min ? Recovery::stalled : Recovery::too_late;
+      if (const std::optional<Recovery> decided = simulate_until(end_us)) return *decided;
+      if (run_.ending() == Ending::running || run_.ending() == Ending::too_many_steps)
+        return rounds >= rounds_min ? Recovery::stalled : Recovery::too_many_steps;
+      if (!is_violated(run_)) return Recovery::recovered;
+      if (run_.ending() == Ending::quiet) return Recovery::stalled;
+    }
+  }
+
+ private:
+  struct Forecast {
+    Recovery recovery{};
+    bool is_exact = true;  // every skipped loop was exact
+  };
+
+  std::uint64_t steps() const { return run_.steps() - first_steps_; }
+  bool is_violated(const Session& run) const {
+    return run.properties()[property_].standing == PropertyStatus::violated;
+  }
+
+  std::optional<Recovery> reason_to_stop(const Session& run) const {
+    if (handler_error(run.properties()) != nullptr) return Recovery::failed;
+    if (run.steps() % steps_per_interrupt_check == 0 && should_stop_ && should_stop_())
+      return Recovery::interrupted;
+    return std::nullopt;
+  }
+
+  std::optional<Recovery> simulate_until(Time end_us) {
+    run_.set_until(end_us);
+    while (steps() < steps_min_ + recovery_spare_steps && run_.step_unrecorded()) {
+      std::optional<Recovery> decided = reason_to_stop(run_);
+      if (!decided && repetition_ && repetition_->observe(run_)) {
+        decided = consult_forecast(*repetition_);
+        repetition_.reset();
+      }
+      if (decided) return decided;
+    }
+    return std::nullopt;
+  }
+
+  // A forecast can decide that the run recovers. Only the ordinary run decides that it has stalled.
+  std::optional<Recovery> consult_forecast(Repetition& repetition) {
+    const std::unique_ptr<Session> ahead = run_.clone();
+    const auto [recovery, is_exact] = forecast(*ahead, repetition);
+    if (recovery == Recovery::interrupted || recovery == Recovery::too_late) return recovery;
+    if (recovery == Recovery::recovered) {
+      // A leap can expire a stored deadline that the ordinary run keeps renewing.
+      const Time us_per_step =
+          std::max<Time>(run_.now_us() - first_end_us_, 0) / static_cast<Time>(steps()) + 1;
+      if (is_exact || (ahead->now_us() - run_.now_us()) / us_per_step > confirmation_steps_max)
+        return recovery;
+    }
+    is_stall_forecast_ = recovery == Recovery::stalled;
+    if (is_stall_forecast_ && is_exact) steps_min_ = std::min(steps_min_, exact_loop_steps_max);
+    return std::nullopt;
+  }
+
+  // Continues `ahead` and skips its repetitions.
+  Forecast forecast(Session& ahead, Repetition& repetition) const {
+    bool is_exact = true;
+    for (int leaps = 0;;) {
+      const Time now_us = ahead.now_us();
+      if (ahead.ending() == Ending::running) {
+        ahead.set_until(now_us);  // liveness is evaluated at the end of a run
+        ahead.step_unrecorded();
+      } else if (ahead.ending() != Ending::quiet) {
+        return {Recovery::too_many_steps};
+      }
+      if (!is_violated(ahead)) return {Recovery::recovered, is_exact};
+      if (ahead.ending() == Ending::quiet) return {Recovery::stalled, is_exact};
+      is_exact = is_exact && repetition.is_exact();
+      Time to_us = repetition.next_change_us(ahead);
+      if (to_us == never_us) {
+        if (now_us >= forecast_horizon_us && (is_exact || leaps >= rounds_wanted))
+          return {Recovery::stalled, is_exact};
+        to_us = std::max(now_us, forecast_horizon_us);
+        ++leaps;
+      }
+      if (to_us > forecast_end_us) return {Recovery::too_late};
+      if (!repetition.is_exact())
+        to_us = std::min(to_us, now_us + leap_factor * std::max<Time>(now_us - first_end_us_, 0));
+      ahead.set_until(forecast_end_us);
+      repetition.skip_to(ahead, to_us);
+      while (ahead.step_unrecorded()) {
+        if (const std::optional<Recovery> reason = reason_to_stop(ahead)) return {*reason};
+        if (ahead.steps() > run_.steps() + forecast_steps_max) return {Recovery::too_many_steps};
+        if (repetition.observe(ahead)) break;
+      }
+    }
+  }
+
+  Session& run_;
+  std::size_t property_;
+  const std::function<bool()>& should_stop_;
+  Time first_end_us_;
+  std::uint64_t first_steps_;
+  std::uint64_t steps_min_;
+  std::optional<Repetition> repetition_;  // until the forecast has been made
+  bool is_stall_forecast_ = false;
+};
+
 }  // namespace
 
 Time end_of_round_us(const Session& run) {
@@ -47,42 +190,12 @@ Time end_of_round_us(const Session& run) {
 
 Recovery await_recovery(Session& run, std::size_t property, Patience patience,
                         const std::function<bool()>& should_stop) {
-  const auto is_violated = [&] {
-    return run.properties()[property].standing == PropertyStatus::violated;
-  };
-  NETSPLIT_ASSERT(run.ending() != Ending::running && is_violated());
-  const auto has_failed = [&] { return handler_error(run.properties()) != nullptr; };
-  if (has_failed()) return Recovery::failed;
+  NETSPLIT_ASSERT(run.ending() != Ending::running &&
+                  run.properties()[property].standing == PropertyStatus::violated);
+  if (handler_error(run.properties()) != nullptr) return Recovery::failed;
   if (run.setup().manual || run.ending() == Ending::quiet) return Recovery::stalled;
-  const Time first_end_us = run.setup().until_us;
-  const std::uint64_t first_steps = run.steps();
-  const std::uint64_t steps_min = std::max(static_cast<std::uint64_t>(patience), 3 * first_steps);
   run.set_script(without_late_entries(run.setup()).script, run.script_applied());
-  int rounds = -1;
-  Time round_end_us = 0;
-  for (Time end_us = first_end_us;;) {
-    const PendingTimes pending = pending_times(run.current_world(), end_us);
-    if (end_us >= round_end_us) {
-      ++rounds;
-      round_end_us = pending.last_us;
-    }
-    if (rounds >= rounds_wanted && run.steps() - first_steps >= steps_min) return Recovery::stalled;
-    // Only NTP is pending if there is no time. The property is evaluated ever more rarely.
-    const Time next_us = pending.first_us == never_us ? 2 * end_us : pending.first_us;
-    end_us = std::max(next_us, end_us + (end_us - first_end_us) / 4);
-    if (end_us > search_end_max_us)
-      return rounds >= rounds_min ? Recovery::stalled : Recovery::too_late;
-    run.set_until(end_us);
-    while (run.steps() - first_steps < steps_min + recovery_spare_steps && run.step_unrecorded()) {
-      if (has_failed()) return Recovery::failed;
-      if (run.steps() % steps_per_interrupt_check == 0 && should_stop && should_stop())
-        return Recovery::interrupted;
-    }
-    if (run.ending() == Ending::running || run.ending() == Ending::too_many_steps)
-      return rounds >= rounds_min ? Recovery::stalled : Recovery::too_many_steps;
-    if (!is_violated()) return Recovery::recovered;
-    if (run.ending() == Ending::quiet) return Recovery::stalled;
-  }
+  return RecoveryWait(run, property, patience, should_stop).decide();
 }
 
 }  // namespace netsplit::check

@@ -25,6 +25,8 @@ enum class Patience : std::uint32_t { shrinking = 200, sweep = 2'000, verdict = 
 // Continues the run without further faults. A busy run has stalled once the patience has run out
 // and it has gone through several rounds. A round lasts until everything that was pending at its
 // beginning has been due, so the wait grows with the run's own timeouts and backoff.
+// If a script only repeats itself, a copy of the run skips ahead to forecast the result. `run`
+// itself stays an ordinary run, so it may be left before the time at which it recovers.
 // Requires: the run has ended, and violates the liveness property with this index.
 Recovery await_recovery(Session& run, std::size_t property, Patience patience,
                         const std::function<bool()>& should_stop = {});

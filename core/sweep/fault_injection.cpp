@@ -344,7 +344,9 @@ FaultPlan plan_faults(const Session& session, const Activity& activity, Time sto
   plan.longest_us = std::max(length_us - length_us / 4, plan.shortest_us);
   plan.jump_us = std::max(plan.longest_us,
                           std::min(jump_factor * std::max(busy_us, wait_us), fault_length_max_us));
-  const Time calm_us = std::min(busy_us + 4 * wait_us + 64 * slow_us,
+  // The long fault phases reach the distant timers, and so does await_recovery.
+  const Time near_wait_us = std::min(wait_us, activity.near_wait_us);
+  const Time calm_us = std::min(busy_us + 4 * near_wait_us + 64 * slow_us,
                                 std::max<Time>(search_end_max_us - plan.storm_us, 0));
   plan.calm_us = std::max(calm_us, session.setup().until_us - plan.storm_us);
   return plan;

@@ -25,7 +25,7 @@ Result<std::unique_ptr<Session>> ScriptSession::make(const Setup& setup) {
 
 ScriptSession::ScriptSession(const std::shared_ptr<const Topology>& topology,
                              const Parameters& parameters, const Setup& setup)
-    : WorldSession(parameters.script->rules(), setup, topology->node_count()),
+    : InterpretedSession(parameters.script->rules(), setup, topology->node_count()),
       world_(topology, parameters, setup) {
   open(unjudged());
   if (setup.code.text->find("recentSteps") != std::string::npos) step_log_.emplace();

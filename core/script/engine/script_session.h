@@ -9,11 +9,11 @@
 #include "core/script/engine/script.h"
 #include "core/script/engine/script_world.h"
 #include "core/script/engine/step_log.h"
-#include "core/sim/world_session.h"
+#include "core/sim/clock_reads.h"
 
 namespace netsplit::script {
 
-class ScriptSession final : public WorldSession {
+class ScriptSession final : public InterpretedSession {
  public:
   // Errors: what in the setup does not fit the script, with its path.
   static Result<std::unique_ptr<Session>> make(const Setup& setup);
@@ -29,6 +29,7 @@ class ScriptSession final : public WorldSession {
     return world_.params().values[static_cast<std::size_t>(index)];
   }
   std::vector<std::string> warnings() const override { return script().warnings(); }
+  std::uint64_t clock_reads() const override { return world_.clock_reads(); }
   Suspended suspended(NodeId id) const override;
   std::string meter_fault(std::int64_t index) const override;
   std::string describe_operation(const OperationRecord& record) const override;
