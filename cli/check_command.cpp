@@ -12,6 +12,7 @@
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
+#include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/library/share_link_check.h"
 #include "core/report/check_text.h"
@@ -20,7 +21,6 @@
 #include "core/scenario/registry.h"
 #include "core/search/checking_setup.h"
 #include "core/search/found_scenario.h"
-#include "core/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {
@@ -138,7 +138,6 @@ int check_command(const CheckArguments& arguments) {
     note("--small: the small setup has its own value for " + listed(plan.value().overridden));
   const Scenario& scenario = plan.value().scenario;
   check::CheckOptions& options = plan.value().options;
-  options.limits.bytes_max = arguments.memory.value_or(std::int64_t{2} << 30);
   std::optional<CheckpointFile> checkpoint;
   OutputFile file;
   Status opened = open_checkpoint(arguments, options, checkpoint);
@@ -146,16 +145,12 @@ int check_command(const CheckArguments& arguments) {
   if (!opened) return refuse(opened.error());
 
   ProgressLine line(!arguments.json);
-  const Stopwatch stopwatch;
-  const auto on_progress = [&](const check::Progress& progress) {
-    line.show(progress);
-    return !is_interrupted() && stopwatch.elapsed() < arguments.time.value_or(Duration::max());
-  };
+  SearchControl control = search_control(arguments.threads, arguments.time);
+  control.bytes_max = arguments.memory.value_or(std::int64_t{2} << 30);
+  const auto on_progress = [&](const check::Progress& progress) { line.show(progress); };
   options.on_found = [&](const check::CheckedProperty& one) { line.found(one); };
   std::optional<Interruptible> interruptible(std::in_place);
-  const auto explore = [&] {
-    return explore_setup(scenario.setup, options, on_threads(arguments.threads), on_progress);
-  };
+  const auto explore = [&] { return explore_setup(scenario.setup, options, control, on_progress); };
   Result<check::CheckReport> made = explore();
   const bool may_have_changed =
       !scenario.claims.empty() || scenario.fault_model || was_corrected(scenario.setup.code);
@@ -169,7 +164,7 @@ int check_command(const CheckArguments& arguments) {
     options.resume = false;
     made = explore();
   }
-  const std::int64_t taken_ms = stopwatch.elapsed_ms();
+  const std::int64_t taken_ms = control.elapsed_ms();
   interruptible.reset();
   line.clear();
   if (!made) return refuse(made.error());

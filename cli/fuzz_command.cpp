@@ -8,13 +8,13 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/script_warnings.h"
+#include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/report/fuzz_report.h"
 #include "core/report/run_report.h"
 #include "core/report/shrink_report.h"
-#include "core/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {
@@ -80,30 +80,26 @@ int fuzz_command(const FuzzOptions& options) {
   FuzzRequest request = options.request;
   for (const std::string& name : options.property) request.properties.push_back(snake_case(name));
   request.runs_max = options.runs.value_or(UINT64_MAX);
-  const Duration time_max =
-      options.time.value_or(options.runs ? Duration::max() : std::chrono::seconds(60));
 
   const Interruptible interruptible;
-  const Stopwatch stopwatch;
   std::int64_t search_ms = 0;
   StatusLine status;
-  fuzz::Control control;
-  control.execute = on_threads(options.threads);
-  control.should_stop = [&] { return is_interrupted() || stopwatch.elapsed() >= time_max; };
-  control.on_progress = [&](const fuzz::Report& report) {
-    search_ms = stopwatch.elapsed_ms();
+  const SearchControl control =
+      search_control(options.threads,
+                     options.runs ? options.time : options.time.value_or(std::chrono::seconds(60)));
+  const auto on_round = [&](const fuzz::Report& report) {
+    search_ms = control.elapsed_ms();
     if (!status.is_due()) return;
     status.show("Fuzzing: " + counted(report.runs, "run", "runs") + ", " +
                 counted(report.states, "abstract state", "abstract states") + ", " +
                 std::to_string(search_ms / 1000) + " s");
   };
   const Result<FuzzOutcome> searched =
-      fuzz_scenario(scenario, request, control, [&](std::int64_t, const Setup& smallest) {
+      fuzz_scenario(scenario, request, control, on_round, [&](std::int64_t, const Setup& smallest) {
         if (status.is_due()) {
           status.show("Found a violation. Shrinking: " +
                       counted(smallest.script.size(), "entry", "entries") + " left");
         }
-        return !is_interrupted();
       });
   status.clear();
   if (!searched) return refuse(searched.error());

@@ -10,6 +10,7 @@
 #include "cli/junit.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
+#include "cli/search_limits.h"
 #include "cli/spreadsheet.h"
 #include "cli/status_line.h"
 #include "cli/submissions.h"
@@ -32,30 +33,21 @@ struct GradeOptions {
   std::optional<Duration> time;
 };
 
-// Ends the grading of one submission when it takes too much time or memory.
-class GradingLimit {
+// A submission's script can hold memory that no search counts, so this measures the process.
+class MemoryGrowth {
  public:
-  explicit GradingLimit(Duration time_max) : time_max_(time_max) {}
-
-  bool is_exceeded() {
+  bool is_too_large(std::int64_t now_ms) {
     constexpr std::int64_t growth_max = std::int64_t{1} << 30;
-    const Duration elapsed = stopwatch_.elapsed();
-    if (elapsed >= next_look_) {
-      next_look_ = elapsed + std::chrono::milliseconds(20);
+    constexpr std::int64_t interval_ms = 20;
+    if (!is_too_large_ && now_ms >= next_look_ms_) {
+      next_look_ms_ = now_ms + interval_ms;
       is_too_large_ = platform::resident_memory() - memory_before_ > growth_max;
     }
-    return is_too_large_ || elapsed >= time_max_;
-  }
-
-  std::string reason() const {
-    return is_too_large_ ? "Grading needed more than 1 GiB of memory."
-                         : "Grading reached the time limit; --time raises it.";
+    return is_too_large_;
   }
 
  private:
-  Duration time_max_;
-  Stopwatch stopwatch_;
-  Duration next_look_{};
+  std::int64_t next_look_ms_ = 0;
   std::int64_t memory_before_ = platform::resident_memory();
   bool is_too_large_ = false;
 };
@@ -121,10 +113,14 @@ class CachingGrader {
       if (known.answers_impossible == impossible && known.setup == attempt.setup)
         return known.grade;
     }
-    GradingLimit limit(time_max_);
-    challenge::Grade grade = challenge::grade(reference_, attempt.setup, impossible,
-                                              [&] { return limit.is_exceeded(); });
-    if (grade.outcome == challenge::Outcome::undecided) grade.reason = limit.reason();
+    SearchControl control = search_control(1, time_max_);
+    MemoryGrowth growth;
+    control.is_cancelled = [&] { return growth.is_too_large(control.elapsed_ms()); };
+    challenge::Grade grade = challenge::grade(reference_, attempt.setup, impossible, control);
+    if (grade.outcome == challenge::Outcome::undecided) {
+      grade.reason = control.is_cancelled() ? "Grading needed more than 1 GiB of memory."
+                                            : "Grading reached the time limit; --time raises it.";
+    }
     known_.push_back({attempt.setup, impossible, std::move(grade)});
     script::forget_idle_scripts();
     return known_.back().grade;

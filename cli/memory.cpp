@@ -10,15 +10,19 @@
 namespace netsplit::cli {
 namespace {
 
+MemoryLimit process_limit;
 char sentence[160] = "netsplit: out of memory; try a smaller run\n";
 
 [[noreturn]] void on_no_memory() { platform::exit_with_message(sentence, bad_input); }
 
 }  // namespace
 
+MemoryLimit process_memory_limit() { return process_limit; }
+
 void keep_to_memory(std::int64_t bytes, bool asked_for, std::int64_t on_top) {
   std::set_new_handler(on_no_memory);
   if (bytes <= 0) return;
+  process_limit = {bytes, asked_for};
   std::snprintf(sentence, sizeof sentence,
                 asked_for ? "netsplit: --memory %lldMiB: memory limit exceeded; raise the limit or "
                             "try a smaller run\n"

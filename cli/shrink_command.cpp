@@ -4,6 +4,7 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
+#include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/base/names.h"
 #include "core/report/shrink_report.h"
@@ -24,11 +25,10 @@ struct ShrinkOptions {
 
 check::OnShrink progress_on(StatusLine& line) {
   return [&line](std::int64_t runs, const Setup& smallest) {
-    if (!line.is_due()) return true;
+    if (!line.is_due()) return;
     line.show("Shrinking: " + counted(static_cast<std::uint64_t>(runs), "run", "runs") +
               " tried, " + counted(smallest.script.size(), "schedule entry", "schedule entries") +
               " left");
-    return true;
   };
 }
 
@@ -44,8 +44,8 @@ int shrink_command(const ShrinkOptions& options) {
   OutputFile file;
   if (const Status opened = file.open("--out", options.out); !opened) return refuse(opened.error());
   StatusLine progress;
-  const Result<ShrunkScenario> shrunk =
-      shrink_scenario(scenario, snake_case(options.property), progress_on(progress));
+  const Result<ShrunkScenario> shrunk = shrink_scenario(scenario, snake_case(options.property),
+                                                        search_control(1), progress_on(progress));
   progress.clear();
   if (!shrunk) return refuse(shrunk.error());
   const std::string smallest = counterexample_text(shrunk.value().found.scenario,

@@ -11,6 +11,7 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/script_warnings.h"
+#include "cli/search_limits.h"
 #include "cli/shard.h"
 #include "cli/status_line.h"
 #include "cli/sweep_output.h"
@@ -22,7 +23,6 @@
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
 #include "core/search/found_scenario.h"
-#include "core/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {
@@ -118,7 +118,7 @@ class SweepConsole {
   int report(const std::vector<std::string>& warnings) const;
 
  private:
-  static constexpr std::chrono::seconds announce_after{2};
+  static constexpr std::int64_t announce_after_ms = 2'000;
 
   void announce_failures(ProgressBar& bar);
   std::string report_text(bool fails_strict) const;
@@ -154,30 +154,22 @@ Status SweepConsole::run(int threads, SweepOutput& output,
   if (const Status resumed = driver_.resume(done); !resumed)
     return Error{options_.out + ": " + resumed.error()};
   resumed_runs_ = totals().runs;
-  SweepControl control;
-  control.execute = on_threads(threads);
-  control.first_batch_size = static_cast<std::uint64_t>(threads);
-  control.is_interrupted = is_interrupted;
+  const SearchControl control = search_control(threads);
   const Interruptible interruptible;
   ProgressBar bar(options_.out != "-", driver_.seeds_in_shard());
-  const Stopwatch stopwatch;
-  control.now_ms = [&] { return stopwatch.elapsed_ms(); };
-  control.save = [&](const std::vector<check::SweptBlock>& blocks) {
+  const auto on_batch = [&](const std::vector<check::SweptBlock>& blocks) {
+    if (tells() && control.elapsed_ms() >= announce_after_ms) announce_failures(bar);
+    bar.show(totals(), fresh_runs());
     std::string text;
     for (const check::SweptBlock& block : blocks) text += block_text(header(), block);
     return output.write(text);
   };
-  control.on_progress = [&] {
-    if (tells() && stopwatch.elapsed() >= announce_after) announce_failures(bar);
-    bar.show(totals(), fresh_runs());
-    return true;
-  };
-  const Status swept = driver_.run(control);
+  const Status swept = driver_.run(control, static_cast<std::uint64_t>(threads), on_batch);
   if (!swept) return swept;
   bar.clear();
   const Status kept = output.finish();
   if (!kept) return kept;
-  taken_ms_ = control.now_ms();
+  taken_ms_ = control.elapsed_ms();
   return Done{};
 }
 

@@ -13,12 +13,12 @@
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
+#include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/base/names.h"
 #include "core/platform/files.h"
 #include "core/report/run_report.h"
 #include "core/report/verify_report.h"
-#include "core/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {
@@ -133,17 +133,14 @@ int verify_command(const VerifyOptions& options) {
 
   const Interruptible interruptible;
   std::optional<VerifyProgress> progress(std::in_place);
-  VerifyControl control;
-  const Duration time_max = options.time.value_or(std::chrono::seconds(options.runs ? 0 : 10));
-  control.time_ms_max = std::chrono::ceil<std::chrono::milliseconds>(time_max).count();
-  control.execute = on_threads(options.threads);
-  control.now_ms = [stopwatch = Stopwatch()] { return stopwatch.elapsed_ms(); };
-  control.is_cancelled = is_interrupted;
-  control.on_progress = [&](const VerifyReport& so_far) {
-    progress->show(so_far, control.now_ms());
+  const SearchControl control =
+      search_control(options.threads,
+                     options.runs ? options.time : options.time.value_or(std::chrono::seconds(10)));
+  const auto on_progress = [&](const VerifyReport& so_far) {
+    progress->show(so_far, control.elapsed_ms());
   };
-  const Result<VerifyReport> verified = verify_scenario(scenario, request, control);
-  const std::int64_t elapsed_ms = control.now_ms();
+  const Result<VerifyReport> verified = verify_scenario(scenario, request, control, on_progress);
+  const std::int64_t elapsed_ms = control.elapsed_ms();
   progress.reset();
   if (!verified) return refuse(verified.error());
 

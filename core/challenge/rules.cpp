@@ -245,8 +245,7 @@ Scenario with_workload(const Scenario& reference, const Setup& workload) {
   return scenario;
 }
 
-Replay replay(const Scenario& reference, const Setup& attempt,
-              const std::function<bool()>& should_stop) {
+Replay replay(const Scenario& reference, const Setup& attempt, const SearchControl& control) {
   const Challenge& challenge = *reference.challenge;
   Replay result;
   result.rejection = forbidden_change(reference, attempt);
@@ -260,7 +259,7 @@ Replay replay(const Scenario& reference, const Setup& attempt,
   while (step_with_moves(challenge, session, trace, made, result)) {
     result.is_endless =
         session.steps() >= run_steps_max || session.counters().bytes >= run_bytes_max;
-    result.was_stopped = should_stop && should_stop();
+    result.was_stopped = control.should_stop();
     if (result.is_endless || result.was_stopped) break;
   }
   if (made.size() < result.moves.size() && !result.was_stopped) {

@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/phrase.h"
+#include "core/explorer/search_control.h"
 #include "core/run/session.h"
 #include "core/scenario/challenge.h"
 
@@ -51,15 +51,14 @@ struct Replay {
   std::optional<PropertyState> finding;
   Time finding_us = 0;
   bool is_endless = false;
-  bool was_stopped = false;  // by `should_stop`
+  bool was_stopped = false;  // by the control
   std::int64_t score = 0;    // the number of moves that are not free, or the cost of a fix
   MeterUnit unit = MeterUnit::count;
   bool cost_is_parameter = false;  // otherwise a meter measures the cost
 };
 
 // Runs the attempt under the reference's rules. Requires: the reference is valid.
-Replay replay(const Scenario& reference, const Setup& attempt,
-              const std::function<bool()>& should_stop = {});
+Replay replay(const Scenario& reference, const Setup& attempt, const SearchControl& control = {});
 
 // Whether a state of the property reaches a break-it goal, or fails a fix.
 bool is_finding(const PropertyState& state, ChallengeKind kind);

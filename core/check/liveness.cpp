@@ -20,29 +20,34 @@ constexpr FairGraph::EdgeId no_edge = UINT32_MAX;
 
 // Builds the state graph breadth-first. Unlike the explorer, it keeps every transition with its
 // label, so it does without partial-order reduction.
-class LassoSearch {
+class LassoSearch final : public StepwiseSearch<LivenessResult> {
  public:
-  LassoSearch(const WorldModel& model, std::span<const std::size_t> properties, Time latency_us)
-      : model_(model), latency_us_(latency_us) {
+  LassoSearch(const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
+              const ExploreLimits& limits, OnProgress on_progress)
+      : model_(model),
+        latency_us_(latency_us),
+        limits_(limits),
+        on_progress_(std::move(on_progress)) {
     for (const std::size_t property : properties) goals_.push_back({property, {}, false});
     model.for_each_start([&](const State& state, const auto&) { number_of(state, no_edge); });
   }
 
-  LivenessResult run(const ExploreLimits& limits, const OnProgress& on_progress) {
-    for (StateId next_search = batch_states; !goals_.empty();) {
-      const StateId batch_end = graph_.expanded() + batch_states;
-      while (graph_.expanded() < std::min<std::size_t>(batch_end, states_.size())) expand_next();
-      const bool is_complete = graph_.expanded() == states_.size();
-      const Progress progress{states_.size(), graph_.first_edge(graph_.expanded()),
-                              states_.size() - graph_.expanded(), 0};
-      const bool stops = is_complete || states_.size() > limits.states_max ||
-                         bytes_held() > limits.bytes_max || (on_progress && !on_progress(progress));
-      if (stops || graph_.expanded() >= next_search) {
-        std::erase_if(goals_, [&](const Goal& goal) { return is_violated(goal, is_complete); });
-        next_search *= 4;
-      }
-      if (stops) break;
+  bool step() override {
+    const StateId batch_end = graph_.expanded() + batch_states;
+    while (graph_.expanded() < std::min<std::size_t>(batch_end, states_.size())) expand_next();
+    const bool is_complete = graph_.expanded() == states_.size();
+    const Progress progress{states_.size(), graph_.first_edge(graph_.expanded()),
+                            states_.size() - graph_.expanded(), 0};
+    const bool stops = is_complete || states_.size() > limits_.states_max ||
+                       bytes_held() > limits_.bytes_max || !on_progress_(progress);
+    if (stops || graph_.expanded() >= next_search_) {
+      std::erase_if(goals_, [&](const Goal& goal) { return is_violated(goal, is_complete); });
+      next_search_ *= 4;
     }
+    return !stops && !goals_.empty();
+  }
+
+  LivenessResult finish() override {
     result_.states = states_.size();
     return std::move(result_);
   }
@@ -238,6 +243,9 @@ class LassoSearch {
 
   const WorldModel& model_;
   Time latency_us_;
+  ExploreLimits limits_;
+  OnProgress on_progress_;
+  StateId next_search_ = batch_states;
   InternTable<BlankedNode> blanked_nodes_;
   LoopTiming timing_;
   WorldModel::Memory memory_;
@@ -251,10 +259,11 @@ class LassoSearch {
 
 }  // namespace
 
-LivenessResult search_for_lassos(const WorldModel& model, std::span<const std::size_t> properties,
-                                 Time latency_us, const ExploreLimits& limits,
-                                 const OnProgress& on_progress) {
-  return LassoSearch(model, properties, latency_us).run(limits, on_progress);
+std::unique_ptr<StepwiseSearch<LivenessResult>> start_lasso_search(
+    const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
+    const ExploreLimits& limits, OnProgress on_progress) {
+  return std::make_unique<LassoSearch>(model, properties, latency_us, limits,
+                                       std::move(on_progress));
 }
 
 }  // namespace netsplit::check

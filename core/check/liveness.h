@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
 #include "core/check/model/world_model.h"
+#include "core/explorer/search_control.h"
 
 namespace netsplit::check {
 
@@ -27,8 +29,8 @@ struct LivenessResult {
 // Stops when every property has a lasso, at a limit, or when `on_progress` returns false.
 // In a loop, no message takes longer than `latency_us`.
 // Requires: the model has timers_fire_when_idle and no symmetry.
-LivenessResult search_for_lassos(const WorldModel& model, std::span<const std::size_t> properties,
-                                 Time latency_us, const ExploreLimits& limits,
-                                 const OnProgress& on_progress);
+std::unique_ptr<StepwiseSearch<LivenessResult>> start_lasso_search(
+    const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
+    const ExploreLimits& limits, OnProgress on_progress);
 
 }  // namespace netsplit::check

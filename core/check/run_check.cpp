@@ -57,40 +57,52 @@ Status go_on(Explorer<M>& explorer, const CheckOptions& options) {
 }
 
 // One check: what is found on the way, and in the end the report.
-class Check {
+class Check final : public ModelCheck {
  public:
-  Check(const CheckedProtocol& protocol, const Setup& setup, const CheckOptions& options,
-        const WorldModel& model, const Executor& execute, const OnProgress& on_progress)
-      : protocol_(protocol),
-        setup_(setup),
-        options_(options),
-        model_(model),
-        execute_(execute),
-        on_progress_(on_progress),
-        found_(model.properties().size()),
-        explorer_(model, options.limits),
-        smaller_(model, options.faults, options.limits) {}
+  Check(const CheckInputs& inputs, WorldModel model)
+      : ModelCheck(inputs),
+        model_(std::move(model)),
+        found_(model_.properties().size()),
+        explorer_(model_, options_.limits),
+        smaller_(model_, options_.faults, options_.limits) {}
 
-  Result<CheckReport> run() {
+  Status start() {
+    if (options_.keeper == nullptr) explorer_.stop_within_batches(control_);
     if (options_.keeper != nullptr && options_.resume) {
       const Status gone_on = go_on(explorer_, options_);
       if (!gone_on) return gone_on.failure();
     }
-    const bool widening = options_.widening && !setup_.manual;
-    if (widening) look_at_own_run();
+    if (widens()) look_at_own_run();
     // Of such a protocol only runs in time are judged.
-    if (widening && model_.needs_trace()) look_near(first_round, {});
+    if (widens() && model_.needs_trace()) look_near(first_round, {});
+    return Done{};
+  }
+
+  bool step() override {
+    if (lasso_search_) {
+      if (lasso_search_->step()) return true;
+      const LivenessResult result = finish_lasso_search();
+      if (!is_last_lasso_search_) return start_last_lasso_search();
+      liveness_ = result;
+      return false;
+    }
     const auto watched = [&](const Progress& progress) {
       if (!model_.memory().asymmetry.empty()) return false;
       if (options_.on_found) tell_of(model_, explorer_.findings(), WayKind::shortest);
-      if (widening && progress.distinct >= next_round_ && !widen(progress)) return false;
-      return !on_progress_ || on_progress_(progress);
+      if (widens() && progress.distinct >= next_round_ && !widen(progress)) return false;
+      return may_continue(progress);
     };
-    report_.exploration = explorer_.run(execute_, watched, options_.keeper, options_.identity);
-    const auto& memory = model_.memory();
-    if (!memory.asymmetry.empty()) return Error{memory.asymmetry};
+    if (explorer_.step(control_.execute, watched, options_.keeper, options_.identity)) return true;
+    report_.exploration = explorer_.conclude(options_.keeper, options_.identity);
+    if (!model_.memory().asymmetry.empty()) return false;
     if (stopped_early_) report_.exploration.stop = Stop::violation;
     describe();
+    tell_of(model_, report_.exploration.findings, WayKind::shortest);
+    return start_liveness_check();
+  }
+
+  Result<CheckReport> finish() override {
+    if (!model_.memory().asymmetry.empty()) return Error{model_.memory().asymmetry};
     judge();
     report_.exploration.findings.clear();  // they are told in `properties`
     return std::move(report_);
@@ -107,6 +119,8 @@ class Check {
   static constexpr std::uint64_t lasso_states_for_a_state = 4;
   static constexpr int other_seeds = 200;
   static constexpr std::uint64_t other_seeds_steps = 100'000;
+
+  bool widens() const { return options_.widening && !setup_.manual; }
 
   CheckedProperty blank(std::size_t property) const {
     const PropertyEntry& entry = model_.properties()[property];
@@ -185,8 +199,7 @@ class Check {
   // What the scenario's own run violates or shows, at once, and as short as it gets.
   void look_at_own_run() {
     const auto session = protocol_.session(setup_);
-    while (session.value()->step(nullptr)) {
-    }
+    if (!finish_run(*session.value(), control_)) return;
     std::optional<Trail> trail;
     if (!model_.needs_trace()) {
       CheckOptions open;
@@ -212,7 +225,7 @@ class Check {
     const auto session = protocol_.session(setup_);
     Setup other = setup_;
     std::uint64_t steps = 0;
-    for (int i = 0; i < other_seeds && steps < other_seeds_steps; ++i) {
+    for (int i = 0; i < other_seeds && steps < other_seeds_steps && !control_.should_stop(); ++i) {
       ++other.seed;
       session.value()->run_unrecorded(std::make_shared<const Setup>(other));
       steps += session.value()->steps();
@@ -232,7 +245,7 @@ class Check {
     const WorldModel& model = *unbounded_;
     const PropertyKind kind = model.properties()[property].kind;
     if (kind == PropertyKind::budget) return false;
-    const auto go_on = [&] { return !on_progress_ || on_progress_({}); };
+    const auto go_on = [&] { return may_continue({}); };
     std::vector<WorldModel::State> states;
     if (kind == PropertyKind::finally) {
       DoomedStates doomed(protocol_, setup_, model, property);
@@ -279,8 +292,8 @@ class Check {
   void look_near(std::uint64_t states, const Progress& progress) {
     if (near_.any) return;
     NearRuns near = explore_near_runs(
-        protocol_, setup_, near_steps_for_a_state * states,
-        [&] { return !on_progress_ || on_progress_(progress); }, near_progress_);
+        protocol_, setup_, near_steps_for_a_state * states, [&] { return may_continue(progress); },
+        near_progress_);
     for (const NearRuns::Found& one : near.found) {
       if (found_[one.property]) continue;
       const auto trail = unbounded_ ? follow_run(*unbounded_, one.setup) : std::nullopt;
@@ -301,11 +314,14 @@ class Check {
       if (next_round_ > last_full_round && states <= last_full_round) continue;
       look_near(states, progress);
       if (model_.needs_trace()) continue;
-      if (next_round_ == first_round) look_for_lassos(0, first_round, progress);
+      if (next_round_ == first_round && look_for_lassos(0, first_round, progress)) {
+        while (lasso_search_->step()) {
+        }
+        finish_lasso_search();
+      }
       if (stopped_early_) return false;
       const bool more = smaller_.explore(
-          states, execute_,
-          [&](const Progress&) { return !on_progress_ || on_progress_(progress); },
+          states, control_.execute, [&](const Progress&) { return may_continue(progress); },
           [&](const WorldModel& within, const Finding& finding) {
             tell_of(within, {finding}, WayKind::shortened);
           },
@@ -315,26 +331,32 @@ class Check {
     return true;
   }
 
-  // Searches for lassos of the liveness properties that have no counterexample yet. A timer that
+  // Starts a search for lassos, if some liveness property has no counterexample yet. A timer that
   // has fired `repeats` times fires only while no message can be delivered.
-  LivenessResult look_for_lassos(std::uint32_t repeats, std::uint64_t states_max,
-                                 const Progress& progress) {
+  bool look_for_lassos(std::uint32_t repeats, std::uint64_t states_max, const Progress& progress) {
     std::vector<std::size_t> properties = open_liveness_properties();
     // The larger search is too costly for a property whose violation would not fail the check.
     if (states_max > first_round)
       std::erase_if(properties, [&](std::size_t property) { return is_tolerated(property); });
-    if (properties.empty()) return {};
+    if (properties.empty()) return false;
     CheckOptions options = options_;
     options.repeats = repeats;
     options.timers_fire_when_idle = true;
     options.symmetry = false;
     options.limits.states_max = std::min(options.limits.states_max, states_max);
     options.limits.bytes_max -= report_.exploration.bytes;
-    const WorldModel model = WorldModel::make(protocol_, setup_, options).value();
-    LivenessResult result =
-        search_for_lassos(model, properties, latency_bound(setup_), options.limits,
-                          [&](const Progress&) { return !on_progress_ || on_progress_(progress); });
-    for (const Lasso& lasso : result.lassos) tell_of_lasso(model, lasso);
+    lasso_model_.emplace(WorldModel::make(protocol_, setup_, options).value());
+    lasso_search_ =
+        start_lasso_search(*lasso_model_, properties, latency_bound(setup_), options.limits,
+                           [this, progress](const Progress&) { return may_continue(progress); });
+    return true;
+  }
+
+  LivenessResult finish_lasso_search() {
+    LivenessResult result = lasso_search_->finish();
+    lasso_search_.reset();
+    for (const Lasso& lasso : result.lassos) tell_of_lasso(*lasso_model_, lasso);
+    lasso_model_.reset();
     return result;
   }
 
@@ -379,23 +401,35 @@ class Check {
     tell(lasso.property, std::move(*found));
   }
 
+  Progress final_progress() const {
+    const Exploration& explored = report_.exploration;
+    return {explored.distinct, explored.generated, 0, explored.depth};
+  }
+
+  // These two functions return whether they have started a search for lassos.
+  bool start_liveness_check() {
+    if (model_.needs_trace() || report_.exploration.stop != Stop::complete ||
+        open_liveness_properties().empty())
+      return false;
+    checks_liveness_ = true;
+    has_cycles_ = report_.exploration.held_back > 0 || may_run_forever(model_);
+    if (!has_cycles_) return false;
+    // The smaller search comes first because its lassos are shorter.
+    if (options_.repeats > 0) return look_for_lassos(0, first_round, final_progress());
+    return start_last_lasso_search();
+  }
+  bool start_last_lasso_search() {
+    is_last_lasso_search_ = true;
+    const std::uint64_t states =
+        lasso_states_for_a_state * report_.exploration.distinct * report_.renamings;
+    return look_for_lassos(options_.repeats, std::max(first_round, states), final_progress());
+  }
+
   // After an exhaustive search: returns why it does not prove a liveness property, and sets a bit
   // in `proved` for each property that the search for lassos proves nevertheless.
   Phrase check_liveness(std::uint64_t& proved) {
-    const Exploration& explored = report_.exploration;
-    if (explored.stop != Stop::complete || open_liveness_properties().empty()) return {};
-    const bool has_cycles = explored.held_back > 0 || may_run_forever(model_);
-    std::uint64_t searched = 0;
-    if (has_cycles) {
-      const Progress progress{explored.distinct, explored.generated, 0, explored.depth};
-      const std::uint64_t states_max =
-          std::max(first_round, lasso_states_for_a_state * explored.distinct * report_.renamings);
-      // The smaller search comes first because its lassos are shorter.
-      if (options_.repeats > 0) look_for_lassos(0, first_round, progress);
-      const LivenessResult result = look_for_lassos(options_.repeats, states_max, progress);
-      proved = result.proved;
-      searched = result.states;
-    }
+    proved = liveness_.proved;
+    const std::uint64_t searched = liveness_.states;
     // For safety, a lost message is the same as one that is not delivered yet.
     if (sends_after_work_ && options_.faults.crashes > 0) {
       proved = 0;
@@ -403,7 +437,7 @@ class Check {
           "a node could crash while it is busy and has unsent messages, and the untimed check does "
           "not model the loss of those messages");
     }
-    if (!has_cycles) return {};
+    if (!has_cycles_) return {};
     if (proved != 0) {
       report_.liveness = phrase(
           "a second search ({}) let the timers keep firing, and found no infinite loop that "
@@ -466,9 +500,8 @@ class Check {
   void judge() {
     const auto& memory = model_.memory();
     const auto& properties = model_.properties();
-    tell_of(model_, report_.exploration.findings, WayKind::shortest);
     std::uint64_t proved = 0;
-    const Phrase gap = model_.needs_trace() ? Phrase() : check_liveness(proved);
+    const Phrase gap = checks_liveness_ ? check_liveness(proved) : Phrase();
     for (std::size_t i = 0; i < properties.size(); ++i) {
       CheckedProperty checked = blank(i);
       if (found_[i]) {
@@ -513,16 +546,17 @@ class Check {
     }
   }
 
-  const CheckedProtocol& protocol_;
-  const Setup& setup_;
-  const CheckOptions& options_;
-  const WorldModel& model_;
-  const Executor& execute_;
-  const OnProgress& on_progress_;
+  const WorldModel model_;
   std::optional<WorldModel> unbounded_;                // what the scenario's own run is followed in
   std::vector<std::optional<CheckedProperty>> found_;  // by property: the best way so far
   Explorer<WorldModel> explorer_;
   SmallerBounds smaller_;
+  std::optional<WorldModel> lasso_model_;
+  std::unique_ptr<StepwiseSearch<LivenessResult>> lasso_search_;
+  LivenessResult liveness_;  // of the last search for lassos
+  bool is_last_lasso_search_ = false;
+  bool checks_liveness_ = false;
+  bool has_cycles_ = false;
   NearRuns near_;
   NearProgress near_progress_;
   std::uint64_t next_round_ = first_round;
@@ -537,20 +571,27 @@ class Check {
 
 }  // namespace
 
-Result<CheckReport> check_world(const CheckedProtocol& protocol, const Setup& setup,
-                                const CheckOptions& options, const Executor& execute,
-                                const OnProgress& on_progress) {
-  const auto session = protocol.session(setup);
+Result<std::unique_ptr<ModelCheck>> start_check(const CheckInputs& inputs) {
+  const auto session = inputs.protocol.session(inputs.setup);
   if (!session) return session.failure();
-  if (options.timed) {
-    const Status fits = fits_checker(protocol, session.value()->node_count());
+  if (inputs.options.timed) {
+    const Status fits = fits_checker(inputs.protocol, session.value()->node_count());
     if (!fits) return fits.failure();
-    return check_timed(protocol, setup, *topology_of(*protocol.info, setup), options, execute,
-                       on_progress);
+    return start_timed_check(inputs, topology_of(*inputs.protocol.info, inputs.setup));
   }
-  const auto made = WorldModel::make(protocol, setup, options);
-  if (!made) return made.failure();
-  return Check(protocol, setup, options, made.value(), execute, on_progress).run();
+  auto model = WorldModel::make(inputs.protocol, inputs.setup, inputs.options);
+  if (!model) return model.failure();
+  auto check = std::make_unique<Check>(inputs, std::move(model).value());
+  if (const Status started = check->start(); !started) return started.failure();
+  return std::unique_ptr<ModelCheck>(std::move(check));
+}
+
+Result<CheckReport> check_world(const CheckedProtocol& protocol, const Setup& setup,
+                                CheckOptions options, const SearchControl& control,
+                                const ReportProgress& on_progress) {
+  options.limits.bytes_max = control.bytes_max;
+  const auto check = start_check({protocol, setup, options, control, on_progress});
+  return check ? check.value()->run() : check.failure();
 }
 
 }  // namespace netsplit::check

@@ -34,6 +34,7 @@
 #include "core/explorer/checkpoint.h"
 #include "core/explorer/exploration.h"
 #include "core/explorer/model.h"
+#include "core/explorer/search_control.h"
 #include "core/explorer/state_list.h"
 #include "core/explorer/visited_set.h"
 
@@ -49,7 +50,18 @@ class Explorer {
   // With a keeper, what was explored is kept whenever it wants, under what it is of.
   // Requires: called once.
   Exploration run(const Executor& execute = run_in_order, const OnProgress& on_progress = {},
-                  CheckpointStore* keeper = nullptr, std::uint64_t identity = 0);
+                  CheckpointStore* keeper = nullptr, std::uint64_t identity = 0) {
+    while (step(execute, on_progress, keeper, identity)) {
+    }
+    return conclude(keeper, identity);
+  }
+  // The two parts of `run`. `step` expands one batch, and returns false if the search has ended.
+  bool step(const Executor& execute, const OnProgress& on_progress,
+            CheckpointStore* keeper = nullptr, std::uint64_t identity = 0);
+  Exploration conclude(CheckpointStore* keeper = nullptr, std::uint64_t identity = 0);
+
+  // Lets the control stop the search in the middle of a batch, which rules out checkpoints.
+  void stop_within_batches(const SearchControl& control) { control_ = &control; }
 
   // Continues with a higher limit, as if `run` had had that limit from the start.
   // Requires: the search has stopped with Stop::states.
@@ -60,6 +72,7 @@ class Explorer {
     result_.stop = Stop::complete;
     result_.frontier = 0;
     restored_ = true;
+    has_begun_ = false;
     return run(execute, on_progress);
   }
 
@@ -273,6 +286,8 @@ class Explorer {
   std::vector<Invariant<M>> invariants_;
   std::vector<int> finally_places_;  // by invariant: its bit in within_reach_
   std::vector<std::size_t> asked_;   // invariants that are to be judged in the present batch
+  const SearchControl* control_ = nullptr;
+  bool has_begun_ = false;
   bool restored_ = false;
   bool stopped_ = false;
   // Where something must never be out of reach: the graph, by number of state.
@@ -407,32 +422,39 @@ template <Model M>
 }
 
 template <Model M>
-Exploration Explorer<M>::run(const Executor& execute, const OnProgress& on_progress,
-                             CheckpointStore* keeper, std::uint64_t identity) {
-  if (restored_) {
+bool Explorer<M>::step(const Executor& execute, const OnProgress& on_progress,
+                       CheckpointStore* keeper, std::uint64_t identity) {
+  NETSPLIT_ASSERT(keeper == nullptr || control_ == nullptr);
+  if (!has_begun_ && restored_) {
     over_limit();
-  } else {
+  } else if (!has_begun_) {
     prepare();
     begin();
     take_all(execute);
   }
-  while (!stopped_ && result_.stop == Stop::complete) {
-    if (position_ == frontier_.size()) begin_level();
-    if (frontier_.empty()) break;
-    if (result_.depth > limits_.depth_max) {
-      result_.stop = Stop::depth;
-      break;
-    }
-    do_batch(execute);
-    if (stopped_ || over_limit()) break;
-    const std::uint64_t waiting = frontier_.size() - position_ + next_.size();
-    if (on_progress &&
-        !on_progress({result_.distinct, result_.generated, waiting, result_.depth})) {
-      result_.stop = Stop::cancelled;
-      break;
-    }
-    if (keeper != nullptr && keeper->wants_save(false)) keep(*keeper, identity);
+  has_begun_ = true;
+  if (stopped_ || result_.stop != Stop::complete) return false;
+  if (position_ == frontier_.size()) begin_level();
+  if (frontier_.empty()) return false;
+  if (result_.depth > limits_.depth_max) {
+    result_.stop = Stop::depth;
+    return false;
   }
+  do_batch(execute);
+  if (stopped_ || over_limit()) return false;
+  const std::uint64_t waiting = frontier_.size() - position_ + next_.size();
+  if ((on_progress &&
+       !on_progress({result_.distinct, result_.generated, waiting, result_.depth})) ||
+      (control_ != nullptr && control_->should_stop())) {
+    result_.stop = Stop::cancelled;
+    return false;
+  }
+  if (keeper != nullptr && keeper->wants_save(false)) keep(*keeper, identity);
+  return true;
+}
+
+template <Model M>
+Exploration Explorer<M>::conclude(CheckpointStore* keeper, std::uint64_t identity) {
   if (stopped_) result_.stop = Stop::violation;
   if (result_.stop != Stop::complete) {
     result_.frontier = frontier_.size() - position_ + next_.size();

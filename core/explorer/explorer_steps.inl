@@ -16,7 +16,10 @@ void Explorer<M>::expand(Slice& slice, std::size_t begin, std::size_t end) {
   for (std::size_t i = begin; i < end; ++i) {
     std::uint32_t action = 0;
     std::uint32_t edges = 0;
-    if constexpr (has_memory) fetch_ahead(i, end);
+    if constexpr (has_memory) {
+      if (control_ != nullptr && control_->should_stop_at(i - begin)) return;
+      fetch_ahead(i, end);
+    }
     const State state = frontier_[i];  // a copy: what is written meanwhile is something else
     const bool whole = next(state, Taker{*this, slice, frontier_first_ + i, action, edges}, slice);
     NETSPLIT_ASSERT(action < (1u << 24));

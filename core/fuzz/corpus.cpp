@@ -5,9 +5,6 @@
 namespace netsplit::fuzz {
 namespace {
 
-constexpr std::uint32_t states_max = 1 << 21;
-constexpr std::int64_t weight_max = std::int64_t{64} << 20;
-
 // A snapshot's size in bytes. Unlike Session::bytes_held, this estimate is the same in every build,
 // so all builds drop the same snapshots.
 std::int64_t weight_of(const Snapshot& snapshot) {
@@ -19,15 +16,21 @@ std::int64_t weight_of(const Snapshot& snapshot) {
 
 }  // namespace
 
+void Corpus::limit_memory(std::int64_t bytes) {
+  constexpr std::int64_t state_bytes = 48;
+  weight_max_ = std::min(weight_max_, bytes / 2);
+  states_max_ = std::min(states_max_, static_cast<std::uint64_t>(bytes / 2 / state_bytes));
+}
+
 bool Corpus::wants(std::uint64_t state, Cost cost) const {
   const State* known = states_.find(state);
-  if (known == nullptr) return states_.size() < states_max;
+  if (known == nullptr) return states_.size() < states_max_;
   return cost.time < known->lowest.time || cost.faults < known->lowest.faults;
 }
 
 void Corpus::count_visit(std::uint64_t state) {
   State* known = states_.find(state);
-  if (known == nullptr && states_.size() < states_max) known = &states_.add(state, {});
+  if (known == nullptr && states_.size() < states_max_) known = &states_.add(state, {});
   if (known != nullptr) ++known->visits;
 }
 
@@ -40,7 +43,7 @@ void Corpus::add(std::uint64_t state, Snapshot snapshot) {
   weight_ += weight_of(snapshot);
   groups_[std::size_t{cost.time} * Cost::fault_levels + cost.faults].push_back(
       {std::move(snapshot), known});
-  while (weight_ > weight_max) halve_largest_group();
+  while (weight_ > weight_max_) halve_largest_group();
 }
 
 const Snapshot& Corpus::choose(Rng& rng) {

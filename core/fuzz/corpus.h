@@ -29,6 +29,9 @@ struct Snapshot {
 
 class Corpus {
  public:
+  // Lowers the number of states and snapshots that the corpus keeps, if they need more than this.
+  void limit_memory(std::int64_t bytes);
+
   std::size_t state_count() const { return states_.size(); }
   bool empty() const { return weight_ == 0; }
 
@@ -64,6 +67,8 @@ class Corpus {
   check::InternTable<State> states_;
   std::array<std::vector<Entry>, std::size_t{Cost::time_levels} * Cost::fault_levels> groups_;
   std::int64_t weight_ = 0;
+  std::int64_t weight_max_ = std::int64_t{64} << 20;
+  std::uint64_t states_max_ = 1 << 21;
 };
 
 }  // namespace netsplit::fuzz

@@ -29,7 +29,6 @@ constexpr std::uint64_t long_run_steps_max = 50'000;
 constexpr std::uint64_t long_storms_percent = 30;  // of all steps
 constexpr std::size_t snapshots_per_scope_max = 12;
 constexpr std::int32_t snapshot_nodes_max = 2'000;  // larger worlds take too much memory
-constexpr std::uint64_t steps_per_stop_check = 16;
 
 struct RunPlan {
   Rng rng;
@@ -104,7 +103,7 @@ class Fuzzer final : public Search {
  public:
   Fuzzer(const Setup& setup, const Options& options,
          const std::vector<check::SweptProperty>& properties, std::unique_ptr<Session> initial,
-         const Control& control);
+         const SearchControl& control);
   bool run_round() override;
   void exclude(std::string_view property) override;
   const Report& report() const override { return report_; }
@@ -129,7 +128,7 @@ class Fuzzer final : public Search {
 
   const Setup& setup_;
   const Options& options_;
-  const Control& control_;
+  const SearchControl& control_;
   std::unique_ptr<const Session> initial_;
   std::vector<check::SweptProperty> judged_;
   std::optional<check::FaultRules> model_;
@@ -152,15 +151,17 @@ class Fuzzer final : public Search {
 
 Fuzzer::Fuzzer(const Setup& setup, const Options& options,
                const std::vector<check::SweptProperty>& properties,
-               std::unique_ptr<Session> initial, const Control& control)
+               std::unique_ptr<Session> initial, const SearchControl& control)
     : setup_(setup),
       options_(options),
       control_(control),
       initial_(std::move(initial)),
-      activity_(check::measure_activity(*initial_, control.should_stop)),
+      activity_(check::measure_activity(*initial_, [&] { return control.should_stop(); })),
       handlers_run_(handler_count(initial_->protocol())),
       satisfied_(properties.size()),
       undecided_(properties.size()) {
+  for (Corpus& corpus : corpora_)
+    corpus.limit_memory(control.bytes_max / std::int64_t{scope_count});
   if (options.fault_model) model_.emplace(*options.fault_model, setup);
   bool any_needs_model = false;
   bool any_unconditional = false;
@@ -209,7 +210,6 @@ bool Fuzzer::run_round() {
     merge(std::move(result));
   }
   list_gaps();
-  if (control_.on_progress) control_.on_progress(report_);
   return !stopped || report_.finding;
 }
 
@@ -260,7 +260,7 @@ Setup Fuzzer::starting_setup(const Limits& limits, Rng& rng, bool with_random_fa
 
 RunResult Fuzzer::run(RunPlan plan) const {
   RunResult result;
-  if (control_.should_stop && control_.should_stop()) return result;
+  if (control_.should_stop()) return result;
   Rng& rng = plan.rng;
   const Snapshot* from = plan.from;
   const auto arenas = plan.may_be_long ? static_cast<std::uint32_t>(limits_.size()) : short_limits_;
@@ -296,9 +296,7 @@ RunResult Fuzzer::run(RunPlan plan) const {
   Observer observer(*session);
   std::array<std::size_t, scope_count> snapshots_taken{};
   while (session->now_us() <= end_us && result.steps < steps_max && session->step_unrecorded()) {
-    if (++result.steps % steps_per_stop_check == 0 && control_.should_stop &&
-        control_.should_stop())
-      return result;
+    if (control_.should_stop_at(++result.steps)) return result;
     // A handler that exceeds its limit is very slow, and would do so again and again.
     if (look_for_violation(*session, result) || handler_error(session->properties()) != nullptr)
       break;
@@ -374,8 +372,9 @@ bool Fuzzer::look_for_violation(const Session& session, RunResult& result) const
     if (property.needs_model && model_->exceeded_by(session.setup(), session.counters())) continue;
     if (property.kind == PropertyKind::finally) {
       const std::unique_ptr<Session> continued = session.clone();
-      const check::Recovery recovery = check::await_recovery(
-          *continued, property.place, check::Patience::verdict, control_.should_stop);
+      const check::Recovery recovery =
+          check::await_recovery(*continued, property.place, check::Patience::verdict,
+                                [&] { return control_.should_stop(); });
       result.steps += continued->steps() - session.steps();
       result.steps_in_calm += continued->steps() - session.steps();
       if (recovery == check::Recovery::too_many_steps || recovery == check::Recovery::failed)
@@ -447,7 +446,7 @@ void Fuzzer::list_gaps() {
 
 Result<std::unique_ptr<Search>> Search::make(const Setup& setup, const Options& options,
                                              const check::MakeSession& make_session,
-                                             const Control& control) {
+                                             const SearchControl& control) {
   if (is_recording(setup)) return recording_is_fixed();
   if (setup.manual) {
     return Error{
@@ -464,11 +463,14 @@ Result<std::unique_ptr<Search>> Search::make(const Setup& setup, const Options& 
 }
 
 Result<Report> search(const Setup& setup, const Options& options,
-                      const check::MakeSession& make_session, const Control& control) {
+                      const check::MakeSession& make_session, const SearchControl& control,
+                      const OnRound& on_round) {
   const Result<std::unique_ptr<Search>> made = Search::make(setup, options, make_session, control);
   if (!made) return made.failure();
   Search& search = *made.value();
-  while (!search.report().finding && search.run_round()) {
+  for (bool has_more = true; has_more && !search.report().finding;) {
+    has_more = search.run_round();
+    if (on_round) on_round(search.report());
   }
   return search.report();
 }

@@ -15,7 +15,7 @@
 
 #include "core/activity/activity.h"
 #include "core/base/result.h"
-#include "core/explorer/exploration.h"
+#include "core/explorer/search_control.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::fuzz {
@@ -57,13 +57,7 @@ struct Report {
   std::optional<Finding> finding;
 };
 
-struct Control {
-  check::Executor execute = check::run_in_order;
-  // Ends the search if it returns true. All threads call it, every few steps.
-  std::function<bool()> should_stop;
-  // Called between rounds, with the counts filled in.
-  std::function<void(const Report&)> on_progress;
-};
+using OnRound = std::function<void(const Report&)>;
 
 // A search that the caller advances round by round.
 class Search {
@@ -73,7 +67,7 @@ class Search {
   // property.
   static Result<std::unique_ptr<Search>> make(const Setup& setup, const Options& options,
                                               const check::MakeSession& make_session,
-                                              const Control& control);
+                                              const SearchControl& control);
   virtual ~Search() = default;
 
   // Returns false if the search was stopped or has made all its runs.
@@ -87,6 +81,7 @@ class Search {
 
 // Searches until the first finding. Errors: those of Search::make.
 Result<Report> search(const Setup& setup, const Options& options,
-                      const check::MakeSession& make_session, const Control& control = {});
+                      const check::MakeSession& make_session, const SearchControl& control = {},
+                      const OnRound& on_round = {});
 
 }  // namespace netsplit::fuzz

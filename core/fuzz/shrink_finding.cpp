@@ -23,12 +23,14 @@ std::size_t place_of(const Session& run, const std::string& property) {
   return static_cast<std::size_t>(found - states.begin());
 }
 
-bool stays_violated(Session& run, const std::string& property, check::Patience patience) {
+bool stays_violated(Session& run, const std::string& property, check::Patience patience,
+                    const SearchControl& control) {
   const std::size_t place = place_of(run, property);
   const PropertyState& state = run.properties()[place];
   if (state.standing != PropertyStatus::violated) return false;
-  return state.kind != PropertyKind::finally ||
-         check::await_recovery(run, place, patience) == check::Recovery::stalled;
+  return state.kind != PropertyKind::finally || check::await_recovery(run, place, patience, [&] {
+                                                  return control.should_stop();
+                                                }) == check::Recovery::stalled;
 }
 
 bool has_entry(const Setup& run, const Input& entry) {
@@ -37,37 +39,39 @@ bool has_entry(const Setup& run, const Input& entry) {
 
 }  // namespace
 
-bool is_confirmed(const Finding& finding, const check::MakeSession& make_session) {
+bool is_confirmed(const Finding& finding, const check::MakeSession& make_session,
+                  const SearchControl& control) {
   const Result<std::unique_ptr<Session>> run = make_session(finding.setup);
-  if (!run) return false;
-  run.value()->run_unrecorded(std::make_shared<const Setup>(finding.setup));
-  return stays_violated(*run.value(), finding.property, check::Patience::verdict);
+  return run && finish_run(*run.value(), control) &&
+         stays_violated(*run.value(), finding.property, check::Patience::verdict, control);
 }
 
-Setup with_early_end(const Finding& finding, const check::MakeSession& make_session) {
+Setup with_early_end(const Finding& finding, const check::MakeSession& make_session,
+                     const SearchControl& control) {
   if (finding.kind != PropertyKind::finally) return finding.setup;
   const std::unique_ptr<Session> run = make_session(finding.setup).value();
   const std::size_t place = place_of(*run, finding.property);
   Setup early = finding.setup;
   early.until_us = std::max<Time>(early.script.empty() ? 0 : early.script.back().at_us, 1);
-  run->run_unrecorded(std::make_shared<const Setup>(finding.setup));
+  if (!finish_run(*run, control)) return finding.setup;
   if (run->ending() == Ending::quiet) {
     early.until_us = std::max(early.until_us, run->now_us());
     return early;
   }
-  run->run_unrecorded(std::make_shared<const Setup>(early));
+  run->restart(std::make_shared<const Setup>(early));
+  if (!finish_run(*run, control)) return finding.setup;
   for (int round = 0; round < shown_rounds; ++round) {
     early.until_us = std::max(early.until_us, check::end_of_round_us(*run));
     if (early.until_us >= finding.setup.until_us) return finding.setup;
     run->set_until(early.until_us);
-    while (run->step_unrecorded()) {
-    }
+    if (!finish_run(*run, control)) return finding.setup;
   }
   return run->properties()[place].standing == PropertyStatus::violated ? early : finding.setup;
 }
 
 Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
                                      const Finding& finding, const check::MakeSession& make_session,
+                                     const SearchControl& control,
                                      const check::OnShrink& on_shrink) {
   std::vector<Input> required = setup.script;
   std::erase_if(required, [&](const Input& entry) {
@@ -90,19 +94,20 @@ Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules
   };
   const check::ShrinkLimits limits{shrink_runs_max, shrink_work_max, true, [&](Session& run) {
                                      return stays_violated(run, finding.property,
-                                                           check::Patience::shrinking);
+                                                           check::Patience::shrinking, control);
                                    }};
   Result<check::Shrunk> shrunk =
-      check::shrink(finding.setup, finding.property, make_if_allowed, limits, on_shrink);
+      check::shrink(finding.setup, finding.property, make_if_allowed, limits, control, on_shrink);
+  if (!shrunk && control.should_stop()) return check::Shrunk{finding.setup, 0, false};
   if (!shrunk) return shrunk;
   // Shrinking has little patience, so it can turn a run that is stuck into one that is only slow.
   Finding smaller{finding.property, finding.kind, std::move(shrunk.value().setup)};
   if (finding.kind == PropertyKind::finally && smaller.setup != finding.setup &&
-      !is_confirmed(smaller, make_session)) {
+      !is_confirmed(smaller, make_session, control)) {
     smaller = finding;
     shrunk.value().finished = false;
   }
-  shrunk.value().setup = with_early_end(smaller, make_session);
+  shrunk.value().setup = with_early_end(smaller, make_session, control);
   return shrunk;
 }
 

@@ -14,14 +14,17 @@ namespace netsplit::fuzz {
 // Errors: the finding's run does not violate its property, or exceeds the rules.
 Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
                                      const Finding& finding, const check::MakeSession& make_session,
+                                     const SearchControl& control = {},
                                      const check::OnShrink& on_shrink = {});
 
 // Whether the run violates the property. A liveness property must also stay violated when the run
-// continues.
-bool is_confirmed(const Finding& finding, const check::MakeSession& make_session);
+// continues. Returns false if the control stops the run.
+bool is_confirmed(const Finding& finding, const check::MakeSession& make_session,
+                  const SearchControl& control = {});
 
 // A run that violates a liveness property, ended soon after its last schedule entry. Other findings
 // stay as they are. Requires: the finding is confirmed.
-Setup with_early_end(const Finding& finding, const check::MakeSession& make_session);
+Setup with_early_end(const Finding& finding, const check::MakeSession& make_session,
+                     const SearchControl& control = {});
 
 }  // namespace netsplit::fuzz

@@ -4,13 +4,12 @@
 
 namespace netsplit::jobs {
 
-Result<JobResult> grade_attempt(const JobRequest& request, Teller& teller) {
+Result<JobResult> grade_attempt(const JobRequest& request, const SearchControl& control, Teller&) {
   const Scenario& attempt = request.scenario;
   const Scenario reference = attempt.challenge ? challenge::reference_of(attempt) : attempt;
   if (const Status valid = challenge::validate(reference); !valid) return valid.failure();
   challenge::Grade grade =
-      challenge::grade(reference, attempt.setup, attempt.challenge->answered_impossible,
-                       [&] { return !teller.go_on({}); });
+      challenge::grade(reference, attempt.setup, attempt.challenge->answered_impossible, control);
   JobResult result;
   result.standing = grade.outcome == challenge::Outcome::solved      ? PropertyStatus::holds
                     : grade.outcome == challenge::Outcome::undecided ? PropertyStatus::open

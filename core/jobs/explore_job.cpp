@@ -91,7 +91,6 @@ class FoundSoFar {
     if (worst) so_far_.headline = found_headline(scenario_, property);
     all.insert(worst ? all.begin() : all.end(), std::move(finding));
     so_far_.standing = PropertyStatus::violated;
-    so_far_.elapsed_ms = teller_.elapsed_ms();
     teller_.found(so_far_);
   }
 
@@ -103,22 +102,21 @@ class FoundSoFar {
 
 }  // namespace
 
-Result<JobResult> explore(const JobRequest& request, const JobHelp& help, Teller& teller) {
+Result<JobResult> explore(const JobRequest& request, const SearchControl& control, Teller& teller) {
   Result<CheckPlan> plan = plan_check(request.scenario, request.check);
   if (!plan) return plan.failure();
   const Scenario& scenario = plan.value().scenario;
   check::CheckOptions& options = plan.value().options;
-  options.limits.bytes_max = request.bytes_max;
   FoundSoFar found(scenario, teller);
   options.on_found = [&](const check::CheckedProperty& property) { found.add(property); };
   const Result<check::CheckReport> made =
-      explore_setup(scenario.setup, options, help.execute, [&](const check::Progress& progress) {
+      explore_setup(scenario.setup, options, control, [&](const check::Progress& progress) {
         JobProgress at;
         at.done = progress.distinct;
         at.steps = progress.generated;
         at.frontier = progress.frontier;
         at.depth = progress.depth;
-        return teller.go_on(at);
+        teller.report(at);
       });
   if (!made) return made.failure();
   const check::CheckReport& report = made.value();
@@ -129,7 +127,7 @@ Result<JobResult> explore(const JobRequest& request, const JobHelp& help, Teller
   result.headline = explored_headline(scenario, report, verdict, stop);
   if (verdict.outcome == RunVerdict::as_expected) result.standing = PropertyStatus::holds;
   if (verdict.worst != nullptr) result.standing = PropertyStatus::violated;
-  result.coverage = check_coverage(scenario, options, report, stop, teller.elapsed_ms());
+  result.coverage = check_coverage(scenario, options, report, stop, control.elapsed_ms());
   result.offers_small_setup = should_offer_small_setup(scenario, report);
   if (request.check.small)
     result.coverage.insert(result.coverage.begin(), {phrase("Scenario"), plan.value().small_setup});

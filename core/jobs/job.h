@@ -108,8 +108,10 @@ std::string job_command(const JobRequest& request);
 // What the core does not have of itself.
 struct JobHelp {
   check::Executor execute = check::run_in_order;
-  std::function<std::int64_t()> now_ms;          // any clock that does not go back
-  std::function<bool(const std::string&)> tell;  // news, some ten times a second; false cancels
+  std::function<void(const std::string&)> tell;  // news, some ten times a second
+  // Any thread may call these two functions.
+  std::function<std::int64_t()> now_ms;  // any clock that does not go back
+  std::function<bool()> is_cancelled = [] { return false; };
 };
 
 // Does what the request says; the last news. Requires: now_ms and tell are set. A request about a

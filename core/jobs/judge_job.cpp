@@ -68,21 +68,21 @@ JobFinding finding_of_part(const check::History& history, const check::PartRulin
 
 }  // namespace
 
-Result<JobResult> judge(const JobRequest& request, Teller& teller) {
+Result<JobResult> judge(const JobRequest& request, const SearchControl& control, Teller& teller) {
   const auto made = make_session(request.scenario.setup);
   if (!made) return made.failure();
   Session& session = *made.value();
   JobProgress at;
-  while (teller.go_on(at) && at.done == session.steps()) {
-    for (int i = 0; i < 4096 && session.step(nullptr); ++i) {
-    }
-    at.done = at.done == session.steps() ? at.done + 1 : session.steps();
+  constexpr std::uint64_t steps_per_report = 4096;
+  while (!control.should_stop_at(at.done) && session.step(nullptr)) {
+    if (at.done++ % steps_per_report == 0) teller.report(at);
   }
+  const bool is_cut_short = session.ending() == Ending::running;
   const std::vector<OperationRecord> records = session.history();
   const Result<check::History> history = history_of_session(session);
   if (!history) return history.failure();
   check::JudgeLimits limits;
-  limits.bytes_max = request.bytes_max / 2;
+  limits.bytes_max = control.bytes_max / 2;
   const check::Judgement judgement = check::judge(history.value(), limits);
   JobResult result;
   const std::array headlines{phrase("The clients' history is linearizable"),
@@ -97,11 +97,11 @@ Result<JobResult> judge(const JobRequest& request, Teller& teller) {
   result.coverage.push_back(
       {phrase("Checked"), plural(count, "{} operation on a {}", "{} operations on a {}",
                                  {supplied(check::object_in_words(history.value()))}) +
-                              ", " + taken_text(teller.elapsed_ms(), teller.out_of_time())});
-  result.coverage.push_back({phrase("Scope"), teller.out_of_time()
-                                                  ? phrase("the first {} steps of this run",
-                                                           {count_phrase(session.steps())})
-                                                  : phrase("this run only, from start to end")});
+                              ", " + taken_text(control.elapsed_ms(), is_cut_short)});
+  result.coverage.push_back(
+      {phrase("Scope"),
+       is_cut_short ? phrase("the first {} steps of this run", {count_phrase(session.steps())})
+                    : phrase("this run only, from start to end")});
   // What does not fit comes first.
   for (const bool good : {false, true}) {
     for (const check::PartRuling& part : judgement.parts) {

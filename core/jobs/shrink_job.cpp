@@ -9,13 +9,13 @@
 
 namespace netsplit::jobs {
 
-Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
+Result<JobResult> shrink(const JobRequest& request, const SearchControl& control, Teller& teller) {
   const Result<ShrunkScenario> made = shrink_scenario(
-      request.scenario, request.property, [&](std::int64_t runs, const Setup& smallest) {
+      request.scenario, request.property, control, [&](std::int64_t runs, const Setup& smallest) {
         JobProgress at;
         at.done = static_cast<std::uint64_t>(runs);
         at.left = smallest.script.size();
-        return teller.go_on(at);
+        teller.report(at);
       });
   if (!made) return made.failure();
   const auto& [property, shrunk, found] = made.value();
@@ -25,8 +25,9 @@ Result<JobResult> shrink(const JobRequest& request, Teller& teller) {
       plural(shrunk.setup.script.size(), "{} schedule entry is enough to violate \"{}\"",
              "{} schedule entries are enough to violate \"{}\"", {supplied(words(property))});
   result.coverage.push_back(
-      {phrase("Tried"), plural(static_cast<std::uint64_t>(shrunk.runs), "{} run", "{} runs") +
-                            ", " + taken_text(teller.elapsed_ms(), teller.out_of_time())});
+      {phrase("Tried"),
+       plural(static_cast<std::uint64_t>(shrunk.runs), "{} run", "{} runs") + ", " +
+           taken_text(control.elapsed_ms(), !shrunk.finished && control.is_out_of_time())});
   result.coverage.push_back(
       {phrase("Minimality"), shrunk.finished
                                  ? phrase("No single schedule entry can be removed. Several "

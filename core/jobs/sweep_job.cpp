@@ -78,7 +78,7 @@ Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
 }
 
 void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDriver& driver,
-                    const Teller& teller) {
+                    const SearchControl& control) {
   const SweepHeader& header = driver.request().header;
   const SweepTotals& totals = driver.totals();
   const std::uint64_t wanted = driver.seeds_in_shard();
@@ -97,7 +97,7 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
   result.coverage.push_back(
       {phrase("Seeds"), phrase("{} of {}", {count_phrase(totals.runs), count_phrase(wanted)}) +
                             ", " + plural(totals.steps, "{} step", "{} steps") + ", " +
-                            taken_text(teller.elapsed_ms(), teller.out_of_time())});
+                            taken_text(control.elapsed_ms(), !driver.is_complete())});
   result.coverage.push_back({phrase("Injected"), listed_words(header.faults)});
   if (!header.fault_model.empty()) {
     result.coverage.push_back({phrase("Fault model"), header.fault_model});
@@ -121,7 +121,7 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
 
 }  // namespace
 
-Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& teller) {
+Result<JobResult> sweep(const JobRequest& request, const SearchControl& control, Teller& teller) {
   const Result<SweptNames> names = swept_names(request.scenario);
   if (!names) return names.failure();
   const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
@@ -130,26 +130,22 @@ Result<JobResult> sweep(const JobRequest& request, const JobHelp& help, Teller& 
   const check::Sweep& sweep = made.value();
   const SweepHeader header = sweep_header(request.scenario, sweep, request.seeds, {});
   SweepDriver driver({request.scenario, sweep, header, names.value().expected});
-  SweepControl control;
-  control.execute = help.execute;
-  control.first_batch_size = 2;
-  control.now_ms = help.now_ms;
-  control.on_progress = [&] {
+  const auto on_batch = [&](const std::vector<check::SweptBlock>&) -> Status {
     JobProgress at;
     at.total = driver.seeds_in_shard();
     at.done = driver.totals().runs;
     at.steps = driver.totals().steps;
     at.failing = driver.totals().failing;
-    // A complete sweep must not report that it reached the time limit.
-    return driver.is_complete() || teller.go_on(at);
+    teller.report(at);
+    return Done{};
   };
-  if (const Status swept = driver.run(control); !swept) return swept.failure();
+  if (const Status swept = driver.run(control, 2, on_batch); !swept) return swept.failure();
   JobResult result;
   const bool expected = driver.unexpected_failures().count == 0;
   const SweepFailures& shown = expected ? driver.expected_failures() : driver.unexpected_failures();
   for (const FoundSeed& found : shown.first)
     result.findings.push_back(finding_of_seed(sweep, found, expected));
-  describe_sweep(result, names.value(), driver, teller);
+  describe_sweep(result, names.value(), driver, control);
   return result;
 }
 

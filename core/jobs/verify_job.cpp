@@ -46,16 +46,9 @@ JobResult result_of_verified(const VerifyReport& report, bool is_final) {
 
 }  // namespace
 
-Result<JobResult> verify(const JobRequest& request, const JobHelp& help, Teller& teller) {
-  VerifyControl control;
-  control.execute = help.execute;
-  control.bytes_max = request.bytes_max / 2;
-  control.time_ms_max = request.time_ms_max;
-  control.now_ms = help.now_ms;
-  // The teller changes only between the parallel parts of the search.
-  control.is_cancelled = [&] { return teller.cancelled(); };
+Result<JobResult> verify(const JobRequest& request, const SearchControl& control, Teller& teller) {
   std::uint64_t reported = 0;
-  control.on_progress = [&](const VerifyReport& report) {
+  const auto on_progress = [&](const VerifyReport& report) {
     JobProgress at;
     at.done = report.random.runs;
     at.states = report.states;
@@ -63,12 +56,13 @@ Result<JobResult> verify(const JobRequest& request, const JobHelp& help, Teller&
       at.failing += property.counterexample ? 1 : 0;
     if (std::exchange(reported, at.failing) != at.failing)
       teller.found(result_of_verified(report, false));
-    teller.go_on(at);
+    teller.report(at);
   };
-  const Result<VerifyReport> report = verify_scenario(request.scenario, request.verify, control);
+  const Result<VerifyReport> report =
+      verify_scenario(request.scenario, request.verify, control, on_progress);
   if (!report) return report.failure();
   JobResult result = result_of_verified(report.value(), true);
-  result.coverage = verify_coverage(request.scenario, report.value(), teller.elapsed_ms());
+  result.coverage = verify_coverage(request.scenario, report.value(), control.elapsed_ms());
   return result;
 }
 

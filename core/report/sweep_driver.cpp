@@ -21,19 +21,18 @@ Status SweepDriver::resume(const std::vector<check::SweptBlock>& saved) {
   return Done{};
 }
 
-Status SweepDriver::run(const SweepControl& control) {
+Status SweepDriver::run(const SearchControl& control, std::uint64_t batch_size,
+                        const OnSweptBatch& on_batch) {
   // Batches grow until they keep the threads busy, but stay short enough for progress reports.
   constexpr std::int64_t short_batch_ms = 50;
   constexpr std::uint64_t large_batch_size = 4096;
-  std::uint64_t batch_size = control.first_batch_size;
-  while (control.on_progress() && !control.is_interrupted() && !is_complete()) {
-    const std::int64_t from_ms = control.now_ms();
+  while (!control.should_stop() && !is_complete()) {
+    const std::int64_t from_ms = control.elapsed_ms();
     const std::vector<check::SweptBlock> blocks = run_batch(control, batch_size);
-    if (control.now_ms() - from_ms < short_batch_ms && batch_size < large_batch_size)
+    if (control.elapsed_ms() - from_ms < short_batch_ms && batch_size < large_batch_size)
       batch_size *= 2;
-    const Status saved = control.save(blocks);
-    if (!saved) return saved;
     for (const check::SweptBlock& block : blocks) add(block);
+    if (const Status saved = on_batch(blocks); !saved) return saved;
   }
   return Done{};
 }
@@ -60,16 +59,16 @@ std::optional<FoundSeed> SweepDriver::find_unjudged_violation() const {
 }
 
 // After an interrupt, returns only the blocks before the first block that did not run.
-std::vector<check::SweptBlock> SweepDriver::run_batch(const SweepControl& control,
+std::vector<check::SweptBlock> SweepDriver::run_batch(const SearchControl& control,
                                                       std::uint64_t size) const {
   const check::SeedRange& seeds = request_.header.seeds;
   const std::uint64_t stride = request_.header.shard.count;
   const std::uint64_t remaining = (seeds.blocks() - next_block_ - 1) / stride + 1;
   std::vector<check::SweptBlock> blocks(static_cast<std::size_t>(std::min(size, remaining)));
   control.execute(static_cast<std::int32_t>(blocks.size()), [&](std::int32_t i) {
-    if (control.is_interrupted()) return;
+    if (control.should_stop()) return;
     const auto at = static_cast<std::size_t>(i);
-    blocks[at] = request_.sweep.run_block(seeds, next_block_ + at * stride);
+    blocks[at] = request_.sweep.run_block(seeds, next_block_ + at * stride, control);
   });
   const auto is_skipped = [](const check::SweptBlock& block) { return block.runs == 0; };
   blocks.erase(std::find_if(blocks.begin(), blocks.end(), is_skipped), blocks.end());

@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "core/explorer/exploration.h"
 #include "core/report/sweep_report.h"
 
 namespace netsplit {
@@ -26,19 +25,8 @@ struct SweepRequest {
   };
 };
 
-// Only `is_interrupted` is called from the executor's threads.
-struct SweepControl {
-  check::Executor execute = check::run_in_order;
-  std::uint64_t first_batch_size = 1;    // in blocks; at least 1
-  std::function<std::int64_t()> now_ms;  // a monotonic clock; required
-  // Called before the first batch and after every batch. Returning false stops the sweep.
-  std::function<bool()> on_progress = [] { return true; };
-  // Called before every block, to stop the sweep within a batch. Once true, it must stay true.
-  std::function<bool()> is_interrupted = [] { return false; };
-  // Receives the blocks of each batch, in order, before they count towards the results.
-  std::function<Status(const std::vector<check::SweptBlock>&)> save =
-      [](const std::vector<check::SweptBlock>&) { return Status(Done{}); };
-};
+// Receives the blocks of each batch, in order, once they count towards the results.
+using OnSweptBatch = std::function<Status(const std::vector<check::SweptBlock>&)>;
 
 // A count of failing seeds, and the first `shown_seeds_max` of them.
 struct SweepFailures {
@@ -54,8 +42,9 @@ class SweepDriver {
 
   // Adds the blocks that an earlier run saved. Errors: a block is not the shard's next block.
   Status resume(const std::vector<check::SweptBlock>& saved);
-  // Runs the remaining blocks, until `control` stops the sweep. Errors: those of `control.save`.
-  Status run(const SweepControl& control);
+  // Runs the remaining blocks, until `control` stops the sweep. Errors: those of `on_batch`.
+  // The first batch has `batch_size` blocks.
+  Status run(const SearchControl& control, std::uint64_t batch_size, const OnSweptBatch& on_batch);
 
   const SweepRequest& request() const { return request_; }
   std::uint64_t seeds_in_shard() const;
@@ -68,7 +57,7 @@ class SweepDriver {
   std::optional<FoundSeed> find_unjudged_violation() const;
 
  private:
-  std::vector<check::SweptBlock> run_batch(const SweepControl& control, std::uint64_t size) const;
+  std::vector<check::SweptBlock> run_batch(const SearchControl& control, std::uint64_t size) const;
   void add(const check::SweptBlock& block);
   bool is_expected(const check::FailingSeed& failing) const;
 

@@ -147,14 +147,14 @@ Result<std::unique_ptr<Session>> make_session(const Setup& setup) {
 }
 
 Result<check::CheckReport> explore_setup(const Setup& setup, const check::CheckOptions& options,
-                                         const check::Executor& execute,
-                                         const check::OnProgress& on_progress) {
+                                         const SearchControl& control,
+                                         const check::ReportProgress& on_progress) {
   const Result<ProtocolEntry> known = protocol_of(setup);
   if (!known) return known.failure();
   if (is_recording(setup)) return recording_is_fixed();
   check::CheckOptions own = options;
   if (options.keeper != nullptr) own.identity = identity_of(setup, options);
-  return check::check_world(*known.value().checked, setup, own, execute, on_progress);
+  return check::check_world(*known.value().checked, setup, std::move(own), control, on_progress);
 }
 
 }  // namespace netsplit

@@ -8,6 +8,7 @@
 
 #include "core/base/result.h"
 #include "core/check/check.h"
+#include "core/explorer/search_control.h"
 #include "core/run/session.h"
 #include "core/scenario/scenario.h"
 
@@ -50,10 +51,10 @@ Result<ProtocolEntry> protocol_of(const Setup& setup);
 // that is out of range.
 Result<std::unique_ptr<Session>> make_session(const Setup& setup);
 
-// Explores every run of the setup. The executor and the progress are the explorer's.
+// Explores every run of the setup.
 // Errors: as make_session, and what a check cannot take.
 Result<check::CheckReport> explore_setup(const Setup& setup, const check::CheckOptions& options,
-                                         const check::Executor& execute = check::run_in_order,
-                                         const check::OnProgress& on_progress = {});
+                                         const SearchControl& control = {},
+                                         const check::ReportProgress& on_progress = {});
 
 }  // namespace netsplit

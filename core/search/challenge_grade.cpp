@@ -32,7 +32,7 @@ std::optional<check::CheckOptions> bounds_covering_moves(const Scenario& scenari
 }
 
 // The answer "impossible" is about the challenge, not about what is left after some moves.
-Grade grade_impossibility(const Scenario& reference, const std::function<bool()>& should_stop) {
+Grade grade_impossibility(const Scenario& reference, const SearchControl& control) {
   const Challenge& challenge = *reference.challenge;
   if (challenge.solution || search_moves(reference, solver_steps_max).solution) {
     Grade refuted = graded_as(Outcome::failed, phrase("There is a solution."));
@@ -48,9 +48,7 @@ Grade grade_impossibility(const Scenario& reference, const std::function<bool()>
   if (!options) return grade;
   options->widening = false;
   options->limits.states_max = states_max_of(challenge);
-  const Result<check::CheckReport> checked =
-      explore_setup(scenario.setup, *options, check::run_in_order,
-                    [&](const check::Progress&) { return !should_stop(); });
+  const Result<check::CheckReport> checked = explore_setup(scenario.setup, *options, control);
   if (!checked || !check_verdict_of(scenario, checked.value()).is_exhaustive) return grade;
   const check::CheckReport& report = checked.value();
   for (const check::CheckedProperty& property : report.properties) {
@@ -73,12 +71,11 @@ Grade grade_impossibility(const Scenario& reference, const std::function<bool()>
 }
 
 Grade grade_moves(const Scenario& reference, const Setup& attempt, bool answers_impossible,
-                  const std::function<bool()>& should_stop) {
-  const Replay played = replay(reference, attempt, should_stop);
+                  const SearchControl& control) {
+  const Replay played = replay(reference, attempt, control);
   if (!played.rejection.empty()) return graded_as(Outcome::rejected, played.rejection);
   if (!played.finding) {
-    if (answers_impossible && !played.was_stopped)
-      return grade_impossibility(reference, should_stop);
+    if (answers_impossible && !played.was_stopped) return grade_impossibility(reference, control);
     return graded_as(Outcome::failed, phrase("The run ends without reaching the goal."));
   }
   const Phrase moves = score_text(ChallengeKind::break_it, {}, played.score);
@@ -103,15 +100,16 @@ Grade graded_as(Outcome outcome, Phrase reason) {
 }
 
 Grade grade(const Scenario& reference, const Setup& attempt, bool answers_impossible,
-            const std::function<bool()>& should_stop) {
+            const SearchControl& control) {
   bool was_stopped = false;
-  const std::function<bool()> is_stopped = [&] {
-    was_stopped = was_stopped || (should_stop && should_stop());
+  SearchControl fixed;  // the caller's clock and memory must not influence the grade
+  fixed.is_cancelled = [&] {
+    was_stopped = was_stopped || control.should_stop();
     return was_stopped;
   };
   Grade result = reference.challenge->kind == ChallengeKind::fix_it
-                     ? grade_fix(reference, attempt, is_stopped)
-                     : grade_moves(reference, attempt, answers_impossible, is_stopped);
+                     ? grade_fix(reference, attempt, fixed)
+                     : grade_moves(reference, attempt, answers_impossible, fixed);
   if (was_stopped) return graded_as(Outcome::undecided, phrase("Grading was stopped."));
   return result;
 }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 
@@ -31,8 +30,8 @@ Grade graded_as(Outcome outcome, Phrase reason);
 std::uint64_t states_max_of(const Challenge& challenge);
 
 // The searches use one thread, fixed seeds and the challenge's counts, so the grade is the same on
-// every machine unless `should_stop` returns true. Requires: the reference is valid.
+// every machine unless the control stops them. Requires: the reference is valid.
 Grade grade(const Scenario& reference, const Setup& attempt, bool answers_impossible,
-            const std::function<bool()>& should_stop = {});
+            const SearchControl& control = {});
 
 }  // namespace netsplit::challenge

@@ -56,14 +56,14 @@ Grade in_other_workload(Grade failure) {
 
 class FixGrader {
  public:
-  FixGrader(const Scenario& reference, Setup fix, const std::function<bool()>& should_stop)
+  FixGrader(const Scenario& reference, Setup fix, const SearchControl& control)
       : reference_(reference),
         challenge_(*reference.challenge),
         fix_(std::move(fix)),
-        should_stop_(should_stop) {}
+        control_(control) {}
 
   Grade grade() {
-    const Replay own = replay(reference_, fix_, should_stop_);
+    const Replay own = replay(reference_, fix_, control_);
     if (std::optional<Grade> failure = failure_in_run(fix_, own)) return std::move(*failure);
     // The plain runs come before all searches, because they take almost no time.
     std::vector<Setup> others;
@@ -72,7 +72,7 @@ class FixGrader {
       Setup& fixed = others.emplace_back(other.setup);
       fixed.code = fix_.code;
       fixed.parameters = fix_.parameters;
-      if (std::optional<Grade> failure = failure_in_run(fixed, replay(other, fixed, should_stop_)))
+      if (std::optional<Grade> failure = failure_in_run(fixed, replay(other, fixed, control_)))
         return in_other_workload(std::move(*failure));
     }
     if (std::optional<Grade> failure = failure_in_searches(fix_)) return std::move(*failure);
@@ -130,14 +130,13 @@ class FixGrader {
   Result<VerifyReport> verify(const Scenario& scenario) const {
     VerifyRequest request;
     request.runs_max = static_cast<std::uint64_t>(std::max(challenge_.runs, graded_runs_min));
-    VerifyControl control;
-    control.states_max = states_max_of(challenge_);
+    request.states_max = states_max_of(challenge_);
     bool has_violation = false;  // one counterexample decides the grade
-    control.on_progress = [&](const VerifyReport& report) {
+    SearchControl control = control_;
+    control.is_cancelled = [&] { return has_violation || control_.is_cancelled(); };
+    return verify_scenario(scenario, request, control, [&](const VerifyReport& report) {
       has_violation = first_violated_in(report) != nullptr;
-    };
-    control.is_cancelled = [&] { return has_violation || should_stop_(); };
-    return verify_scenario(scenario, request, control);
+    });
   }
 
   std::optional<Grade> failure_in(const Scenario& scenario, Phrase reason_of_violation) {
@@ -185,7 +184,7 @@ class FixGrader {
   const Scenario& reference_;
   const Challenge& challenge_;
   Setup fix_;
-  const std::function<bool()>& should_stop_;
+  const SearchControl& control_;
   std::uint64_t runs_ = 0;
   std::uint64_t states_ = 0;
   bool is_exhaustive_ = true;
@@ -193,8 +192,7 @@ class FixGrader {
 
 }  // namespace
 
-Grade grade_fix(const Scenario& reference, const Setup& attempt,
-                const std::function<bool()>& should_stop) {
+Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control) {
   if (Phrase problem = forbidden_change(reference, attempt); !problem.empty())
     return graded_as(Outcome::rejected, std::move(problem));
   Setup fix = attempt;
@@ -202,7 +200,7 @@ Grade grade_fix(const Scenario& reference, const Setup& attempt,
     fix.code.text = std::make_shared<const std::string>(
         with_regions_of(*reference.setup.code.text, *attempt.code.text));
   }
-  return FixGrader(reference, std::move(fix), should_stop).grade();
+  return FixGrader(reference, std::move(fix), control).grade();
 }
 
 }  // namespace netsplit::challenge

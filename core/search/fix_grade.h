@@ -2,15 +2,12 @@
 // scenario, nor in any of its other workloads.
 #pragma once
 
-#include <functional>
-
 #include "core/search/challenge_grade.h"
 
 namespace netsplit::challenge {
 
-// The grade means nothing once `should_stop` has returned true, which it must then keep doing.
+// The grade means nothing if the control has stopped the searches.
 // Requires: the reference is a valid fix-it challenge.
-Grade grade_fix(const Scenario& reference, const Setup& attempt,
-                const std::function<bool()>& should_stop);
+Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control);
 
 }  // namespace netsplit::challenge

@@ -11,13 +11,13 @@
 namespace netsplit {
 namespace {
 
-Result<std::string> first_violated(const Scenario& scenario) {
-  const Result<HeadlessRun> ran = run_headless(scenario, {}, 1);
-  if (!ran) return ran.failure();
-  for (const JudgedProperty& property : ran.value().properties) {
-    if (property.state.standing == PropertyStatus::violated &&
-        property.state.kind != PropertyKind::sometimes)
-      return std::string(property.state.name);
+Result<std::string> first_violated(const Scenario& scenario, const SearchControl& control) {
+  const Result<std::unique_ptr<Session>> run = make_session(scenario.setup);
+  if (!run) return run.failure();
+  if (!finish_run(*run.value(), control)) return Error{phrase("the search stopped early")};
+  for (const PropertyState& state : run.value()->properties()) {
+    if (state.standing == PropertyStatus::violated && state.kind != PropertyKind::sometimes)
+      return std::string(state.name);
   }
   return Error{phrase("this run violates no property, so there is nothing to shrink")};
 }
@@ -96,15 +96,16 @@ Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setu
 }
 
 Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string property,
+                                       const SearchControl& control,
                                        const check::OnShrink& on_shrink) {
   if (is_recording(scenario.setup)) return recording_is_fixed();
   if (property.empty()) {
-    Result<std::string> first = first_violated(scenario);
+    Result<std::string> first = first_violated(scenario, control);
     if (!first) return first.failure();
     property = std::move(first).value();
   }
   Result<check::Shrunk> shrunk =
-      check::shrink(scenario.setup, property, make_session, {}, on_shrink);
+      check::shrink(scenario.setup, property, make_session, {}, control, on_shrink);
   if (!shrunk) return shrunk.failure();
   const Setup& setup = shrunk.value().setup;
   Result<FoundScenario> found = found_scenario(scenario, setup, shrunk_title(scenario, property),

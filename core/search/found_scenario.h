@@ -49,6 +49,7 @@ struct ShrunkScenario {
 // Shrinks the scenario's own run. An empty `property` means the first one that the run violates.
 // Errors: the setup is invalid or a recording, or its run does not violate the property.
 Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string property,
+                                       const SearchControl& control,
                                        const check::OnShrink& on_shrink);
 
 }  // namespace netsplit

@@ -31,13 +31,14 @@ Status choose_properties(const Scenario& scenario, const Session& own_run, FuzzO
 
 Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
                                                  const FuzzOutcome& outcome,
+                                                 const SearchControl& control,
                                                  const check::OnShrink& on_shrink) {
   const fuzz::Finding& finding = *outcome.report.finding;
   std::optional<check::FaultRules> rules;
   if (scenario.fault_model && scenario.fault_model->covers(finding.property))
     rules.emplace(*scenario.fault_model, scenario.setup);
   const Result<check::Shrunk> shrunk = fuzz::shrink_finding(
-      scenario.setup, rules ? &*rules : nullptr, finding, make_session, on_shrink);
+      scenario.setup, rules ? &*rules : nullptr, finding, make_session, control, on_shrink);
   if (!shrunk) return shrunk.failure();
   Result<FoundScenario> found =
       found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, finding.property),
@@ -71,14 +72,13 @@ void find_gap(const Scenario& scenario, FuzzOutcome& outcome) {
 }  // namespace
 
 Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
-                                  const fuzz::Control& control, const check::OnShrink& on_shrink) {
+                                  const SearchControl& control, const fuzz::OnRound& on_round,
+                                  const check::OnShrink& on_shrink) {
   FuzzOutcome outcome;
   outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
   const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);
   if (!own_run) return own_run.failure();
-  bool stopped = false;
-  while (!stopped && own_run.value()->step_unrecorded())
-    stopped = control.should_stop && control.should_stop();
+  const bool stopped = !finish_run(*own_run.value(), control);
   if (request.properties.empty() && !scenario.setup.manual) {
     const Status chosen = choose_properties(scenario, *own_run.value(), outcome);
     if (!chosen) return chosen.failure();
@@ -88,12 +88,13 @@ Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& r
     return outcome;
   }
   Result<fuzz::Report> report =
-      fuzz::search(scenario.setup, outcome.options, make_session, control);
+      fuzz::search(scenario.setup, outcome.options, make_session, control, on_round);
   if (!report) return report.failure();
   outcome.report = std::move(report).value();
   find_gap(scenario, outcome);
   if (!outcome.report.finding) return outcome;
-  Result<FuzzCounterexample> counterexample = shrunk_counterexample(scenario, outcome, on_shrink);
+  Result<FuzzCounterexample> counterexample =
+      shrunk_counterexample(scenario, outcome, control.with_grace_period(), on_shrink);
   if (!counterexample) return counterexample.failure();
   outcome.counterexample = std::move(counterexample).value();
   return outcome;

@@ -48,6 +48,7 @@ struct FuzzOutcome {
 
 // Errors: those of fuzz::search, and a scenario that leaves no property to search.
 Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
-                                  const fuzz::Control& control, const check::OnShrink& on_shrink);
+                                  const SearchControl& control, const fuzz::OnRound& on_round = {},
+                                  const check::OnShrink& on_shrink = {});
 
 }  // namespace netsplit

@@ -34,7 +34,8 @@ constexpr std::uint64_t compiled_step_work = 1;
 constexpr std::uint64_t script_step_work = 5;
 // Even after a proof, this many runs show which handlers never run.
 constexpr std::uint64_t runs_min = 200;
-constexpr std::int64_t shrink_grace_ms = 2'000;  // after the time limit
+constexpr std::uint64_t checker_turn_work = 250;
+constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
 bool is_listed(const std::vector<std::string>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
@@ -67,72 +68,59 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
 
 class Verifier {
  public:
-  Verifier(const Scenario& scenario, const VerifyRequest& request, const VerifyControl& control,
-           std::vector<VerifiedProperty> properties)
+  Verifier(const Scenario& scenario, const VerifyRequest& request, const SearchControl& control,
+           const OnVerifyProgress& on_progress, std::vector<VerifiedProperty> properties)
       : scenario_(scenario),
+        request_(request),
         control_(control),
-        begun_ms_(now_ms()),
-        switched_ms_(begun_ms_),
-        findings_(scenario, report_, [this](std::int64_t, const Setup&) {
-          report_progress();
-          return !is_cancelled() && !is_out_of_time(shrink_grace_ms);
-        }) {
+        on_progress_(on_progress),
+        findings_(scenario, report_, control,
+                  [this](std::int64_t, const Setup&) { report_progress(); }) {
+    control_.bytes_max /= memory_shares;
     report_.properties = std::move(properties);
     options_ = {{}, scenario.fault_model, request.seed, request.runs_max, sweep_percent};
     for (const VerifiedProperty& property : report_.properties) {
       if (property.kind != PropertyKind::sometimes) options_.properties.push_back(property.name);
     }
-    fuzz_control_.execute = control.execute;
-    fuzz_control_.should_stop = [this] { return is_cancelled() || is_out_of_time(0); };
   }
 
   Result<VerifyReport> run() {
     Result<std::unique_ptr<fuzz::Search>> random =
-        fuzz::Search::make(scenario_.setup, options_, make_session, fuzz_control_);
+        fuzz::Search::make(scenario_.setup, options_, make_session, control_);
     if (!random) return random.failure();
     random_ = std::move(random).value();
     report_.is_fruitless = random_->activity().is_fruitless;
-    VerifyModelChecks checks(findings_, random_->activity(), control_, report_);
+    TimedChecks timed(findings_, random_->activity(), control_, report_);
+    UntimedChecks untimed(findings_, control_, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) {
     }
-    const auto untimed_yield = [&](std::uint64_t work) { return yield(untimed_, work); };
-    const auto take_untimed_turn = [&] {
-      charge(timed_, 0);
-      checks.take_untimed_turn(untimed_yield);
-      charge(untimed_, 0);
-    };
-    checks.run_timed([&](std::uint64_t work) {
-      is_first_proof_near_ =
-          random_->activity().goes_idle && checks.timed_faults() <= 1 && !has_violation();
-      while (yield(timed_, std::exchange(work, 0))) {
-        const std::uint64_t timed_share = is_first_proof_near_ ? 8 : 2;
-        if (!checks.has_untimed_turn() || timed_share * spent(untimed_) >= spent(timed_))
-          return true;
-        take_untimed_turn();
+    while (const std::optional<Turn> turn = next_turn(timed, untimed)) {
+      switch (*turn) {
+        case Turn::random:
+          take_random_turn();
+          break;
+        case Turn::timed:
+          charge(timed_, timed.advance(checker_turn_work));
+          break;
+        case Turn::untimed:
+          charge(untimed_, untimed.advance(checker_turn_work));
+          break;
       }
-      return may_simplify();
-    });
-    is_first_proof_near_ = false;
-    while (is_running() && checks.has_untimed_turn()) take_untimed_turn();
-    while (is_running()) take_random_turn();
+    }
     conclude();
     return std::move(report_);
   }
 
  private:
+  enum class Turn : std::uint8_t { random, timed, untimed };
   struct Account {
     std::uint64_t work = 0;
     std::int64_t elapsed_ms = 0;
   };
 
-  std::int64_t now_ms() const { return control_.time_ms_max > 0 ? control_.now_ms() : 0; }
-  bool is_cancelled() const { return control_.is_cancelled && control_.is_cancelled(); }
-  bool is_out_of_time(std::int64_t grace_ms) const {
-    return control_.time_ms_max > 0 && now_ms() - begun_ms_ >= control_.time_ms_max + grace_ms;
-  }
   void report_progress() const {
-    if (control_.on_progress) control_.on_progress(report_);
+    if (on_progress_) on_progress_(report_);
   }
 
   // Counted work makes the order of the turns reproducible. Under a time limit, the clock takes
@@ -141,21 +129,32 @@ class Verifier {
     return std::max(account.work, static_cast<std::uint64_t>(account.elapsed_ms) * 1'000 / 2);
   }
   void charge(Account& account, std::uint64_t work) {
-    const std::int64_t at_ms = now_ms();
+    const std::int64_t at_ms = control_.deadline_ms ? control_.elapsed_ms() : 0;
     account.work += work;
     account.elapsed_ms += at_ms - std::exchange(switched_ms_, at_ms);
+    report_progress();
   }
 
-  // Gives the random runs their share. Returns whether the model checkers may continue.
-  bool yield(Account& account, std::uint64_t work) {
-    charge(account, work);
-    report_progress();
+  // The search that is behind its share, or nothing if the verification is over.
+  std::optional<Turn> next_turn(const TimedChecks& timed, const UntimedChecks& untimed) {
+    const bool is_first_proof_near =
+        random_->activity().goes_idle && timed.faults() <= 1 && !has_violation();
     const std::uint64_t checked = spent(timed_) + spent(untimed_);
-    const std::uint64_t percent = is_first_proof_near_ ? early_random_percent : random_percent;
+    const std::uint64_t percent = is_first_proof_near ? early_random_percent : random_percent;
     const std::uint64_t due =
         (checked - std::min(checked, head_start_work)) * percent / (100 - percent);
-    while (is_running() && spent(random_account_) < due) take_random_turn();
-    return is_running() && report_.states < control_.states_max;
+    const bool running = is_running();
+    if (running && spent(random_account_) < due) return Turn::random;
+
+    const bool may_check = running && report_.states < request_.states_max;
+    const std::uint64_t timed_share = is_first_proof_near ? 8 : 2;
+    // An untimed check runs to its state limit before the timed check continues.
+    const bool is_untimed_due =
+        untimed.is_in_check() || !timed.has_work() || timed_share * spent(untimed_) < spent(timed_);
+    if (may_check && untimed.has_work() && is_untimed_due) return Turn::untimed;
+    if (timed.has_work() && (may_check || may_simplify())) return Turn::timed;
+    if (running) return Turn::random;
+    return std::nullopt;
   }
 
   // Returns whether the round found a violation.
@@ -182,7 +181,6 @@ class Verifier {
         property.status = VerifyStatus::reached;
     }
     charge(random_account_, work);
-    report_progress();
     return finding.has_value();
   }
 
@@ -207,15 +205,12 @@ class Verifier {
     return has_no_other_verdict || report_.random.runs >= runs_min;
   }
 
-  bool is_running() const {
-    return !random_has_ended_ && !is_decided() && !is_cancelled() && !is_out_of_time(0);
-  }
+  bool is_running() const { return !random_has_ended_ && !is_decided() && !control_.should_stop(); }
 
   // After the verdicts, the timed check briefly looks for counterexamples with fewer faults.
   bool may_simplify() {
     if (!simplifying_since_) simplifying_since_ = spent(timed_);
-    return spent(timed_) < *simplifying_since_ + simplifying_work && !is_cancelled() &&
-           !is_out_of_time(0) &&
+    return spent(timed_) < *simplifying_since_ + simplifying_work && !control_.should_stop() &&
            std::any_of(report_.properties.begin(), report_.properties.end(),
                        [&](const VerifiedProperty& one) { return findings_.wants_simpler(one); });
   }
@@ -291,10 +286,10 @@ class Verifier {
 
   void conclude() {
     using Stop = VerifyReport::Stop;
-    report_.stop = is_decided()        ? Stop::decided
-                   : is_cancelled()    ? Stop::cancelled
-                   : is_out_of_time(0) ? Stop::time
-                                       : Stop::runs;
+    report_.stop = is_decided()                ? Stop::decided
+                   : control_.is_cancelled()   ? Stop::cancelled
+                   : control_.is_out_of_time() ? Stop::time
+                                               : Stop::runs;
     for (VerifiedProperty& property : report_.properties) {
       if (property.status == VerifyStatus::no_violation) conclude(property);
       NETSPLIT_ASSERT((property.status == VerifyStatus::violated) ==
@@ -303,16 +298,15 @@ class Verifier {
   }
 
   const Scenario& scenario_;
-  const VerifyControl& control_;
-  std::int64_t begun_ms_;
-  std::int64_t switched_ms_;
+  const VerifyRequest& request_;
+  SearchControl control_;  // with the memory budget of one search
+  const OnVerifyProgress& on_progress_;
+  std::int64_t switched_ms_ = 0;
   VerifyReport report_;
   VerifyFindings findings_;
   fuzz::Options options_;
-  fuzz::Control fuzz_control_;
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
-  bool is_first_proof_near_ = false;
   Account random_account_;
   Account timed_;
   Account untimed_;
@@ -346,8 +340,8 @@ RunVerdict VerifyReport::verdict() const {
 }
 
 Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyRequest& request,
-                                     const VerifyControl& control) {
-  NETSPLIT_ASSERT(control.time_ms_max == 0 || control.now_ms);
+                                     const SearchControl& control,
+                                     const OnVerifyProgress& on_progress) {
   if (is_recording(scenario.setup)) return recording_is_fixed();
   if (scenario.setup.manual) {
     return Error{phrase(
@@ -358,7 +352,7 @@ Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyReque
   if (!properties) return properties.failure();
   Scenario trimmed = scenario;
   trimmed.setup = check::without_late_entries(verified_setup(scenario.setup));
-  return Verifier(trimmed, request, control, std::move(properties).value()).run();
+  return Verifier(trimmed, request, control, on_progress, std::move(properties).value()).run();
 }
 
 }  // namespace netsplit

@@ -23,7 +23,8 @@ struct VerifyRequest {
   // The number of random runs; the model checkers get work in proportion. Without a time limit,
   // the result is then the same on every machine.
   std::uint64_t runs_max = UINT64_MAX;
-  FIELDS(properties, seed, runs_max)
+  std::uint64_t states_max = UINT64_MAX;  // of both model checkers together
+  FIELDS(properties, seed, runs_max, states_max)
 };
 
 // A run of the simulator that violates a property, and is inside the fault model.
@@ -79,22 +80,14 @@ struct VerifyReport {
   std::uint64_t states = 0;  // that the model checkers visited
   std::string unsupported;   // why the timed check cannot explore this scenario; may be empty
   bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
+  bool reached_memory_limit = false;  // a model checker did
   Stop stop{};
 
   RunVerdict verdict() const;
 };
 
-struct VerifyControl {
-  check::Executor execute = check::run_in_order;
-  std::int64_t bytes_max = std::int64_t{1} << 30;  // of each model checker
-  std::int64_t time_ms_max = 0;                    // 0 for no limit
-  std::uint64_t states_max = UINT64_MAX;           // of both model checkers together
-  // Any thread may call these two. A time limit requires the clock.
-  std::function<std::int64_t()> now_ms;
-  std::function<bool()> is_cancelled;
-  // Called often on the calling thread. Only the counts and the violations are filled in.
-  std::function<void(const VerifyReport&)> on_progress;
-};
+// Called often on the calling thread. Only the counts and the violations are filled in.
+using OnVerifyProgress = std::function<void(const VerifyReport&)>;
 
 // Whether a request without properties includes this one. A reachability property counts only if
 // `claims` lists it, as in a sweep.
@@ -106,6 +99,7 @@ Setup verified_setup(Setup setup);
 // Errors: the scenario is invalid, a recording or in manual mode; a property is unknown; the
 // scenario claims no property.
 Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyRequest& request,
-                                     const VerifyControl& control);
+                                     const SearchControl& control,
+                                     const OnVerifyProgress& on_progress = {});
 
 }  // namespace netsplit

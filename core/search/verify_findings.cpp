@@ -31,8 +31,11 @@ bool prescribes_steps(const Setup& run, const Setup& own) {
 }  // namespace
 
 VerifyFindings::VerifyFindings(const Scenario& scenario, VerifyReport& report,
-                               check::OnShrink on_shrink)
-    : scenario_(scenario), report_(report), on_shrink_(std::move(on_shrink)) {
+                               const SearchControl& control, check::OnShrink on_shrink)
+    : scenario_(scenario),
+      report_(report),
+      control_(control.with_grace_period()),
+      on_shrink_(std::move(on_shrink)) {
   check::FaultModel others = check::default_fault_model();
   if (const std::optional<check::FaultModel>& model = scenario.fault_model) {
     rules_.emplace_back(*model, scenario.setup);
@@ -69,9 +72,9 @@ Setup VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
                              const check::FaultRules* rules) const {
   const fuzz::Finding finding{property.name, property.kind, std::move(run)};
   if (prescribes_steps(finding.setup, scenario_.setup))
-    return fuzz::with_early_end(finding, make_session);
+    return fuzz::with_early_end(finding, make_session, control_);
   Result<check::Shrunk> smaller =
-      fuzz::shrink_finding(scenario_.setup, rules, finding, make_session, on_shrink_);
+      fuzz::shrink_finding(scenario_.setup, rules, finding, make_session, control_, on_shrink_);
   if (!smaller) return finding.setup;
   return std::move(smaller.value().setup);
 }
@@ -81,10 +84,20 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
       source == Counterexample::Source::timed_check && simplifiable_.erase(&property) > 0;
   if (property.status != VerifiedProperty::Status::no_violation && !may_replace) return true;
   const check::FaultRules& rules = rules_of(property);
-  // The fuzzer has already waited for the recovery of its runs.
-  if (source != Counterexample::Source::random_run &&
-      !fuzz::is_confirmed({property.name, property.kind, run}, make_session))
+  // The fuzzer has already waited for the recovery of its runs. The timed check has replayed its
+  // runs, which is enough for a safety property.
+  const bool is_timed = source == Counterexample::Source::timed_check;
+  const bool needs_confirmation = source == Counterexample::Source::untimed_check ||
+                                  (is_timed && property.kind != PropertyKind::always);
+  if (needs_confirmation &&
+      !fuzz::is_confirmed({property.name, property.kind, run}, make_session, control_)) {
+    if (is_timed && !may_replace && control_.should_stop()) {
+      property.status = VerifiedProperty::Status::not_tested;
+      property.why_not_tested = phrase("the search stopped before it could confirm a violation");
+      property.proof.reset();
+    }
     return false;
+  }
   // A run that follows an untimed path has many delays, most of which do not matter.
   const bool is_inside = !rules.exceeded_by(run);
   run = shrunk(property, std::move(run), is_inside ? &rules : nullptr);

@@ -14,7 +14,8 @@ namespace netsplit {
 class VerifyFindings {
  public:
   // The scenario and the report must outlive this.
-  VerifyFindings(const Scenario& scenario, VerifyReport& report, check::OnShrink on_shrink);
+  VerifyFindings(const Scenario& scenario, VerifyReport& report, const SearchControl& control,
+                 check::OnShrink on_shrink);
 
   const Scenario& scenario() const { return scenario_; }
   std::vector<VerifiedProperty>& properties() { return report_.properties; }
@@ -29,7 +30,8 @@ class VerifyFindings {
   // Whether the timed check should look for a counterexample with fewer faults.
   bool wants_simpler(const VerifiedProperty& property) const;
 
-  // Returns false if the run does not violate the property, or stays outside its fault model.
+  // Returns false if the run does not violate the property, or stays outside its fault model, or if
+  // the search is stopped before that is known.
   bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
   // Keeps the stronger of this proof and the property's present one.
   static void offer(VerifiedProperty& property, const Proof& proof);
@@ -40,6 +42,7 @@ class VerifyFindings {
 
   const Scenario& scenario_;
   VerifyReport& report_;
+  SearchControl control_;  // with the grace period
   check::OnShrink on_shrink_;
   std::vector<check::FaultRules> rules_;
   std::set<const VerifiedProperty*> simplifiable_;

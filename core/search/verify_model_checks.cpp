@@ -6,6 +6,7 @@
 #include "core/check/checked_protocol.h"
 #include "core/check/counterexample/paced_run.h"
 #include "core/check/fault_bounds.h"
+#include "core/check/run_check.h"
 #include "core/faults/latency_bound.h"
 #include "core/scenario/registry.h"
 
@@ -20,7 +21,7 @@ constexpr std::uint32_t verified_repeats_max = 2;
 constexpr std::uint64_t first_states_max = 10'000;
 constexpr std::uint64_t paced_seeds = 16;  // for a path that depends on a handler's choices
 
-// The costs, in the unit of VerifyModelChecks::Yield.
+// The costs, in the unit of CheckSeries::advance.
 constexpr std::uint64_t timed_transition_work = 4;
 constexpr std::uint64_t untimed_transition_work = 1;
 constexpr std::uint64_t uncounted_slice_work = 2'000;  // of the search for lassos
@@ -114,39 +115,50 @@ const check::CheckedProperty& checked_as(const check::CheckReport& report,
 
 }  // namespace
 
-VerifyModelChecks::VerifyModelChecks(VerifyFindings& findings, const check::Activity& activity,
-                                     const VerifyControl& control, VerifyReport& report)
+CheckSeries::CheckSeries(bool is_timed, VerifyFindings& findings, const SearchControl& control,
+                         VerifyReport& report)
     : findings_(findings),
-      activity_(activity),
       control_(control),
-      report_(report),
-      setup_(findings.scenario().setup) {
+      setup_(findings.scenario().setup),
+      is_timed_(is_timed),
+      report_(report) {
   setup_.workload.clear();  // its requests are in the schedule
-  if (protocol_of(setup_).value().checked->needs_trace) return;
-  for (std::size_t rules = 0; rules < findings.all_rules().size(); ++rules)
-    add_stage({first_states_max, 0, 0, rules});
 }
 
-bool VerifyModelChecks::is_wanted(const VerifiedProperty& property, bool timed) const {
-  return (VerifyFindings::is_open(property) || (timed && findings_.wants_simpler(property))) &&
-         !(timed ? beyond_timed_ : beyond_untimed_).contains(property.name);
+std::uint64_t CheckSeries::advance(std::uint64_t work) {
+  NETSPLIT_ASSERT(has_work());
+  work_ = 0;
+  if (!is_in_check()) start_stage();
+  while (is_in_check() && work_ < work && !control_.should_stop()) {
+    if (std::none_of(attempt_.properties.begin(), attempt_.properties.end(),
+                     [&](const VerifiedProperty* one) { return is_wanted(*one); })) {
+      check_.reset();
+    } else if (!check_->step()) {
+      finish(check_->finish());
+    }
+  }
+  return work_;
 }
 
-auto VerifyModelChecks::prepare(const check::FaultRules& rules, std::uint32_t faults,
-                                bool timed) const -> Attempt {
-  Attempt attempt;
+bool CheckSeries::is_wanted(const VerifiedProperty& property) const {
+  return (VerifyFindings::is_open(property) || (is_timed_ && findings_.wants_simpler(property))) &&
+         !beyond_.contains(property.name);
+}
+
+auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults) const -> Attempt {
+  Attempt attempt{&rules, setup_, {}, {}};
   for (const check::PropertyEntry& entry : protocol_of(setup_).value().checked->properties) {
     VerifiedProperty* property = findings_.find(entry.name);
     const bool can_check =
         entry.kind == PropertyKind::always || entry.kind == PropertyKind::finally;
     if (property != nullptr && can_check && &findings_.rules_of(*property) == &rules &&
-        is_wanted(*property, timed)) {
+        is_wanted(*property)) {
       attempt.properties.push_back(property);
     } else {
       attempt.options.skipped.emplace_back(entry.name);
     }
   }
-  if (timed) {
+  if (is_timed_) {
     check::TimedBounds& bounds = attempt.options.timed.emplace();
     bounds.starts_without_faults = bounds.proves_liveness = false;
   }
@@ -156,130 +168,144 @@ auto VerifyModelChecks::prepare(const check::FaultRules& rules, std::uint32_t fa
   return attempt;
 }
 
-Result<check::CheckReport> VerifyModelChecks::explore(const Setup& setup, Attempt& attempt,
-                                                      const Yield& yield) {
-  const bool timed = attempt.options.timed.has_value();
-  std::set<std::string>& beyond = timed ? beyond_timed_ : beyond_untimed_;
-  attempt.options.on_found = [&](const check::CheckedProperty& found) {
+void CheckSeries::start(Attempt attempt) {
+  NETSPLIT_ASSERT(!is_in_check());
+  if (attempt.properties.empty()) return;
+  attempt_ = std::move(attempt);
+  attempt_.options.on_found = [this](const check::CheckedProperty& found) {
     VerifiedProperty* property = findings_.find(found.name);
     if (property == nullptr || !found.way || found.standing != PropertyStatus::violated) return;
-    beyond.insert(found.name);
-    if (!timed) return follow_untimed_path(*property, found.way->setup);
-    findings_.offer(*property, found.way->setup, Counterexample::Source::timed_check);
+    beyond_.insert(found.name);
+    offer_path(*property, found.way->setup);
   };
-  check::Progress last{};
-  const auto on_progress = [&](const check::Progress& progress) {
-    if (progress.generated < last.generated) last = {};  // the timed check has started again
-    const std::uint64_t transitions = progress.generated - last.generated;
-    report_.states += progress.distinct - std::min(last.distinct, progress.distinct);
-    last = progress;
-    const std::uint64_t work =
-        transitions * (timed ? timed_transition_work : untimed_transition_work);
-    return yield(work == 0 && !timed ? uncounted_slice_work : work) &&
-           std::any_of(attempt.properties.begin(), attempt.properties.end(),
-                       [&](const VerifiedProperty* one) { return is_wanted(*one, timed); });
-  };
-  Result<check::CheckReport> report =
-      explore_setup(setup, attempt.options, control_.execute, on_progress);
+  work_ += stage_work;
+  counted_ = {};
+  Result<std::unique_ptr<check::ModelCheck>> started =
+      check::start_check({*protocol_of(setup_).value().checked, attempt_.setup, attempt_.options,
+                          control_, [this](const check::Progress& progress) { count(progress); }});
+  if (!started) return finish(started.failure());
+  check_ = std::move(started).value();
+}
+
+void CheckSeries::count(const check::Progress& progress) {
+  if (progress.generated < counted_.generated) counted_ = {};  // the timed check has restarted
+  const std::uint64_t transitions = progress.generated - counted_.generated;
+  report_.states += progress.distinct - std::min(counted_.distinct, progress.distinct);
+  counted_ = progress;
+  work_ += transitions * (is_timed_ ? timed_transition_work : untimed_transition_work);
+  if (transitions == 0 && !is_timed_) work_ += uncounted_slice_work;
+}
+
+void CheckSeries::finish(const Result<check::CheckReport>& made) {
+  check_.reset();
+  if (!made && is_timed_) report_.unsupported = made.error().substr(0, made.error().find("; use "));
+  const bool is_complete = made && made.value().exploration.stop == check::Stop::complete;
+  const bool is_too_large = made && made.value().exploration.stop == check::Stop::memory;
+  if (is_too_large) report_.reached_memory_limit = true;
   // A check that found a violation, or cannot evaluate a property, would do so again.
-  for (const VerifiedProperty* property : attempt.properties) {
-    const bool is_complete = report && report.value().exploration.stop == check::Stop::complete;
-    if (!report || report.value().exploration.stop == check::Stop::memory ||
-        !checked_as(report.value(), *property).not_judged.empty() ||
+  for (const VerifiedProperty* property : attempt_.properties) {
+    if (!made || is_too_large || !checked_as(made.value(), *property).not_judged.empty() ||
         (is_complete && property->kind == PropertyKind::always &&
-         !has_held(checked_as(report.value(), *property))))
-      beyond.insert(property->name);
+         !has_held(checked_as(made.value(), *property))))
+      beyond_.insert(property->name);
   }
-  return report;
+  if (made) conclude(made.value());
 }
 
-void VerifyModelChecks::run_timed(const Yield& yield) {
-  bool continues = true;
-  for (std::uint32_t faults = 0; continues && faults <= verified_faults_max; ++faults) {
-    continues = false;
-    timed_faults_ = faults;
-    for (const check::FaultRules& rules : findings_.all_rules()) {
-      if (!yield(stage_work)) return;
-      continues = run_timed_stage(rules, faults, yield) || continues;
-    }
-  }
+bool TimedChecks::has_stage() const {
+  return stages_started_ / findings_.all_rules().size() <= verified_faults_max;
 }
 
-// Returns whether a stage with one more fault has anything to do.
-bool VerifyModelChecks::run_timed_stage(const check::FaultRules& rules, std::uint32_t faults,
-                                        const Yield& yield) {
-  Attempt attempt = prepare(rules, faults, true);
-  if (attempt.properties.empty()) return false;
-  Setup setup = setup_;
-  const Time more_us = extension_us(activity_, rules, setup, faults);
+void TimedChecks::start_stage() {
+  const std::vector<check::FaultRules>& all_rules = findings_.all_rules();
+  faults_ = static_cast<std::uint32_t>(stages_started_ / all_rules.size());
+  const check::FaultRules& rules = all_rules[stages_started_++ % all_rules.size()];
+  if (exhausted_.contains(&rules)) return;
+  Attempt attempt = prepare(rules, faults_);
+  Setup& setup = attempt.setup;
+  const Time more_us = extension_us(activity_, rules, setup, faults_);
   setup.until_us =
       std::max(activity_.end_us, std::min(activity_.end_us + more_us, check::search_end_max_us));
   if (!setup.script.empty()) setup.until_us = std::max(setup.until_us, setup.script.back().at_us);
-  const Result<check::CheckReport> made = explore(setup, attempt, yield);
-  if (!made) report_.unsupported = made.error().substr(0, made.error().find("; use "));
-  if (!made || made.value().exploration.stop != check::Stop::complete) return made.ok();
-  const check::CheckReport& report = made.value();
-  const FaultSet injected = check::injected_kinds(attempt.options);
+  start(std::move(attempt));
+}
+
+void TimedChecks::offer_path(VerifiedProperty& property, const Setup& path) {
+  findings_.offer(property, path, Counterexample::Source::timed_check);
+}
+
+void TimedChecks::conclude(const check::CheckReport& report) {
+  if (report.exploration.stop != check::Stop::complete) return;
+  const bool proves_liveness = attempt_.options.timed->proves_liveness;
+  if (!proves_liveness) derive_proof(report);
+  for (VerifiedProperty* property : attempt_.properties) {
+    if (has_held(checked_as(report, *property)) && !(proves_liveness && report.passes_end))
+      VerifyFindings::offer(*property, proof_);
+  }
+  if (!proves_liveness && (faults_ == 1 || exhausted_.contains(attempt_.rules)) &&
+      activity_.goes_idle && !report.passes_end)
+    start_liveness_proof();
+}
+
+void TimedChecks::derive_proof(const check::CheckReport& report) {
+  const check::FaultRules& rules = *attempt_.rules;
+  const FaultSet injected = check::injected_kinds(attempt_.options);
   // Clock steps are tried only with their largest size, and drifts with their largest rate.
   const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
   Proof proof =
-      proof_of(rules, faults, counted_kinds | timing_kinds,
+      proof_of(rules, faults_, counted_kinds | timing_kinds,
                report.reads_clock ? 0 : set_of(FaultKind::clock_step), !report.uses_all_faults);
-  proof.until_us = report.passes_end ? setup.until_us : never_us;
+  proof.until_us = report.passes_end ? attempt_.setup.until_us : never_us;
   proof.is_exact = !report.uses_grid && report.limits.empty();
   const FaultSet tried_clock_kinds =
       injected & (report.reads_clock ? clock_kinds : set_of(FaultKind::clock_drift));
   const bool is_last = proof.reaches_model_limit &&
-                       (!report.uses_all_faults || (faults > 0 && tried_clock_kinds == 0) ||
+                       (!report.uses_all_faults || (faults_ > 0 && tried_clock_kinds == 0) ||
                         possible_kinds(rules) == 0);
-  for (VerifiedProperty* property : attempt.properties) {
-    if (has_held(checked_as(report, *property))) VerifyFindings::offer(*property, proof);
-  }
-  if ((faults == 1 || is_last) && activity_.goes_idle && !report.passes_end)
-    prove_liveness(setup, prepare(rules, faults, true), proof, yield);
-  for (const VerifiedProperty* property : attempt.properties) {
-    if (is_last) beyond_timed_.insert(property->name);
-  }
-  return !is_last;
+  if (is_last) exhausted_.insert(&rules);
+  proof_ = proof;
 }
 
 // The stages merge states that differ only in time, which hides a loop that never goes idle. This
 // search keeps them apart, so a liveness property holds if every run goes idle and satisfies it.
-void VerifyModelChecks::prove_liveness(const Setup& setup, Attempt attempt, const Proof& proof,
-                                       const Yield& yield) {
+void TimedChecks::start_liveness_proof() {
+  Attempt attempt = prepare(*attempt_.rules, faults_);
+  attempt.setup = attempt_.setup;
   std::erase_if(attempt.properties, [&](const VerifiedProperty* property) {
     if (property->kind != PropertyKind::finally) attempt.options.skipped.push_back(property->name);
     return property->kind != PropertyKind::finally;
   });
-  if (attempt.properties.empty()) return;
   attempt.options.timed->proves_liveness = true;
-  const Result<check::CheckReport> made = explore(setup, attempt, yield);
-  if (!made || made.value().exploration.stop != check::Stop::complete || made.value().passes_end)
-    return;
-  for (VerifiedProperty* property : attempt.properties) {
-    if (has_held(checked_as(made.value(), *property))) VerifyFindings::offer(*property, proof);
-  }
+  start(std::move(attempt));
 }
 
-void VerifyModelChecks::add_stage(Stage stage) {
+UntimedChecks::UntimedChecks(VerifyFindings& findings, const SearchControl& control,
+                             VerifyReport& report)
+    : CheckSeries(false, findings, control, report) {
+  if (protocol_of(setup_).value().checked->needs_trace) return;
+  for (std::size_t rules = 0; rules < findings.all_rules().size(); ++rules)
+    add_stage({first_states_max, 0, 0, rules});
+}
+
+void UntimedChecks::add_stage(Stage stage) {
   if (known_stages_.emplace(stage.faults, stage.repeats, stage.rules).second)
     stages_.push_back(stage);
 }
 
-void VerifyModelChecks::take_untimed_turn(const Yield& yield) {
+void UntimedChecks::start_stage() {
   const auto cheapest =
       std::min_element(stages_.begin(), stages_.end(),
                        [](const Stage& a, const Stage& b) { return a.states_max < b.states_max; });
-  const Stage stage = *cheapest;
+  stage_ = *cheapest;
   stages_.erase(cheapest);
-  const check::FaultRules& rules = findings_.all_rules()[stage.rules];
-  Attempt attempt = prepare(rules, stage.faults, false);
-  if (attempt.properties.empty() || !yield(stage_work)) return;
-  attempt.options.repeats = stage.repeats;
-  attempt.options.limits.states_max = stage.states_max;
-  const Result<check::CheckReport> made = explore(setup_, attempt, yield);
-  if (!made) return;
-  const check::CheckReport& report = made.value();
+  Attempt attempt = prepare(findings_.all_rules()[stage_.rules], stage_.faults);
+  attempt.options.repeats = stage_.repeats;
+  attempt.options.limits.states_max = stage_.states_max;
+  start(std::move(attempt));
+}
+
+void UntimedChecks::conclude(const check::CheckReport& report) {
+  const Stage& stage = stage_;
   if (report.exploration.stop == check::Stop::states)
     stages_.push_back({4 * stage.states_max, stage.faults, stage.repeats, stage.rules});
   if (report.exploration.stop != check::Stop::complete) return;
@@ -287,10 +313,10 @@ void VerifyModelChecks::take_untimed_turn(const Yield& yield) {
   // If the bound on timers cut runs off, only the search for lassos has followed them further.
   const bool is_bounded = report.exploration.held_back > 0;
   const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
-  Proof proof = proof_of(rules, stage.faults, counted_kinds,
+  Proof proof = proof_of(*attempt_.rules, stage.faults, counted_kinds,
                          is_bounded ? 0 : timing_kinds | clock_kinds, false);
   proof.assumes_partial_synchrony = is_bounded;
-  for (VerifiedProperty* property : attempt.properties) {
+  for (VerifiedProperty* property : attempt_.properties) {
     const bool is_proved = !is_bounded || (property->kind == PropertyKind::finally &&
                                            stage.repeats == verified_repeats_max);
     if (is_proved && report.limits.empty() && has_held(checked_as(report, *property)))
@@ -303,7 +329,7 @@ void VerifyModelChecks::take_untimed_turn(const Yield& yield) {
     add_stage({states_max, stage.faults + 1, stage.repeats, stage.rules});
 }
 
-void VerifyModelChecks::follow_untimed_path(VerifiedProperty& property, const Setup& path) {
+void UntimedChecks::offer_path(VerifiedProperty& property, const Setup& path) {
   const check::CheckedProtocol& protocol = *protocol_of(setup_).value().checked;
   const bool has_choices = std::any_of(path.script.begin(), path.script.end(),
                                        [](const Input& entry) { return !entry.choices.empty(); });
@@ -312,6 +338,7 @@ void VerifyModelChecks::follow_untimed_path(VerifiedProperty& property, const Se
     Setup run = check::paced_setup(protocol, setup_, path, restarts, setup_.seed + i);
     if (is_far_outside(run, findings_.rules_of(property))) break;
     if (findings_.offer(property, std::move(run), Counterexample::Source::untimed_check)) return;
+    if (control_.should_stop()) return;
   }
   property.depends_on_timing = true;
 }

@@ -3,37 +3,97 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
+#include <memory>
 #include <set>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "core/activity/activity.h"
-#include "core/check/check.h"
+#include "core/check/model_check.h"
 #include "core/search/verify_findings.h"
 
 namespace netsplit {
 
-class VerifyModelChecks {
+// A series of model checks, of which at most one is in progress.
+class CheckSeries {
  public:
-  // Called between slices of a check with the work done, in about microseconds of one core. The
-  // other searches take their turns inside this call. Returning false ends the check.
-  using Yield = std::function<bool(std::uint64_t work)>;
-
   // The arguments must outlive this.
-  VerifyModelChecks(VerifyFindings& findings, const check::Activity& activity,
-                    const VerifyControl& control, VerifyReport& report);
+  CheckSeries(bool is_timed, VerifyFindings& findings, const SearchControl& control,
+              VerifyReport& report);
+  virtual ~CheckSeries() = default;
 
-  // Runs the timed check with ever more faults, until there is nothing left for it to decide.
-  void run_timed(const Yield& yield);
-  // The number of faults that the timed check is exploring.
-  std::uint32_t timed_faults() const { return timed_faults_; }
+  bool is_in_check() const { return check_ != nullptr; }
+  bool has_work() const { return is_in_check() || has_stage(); }
+  // Continues until it has done at least this much work, has finished a check or is stopped.
+  // Returns the work done, in about microseconds of one core. Requires: has_work().
+  std::uint64_t advance(std::uint64_t work);
 
-  bool has_untimed_turn() const { return !stages_.empty(); }
-  // Runs one untimed check. If that check reaches its state limit, a later turn repeats it with a
-  // higher limit. Requires: there is a turn.
-  void take_untimed_turn(const Yield& yield);
+ protected:
+  struct Attempt {
+    const check::FaultRules* rules = nullptr;
+    Setup setup;
+    check::CheckOptions options;
+    std::vector<VerifiedProperty*> properties;
+  };
+
+  virtual bool has_stage() const = 0;
+  virtual void start_stage() = 0;
+  virtual void offer_path(VerifiedProperty& property, const Setup& path) = 0;
+  // Draws the conclusions from the check of `attempt_`. It may start another check.
+  virtual void conclude(const check::CheckReport& report) = 0;
+
+  Attempt prepare(const check::FaultRules& rules, std::uint32_t faults) const;
+  // Does nothing if the attempt has no properties.
+  void start(Attempt attempt);
+
+  VerifyFindings& findings_;
+  const SearchControl& control_;
+  Setup setup_;
+  Attempt attempt_;
+
+ private:
+  bool is_wanted(const VerifiedProperty& property) const;
+  void count(const check::Progress& progress);
+  void finish(const Result<check::CheckReport>& made);
+
+  bool is_timed_;
+  VerifyReport& report_;
+  std::unique_ptr<check::ModelCheck> check_;
+  std::set<std::string> beyond_;  // the properties that these checks can say nothing more about
+  check::Progress counted_{};
+  std::uint64_t work_ = 0;  // of the current call of advance()
+};
+
+// Runs the timed check with ever more faults, until there is nothing left for it to decide.
+class TimedChecks final : public CheckSeries {
+ public:
+  TimedChecks(VerifyFindings& findings, const check::Activity& activity,
+              const SearchControl& control, VerifyReport& report)
+      : CheckSeries(true, findings, control, report), activity_(activity) {}
+
+  // The number of faults that the check is exploring.
+  std::uint32_t faults() const { return faults_; }
+
+ private:
+  bool has_stage() const override;
+  void start_stage() override;
+  void offer_path(VerifiedProperty& property, const Setup& path) override;
+  void conclude(const check::CheckReport& report) override;
+  void derive_proof(const check::CheckReport& report);
+  void start_liveness_proof();
+
+  const check::Activity& activity_;
+  std::size_t stages_started_ = 0;  // there is one for each number of faults and each set of rules
+  std::uint32_t faults_ = 0;
+  Proof proof_;                                   // of the latest complete stage
+  std::set<const check::FaultRules*> exhausted_;  // more faults would add nothing under these rules
+};
+
+// A check that reaches its state limit is repeated later with a higher limit.
+class UntimedChecks final : public CheckSeries {
+ public:
+  UntimedChecks(VerifyFindings& findings, const SearchControl& control, VerifyReport& report);
 
  private:
   struct Stage {
@@ -42,30 +102,16 @@ class VerifyModelChecks {
     std::uint32_t repeats = 0;
     std::size_t rules = 0;  // an index into all_rules()
   };
-  struct Attempt {
-    check::CheckOptions options;
-    std::vector<VerifiedProperty*> properties;
-  };
 
-  bool is_wanted(const VerifiedProperty& property, bool timed) const;
-  Attempt prepare(const check::FaultRules& rules, std::uint32_t faults, bool timed) const;
-  Result<check::CheckReport> explore(const Setup& setup, Attempt& attempt, const Yield& yield);
-  bool run_timed_stage(const check::FaultRules& rules, std::uint32_t faults, const Yield& yield);
-  void prove_liveness(const Setup& setup, Attempt attempt, const Proof& proof, const Yield& yield);
-  void follow_untimed_path(VerifiedProperty& property, const Setup& path);
+  bool has_stage() const override { return !stages_.empty(); }
+  void start_stage() override;
+  void offer_path(VerifiedProperty& property, const Setup& path) override;
+  void conclude(const check::CheckReport& report) override;
   void add_stage(Stage stage);
 
-  VerifyFindings& findings_;
-  const check::Activity& activity_;
-  const VerifyControl& control_;
-  VerifyReport& report_;
-  Setup setup_;
-  std::uint32_t timed_faults_ = 0;
+  Stage stage_;
   std::vector<Stage> stages_;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::size_t>> known_stages_;
-  // The properties that the timed and the untimed check can say nothing more about.
-  std::set<std::string> beyond_timed_;
-  std::set<std::string> beyond_untimed_;
 };
 
 }  // namespace netsplit

@@ -58,8 +58,12 @@ void remove_nodes(Setup& setup, std::size_t group, std::int32_t first, std::int3
 class Shrinker {
  public:
   Shrinker(const std::string& property, const MakeSession& make_session, const ShrinkLimits& limits,
-           const OnShrink& on_shrink)
-      : property_(property), make_(make_session), limits_(limits), on_shrink_(on_shrink) {}
+           const SearchControl& control, const OnShrink& on_shrink)
+      : property_(property),
+        make_(make_session),
+        limits_(limits),
+        control_(control),
+        on_shrink_(on_shrink) {}
 
   Result<Shrunk> shrink(const Setup& setup) {
     const Status first = begin(setup);
@@ -99,6 +103,7 @@ class Shrinker {
   const std::string& property_;
   const MakeSession& make_;
   const ShrinkLimits& limits_;
+  const SearchControl& control_;
   const OnShrink& on_shrink_;
   Setup best_;
   Time violated_us_ = 0;  // in the best
@@ -116,9 +121,9 @@ Status Shrinker::begin(const Setup& setup) {
   const auto judged = swept_properties(original_->properties(), {property_}, std::nullopt);
   if (!judged) return judged.failure();
   kind_ = find_property(*original_, property_)->kind;
-  original_->run_unrecorded(std::make_shared<const Setup>(setup));
   best_ = setup;
-  if (!violates(setup)) {
+  if (!finish_run(*original_, control_) || !violates(setup)) {
+    if (control_.should_stop()) return Error{phrase("the search stopped early")};
     return Error{phrase("\"{}\" is not violated in this run, so there is nothing to shrink",
                         {supplied(property_)})};
   }
@@ -128,14 +133,12 @@ Status Shrinker::begin(const Setup& setup) {
 bool Shrinker::violates(const Setup& setup) {
   if (stopped_) return false;
   const Result<std::unique_ptr<Session>> made = make_(setup);
-  if (made) {
-    made.value()->run_unrecorded(std::make_shared<const Setup>(setup));
-    ++runs_;
-  }
+  const bool has_ended = made && finish_run(*made.value(), control_);
+  if (has_ended) ++runs_;
   work_ += setup.script.size() + (made ? made.value()->steps() : 0);
-  stopped_ = runs_ >= limits_.runs_max || work_ >= limits_.work_max ||
-             (on_shrink_ && !on_shrink_(runs_, best_));
-  if (!made) return false;
+  stopped_ = runs_ >= limits_.runs_max || work_ >= limits_.work_max || control_.should_stop();
+  if (on_shrink_) on_shrink_(runs_, best_);
+  if (!has_ended) return false;
   Session& session = *made.value();
   const PropertyState& state = *find_property(session, property_);
   if (state.standing != PropertyStatus::violated) return false;
@@ -392,8 +395,8 @@ void Shrinker::smaller_seed() {
 
 Result<Shrunk> shrink(const Setup& setup, const std::string& property,
                       const MakeSession& make_session, const ShrinkLimits& limits,
-                      const OnShrink& on_shrink) {
-  return Shrinker(property, make_session, limits, on_shrink).shrink(setup);
+                      const SearchControl& control, const OnShrink& on_shrink) {
+  return Shrinker(property, make_session, limits, control, on_shrink).shrink(setup);
 }
 
 }  // namespace netsplit::check

@@ -33,15 +33,16 @@ struct ShrinkLimits {
   std::function<bool(Session&)> accepts = {};
 };
 
-// Asked after each run; false cancels.
-using OnShrink = std::function<bool(std::int64_t runs, const Setup& smallest)>;
+// Called after each run.
+using OnShrink = std::function<void(std::int64_t runs, const Setup& smallest)>;
 
 // A *finally* property or a budget must be violated in a run that goes on to where the first one
 // did, with everything healed that was healed there: what is cut short has no chance to recover.
 // Errors: the setup is not sound; there is no such property; it is not violated; or it is a
-// *sometimes*, which an empty script violates best.
+// *sometimes*, which an empty script violates best. It is also an error if the control stops the
+// first run.
 Result<Shrunk> shrink(const Setup& setup, const std::string& property,
                       const MakeSession& make_session, const ShrinkLimits& limits = {},
-                      const OnShrink& on_shrink = {});
+                      const SearchControl& control = {}, const OnShrink& on_shrink = {});
 
 }  // namespace netsplit::check

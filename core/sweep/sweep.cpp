@@ -20,12 +20,14 @@ constexpr std::uint64_t telling_steps = 100'000;
 bool is_judged_in_each_run(PropertyKind kind) { return kind != PropertyKind::sometimes; }
 
 // A run that is still busy at its end may only be slow, so it gets more time.
-PropertyStatus status_after_recovery(const Session& run, std::size_t property) {
+PropertyStatus status_after_recovery(const Session& run, std::size_t property,
+                                     const SearchControl& control) {
   const PropertyState& state = run.properties()[property];
   if (state.kind != PropertyKind::finally || state.standing != PropertyStatus::violated ||
       run.ending() != Ending::end_of_time)
     return state.standing;
-  const Recovery recovery = await_recovery(*run.clone(), property, Patience::sweep);
+  const Recovery recovery = await_recovery(*run.clone(), property, Patience::sweep,
+                                           [&] { return control.should_stop(); });
   if (recovery == Recovery::too_many_steps) return PropertyStatus::open;
   const bool is_stuck = recovery == Recovery::stalled || recovery == Recovery::failed;
   return is_stuck ? PropertyStatus::violated : PropertyStatus::holds;
@@ -129,7 +131,8 @@ bool Sweep::leaves_model(std::uint64_t seed, const Setup& run, const Counters& c
   return FaultRules(*model(), own).exceeded_by(run, counters).has_value();
 }
 
-SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
+SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block,
+                            const SearchControl& control) const {
   SweptBlock result;
   result.index = block;
   result.runs = seeds.runs_of(block);
@@ -139,7 +142,8 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
   for (std::uint64_t i = 0; i < result.runs; ++i) {
     const std::uint64_t seed = seeds.first_of(block) + i;
     auto setup = std::make_shared<const Setup>(setup_of(seed));
-    session->run_unrecorded(setup);
+    session->restart(setup);
+    if (control.should_stop() || !finish_run(*session, control)) return {};
     const bool is_outside = model_ && leaves_model(seed, *setup, session->counters());
     result.outside += is_outside ? 1 : 0;
     result.steps += session->steps();
@@ -148,7 +152,8 @@ SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block) const {
     for (std::size_t p = 0; p < properties_.size(); ++p) {
       const PropertyState& state = session->properties()[properties_[p].place];
       if (state.standing != PropertyStatus::violated) continue;
-      const PropertyStatus status = status_after_recovery(*session, properties_[p].place);
+      const PropertyStatus status = status_after_recovery(*session, properties_[p].place, control);
+      if (control.should_stop()) return {};
       is_cut_off = is_cut_off || (status == PropertyStatus::open && properties_[p].judged);
       if (status != PropertyStatus::violated) continue;
       ++result.violated[p];

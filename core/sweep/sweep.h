@@ -16,6 +16,7 @@
 
 #include "core/base/fields.h"
 #include "core/base/result.h"
+#include "core/explorer/search_control.h"
 #include "core/run/session.h"
 #include "core/sweep/fault_injection.h"
 
@@ -106,8 +107,9 @@ class Sweep {
   // corrected.
   std::uint64_t behaviour() const;
 
-  // May be called from several threads at once.
-  SweptBlock run_block(const SeedRange& seeds, std::uint64_t block) const;
+  // May be called from several threads at once. A block that the control stops has no runs.
+  SweptBlock run_block(const SeedRange& seeds, std::uint64_t block,
+                       const SearchControl& control = {}) const;
 
  private:
   // Requires: a fault model.

@@ -25,6 +25,12 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
+SearchControl stopping_at(Clock::time_point end) {
+  SearchControl control;
+  control.is_cancelled = [end] { return Clock::now() >= end; };
+  return control;
+}
+
 constexpr std::chrono::seconds time_for_each{1};
 
 check::CheckOptions usual_options(const Scenario& scenario) {
@@ -63,9 +69,8 @@ void library_checked(benchmark::State& state) {
   for (auto _ : state) {
     for (const Scenario& scenario : library()) {
       const Clock::time_point begun = Clock::now();
-      const auto report = explore_setup(
-          scenario.setup, usual_options(scenario), check::run_in_order,
-          [&](const check::Progress&) { return Clock::now() - begun < time_for_each; });
+      const auto report = explore_setup(scenario.setup, usual_options(scenario),
+                                        stopping_at(begun + time_for_each));
       if (!report) continue;  // too many nodes
       const Worth worth = worth_of(scenario, report.value());
       ++checked;
@@ -84,9 +89,7 @@ void library_checked(benchmark::State& state) {
 void small_setups_checked(benchmark::State& state) {
   const auto run = [](const CheckingSetup& small) {
     const Clock::time_point end = Clock::now() + std::chrono::minutes(1);
-    return explore_setup(small.scenario.setup, test::options_of(small), check::run_in_order,
-                         [&](const check::Progress&) { return Clock::now() < end; })
-        .value();
+    return explore_setup(small.scenario.setup, test::options_of(small), stopping_at(end)).value();
   };
   script::run_scripts();
   const std::vector<test::SmallSetupCase> cases = test::small_setup_cases();
@@ -117,9 +120,11 @@ void explored(benchmark::State& state, std::string_view id, const check::Executo
   options.widening = as_command;
   options.limits.states_max = states_max;
   options.limits.stop_at_violation = false;
+  SearchControl control;
+  control.execute = execute;
   std::uint64_t states = 0;
   for (auto _ : state)
-    states += explore_setup(scenario.setup, options, execute).value().exploration.distinct;
+    states += explore_setup(scenario.setup, options, control).value().exploration.distinct;
   state.SetItemsProcessed(static_cast<std::int64_t>(states));
 }
 

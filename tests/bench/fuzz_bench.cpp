@@ -31,10 +31,19 @@ constexpr double not_found = INFINITY;
 
 double seconds_since(double begun_ms) { return (processor_ms() - begun_ms) / 1000; }
 
+SearchControl control_for(std::int64_t time_ms) {
+  SearchControl control;
+  control.deadline_ms = time_ms;
+  control.elapsed_ms = [begun_ms = processor_ms()] {
+    return static_cast<std::int64_t>(processor_ms() - begun_ms);
+  };
+  return control;
+}
+
 double seconds_to_fuzz(const HiddenBug& bug, std::uint64_t seed) {
   const double begun_ms = processor_ms();
-  fuzz::Control control;
-  control.should_stop = [&] { return seconds_since(begun_ms) > fuzz_seconds_max; };
+  SearchControl control;
+  control.is_cancelled = [&] { return seconds_since(begun_ms) > fuzz_seconds_max; };
   const auto report =
       fuzz::search(bug.setup, {bug.properties, bug.model, seed}, make_session, control);
   return report.value().finding ? seconds_since(begun_ms) : not_found;
@@ -67,32 +76,23 @@ double seconds_to_check(const HiddenBug& bug, bool timed, double seconds_max) {
   request.drops = request.duplicates = request.crashes = 1;
   if (timed) request.pauses = request.delays = request.clock_steps = 1;
   const CheckPlan plan = plan_check(scenario_with(bug), request).value();
-  const Result<check::CheckReport> report =
-      explore_setup(plan.scenario.setup, plan.options, check::run_in_order,
-                    [&](const check::Progress&) { return seconds_since(begun_ms) < seconds_max; });
+  const Result<check::CheckReport> report = explore_setup(
+      plan.scenario.setup, plan.options, control_for(std::llround(seconds_max * 1'000)));
   const bool found = report && !check_verdict_of(plan.scenario, report.value()).unexpected.empty();
   return found ? seconds_since(begun_ms) : not_found;
-}
-
-VerifyControl control_for(std::int64_t time_ms) {
-  VerifyControl control;
-  control.time_ms_max = time_ms;
-  control.now_ms = [] { return static_cast<std::int64_t>(processor_ms()); };
-  return control;
 }
 
 // Unlike the times of the fuzzer and the sweep, this one includes shrinking.
 double seconds_to_verify(const HiddenBug& bug, std::uint64_t seed, double seconds_max) {
   const double begun_ms = processor_ms();
   double seconds = not_found;
-  VerifyControl control = control_for(std::llround(seconds_max * 1'000));
+  SearchControl control = control_for(std::llround(seconds_max * 1'000));
   const auto note_violation = [&](const VerifyReport& report) {
     if (report.verdict() == RunVerdict::not_as_expected)
       seconds = std::min(seconds, seconds_since(begun_ms));
   };
-  control.on_progress = note_violation;
   control.is_cancelled = [&] { return seconds != not_found; };
-  note_violation(verify_scenario(scenario_with(bug), {{}, seed}, control).value());
+  note_violation(verify_scenario(scenario_with(bug), {{}, seed}, control, note_violation).value());
   return seconds;
 }
 

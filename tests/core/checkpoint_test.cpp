@@ -84,11 +84,14 @@ Setup two_writers() {
   return setup;
 }
 
-Result<CheckReport> checked(CheckOptions options, const check::OnProgress& on_progress = {}) {
+Result<CheckReport> checked(CheckOptions options, int batches_max = INT32_MAX) {
+  int batches = 0;
+  SearchControl control;
+  control.is_cancelled = [&] { return batches >= batches_max; };
   options.repeats = 1;
   options.expected_violations = {"no_stale_write", "one_believer"};
-  return check::check_world(*find_protocol("lease_lock")->checked, two_writers(), options,
-                            check::run_in_order, on_progress);
+  return check::check_world(*find_protocol("lease_lock")->checked, two_writers(), options, control,
+                            [&](const check::Progress&) { ++batches; });
 }
 
 }  // namespace
@@ -133,8 +136,7 @@ TEST_CASE("kept: a check that is interrupted again and again answers as one that
       options.keeper = &memo;
       options.resume = part > 0;
       options.identity = 7;
-      int batches = 0;
-      const auto report = checked(options, [&](const check::Progress&) { return ++batches < 7; });
+      const auto report = checked(options, 7);
       REQUIRE_MESSAGE(report.ok(), report.error());
       kept = memo.kept;
       if (report.value().exploration.stop == check::Stop::cancelled) continue;

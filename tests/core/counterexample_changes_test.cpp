@@ -29,8 +29,7 @@ TEST_CASE("counterexample: the steps of a simulated run show what changed in the
   options.expected_violations = {"has_leader"};
   options.widening = true;
   options.limits.states_max = 1'000;
-  const auto report =
-      explore_setup(find_scenario("raft-split-vote")->setup, options, check::run_in_order, {});
+  const auto report = explore_setup(find_scenario("raft-split-vote")->setup, options);
   REQUIRE_MESSAGE(report.ok(), report.error());
   const auto& properties = report.value().properties;
   const auto property = std::find_if(properties.begin(), properties.end(),

@@ -20,11 +20,7 @@ check::CheckedProperty checked(const Setup& setup, std::string_view property) {
   options.widening = true;
   options.limits.states_max = 20'000;
   options.limits.stop_at_violation = false;
-  const auto report = check::check_world(*find_protocol(setup.protocol)->checked, setup, options,
-                                         [](std::int32_t count, const auto& work) {
-                                           for (std::int32_t i = 0; i < count; ++i) work(i);
-                                         },
-                                         {});
+  const auto report = check::check_world(*find_protocol(setup.protocol)->checked, setup, options);
   REQUIRE(report.ok());
   for (const check::CheckedProperty& one : report.value().properties) {
     if (one.name == property) return one;

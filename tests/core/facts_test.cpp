@@ -91,8 +91,7 @@ check::CheckReport checked(const Setup& setup, std::uint32_t crashes, bool symme
   options.faults.crashes = crashes;
   options.symmetry = symmetry;
   options.limits.stop_at_violation = false;
-  auto report = check::check_world(check::checked_protocol<settler::Protocol>(), setup, options,
-                                   check::run_in_order, {});
+  auto report = check::check_world(check::checked_protocol<settler::Protocol>(), setup, options);
   REQUIRE_MESSAGE(report.ok(), report.error());
   return std::move(report).value();
 }

@@ -27,8 +27,7 @@ Run ran(const Setup& setup) {
 
 template <class P>
 check::CheckReport checked(const Setup& setup, const check::CheckOptions& options = {}) {
-  auto report =
-      check::check_world(check::checked_protocol<P>(), setup, options, check::run_in_order, {});
+  auto report = check::check_world(check::checked_protocol<P>(), setup, options);
   REQUIRE_MESSAGE(report.ok(), report.error());
   return std::move(report).value();
 }

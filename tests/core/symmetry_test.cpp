@@ -23,7 +23,7 @@ CheckReport checked(const check::CheckedProtocol& protocol, const Setup& setup, 
                     CheckOptions options = {}) {
   options.symmetry = symmetry;
   options.limits.stop_at_violation = false;
-  auto report = check::check_world(protocol, setup, options, check::run_in_order, {});
+  auto report = check::check_world(protocol, setup, options);
   REQUIRE_MESSAGE(report.ok(), report.error());
   return std::move(report).value();
 }
@@ -127,8 +127,8 @@ TEST_CASE("symmetry: nodes that a handler, the script or a link tells apart are 
   setup.parameters = {{"has_a_favourite", 1}};
   CheckOptions options;
   options.symmetry = true;
-  const auto refused = check::check_world(check::checked_protocol<ballot::Protocol>(), setup,
-                                          options, check::run_in_order, {});
+  const auto refused =
+      check::check_world(check::checked_protocol<ballot::Protocol>(), setup, options);
   REQUIRE_FALSE(refused.ok());
   CHECK(refused.error().find("symmetry: box handles \"Vote\" differently when ") == 0);
   CHECK(refused.error().find("not interchangeable") != std::string::npos);

@@ -12,7 +12,7 @@ namespace {
 std::string timing_of(const Setup& setup, std::string_view property) {
   check::CheckOptions options;
   options.expected_violations = {"one_believer"};
-  const auto report = explore_setup(setup, options, check::run_in_order, {});
+  const auto report = explore_setup(setup, options);
   REQUIRE_MESSAGE(report.ok(), report.error());
   for (const check::CheckedProperty& one : report.value().properties) {
     if (one.name != property) continue;

@@ -30,7 +30,9 @@ Setup nodes_of(int count) {
 template <class P>
 CheckReport checked(const Setup& setup, CheckOptions options = {},
                     const check::Executor& execute = check::run_in_order) {
-  auto report = check::check_world(check::checked_protocol<P>(), setup, options, execute, {});
+  SearchControl control;
+  control.execute = execute;
+  auto report = check::check_world(check::checked_protocol<P>(), setup, options, control);
   REQUIRE_MESSAGE(report.ok(), report.error());
   return std::move(report).value();
 }
@@ -399,9 +401,8 @@ TEST_CASE("check: neither threads nor their order change a report") {
 }
 
 TEST_CASE("check: a setup that is too large is refused in one sentence") {
-  const auto report =
-      check::check_world(check::checked_protocol<test::relay::Protocol>(),
-                         nodes_of<test::relay::Protocol>(14), {}, check::run_in_order, {});
+  const auto report = check::check_world(check::checked_protocol<test::relay::Protocol>(),
+                                         nodes_of<test::relay::Protocol>(14), {});
   REQUIRE_FALSE(report.ok());
   CHECK(report.error() == "nodes: 14 nodes; the model checker supports at most 13");
 }

@@ -29,7 +29,7 @@ const std::string file =
 Result<HistoryView> view_of(const HistoryRequest& request) {
   JobHelp help;
   help.now_ms = [] { return std::int64_t{0}; };
-  help.tell = [](const std::string&) { return true; };
+  help.tell = [](const std::string&) {};
   return parse_history_view(run_job(write_history_job(request), help));
 }
 

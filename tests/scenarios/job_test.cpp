@@ -23,12 +23,12 @@ struct Heard {
   JobNews run(const JobRequest& request, std::int64_t tick_ms = 50, std::size_t cancel_after = 0) {
     JobHelp help;
     help.now_ms = [this, tick_ms] { return now_ms += tick_ms; };
-    help.tell = [this, cancel_after](const std::string& text) {
+    help.tell = [this](const std::string& text) {
       const Result<JobNews> one = parse_news(text);
       REQUIRE(one.ok());
       news.push_back(one.value());
-      return cancel_after == 0 || news.size() < cancel_after;
     };
+    help.is_cancelled = [&] { return cancel_after > 0 && news.size() >= cancel_after; };
     const Result<JobNews> last = parse_news(run_job(write_job(request), help));
     REQUIRE_MESSAGE(last.ok(), (last.ok() ? "" : last.error()));
     REQUIRE(last.value().over());
@@ -89,7 +89,7 @@ TEST_CASE("job: a damaged request or news gets one sentence") {
     CHECK(read.error().starts_with("job"));
     JobHelp help;
     help.now_ms = [] { return std::int64_t{0}; };
-    help.tell = [](const std::string&) { return true; };
+    help.tell = [](const std::string&) {};
     CHECK(parse_news(run_job(bad, help)).value().error == read.error());
   }
   CHECK(!parse_news("{\"result\":{\"kind\":\"dance\"}}").ok());
@@ -159,7 +159,7 @@ TEST_CASE("job: a limit on time ends an exploration with an honest report") {
   request.check.repeats = 3;
   request.time_ms_max = 2'000;
   Heard heard;
-  const JobNews last = heard.run(request);
+  const JobNews last = heard.run(request, 1);
   REQUIRE(last.result.has_value());
   const JobFinding& open = named(*last.result, "no_stale_write");
   CHECK(open.standing == PropertyStatus::open);

@@ -25,14 +25,11 @@ SweepRequest second_of_two_shards() {
   return request;
 }
 
-SweepControl saving_to(Blocks& saved) {
-  SweepControl control;
-  control.now_ms = [] { return std::int64_t{0}; };
-  control.save = [&saved](const Blocks& blocks) {
+OnSweptBatch saving_to(Blocks& saved) {
+  return [&saved](const Blocks& blocks) {
     saved.insert(saved.end(), blocks.begin(), blocks.end());
     return Status(Done{});
   };
-  return control;
 }
 
 }  // namespace
@@ -40,7 +37,7 @@ SweepControl saving_to(Blocks& saved) {
 TEST_CASE("sweep driver: an interrupt leaves no gap, and resuming completes the shard") {
   Blocks all;
   SweepDriver uninterrupted(second_of_two_shards());
-  REQUIRE(uninterrupted.run(saving_to(all)).ok());
+  REQUIRE(uninterrupted.run({}, 1, saving_to(all)).ok());
   REQUIRE(all.size() == 3);
   CHECK(all.back().index == 5);
   CHECK(uninterrupted.totals().runs == 250);
@@ -48,9 +45,8 @@ TEST_CASE("sweep driver: an interrupt leaves no gap, and resuming completes the 
 
   Blocks saved;
   bool interrupted = false;
-  SweepControl control = saving_to(saved);
-  control.first_batch_size = 3;
-  control.is_interrupted = [&] { return interrupted; };
+  SearchControl control;
+  control.is_cancelled = [&] { return interrupted; };
   control.execute = [&](std::int32_t, const std::function<void(std::int32_t)>& work) {
     work(2);
     work(0);
@@ -58,13 +54,13 @@ TEST_CASE("sweep driver: an interrupt leaves no gap, and resuming completes the 
     work(1);
   };
   SweepDriver first(second_of_two_shards());
-  REQUIRE(first.run(control).ok());
+  REQUIRE(first.run(control, 3, saving_to(saved)).ok());
   CHECK(!first.is_complete());
   CHECK(first.totals().runs == 100);
 
   SweepDriver second(second_of_two_shards());
   REQUIRE(second.resume(saved).ok());
-  REQUIRE(second.run(saving_to(saved)).ok());
+  REQUIRE(second.run({}, 1, saving_to(saved)).ok());
   CHECK(second.is_complete());
   CHECK(saved == all);
   CHECK(second.unexpected_failures().count > 0);
@@ -75,14 +71,10 @@ TEST_CASE("sweep driver: an interrupt leaves no gap, and resuming completes the 
   CHECK(gap.error() == "found block 5; expected block 3");
 }
 
-TEST_CASE("sweep driver: blocks that could not be saved do not count") {
-  Blocks unused;
-  SweepControl control = saving_to(unused);
-  control.save = [](const Blocks& blocks) {
-    return blocks.front().index == 1 ? Status(Done{}) : Status(Error{"disk full"});
-  };
+TEST_CASE("sweep driver: a batch that cannot be saved ends the sweep") {
+  const auto save = [](const Blocks&) { return Status(Error{"disk full"}); };
   SweepDriver driver(second_of_two_shards());
-  const Status status = driver.run(control);
+  const Status status = driver.run({}, 1, save);
   REQUIRE(!status.ok());
   CHECK(status.error() == "disk full");
   CHECK(driver.totals().runs == 100);

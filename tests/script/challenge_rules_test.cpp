@@ -274,9 +274,11 @@ TEST_CASE("challenge: an endless fix fails within a limit") {
   })";
   check_grade(reference, with_code(reference, flood), Outcome::failed, "sends more than");
   std::int32_t steps = 0;
+  SearchControl control;
+  control.is_cancelled = [&] { return ++steps > 100; };
   const challenge::Grade stopped = challenge::grade(
       reference, with_code(reference, "Order(ctx) { ctx.send(ctx.self, \"Order\"); ctx.work(1); }"),
-      false, [&] { return ++steps > 100; });
+      false, control);
   CHECK(stopped.outcome == Outcome::undecided);
   CHECK(steps == 101);
 }

@@ -13,7 +13,7 @@
 namespace netsplit::test::fuzzer_test {
 namespace {
 
-fuzz::Report search(const HiddenBug& bug, std::uint64_t runs, const fuzz::Control& control = {},
+fuzz::Report search(const HiddenBug& bug, std::uint64_t runs, const SearchControl& control = {},
                     const std::optional<check::FaultModel>& model = std::nullopt) {
   return fuzz::search(bug.setup, {bug.properties, model, 1, runs}, make_session, control).value();
 }
@@ -70,7 +70,7 @@ TEST_CASE("fuzzer: many runs find nothing in a remedy inside its fault model") {
 
 TEST_CASE("fuzzer: the order in which a round's runs execute does not matter") {
   const HiddenBug bug = without_faults(experiment("raft-stale-read"));
-  fuzz::Control backwards;
+  SearchControl backwards;
   backwards.execute = [](std::int32_t count, const std::function<void(std::int32_t)>& work) {
     while (count > 0) work(--count);
   };
@@ -130,8 +130,8 @@ TEST_CASE("fuzzer: a run that is merely slow does not violate liveness") {
 }
 
 TEST_CASE("fuzzer: a search that is stopped before any run ends is undecided") {
-  fuzz::Control control;
-  control.should_stop = [] { return true; };
+  SearchControl control;
+  control.is_cancelled = [] { return true; };
   const FuzzOutcome outcome = fuzz_scenario(experiment("lock-fenced"), {}, control, {}).value();
   CHECK(outcome.report.runs == 0);
   CHECK(outcome.verdict() == RunVerdict::undecided);

@@ -23,7 +23,7 @@ class JobsAtOnce : public Jobs {
     JobHelp help;
     // Each reading advances the clock a little, so that a time limit ends a job reproducibly.
     help.now_ms = [readings = std::int64_t{0}]() mutable { return ++readings / 20; };
-    help.tell = [](const std::string&) { return true; };
+    help.tell = [](const std::string&) {};
     std::string news = run_job(found->second, help);
     requests_.erase(found);
     return news;

@@ -284,7 +284,7 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
   JobHelp help;
   std::int64_t now_ms = 0;
   help.now_ms = [&] { return ++now_ms; };
-  help.tell = [](const std::string&) { return true; };
+  help.tell = [](const std::string&) {};
   for (const char* id :
        {"lock-gc-pause", "lock-fenced", "2pc-commit", "idem-ambiguous", "paxos-basic"}) {
     const Scenario* scenario = find_scenario(id);
@@ -330,7 +330,7 @@ TEST_CASE("translation: a job's error is translated by its format string") {
   set_language(Language::german);
   JobHelp help;
   help.now_ms = [] { return 0; };
-  help.tell = [](const std::string&) { return true; };
+  help.tell = [](const std::string&) {};
   JobRequest request;
   request.kind = JobKind::shrink;
   request.scenario = *find_scenario("lock-fenced");

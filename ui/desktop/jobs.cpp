@@ -43,18 +43,18 @@ class Job {
       return static_cast<std::int64_t>(
           std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
     };
-    help.tell = [this](const std::string& news) { return tell(news); };
+    help.tell = [this](const std::string& news) { tell(news); };
+    help.is_cancelled = [this] { return stopped_.load(); };
     tell(run_job(request, help));
     ended_ = true;
   }
-  bool tell(const std::string& news) {
-    if (stopped_) return false;
+  void tell(const std::string& news) {
+    if (stopped_) return;
     {
       const std::lock_guard lock(mutex_);
       news_ = news;
     }
     wake_();
-    return true;
   }
 
   const std::function<void()>& wake_;

@@ -26,10 +26,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE void worker_run() {
   netsplit::web::connect_interpreter();
   netsplit::JobHelp help;
   help.now_ms = [] { return static_cast<std::int64_t>(emscripten_get_now()); };
-  help.tell = [](const std::string& text) {
-    js_tell(text.c_str(), 0);
-    return true;  // who is not wanted any more is ended from outside
-  };
+  help.tell = [](const std::string& text) { js_tell(text.c_str(), 0); };
   js_tell(netsplit::run_job(request, help).c_str(), 1);
 }
 

@@ -16,11 +16,6 @@ namespace {
 
 constexpr Time grid_points_max = 10'000;  // in a whole run
 
-CheckOptions without_injected_faults(CheckOptions options) {
-  options.faults_in_total = 0;
-  return options;
-}
-
 bool has_unbounded_latency(const Setup& setup) {
   const auto is_unbounded = [](const LinkSpec& link) {
     return link.latency.model > LatencyModel::uniform && link.latency.spread_us > 0;
@@ -32,39 +27,47 @@ bool has_unbounded_latency(const Setup& setup) {
                      [&](const Input& input) { return is_unbounded(input.link); });
 }
 
-class TimedCheck {
+class TimedCheck final : public ModelCheck {
  public:
-  TimedCheck(const CheckedProtocol& protocol, const Setup& setup, const Topology& topology,
-             const Timetable& timetable)
-      : protocol_(protocol), setup_(setup), topology_(topology), timetable_(timetable) {
+  TimedCheck(const CheckInputs& inputs, std::shared_ptr<const Topology> topology,
+             Timetable timetable)
+      : ModelCheck(inputs),
+        topology_(std::move(topology)),
+        timetable_(std::move(timetable)),
+        searched_(options_) {
     report_.timed = true;
-    for (const PropertyEntry& entry : protocol.properties) {
+    for (const PropertyEntry& entry : protocol_.properties) {
       CheckedProperty& property = report_.properties.emplace_back();
       property.name = entry.name;
       property.sentence = entry.sentence;
       property.kind = entry.kind;
       if (entry.kind == PropertyKind::budget) property.not_judged = budgets_are_not_checked();
     }
+    // A search without injected faults comes first. It finds the simplest counterexamples, and it
+    // leaves a result if the full search does not finish.
+    if (options_.timed->starts_without_faults && injected_kinds(options_) != 0)
+      searched_.faults_in_total = 0;
+    start_search(TimedModel::initial_reductions(protocol_, searched_));
   }
 
-  // A search without injected faults comes first. It finds the simplest counterexamples, and it
-  // leaves a result if the full search does not finish.
-  CheckReport run(const CheckOptions& options, const Executor& execute,
-                  const OnProgress& on_progress) {
-    const bool has_two_searches = options.timed->starts_without_faults &&
-                                  options.faults_in_total > 0 && injected_kinds(options) != 0;
-    search(has_two_searches ? without_injected_faults(options) : options, !has_two_searches,
-           execute, on_progress);
-    if (has_two_searches && report_.exploration.stop == Stop::complete) {
-      const Phrase covered =
-          with_coverage(phrase("all runs without injected faults"), report_.handlers,
-                        reached_properties(report_.exploration));
-      const bool was_exhaustive = !report_.choices_cut_short && !report_.time_stops;
-      search(options, true, execute, on_progress);
-      if (was_exhaustive && report_.exploration.stop != Stop::complete)
-        report_.whole.push_back(covered);
-    }
-    if (options.timed->starts_without_faults) add_own_violations();
+  bool step() override {
+    const TimedModel& model = *model_;
+    const auto watch = [&](const Progress& progress) {
+      if (!model.is_sound()) return false;
+      add_paths(model, explorer_->findings(), options_);
+      return !model.caveats().overflows && may_continue(progress);
+    };
+    if (explorer_->step(control_.execute, watch)) return true;
+    report_.exploration = explorer_->conclude();
+    // A reduction may assume something of the handlers. The search restarts if one disproves it.
+    if (model.is_sound() && !conclude_search(model)) return false;
+    start_search(model.sound_reductions());
+    return true;
+  }
+
+  Result<CheckReport> finish() override {
+    if (report_.exploration.stop == Stop::complete) report_.whole.clear();
+    if (options_.timed->starts_without_faults) add_own_violations();
     if (has_unbounded_latency(setup_)) {
       report_.limits.push_back(
           phrase("A latency distribution has no maximum. Latencies above its base plus {} times "
@@ -82,33 +85,28 @@ class TimedCheck {
   }
 
  private:
-  // A reduction may assume something of the handlers. The search starts again if one disproves it.
-  void search(const CheckOptions& options, bool is_last, const Executor& execute,
-              const OnProgress& on_progress) {
-    if (!reductions_) reductions_ = TimedModel::initial_reductions(protocol_, options);
-    while (!try_search(options, is_last, execute, on_progress)) {
-    }
+  void start_search(TimedReductions reductions) {
+    explorer_.reset();
+    model_.emplace(protocol_, *topology_, timetable_, protocol_.params(setup_), searched_,
+                   reductions);
+    explorer_.emplace(*model_, options_.limits).stop_within_batches(control_);
   }
 
-  // Returns false if the search had to give up a reduction.
-  bool try_search(const CheckOptions& options, bool is_last, const Executor& execute,
-                  const OnProgress& on_progress) {
-    const TimedModel model(protocol_, topology_, timetable_, protocol_.params(setup_), options,
-                           *reductions_);
-    Explorer<TimedModel> explorer(model, options.limits);
-    const auto watch = [&](const Progress& progress) {
-      if (!model.is_sound()) return false;
-      add_paths(model, explorer.findings(), options);
-      return !model.caveats().overflows && (!on_progress || on_progress(progress));
-    };
-    report_.exploration = explorer.run(execute, watch);
-    reductions_ = model.sound_reductions();
-    if (!model.is_sound()) return false;
+  // Returns whether the search with injected faults follows.
+  bool conclude_search(const TimedModel& model) {
     if (model.caveats().overflows && report_.exploration.stop != Stop::violation)
       report_.exploration.stop = Stop::memory;
-    add_paths(model, report_.exploration.findings, options);
+    add_paths(model, report_.exploration.findings, options_);
     describe(model);
-    if (is_last) add_verdicts(model, options);
+    const bool is_last = searched_.faults_in_total == options_.faults_in_total;
+    if (is_last) add_verdicts(model, options_);
+    if (is_last || report_.exploration.stop != Stop::complete) return false;
+    if (!report_.choices_cut_short && !report_.time_stops) {
+      report_.whole.push_back(with_coverage(phrase("all runs without injected faults"),
+                                            report_.handlers,
+                                            reached_properties(report_.exploration)));
+    }
+    searched_.faults_in_total = options_.faults_in_total;
     return true;
   }
 
@@ -158,7 +156,9 @@ class TimedCheck {
   // The scenario's own run also decides the properties that the search cannot.
   void add_own_violations() {
     const auto session = protocol_.session(setup_);
-    while (session.value()->step(nullptr)) {
+    if (!finish_run(*session.value(), control_.with_grace_period())) {
+      report_.exploration.stop = Stop::cancelled;
+      return;
     }
     for (std::size_t i = 0; i < report_.properties.size(); ++i) {
       const PropertyState& state = session.value()->properties()[i];
@@ -221,31 +221,31 @@ class TimedCheck {
     }
   }
 
-  const CheckedProtocol& protocol_;
-  const Setup& setup_;
-  const Topology& topology_;
-  const Timetable& timetable_;
+  std::shared_ptr<const Topology> topology_;
+  Timetable timetable_;
+  CheckOptions searched_;  // the options of the current search
+  std::optional<TimedModel> model_;
+  std::optional<Explorer<TimedModel>> explorer_;
   std::uint64_t unconfirmed_ = 0;  // a bit for each property
-  std::optional<TimedReductions> reductions_;
   HandlerCoverage coverage_;
   CheckReport report_;
 };
 
 }  // namespace
 
-Result<CheckReport> check_timed(const CheckedProtocol& protocol, const Setup& setup,
-                                const Topology& topology, const CheckOptions& options,
-                                const Executor& execute, const OnProgress& on_progress) {
-  const TimedBounds& bounds = *options.timed;
+Result<std::unique_ptr<ModelCheck>> start_timed_check(const CheckInputs& inputs,
+                                                      std::shared_ptr<const Topology> topology) {
+  const Setup& setup = inputs.setup;
+  const TimedBounds& bounds = *inputs.options.timed;
   if (bounds.grid_us > 0 && setup.until_us / bounds.grid_us > grid_points_max) {
     return Error{"grid: " + format_duration(bounds.grid_us) + " is too fine for a run of " +
                  format_duration(setup.until_us) + "; expected at least " +
                  format_duration((setup.until_us + grid_points_max - 1) / grid_points_max)};
   }
-  const Result<Timetable> timetable = Timetable::make(protocol, setup, topology);
+  Result<Timetable> timetable = Timetable::make(inputs.protocol, setup, *topology);
   if (!timetable) return timetable.failure();
-  return TimedCheck(protocol, setup, topology, timetable.value())
-      .run(options, execute, on_progress);
+  return std::unique_ptr<ModelCheck>(
+      std::make_unique<TimedCheck>(inputs, std::move(topology), std::move(timetable).value()));
 }
 
 }  // namespace netsplit::check

@@ -1,0 +1,45 @@
+// A timed or untimed model check in progress.
+#pragma once
+
+#include <utility>
+
+#include "core/check/check.h"
+#include "core/check/checked_protocol.h"
+#include "core/explorer/search_control.h"
+
+namespace netsplit::check {
+
+// The referenced objects must outlive the check. Its memory limit is the one in the options.
+struct CheckInputs {
+  const CheckedProtocol& protocol;
+  const Setup& setup;
+  const CheckOptions& options;
+  const SearchControl& control;
+  ReportProgress on_progress;  // may be empty
+};
+
+class ModelCheck : public StepwiseSearch<Result<CheckReport>> {
+ protected:
+  explicit ModelCheck(CheckInputs inputs)
+      : protocol_(inputs.protocol),
+        setup_(inputs.setup),
+        options_(inputs.options),
+        control_(inputs.control),
+        on_progress_(std::move(inputs.on_progress)) {}
+
+  // Reports the progress, and returns false if the check must stop.
+  bool may_continue(const Progress& progress) const {
+    if (on_progress_) on_progress_(progress);
+    return !control_.should_stop();
+  }
+
+  const CheckedProtocol& protocol_;
+  const Setup& setup_;
+  const CheckOptions& options_;
+  const SearchControl& control_;
+
+ private:
+  ReportProgress on_progress_;
+};
+
+}  // namespace netsplit::check
