@@ -75,6 +75,17 @@ if(NODE)
 else()
   netsplit_skipped_test(parts/all "these tests need Node")
 endif()
+find_program(NPM npm NO_CACHE)
+if(NODE AND NPM)
+  add_test(NAME designs/parser COMMAND ${CMAKE_COMMAND} -D NPM=${NPM} -P ${PROJECT_SOURCE_DIR}/cmake/npm_ci.cmake
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/designs)
+  netsplit_program_test(designs/mutants_test netsplit
+    ${CMAKE_COMMAND} -E env NETSPLIT=$<TARGET_FILE:netsplit> ${NODE} tests/designs/mutants_test.mjs)
+  set_tests_properties(designs/parser PROPERTIES LABELS designs FIXTURES_SETUP designs_parser)
+  set_tests_properties(designs/mutants_test PROPERTIES FIXTURES_REQUIRED designs_parser)
+else()
+  netsplit_skipped_test(designs/mutants_test "this test needs Node and npm")
+endif()
 netsplit_shell_tests(maelstrom maelstrom_programs $<TARGET_FILE:netsplit>)
 # The longest tests begin first, so that every processor is busy until the end.
 set_tests_properties(cli/cli_test scenarios/remedies_test ui/lessons_played_test PROPERTIES COST 100)

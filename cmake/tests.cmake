@@ -7,6 +7,7 @@
 #   tests/maelstrom                                the same, for `netsplit test`, with the node programs beside them
 #   tests/parts                                    *_test.mjs: small designs, run by the program that NETSPLIT names
 #   tests/challenges                               the same, for the grades of wrong and correct fixes
+#   tests/designs                                  the same, for a sample of the mutants of correct designs
 #   tests/web                                      *_test.mjs: the page in a real browser (preset web)
 #   tests/bench                                    netsplit-bench, not a test
 #
