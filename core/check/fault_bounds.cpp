@@ -86,7 +86,7 @@ class BoundsOfModel {
   bool injects_others() const {
     using enum FaultKind;
     constexpr std::array counted{loss, duplicate, reorder, crash, pause, clock_step};
-    return rules_.model().others && !rules_.allowance(clock_drift).max_ppm &&
+    return rules_.model().others && rules_.allowance(clock_drift).max_ppm.value_or(0) == 0 &&
            std::none_of(counted.begin(), counted.end(),
                         [&](FaultKind kind) { return is_listed(kind) && added(kind) > 0; });
   }

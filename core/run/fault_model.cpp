@@ -6,7 +6,11 @@ namespace netsplit::check {
 
 bool FaultModel::allows(FaultKind kind) const {
   const std::optional<FaultBounds>& listed = kinds[static_cast<std::size_t>(kind)];
-  return listed ? listed->allowed : others && !is_disk_fault(kind);
+  if (!listed) return others && !is_disk_fault(kind);
+  if (is_disk_fault(kind) && !allows(FaultKind::crash)) return false;
+  // A bound of zero forbids the fault. An absent bound is not equal to zero.
+  return listed->allowed && listed->max_count != 0 && listed->max_at_once != 0 &&
+         listed->max_duration_us != 0 && listed->max_ppm != 0;
 }
 
 const FaultBounds& FaultModel::bounds(FaultKind kind) const {

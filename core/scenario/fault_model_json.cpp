@@ -118,8 +118,13 @@ FaultModel read_fault_model(const JsonCursor& at, const SetupNames& names) {
     if (const auto bounds = at.find(name_of_kind(kind).c_str()))
       model.kinds[kind] = read_bounds(*bounds, static_cast<FaultKind>(kind), names);
   }
+  // A zero bound on crashes is no contradiction: it turns the disk faults off as well.
+  const auto is_enabled = [&](FaultKind kind) {
+    const std::optional<FaultBounds>& listed = model.kinds[static_cast<std::size_t>(kind)];
+    return listed ? listed->allowed : model.allows(kind);
+  };
   for (const FaultKind kind : {FaultKind::lost_disk, FaultKind::unsynced_writes}) {
-    if (model.allows(kind) && !model.allows(FaultKind::crash)) {
+    if (is_enabled(kind) && !is_enabled(FaultKind::crash)) {
       at.fail(in_quotes(enumerator_name_of(kind)) +
               " happens during a crash, so the model must also allow \"crash\"");
     }
@@ -153,7 +158,11 @@ std::string fault_model_text(const FaultModel& model) {
   for (std::uint32_t kind = 0; kind < check::fault_kinds; ++kind) {
     if (!model.kinds[kind]) continue;
     const FaultBounds& bounds = model.bounds(static_cast<FaultKind>(kind));
-    (bounds.allowed ? allowed : excluded).push_back(name_of_kind(kind) + bounds_text(bounds));
+    if (model.allows(static_cast<FaultKind>(kind))) {
+      allowed.push_back(name_of_kind(kind) + bounds_text(bounds));
+    } else {
+      excluded.push_back(name_of_kind(kind));
+    }
   }
   if (model.others) {
     allowed.push_back(std::string(allowed.empty() ? "every fault" : "every other fault") +

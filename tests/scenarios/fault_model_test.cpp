@@ -78,6 +78,23 @@ TEST_CASE("fault model: kinds, nodes and bounds decide whether a run is inside")
   CHECK(judged(R"({"loss": {"max_count": 5}})", lossy, {.lost = 6}) == "loss");
 }
 
+TEST_CASE("fault model: a bound of zero forbids the fault") {
+  for (const std::string model :
+       {R"({"loss": {"max_ppm": 0}, "duplicate": {"max_ppm": 0}, "clock_drift": {"max_ppm": 0}})",
+        R"({"pause": {"max_duration": "0"}, "reorder": {"max_duration": "0"}})",
+        R"({"clock_step": {"max_duration": "0"}, "partition": {"max_count": 0}})",
+        R"({"crash": {"max_count": 0}, "lost_disk": true})"}) {
+    CAPTURE(model);
+    const Scenario scenario = with_model(model);
+    CHECK(check::kinds_allowed_by(scenario.fault_model.value_or(check::default_fault_model())) ==
+          0);
+    CHECK(parse_scenario(write_scenario(scenario), "test").value() == scenario);
+  }
+  const std::string drop = R"({"at": "3s", "drop": {"from": "s2"}})";
+  CHECK(judged(R"({"loss": {"max_ppm": 0}, "others": true})", drop) == "loss");
+  CHECK(judged(R"({"loss": {"max_ppm": 1}})", drop) == "inside");
+}
+
 TEST_CASE("fault model: a seed that draws one kind is inside exactly when that kind is allowed") {
   const Scenario scenario = with_model("{}");
   check::FaultPlan plan;
