@@ -32,7 +32,33 @@ bool heals(const Input& heal, const Input& cut) {
                                                           cut.groups.begin(), cut.groups.end());
 }
 
+// The lowest latency that the message of a `delay` entry can have without that entry. A schedule
+// shows neither the latency that a message drew, nor the link of a message that it names by number.
+Time lowest_latency_us(const Setup& run, const Input& delay) {
+  const MessageChoice& message = delay.message;
+  const auto may_use = [&](NodeId from, NodeId to) {
+    return (message.from == nobody || message.from == from) &&
+           (message.to == nobody || message.to == to);
+  };
+  const bool names_link = message.from != nobody && message.to != nobody;
+  Time lowest_us = run.network.link.latency.base_us;
+  for (const LinkException& one : run.links) {
+    if (!may_use(one.from, one.to) && !(one.both_ways && may_use(one.to, one.from))) continue;
+    const Time base_us = one.link.latency.base_us;
+    lowest_us = names_link ? base_us : std::min(lowest_us, base_us);
+  }
+  for (const Input& entry : run.script) {
+    if (entry.action == Action::link) lowest_us = std::min(lowest_us, entry.link.latency.base_us);
+  }
+  return lowest_us;
+}
+
 }  // namespace
+
+Time longest_delay_us(const FaultBounds& reorder, Time latency_us) {
+  if (!reorder.max_duration_us) return never_us;
+  return std::max<Time>(*reorder.max_duration_us - latency_us, 0);
+}
 
 FaultSet kinds_allowed_by(const FaultModel& model) {
   FaultSet kinds = 0;
@@ -205,7 +231,8 @@ class FaultRules::Walk {
         return strikes_message(FaultKind::duplicate);
       case Action::delay:
         if (rules_.is_normal_latency(run_, input)) return;
-        return happens(FaultKind::reorder, nobody, input.duration_us);
+        return happens(FaultKind::reorder, nobody,
+                       lowest_latency_us(run_, input) + input.duration_us);
       default:
         if (input.groups.empty()) return;
         for (const NodeId node : input.groups.front()) follow(input, node);

@@ -35,11 +35,15 @@ std::optional<FaultKind> counted_kind(Action action);
 // How many faults of such a kind the schedule has.
 std::uint32_t count_in_schedule(const std::vector<Input>& schedule, FaultKind kind);
 
+// The longest delay that may be added to a message with this latency; 0 if none may. The
+// `max_duration` of `reorder` bounds a message's whole latency, not only the added delay.
+Time longest_delay_us(const FaultBounds& reorder, Time latency_us);
+
 // The faults of one kind that a search may add to the scenario's schedule.
 struct FaultAllowance {
   std::optional<std::uint32_t> count;  // absent if unlimited
   std::optional<std::uint32_t> at_once;
-  Time longest_us = never_us;
+  Time longest_us = never_us;  // for `reorder`, the whole latency; see longest_delay_us()
   std::optional<std::int64_t> max_ppm;
   std::set<NodeId> spared;  // the nodes that the fault cannot strike
 };

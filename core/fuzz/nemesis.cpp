@@ -304,11 +304,10 @@ std::vector<Input> Nemesis::message_faults(const Session& session, const Rule& r
     }
     // A duplicate does most harm when it arrives late.
     if (rule.kind == FaultKind::loss || !allows(FaultKind::reorder)) continue;
-    const Time latest_us = std::min(
-        arena_.plan->storm_us,
-        at->sent_us + bounds(FaultKind::reorder).max_duration_us.value_or(arena_.plan->storm_us));
     fault.action = Action::delay;
-    fault.duration_us = std::min(draw_duration(rule), latest_us - at->due_us);
+    fault.duration_us =
+        std::min({draw_duration(rule), arena_.plan->storm_us - at->due_us,
+                  check::longest_delay_us(bounds(FaultKind::reorder), at->due_us - at->sent_us)});
     if (fault.duration_us > 0) faults.push_back(fault);
   }
   return faults;

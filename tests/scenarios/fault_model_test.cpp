@@ -95,6 +95,27 @@ TEST_CASE("fault model: a bound of zero forbids the fault") {
   CHECK(judged(R"({"loss": {"max_ppm": 1}})", drop) == "inside");
 }
 
+TEST_CASE("fault model: the max_duration of reorder bounds the latency and the delay together") {
+  Scenario scenario = with_model(R"({"reorder": {"max_duration": "80ms"}})");
+  scenario.setup.network.link.latency = {LatencyModel::fixed, milliseconds(50), 0};
+  LinkException& slow = scenario.setup.links.emplace_back();
+  slow.from = NodeId{0};
+  slow.to = NodeId{1};
+  slow.link.latency = {LatencyModel::fixed, milliseconds(70), 0};
+  const check::FaultRules rules(scenario.fault_model.value_or(check::FaultModel{}), scenario.setup);
+  const auto is_inside = [&](NodeId to, Time delay_us) {
+    Setup run = scenario.setup;
+    Input& delay = run.script.emplace_back(on_message(Action::delay, seconds(3), 0));
+    delay.message = {0, NodeId{0}, to, ""};
+    delay.duration_us = delay_us;
+    return !rules.exceeded_by(run);
+  };
+  CHECK(is_inside(NodeId{2}, milliseconds(30)));
+  CHECK_FALSE(is_inside(NodeId{2}, milliseconds(30) + 1));
+  CHECK(is_inside(NodeId{1}, milliseconds(10)));
+  CHECK_FALSE(is_inside(NodeId{1}, milliseconds(10) + 1));
+}
+
 TEST_CASE("fault model: a seed that draws one kind is inside exactly when that kind is allowed") {
   const Scenario scenario = with_model("{}");
   check::FaultPlan plan;
