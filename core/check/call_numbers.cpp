@@ -41,6 +41,7 @@ class Blanker {
   explicit Blanker(bool blanks_slots) : blanks_slots_(blanks_slots) {}
 
   void blank(PackedTree& tree) {
+    if (member_of(tree, "_#numbers") != nullptr) ++call_tables;
     erase_member(tree, "_#numbers");
     if (const PackedTree* pending = member_of(tree, "_#pending"); pending && pending->parts.empty())
       erase_member(tree, "_#pending");
@@ -61,6 +62,7 @@ class Blanker {
   }
 
   std::vector<CallReference> references;
+  int call_tables = 0;
 
  private:
   void take(PackedTree* number, CallReference reference) {
@@ -83,6 +85,7 @@ class Blanker {
         Blanker own(blanks_slots_);
         own.take(member_of(call, "call"), {false, nobody, node_in(&by_callee.parts[i])});
         own.blank(call);
+        call_tables += own.call_tables;
         std::string bytes = packed_of(call).bytes;
         entries.push_back({std::move(bytes), std::move(call), std::move(own.references)});
       }
@@ -106,15 +109,21 @@ void reverse_numbers(PackedTree& tree) {
   for (PackedTree& part : tree.parts) reverse_numbers(part);
 }
 
+// A script's value, or nothing if its bytes do not contain the marker.
+std::optional<PackedTree> tree_with_marker(const ValueType& type, const void* value,
+                                           std::string_view marker) {
+  const auto held = held_by(*type.schema, value);
+  if (held.schema->kind != Schema::Kind::packed) return std::nullopt;
+  const std::string& bytes = static_cast<const Packed*>(held.value)->bytes;
+  if (bytes.find(marker) == std::string::npos) return std::nullopt;
+  return packed_tree(bytes);
+}
+
 // A changed copy of a script's value, or null if its bytes do not contain the marker.
 template <class Change>
 Content changed_value(const ValueType& type, const void* value, std::string_view marker,
                       Change change) {
-  const auto held = held_by(*type.schema, value);
-  if (held.schema->kind != Schema::Kind::packed) return nullptr;
-  const std::string& bytes = static_cast<const Packed*>(held.value)->bytes;
-  if (bytes.find(marker) == std::string::npos) return nullptr;
-  std::optional<PackedTree> tree = packed_tree(bytes);
+  std::optional<PackedTree> tree = tree_with_marker(type, value, marker);
   if (!tree) return nullptr;
   change(*tree);
   const auto copy = copy_value(type, value);
@@ -128,7 +137,14 @@ BlankedValue without_call_numbers(const ValueType& type, const void* value, bool
   Blanker blanker(blanks_slots);
   Content content =
       changed_value(type, value, "_#", [&](PackedTree& tree) { blanker.blank(tree); });
-  return {std::move(content), std::move(blanker.references)};
+  return {std::move(content), std::move(blanker.references), blanker.call_tables};
+}
+
+CallRole call_role(const ValueType& type, const void* message) {
+  std::optional<PackedTree> tree = tree_with_marker(type, message, "_#");
+  if (!tree) return CallRole::none;
+  if (member_of(*tree, "_#route") != nullptr) return CallRole::request;
+  return member_of(*tree, "_#callee") != nullptr ? CallRole::response : CallRole::none;
 }
 
 Content with_other_call_numbers(const ValueType& type, const void* value) {

@@ -22,7 +22,13 @@ struct CallReference {
 struct BlankedValue {
   Content content;  // without the numbers; null if the value has no trace of calls
   std::vector<CallReference> references;
+  int call_tables = 0;  // a node's own, and each copy that `{ ...this }` has made
 };
+
+enum class CallRole : std::uint8_t { none, request, response };
+
+// Only the message's own fields count, and not those of a value that it carries.
+CallRole call_role(const ValueType& type, const void* message);
 
 // `value` is a node's state, a message or a timer.
 BlankedValue without_call_numbers(const ValueType& type, const void* value, bool blanks_slots);

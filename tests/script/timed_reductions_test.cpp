@@ -71,6 +71,38 @@ TEST_CASE("timed reductions: a property that reads the messages in flight sees l
   CHECK(check_with(scenario, {}).properties[0].standing == PropertyStatus::violated);
 }
 
+TEST_CASE("timed reductions: a message with a copy of its sender's calls is no late response") {
+  script::run_scripts();
+  for (const std::string fields : {"{ state: { ...this } }", "{ ...this }"}) {
+    CAPTURE(fields);
+    const Scenario scenario = parse_scenario(R"(
+export class Primary {
+  start(ctx) {
+    ctx.call(ctx.first(Backup), "Ping", {}, { timeout: "1s", onTimeout: "late" });
+    ctx.after("5ms", "sync");
+  }
+  sync(ctx) { ctx.send(ctx.first(Backup), "Sync", )" +
+                                                 fields + R"(); }
+  Pong() {}
+  late() {}
+}
+export class Backup {
+  first = "";
+  Ping(ctx) { this.first ||= "ping"; ctx.reply("Pong"); }
+  Sync() { this.first ||= "sync"; }
+}
+export const always = { ordered: (w) => w.first(Backup).first === "sync" && "Overtaken." };
+export const scenario = { nodes: { p: Primary, b: Backup }, faultModel: { reorder: true } };
+)",
+                                             "copy.js")
+                                  .value();
+    const check::CheckReport report = check_with(scenario, {});
+    CHECK(report.properties[0].standing == PropertyStatus::violated);
+    CHECK(report.exploration.distinct ==
+          check_with(scenario, {true, true, false, false}).exploration.distinct);
+  }
+}
+
 TEST_CASE("timed reductions: the verdicts of every experiment stay the same") {
   script::run_scripts();
   int compared = 0;

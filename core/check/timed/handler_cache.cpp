@@ -62,8 +62,11 @@ std::uint64_t HandlerCache::store(const ValueType& type, Content content, Tables
   BlankedValue blanked = without_call_numbers(type, content.get(), true);
   const std::uint64_t blanked_key =
       blanked.content == nullptr ? key : mix64(hash_of(*type.schema, blanked.content.get()) + salt);
-  own.values.add(
-      key, {std::move(content), content_hash, bytes, blanked_key, std::move(blanked.references)});
+  if (blanked.call_tables > (&type == &types.node ? 1 : 0)) own.has_copied_calls = true;
+  const bool is_response = &type == &types.message && !blanked.references.empty() &&
+                           call_role(type, content.get()) == CallRole::response;
+  own.values.add(key, {std::move(content), content_hash, bytes, blanked_key,
+                       std::move(blanked.references), is_response});
   return key;
 }
 
@@ -234,6 +237,7 @@ const HandlerResult& HandlerCache::call(const HandlerCall& call, const TimedNode
 
 void HandlerCache::absorb(Tables& own) {
   shared_.values.absorb(own.values);
+  shared_.has_copied_calls = shared_.has_copied_calls || own.has_copied_calls;
   own.results.for_each([&](std::uint64_t, const HandlerResult& result) {
     has_read_clock_ = has_read_clock_ || result.reads_clock;
     has_read_call_number_ = has_read_call_number_ || result.reads_call_number;

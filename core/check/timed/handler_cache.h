@@ -19,6 +19,7 @@ struct StoredValue {
   std::int64_t bytes = 0;
   std::uint64_t blanked_key = 0;  // the value's key, as it would be without its call numbers
   std::vector<CallReference> calls;
+  bool is_response = false;  // to calls.front()
   std::int64_t bytes_elsewhere() const { return bytes; }
 };
 
@@ -78,6 +79,7 @@ class HandlerCache {
     InternTable<HandlerResult> results;
     InternTable<ClientHistory> histories;
     InternTable<std::uint64_t> histories_after;
+    bool has_copied_calls = false;  // some value holds a copy of a node's call tables
   };
 
   // The protocol and the topology must outlive the cache.

@@ -21,7 +21,7 @@ std::uint64_t hash_of_bytes(const std::string& bytes) {
 
 // Whether the message responds to a call that has ended. A number is never used again.
 bool is_late_response(const StoredValue& message, const StoredValue& caller) {
-  if (message.calls.empty() || message.calls.front().caller != nobody) return false;
+  if (!message.is_response) return false;
   const CallReference& answered = message.calls.front();
   return std::none_of(caller.calls.begin(), caller.calls.end(), [&](const CallReference& call) {
     return !call.is_slot && call.caller == nobody && call.callee == answered.callee &&
@@ -59,6 +59,9 @@ TimedReductions TimedModel::sound_reductions() const {
   TimedReductions reductions = reductions_;
   if (handlers_.has_read_clock()) reductions.ignores_shifts = false;
   if (handlers_.has_read_call_number()) reductions.renames_calls = false;
+  // A node that restores such a copy reopens calls that had ended, and reuses their numbers.
+  if (handlers_.shared().has_copied_calls)
+    reductions.renames_calls = reductions.drops_late_responses = false;
   if (shared_.caveats.reads_messages) reductions.drops_late_responses = false;
   return reductions;
 }
