@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/script/engine/endless_calls.h"
 #include "core/script/engine/script.h"
 #include "core/script/engine/script_routines.h"
 #include "core/script/script_types.h"
@@ -31,6 +32,7 @@ class ScriptWorld final : public HandlerWorld<Node, Event, Event, Parameters> {
   std::uint64_t states_changed_ = 0;
   std::uint64_t clock_reads_ = 0;
   Routines routines_;
+  EndlessCalls endless_calls_;
 };
 
 }  // namespace netsplit::script
