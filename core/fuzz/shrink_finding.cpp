@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -35,6 +36,38 @@ bool stays_violated(Session& run, const std::string& property, check::Patience p
 
 bool has_entry(const Setup& run, const Input& entry) {
   return std::find(run.script.begin(), run.script.end(), entry) != run.script.end();
+}
+
+// Every attempt to shrink a liveness violation runs to the same end, which a polling loop can make
+// expensive. Returns an early time for the end of the faults if the run is that long.
+std::optional<Time> early_end_of_faults_us(Session& run, const SearchControl& control) {
+  constexpr std::uint64_t short_run_steps = 500;
+  constexpr std::uint64_t long_run_steps = 4'000;
+  Time early_us = 0;
+  while (run.steps() < long_run_steps) {
+    if (!run.step_unrecorded() || control.should_stop_at(run.steps())) return std::nullopt;
+    if (run.steps() <= short_run_steps) early_us = run.now_us();
+  }
+  return early_us;
+}
+
+// The finding's run with all late entries moved to an early time, if it stays stuck that way.
+Setup with_short_fault_phase(const Setup& own, const Finding& finding,
+                             const check::MakeSession& make_session, const SearchControl& control) {
+  if (finding.kind != PropertyKind::finally) return finding.setup;
+  Result<std::unique_ptr<Session>> run = make_session(finding.setup);
+  const std::optional<Time> early_us =
+      run ? early_end_of_faults_us(*run.value(), control) : std::nullopt;
+  if (!early_us) return finding.setup;
+  const Time end_us = std::max(*early_us, own.until_us);
+  Setup shorter = finding.setup;
+  for (Input& entry : shorter.script) entry.at_us = std::min(entry.at_us, end_us);
+  shorter.until_us = std::min(shorter.until_us, end_us + own.until_us);
+  run = make_session(shorter);
+  const bool is_stuck =
+      run && finish_run(*run.value(), control) &&
+      stays_violated(*run.value(), finding.property, check::Patience::sweep, control);
+  return is_stuck ? shorter : finding.setup;
 }
 
 }  // namespace
@@ -96,8 +129,9 @@ Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules
                                      return stays_violated(run, finding.property,
                                                            check::Patience::shrinking, control);
                                    }};
+  const Setup start = with_short_fault_phase(setup, finding, make_if_allowed, control);
   Result<check::Shrunk> shrunk =
-      check::shrink(finding.setup, finding.property, make_if_allowed, limits, control, on_shrink);
+      check::shrink(start, finding.property, make_if_allowed, limits, control, on_shrink);
   if (!shrunk && control.should_stop()) return check::Shrunk{finding.setup, 0, false};
   if (!shrunk) return shrunk;
   // Shrinking has little patience, so it can turn a run that is stuck into one that is only slow.

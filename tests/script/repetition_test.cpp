@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/activity/recovery.h"
+#include "core/fuzz/shrink_finding.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
@@ -112,6 +113,16 @@ TEST_CASE("repetition: a long timer beside a fast loop does not lengthen every r
   CHECK(activity.longest_wait_us == hours(24));
   CHECK(activity.steps < 5'000);
   CHECK(check::plan_faults(*run, activity, seconds(10)).calm_us < seconds(60));
+}
+
+TEST_CASE("repetition: shrinking shortens a long run that is stuck") {
+  const Setup own = design("every('1s', ping);" + long_ttl + "this.done = true;")->setup();
+  fuzz::Finding finding{"done", PropertyKind::finally, own};
+  finding.setup.script = {on_message(Action::drop, milliseconds(50), 2)};
+  finding.setup.until_us = hours(2);
+  const Setup shrunk = fuzz::shrink_finding(own, nullptr, finding, make_session).value().setup;
+  CHECK(shrunk.script.size() == 1);
+  CHECK(shrunk.until_us < seconds(300));
 }
 
 }  // namespace netsplit::test::repetition_test
