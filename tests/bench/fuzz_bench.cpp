@@ -6,12 +6,14 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <filesystem>
 #include <functional>
 #include <set>
 #include <vector>
 
 #include "core/fuzz/fuzzer.h"
 #include "core/library/library.h"
+#include "core/platform/files.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/search/check_search.h"
 #include "core/search/verify.h"
@@ -83,7 +85,7 @@ double seconds_to_check(const HiddenBug& bug, bool timed, double seconds_max) {
 }
 
 // Unlike the times of the fuzzer and the sweep, this one includes shrinking.
-double seconds_to_verify(const HiddenBug& bug, std::uint64_t seed, double seconds_max) {
+double seconds_to_verify(const Scenario& scenario, std::uint64_t seed, double seconds_max) {
   const double begun_ms = processor_ms();
   double seconds = not_found;
   SearchControl control = control_for(std::llround(seconds_max * 1'000));
@@ -92,7 +94,7 @@ double seconds_to_verify(const HiddenBug& bug, std::uint64_t seed, double second
       seconds = std::min(seconds, seconds_since(begun_ms));
   };
   control.is_cancelled = [&] { return seconds != not_found; };
-  note_violation(verify_scenario(scenario_with(bug), {{}, seed}, control, note_violation).value());
+  note_violation(verify_scenario(scenario, {{}, seed}, control, note_violation).value());
   return seconds;
 }
 
@@ -161,8 +163,9 @@ BugTimes print_row(const HiddenBug& bug) {
   }
   if (times.best != not_found) {
     const double seconds_max = std::max(times.verify_goal(), 10.0);
-    times.verify = print_cell(median_seconds(
-        [&](std::uint64_t seed) { return seconds_to_verify(bug, seed, seconds_max); }));
+    times.verify = print_cell(median_seconds([&](std::uint64_t seed) {
+      return seconds_to_verify(scenario_with(bug), seed, seconds_max);
+    }));
   }
   std::printf("%s\n", times.verify > times.verify_goal() ? "  misses the goal" : "");
   std::fflush(stdout);
@@ -218,6 +221,32 @@ void fixed_variants(benchmark::State& state) {
   state.counters["alarms"] = alarms;
 }
 
+// Default `verify` on the designs with known bugs. The path is relative to the repository's root.
+void design_corpus(benchmark::State& state) {
+  constexpr double default_seconds = 10;
+  script::run_scripts();
+  std::set<std::filesystem::path> files;
+  std::error_code error;
+  for (const auto& file : std::filesystem::directory_iterator("tests/designs/corpus", error)) {
+    const std::string name = file.path().string();
+    if (name.ends_with(".js") && !name.ends_with("-fixed.js")) files.insert(file.path());
+  }
+  if (files.empty()) return state.SkipWithError("tests/designs/corpus was not found");
+  double slowest = 0;
+  for ([[maybe_unused]] auto iteration : state) {
+    for (const std::filesystem::path& file : files) {
+      const std::string source = platform::read_file(file.string(), code_bytes_max).value();
+      const Scenario scenario = parse_scenario(source, file.string()).value();
+      std::printf("%-34s", file.stem().string().c_str());
+      const double seconds = seconds_to_verify(scenario, VerifyRequest().seed, default_seconds);
+      slowest = std::max(slowest, print_cell(seconds));
+      std::printf("\n");
+    }
+  }
+  state.counters["slowest_seconds"] = std::min(slowest, default_seconds);  // must be finite
+}
+
+BENCHMARK(design_corpus)->Name("fuzz/design_corpus")->Iterations(1)->Unit(benchmark::kSecond);
 BENCHMARK(library)->Name("fuzz/library")->Iterations(1)->Unit(benchmark::kSecond);
 BENCHMARK(fixed_variants)->Name("fuzz/fixed_variants")->Iterations(1)->Unit(benchmark::kSecond);
 

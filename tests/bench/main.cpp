@@ -86,6 +86,8 @@ const std::vector<Yardstick> yardsticks = {
      "found_share", "", 0.95, false, 2},
     {"Fuzzing until the first violation, median", "s", "fuzz/library", "median_seconds", "", 1,
      true, 3},
+    {"Verifying a design until its bug is found, slowest", "s", "fuzz/design_corpus",
+     "slowest_seconds", "", 2, true, 2},
     {"Model checking raft-election", "times the abstract two-phase commit model's rate",
      "check/raft-election", "items_per_second", "explorer/two-phase/8", 0.05, false, 3},
     {"Model checking 2pc-blocking", "times the abstract two-phase commit model's rate",
