@@ -174,15 +174,9 @@ int check_command(const CheckArguments& arguments) {
   const check::CheckedProperty* shown = verdict.shown;
   const std::vector<std::string> warnings = warning_lines(arguments.what, scenario.setup);
 
-  // A check's schedule lists every step, so it would never fire the timer that a fix adds.
-  const bool is_liveness = shown != nullptr && shown->kind == PropertyKind::finally;
-  if (arguments.regression && is_liveness) {
-    note("--regression: a fixed schedule cannot show that " + shown->name +
-         " was fixed, so an ordinary counterexample is written; keep the check itself as the test");
-  }
   if (file.is_open() && shown != nullptr) {
     const Status saved = file.save_or_print(counterexample_text(
-        scenario_of(scenario, *shown), shown->name, is_liveness ? "" : code_file.value()));
+        scenario, scenario_of(scenario, *shown), shown->name, code_file.value()));
     if (!saved) return refuse(saved.error());
   }
   if (arguments.out == "-") {

@@ -20,6 +20,7 @@
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
+#include "core/search/regression.h"
 
 namespace netsplit::cli {
 namespace {
@@ -85,6 +86,13 @@ Result<Source> find_source(const std::string& what) {
           return read_input((std::filesystem::path(what).parent_path() / name).string());
         });
     if (!text) return text.failure();
+    if (const Result<Json> json = parse_json(text.value(), where);
+        json && json.value().contains("regression")) {
+      const Result<RegressionTest> test = regression_of_json(json.value(), where);
+      if (!test) return test.failure();
+      return Source{test.value().saved, std::nullopt,
+                    std::make_shared<RegressionTest>(test.value())};
+    }
     Result<Scenario> scenario = parse_scenario(text.value(), where);
     if (!scenario) return scenario.failure();
     return Source{std::move(scenario).value(), std::nullopt};
@@ -137,6 +145,10 @@ Result<Source> open_source_unverified(const std::string& what,
     Result<Setup> changed = with_parameters(setup, assignments);
     if (!changed) return Error{"--set: " + changed.error()};
     setup = std::move(changed).value();
+    if (RegressionTest* test = source.value().regression.get()) {
+      test->saved.setup = setup;
+      test->design.setup.parameters = setup.parameters;
+    }
   }
   return source;
 }

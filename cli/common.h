@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,7 +15,8 @@
 
 namespace netsplit {
 struct CoverageLine;
-}
+struct RegressionTest;
+}  // namespace netsplit
 
 namespace netsplit::cli {
 
@@ -34,6 +36,7 @@ int refuse(std::string_view sentence);
 struct Source {
   Scenario scenario;
   std::optional<ShareLink> link;  // when it came from one
+  std::shared_ptr<RegressionTest> regression = nullptr;  // when its file is one
 };
 
 // A scenario of the library by its id, a file ("-" is standard input), or a link; with the

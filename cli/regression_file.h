@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "cli/common.h"
+#include "cli/run_setup.h"
 #include "core/base/result.h"
 #include "core/scenario/scenario.h"
 
@@ -12,9 +14,17 @@ namespace netsplit::cli {
 // Errors: there is no such file, or no `out`.
 Result<std::string> code_file_for(const std::string& what, const std::string& out);
 
-// The text of `found`. With a `code_file` it names that file instead of holding the code, and
-// expects `property` to hold, so that it fails until the protocol is fixed.
-std::string counterexample_text(Scenario found, const std::string& property,
-                                const std::string& code_file);
+// The text of `found`, a counterexample of the scenario `design`. With a `code_file`, it is a
+// regression test that names that file instead of holding the code.
+std::string counterexample_text(const Scenario& design, const Scenario& found,
+                                const std::string& property, const std::string& code_file);
+
+// The scenario that a failing run is likely to come from: the run without its injected faults.
+Scenario design_behind(const Scenario& failing);
+
+// Runs the source, and reports the faults of a file that do not strike. A regression test first
+// replaces the source's scenario with the run that decides the test.
+Result<HeadlessRun> run_source(Source& source, const std::string& what, const RunOptions& options,
+                               const OnEvents& on_events = {});
 
 }  // namespace netsplit::cli

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/output_file.h"
+#include "cli/regression_file.h"
 #include "cli/run_setup.h"
 #include "cli/script_warnings.h"
 #include "cli/status_line.h"
@@ -111,7 +112,7 @@ int run_one(const RunOptions& options) {
       show_progress(progress, session);
     };
   }
-  Result<HeadlessRun> ran = run_headless(scenario, on_events);
+  Result<HeadlessRun> ran = run_source(source.value(), options.what.front(), options, on_events);
   progress.clear();
   if (!ran) return refuse(ran.error());
   const Status written = file.close();

@@ -9,6 +9,7 @@
 #include "cli/common.h"
 #include "cli/junit.h"
 #include "cli/output_file.h"
+#include "cli/regression_file.h"
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
 #include "cli/script_warnings.h"
@@ -146,7 +147,7 @@ Line line_of(const Case& one, const RunOptions& options) {
   const std::string group = platform::exists(one.what) ? folder : scenario.chapter;
   const Status changed = change_setup(options, one.script, scenario.setup);
   if (!changed) return refused(one, group, changed.error());
-  const Result<HeadlessRun> ran = run_headless(scenario);
+  const Result<HeadlessRun> ran = run_source(source.value(), one.what, options);
   if (!ran) return refused(one, group, ran.error());
 
   const HeadlessRun& run = ran.value();

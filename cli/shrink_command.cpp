@@ -48,8 +48,9 @@ int shrink_command(const ShrinkOptions& options) {
                                                         search_control(1), progress_on(progress));
   progress.clear();
   if (!shrunk) return refuse(shrunk.error());
-  const std::string smallest = counterexample_text(shrunk.value().found.scenario,
-                                                   shrunk.value().property, code_file.value());
+  const std::string smallest =
+      counterexample_text(design_behind(scenario), shrunk.value().found.scenario,
+                          shrunk.value().property, code_file.value());
   if (const Status saved = file.save_or_print(smallest); !saved) return refuse(saved.error());
   if (options.out == "-") return as_expected;
   if (options.json) {

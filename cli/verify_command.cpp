@@ -154,8 +154,8 @@ int verify_command(const VerifyOptions& options) {
   }
   Status written = Done{};
   if (const VerifiedProperty* saved = saved_violation(report); saved != nullptr && out.is_open()) {
-    written = out.save_or_print(
-        counterexample_text(saved->counterexample->found.scenario, saved->name, code_file.value()));
+    written = out.save_or_print(counterexample_text(scenario, saved->counterexample->found.scenario,
+                                                    saved->name, code_file.value()));
   }
   if (written && junit.is_open())
     written = junit.save_or_print(verify_junit(options, scenario, report, elapsed_ms));

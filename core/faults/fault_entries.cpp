@@ -59,6 +59,20 @@ Input heal_entry(const Input& cut, Time at_us) {
   return heal;
 }
 
+std::vector<Input> entries_restoring_links(const Setup& own, Time at_us) {
+  Input all;
+  all.action = Action::link;
+  all.at_us = at_us;
+  all.link = own.network.link;
+  std::vector<Input> entries{all};
+  for (const LinkException& one : own.links) {
+    Input& entry = entries.emplace_back(on_link(Action::link, at_us, one.from, one.to));
+    entry.one_way = !one.both_ways;
+    entry.link = one.link;
+  }
+  return entries;
+}
+
 void insert_by_time(std::vector<Input>& schedule, Input entry) {
   const auto later = std::upper_bound(schedule.begin(), schedule.end(), entry.at_us,
                                       [](Time at_us, const Input& b) { return at_us < b.at_us; });

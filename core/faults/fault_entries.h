@@ -33,6 +33,9 @@ bool has_fifo_links(const Setup& setup);
 // Heals a cut of single links alone. Any other cut is healed together with all links.
 Input heal_entry(const Input& cut, Time at_us);
 
+// Gives every link the settings that it has in `own`.
+std::vector<Input> entries_restoring_links(const Setup& own, Time at_us);
+
 // Inserts the entry after all entries that are not later.
 void insert_by_time(std::vector<Input>& schedule, Input entry);
 

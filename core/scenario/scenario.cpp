@@ -26,11 +26,12 @@ constexpr std::int64_t speed_max_ppm = 1'000'000'000'000;
 
 const std::vector<std::string>& scenario_keys() {
   static const std::vector<std::string> keys = {
-      "netsplit",    "id",         "title",    "chapter",   "order",     "summary",     "protocol",
-      "code",        "parameters", "nodes",    "network",   "links",     "seed",        "until",
-      "manual",      "script",     "expect",   "lesson",    "stagings",  "positions",   "compare",
-      "next",        "speed",      "original", "views",     "takeaway",  "lesson_view", "claims",
-      "fault_model", "zones",      "workload", "challenge", "recording", "playground"};
+      "netsplit", "id",        "title",       "chapter",    "order",       "summary",
+      "protocol", "code",      "parameters",  "nodes",      "network",     "links",
+      "seed",     "until",     "manual",      "script",     "expect",      "lesson",
+      "stagings", "positions", "compare",     "next",       "speed",       "original",
+      "views",    "takeaway",  "lesson_view", "claims",     "fault_model", "zones",
+      "workload", "challenge", "recording",   "playground", "regression"};
   return keys;
 }
 
@@ -174,7 +175,14 @@ std::int64_t read_version(const JsonCursor& root, std::int64_t otherwise) {
 
 void read_setup(const JsonCursor& root, const ProtocolInfo& protocol, Setup& setup) {
   if (const auto at = root.find("parameters")) setup.parameters = read_parameters(*at, protocol);
-  if (const auto at = root.require("nodes")) setup.nodes = read_nodes(*at, protocol);
+  // A regression test (core/search/regression.h) may use the nodes that its code declares.
+  if (root.find("regression") && root.find("code") && !root.find("nodes")) {
+    const Result<Scenario> declared = scenario_of_script(*setup.code.text, {});
+    if (!declared) return root.fail(declared.error_phrase());
+    setup.nodes = declared.value().setup.nodes;
+  } else if (const auto at = root.require("nodes")) {
+    setup.nodes = read_nodes(*at, protocol);
+  }
   if (const auto at = root.find("network")) setup.network = read_network(*at);
   if (const auto at = root.find("seed")) setup.seed = at->natural();
   if (const auto at = root.find("until")) setup.until_us = at->duration(1, until_max_us);

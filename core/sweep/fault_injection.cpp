@@ -226,7 +226,9 @@ class Storm {
       heal.at_us = plan_.storm_us;
       put(std::move(heal));
     }
-    if (links_spoilt_) restore_links();
+    if (links_spoilt_) {
+      for (Input& entry : entries_restoring_links(usual_, plan_.storm_us)) put(std::move(entry));
+    }
     put_for(Action::resume, paused);
     put_for(Action::restart, down);
     put_usual_drift(drifting);
@@ -240,19 +242,6 @@ class Storm {
       Input usual = on_nodes(Action::clock_drift, plan_.storm_us, {node});
       usual.ppm = own_drift_ppm(usual_.nodes, node);
       put(std::move(usual));
-    }
-  }
-  void restore_links() {
-    Input all;
-    all.action = Action::link;
-    all.at_us = plan_.storm_us;
-    all.link = usual_.network.link;
-    put(std::move(all));
-    for (const LinkException& one : usual_.links) {
-      Input own = on_link(Action::link, plan_.storm_us, one.from, one.to);
-      own.one_way = !one.both_ways;
-      own.link = one.link;
-      put(std::move(own));
     }
   }
 

@@ -1,0 +1,50 @@
+// Addresses a fault by the message that it hits or follows, instead of a message number and a time.
+// Such an address survives an edit that adds other messages or shifts times.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/run/setup.h"
+
+namespace netsplit {
+
+struct MessageAddress {
+  std::string from;
+  std::string to;
+  std::string
+      text;  // "Get(key=1)"; a response is named after its request: "response to Get(key=1)"
+  std::int64_t text_number = 1;  // counts the messages on this link that have this text
+  // The same without the fields. It is used if no message has the text any more.
+  std::string type;
+  std::int64_t type_number = 1;
+};
+
+struct FaultAddress {
+  std::size_t entry = 0;  // index into the schedule
+  MessageAddress message;
+  bool follows_arrival = false;  // otherwise it follows the sending of the message
+  Time offset_us = 0;
+};
+
+// The addresses of the faults that `run` adds to the scenario's setup `own`. A fault that precedes
+// all messages of its nodes has no address. Requires: `run` is valid, and not in manual mode.
+std::vector<FaultAddress> addresses_of_faults(const Setup& run, const Setup& own);
+
+struct PlacedFaults {
+  Setup run;
+  std::vector<MessageAddress> missing;  // these messages are no longer sent
+};
+
+// Moves the faults of `saved`, whose code may have changed, to their addresses. Outages keep their
+// lengths, and the run continues for `more_us` beyond its old end and its last fault.
+// Requires: `saved` is valid, and not in manual mode.
+PlacedFaults place_faults(const Setup& saved, const Setup& own,
+                          const std::vector<FaultAddress>& addresses, Time more_us);
+
+// Ends the injected outages that last until the end of `run`, so that the run can continue.
+Setup with_ended_outages(Setup run, const Setup& own, bool crashes_are_permanent);
+
+}  // namespace netsplit
