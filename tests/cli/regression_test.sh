@@ -1,5 +1,5 @@
 # A regression test fails until its bug is fixed.   regression_test.sh PROGRAM
-# shellcheck shell=bash disable=SC2154  # prelude.sh sets $work and $failures
+# shellcheck shell=bash disable=SC2034,SC2154  # prelude.sh reads $netsplit, and sets $work and $failures
 netsplit=$1
 corpus=$(cd "$(dirname "$0")/../designs/corpus" && pwd)
 # shellcheck source=/dev/null
