@@ -83,6 +83,11 @@ const Node& EngineSurroundings::state(NodeId id) {
   return node;
 }
 
+Condition EngineSurroundings::condition(NodeId id) {
+  if (is_model_state()) read_->conditions_of |= std::uint64_t{1} << id.value;
+  return view(Reading::conditions).condition(id);
+}
+
 std::vector<OperationRecord> EngineSurroundings::history() {
   return kept_of(view(Reading::history).history());
 }

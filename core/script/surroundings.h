@@ -66,6 +66,7 @@ class Surroundings {
   virtual const Node& state(NodeId id) = 0;
   virtual Condition condition(NodeId id) = 0;
   virtual Time now_us() = 0;
+  virtual bool is_model_state() = 0;  // a model checker's state, and not that of a run
   virtual std::vector<OperationRecord> history() = 0;
   virtual std::vector<EstablishedFact> facts(const std::string& name) = 0;
   virtual std::vector<EstablishedFact> contradiction(const std::string& name) = 0;  // two, or none
@@ -95,6 +96,8 @@ struct Reading {
   NodeId own = nobody;  // a stopwatch's node, which does not count
   std::uint64_t roles = 0;
   std::uint32_t parts = 0;
+  bool of_model_state = false;
+  std::uint64_t conditions_of = 0;  // in a model checker's state, a bit for each node
 
   bool has(Part part) const { return (parts & part) != 0; }
   bool has(const Node& node) const { return (roles & role_of(node)) != 0; }
@@ -155,7 +158,8 @@ class EngineSurroundings final : public Surroundings {
   void print(const std::string& line) override;
 
   const Node& state(NodeId id) override;
-  Condition condition(NodeId id) override { return view(Reading::conditions).condition(id); }
+  Condition condition(NodeId id) override;
+  bool is_model_state() override { return read_ != nullptr && read_->of_model_state; }
   Time now_us() override { return view(Reading::fleeting).now_us(); }
   std::vector<OperationRecord> history() override;
   std::vector<EstablishedFact> facts(const std::string& name) override;

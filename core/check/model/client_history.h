@@ -46,6 +46,8 @@ struct ClientHistory {
 
 // A check knows only the order of operations, and nothing of their effects (took_effect). This
 // tests whether a verdict depends on more, by asking again with other values in the same order.
+// The test can miss a dependence. It is all that a C++ property allows; a script's reads are
+// recorded as well.
 bool reads_operation_details(const CheckedProtocol& protocol, std::size_t property, Moment moment,
                              const Verdict& verdict);
 

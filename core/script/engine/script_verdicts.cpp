@@ -10,6 +10,7 @@ namespace {
 constexpr std::size_t hashes_kept = 1 << 16;
 constexpr std::size_t findings_kept = 1 << 15;
 constexpr std::size_t finding_bytes_max = 1'000;
+constexpr int pause_combinations_max = 256;  // with more, a property is not checked
 
 // Of the script's own, and no budget, which always has something to say.
 bool may_be_skipped(const Script& script, std::size_t property) {
@@ -96,20 +97,35 @@ std::uint64_t hash_of_read(std::size_t property, const Reading& read, const Mome
   return hasher.digest();
 }
 
-// The model checkers do not pause a node at every point, so they cannot decide a property that a
-// pause alone would violate or reach.
-bool is_decided_by_pause(const Script& script, std::size_t property, const Moment& moment) {
+// The model checkers do not pause a node at every point, so they cannot decide a property that
+// pauses alone would violate or reach. This tries every combination of pauses that the property can
+// tell apart: a pause matters only to an evaluation that has read the node's condition.
+bool is_decided_by_pause(const Script& script, std::size_t property, const Moment& moment,
+                         Reading& read) {
   const PropertyKind kind = script.declaration().properties[property].kind;
   if (kind == PropertyKind::finally) return false;  // every pause ends
   Moment paused = moment;
-  for (Condition& condition : paused.conditions) {
-    if (condition != Condition::up) continue;
-    condition = Condition::paused;
-    if (script.judge(property, RunView(paused)).holds != nothing_found(script, property).holds)
-      return true;
-    condition = Condition::up;
-  }
-  return false;
+  int combinations = 0;
+  const auto pause_more = [&](const auto& self, std::uint64_t fixed_nodes) -> bool {
+    const std::uint64_t candidates = read.conditions_of & ~fixed_nodes;
+    for (std::size_t node = 0; node < paused.conditions.size(); ++node) {
+      if ((candidates >> node & 1) == 0 || paused.conditions[node] != Condition::up) continue;
+      if (++combinations > pause_combinations_max) return true;
+      fixed_nodes |= std::uint64_t{1} << node;
+      paused.conditions[node] = Condition::paused;
+      read.conditions_of = 0;
+      const RunView view(paused);
+      const Verdict verdict = script.interpreter().judge(EngineSurroundings(view, &read), property);
+      if (verdict.holds != nothing_found(script, property).holds || paused.asked_for_more ||
+          self(self, fixed_nodes))
+        return true;
+      paused.conditions[node] = Condition::up;
+    }
+    return false;
+  };
+  const bool is_decided = pause_more(pause_more, 0);
+  moment.asked_for_messages = paused.asked_for_messages;
+  return is_decided;
 }
 
 }  // namespace
@@ -146,9 +162,10 @@ Verdict CheckedVerdicts::judge(std::size_t property, const Moment& moment) {
   auto& finding = found_[hash % findings_kept];
   if (const std::lock_guard lock(guard_); finding.first == hash) return finding.second;
   Reading read;
+  read.of_model_state = true;
   Verdict verdict = script_.interpreter().judge(EngineSurroundings(view, &read), property);
   if (read.has(Reading::conditions) && verdict.holds == nothing_found(script_, property).holds &&
-      is_decided_by_pause(script_, property, moment)) {
+      is_decided_by_pause(script_, property, moment, read)) {
     moment.asked_for_more = true;
     return verdict;
   }

@@ -144,6 +144,21 @@ std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSV
                       std::to_string(*most) + ".");
 }
 
+// Sets `read_untracked`. A rank behaves like a number only in comparisons, so a property that uses
+// one otherwise is evaluated again with numbers.
+Owned call_property(Machine& machine, JSValueConst property) {
+  JSValueConst world = machine.world_object.get();
+  machine.read_untracked = false;
+  machine.may_rank_times = true;
+  Owned value = machine.call(property, JS_UNDEFINED, 1, &world);
+  machine.may_rank_times = false;
+  const QuickjsRanks ranks = quickjs_take_ranks(machine.context());
+  if (ranks == QUICKJS_NO_RANKS || (ranks == QUICKJS_RANKS_UNREAD && !value.failed())) return value;
+  if (value.failed()) machine.fault(property);  // clears the exception
+  machine.read_untracked = true;
+  return machine.call(property, JS_UNDEFINED, 1, &world);
+}
+
 }  // namespace
 
 Interpreter::OrFault Interpreter::read(std::string_view source) {
@@ -239,10 +254,8 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   Machine& machine = *machine_;
   const Call call(machine, around, &Machine::view);
   const Owned& function = machine.properties.at(property);
-  JSValueConst world = machine.world_object.get();
-  machine.read_unknown_author = false;
   machine.judged = {static_cast<std::int64_t>(property)};
-  const Owned value = machine.call(function.get(), JS_UNDEFINED, 1, &world);
+  const Owned value = call_property(machine, function.get());
   const Machine::Judged judged = std::exchange(machine.judged, {});
   const PropertyKind kind = machine.declaration.properties[property].kind;
   if (value.failed()) return faulty(with_line(machine.fault(function.get())));
@@ -262,9 +275,9 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   const bool is_predicate =
       std::count(machine.predicates.begin(), machine.predicates.end(), property) != 0;
   const bool found = is_predicate && !is_sometimes ? !said : said;
-  // A finding is replayed with its authors. Finding nothing without them proves nothing, and
+  // A finding is replayed with the real values. Finding nothing without them proves nothing, and
   // asking for the time is what tells a check that it cannot judge a property.
-  if (!found && machine.read_unknown_author) around.now_us();
+  if (!found && machine.read_untracked) around.now_us();
   if (is_predicate && JS_IsString(value.get()))
     return faulty(
         "holds returns a string: return true when the property holds, and false when not");

@@ -201,7 +201,8 @@ class Machine {
 
   Mistakes mistakes{*this};
   bool mentions_author = false;      // the source may read who established a fact, or when
-  bool read_unknown_author = false;  // this call did so in a check, which does not know it
+  bool read_untracked = false;  // this call has read a value that a model checker does not have
+  bool may_rank_times = false;  // in a model checker, the times of operations are ranks
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

@@ -66,11 +66,54 @@ JSValue answer(JSContext* context, std::int64_t value) {
   return value == nothing ? JS_NULL : JS_NewInt64(context, value);
 }
 
+JSValue ranked_moment(JSContext* context, Time time) {
+  return time == never_us ? JS_NULL : quickjs_new_rank(context, time);
+}
+
+JSValue operation_without_effects(Machine& machine, const OperationRecord& record,
+                                  JSValue (*time)(JSContext*, Time)) {
+  JSContext* context = machine.context();
+  const std::int64_t value = record.operation.argument;
+  return machine.values().record({
+      {"number", JS_NewInt64(context, record.number)},
+      {"client", machine.node(record.client)},
+      {"name", machine.text_value(record.operation.name)},
+      {"key", JS_NewInt64(context, record.operation.key)},
+      {"value", machine.declaration.value_is_node
+                    ? machine.node(NodeId{static_cast<std::int32_t>(value)})
+                    : answer(context, value)},
+      {"expected", answer(context, record.operation.expected)},
+      {"outcome", machine.text_value(enumerator_name_of(record.outcome))},
+      {"result", answer(context, record.result)},
+      {"begun", time(context, record.invoked_us)},
+      {"ended", time(context, record.completed_us)},
+  });
+}
+
+JSValue untracked_effects(JSContext* context, JSValueConst, int, JSValueConst*) {
+  Machine::of(context).read_untracked = true;
+  return JS_NewInt32(context, 0);
+}
+
+// A model checker knows only the order of operations, so this one records a read of anything more.
+JSValue ranked_operation(Machine& machine, const OperationRecord& record) {
+  JSContext* context = machine.context();
+  const JSValue seen = operation_without_effects(machine, record, ranked_moment);
+  if (JS_IsException(seen) != 0) return seen;
+  const JSAtom name = JS_NewAtom(context, "effects");
+  JS_DefinePropertyGetSet(context, seen, name,
+                          JS_NewCFunction(context, untracked_effects, "effects", 0), JS_UNDEFINED,
+                          JS_PROP_ENUMERABLE);
+  JS_FreeAtom(context, name);
+  return seen;
+}
+
 JSValue history(Machine& machine, Surroundings& view) {
   JSContext* context = machine.context();
   const JSValue list = JS_NewArray(context);
+  const bool ranks = machine.may_rank_times && view.is_model_state();
   for (const OperationRecord& record : view.history()) {
-    const JSValue one = seen_operation(machine, record);
+    const JSValue one = ranks ? ranked_operation(machine, record) : seen_operation(machine, record);
     if (JS_IsException(one)) break;
     quickjs_append(context, list, one);
   }
@@ -78,7 +121,7 @@ JSValue history(Machine& machine, Surroundings& view) {
 }
 
 JSValue unknown_author(JSContext* context, JSValueConst, int, JSValueConst*, int) {
-  Machine::of(context).read_unknown_author = true;
+  Machine::of(context).read_untracked = true;
   return JS_NULL;
 }
 
@@ -274,23 +317,10 @@ JSValue seen_node(Machine& machine, Surroundings& view, NodeId id) {
 }
 
 JSValue seen_operation(Machine& machine, const OperationRecord& record) {
-  JSContext* context = machine.context();
-  const std::int64_t value = record.operation.argument;
-  return machine.values().record({
-      {"number", JS_NewInt64(context, record.number)},
-      {"client", machine.node(record.client)},
-      {"name", machine.text_value(record.operation.name)},
-      {"key", JS_NewInt64(context, record.operation.key)},
-      {"value", machine.declaration.value_is_node
-                    ? machine.node(NodeId{static_cast<std::int32_t>(value)})
-                    : answer(context, value)},
-      {"expected", answer(context, record.operation.expected)},
-      {"outcome", machine.text_value(enumerator_name_of(record.outcome))},
-      {"result", answer(context, record.result)},
-      {"begun", moment(context, record.invoked_us)},
-      {"ended", moment(context, record.completed_us)},
-      {"effects", JS_NewInt64(context, record.effects)},
-  });
+  const JSValue seen = operation_without_effects(machine, record, moment);
+  if (JS_IsException(seen) == 0)
+    set(machine, seen, "effects", JS_NewInt64(machine.context(), record.effects));
+  return seen;
 }
 
 JSValue condition_of(JSContext* context, JSValueConst, int, JSValueConst* given, int) {

@@ -23,6 +23,9 @@ static int calls_are_too_deep(JSRuntime* rt);
 static void count_elements(JSContext* ctx, uint32_t count);
 static JSClassCall counted_call;
 static void report_mistake(JSContext* ctx, JSValueConst thrown);
+static void note_rank_read(JSContext* ctx, JSValueConst value);
+static void note_equality_test(JSContext* ctx, JSValueConst a, JSValueConst b);
+static void unwrap_ordered_ranks(JSContext* ctx, JSValue* operands);
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
@@ -65,9 +68,53 @@ static int goes_through(const JSObject* function) {
          is.generic_magic == js_string_replace;
 }
 
+/* A rank is a Number object, so arithmetic reaches its value through the built-in valueOf(). */
+JSValue quickjs_new_rank(JSContext* ctx, int64_t rank) {
+  if (ctx->ranks == QUICKJS_NO_RANKS) ctx->ranks = QUICKJS_RANKS_UNREAD;
+  return JS_ToObject(ctx, JS_NewInt64(ctx, rank));
+}
+
+QuickjsRanks quickjs_take_ranks(JSContext* ctx) {
+  const QuickjsRanks ranks = ctx->ranks;
+  ctx->ranks = QUICKJS_NO_RANKS;
+  return ranks;
+}
+
+static int is_rank(JSContext* ctx, JSValueConst value) {
+  return ctx->ranks != QUICKJS_NO_RANKS && JS_IsObject(value) &&
+         JS_VALUE_GET_OBJ(value)->class_id == JS_CLASS_NUMBER;
+}
+
+static void note_rank_read(JSContext* ctx, JSValueConst value) {
+  if (is_rank(ctx, value)) ctx->ranks = QUICKJS_RANKS_READ;
+}
+
+static void note_equality_test(JSContext* ctx, JSValueConst a, JSValueConst b) {
+  if (JS_IsNull(a) || JS_IsNull(b) || JS_IsUndefined(a) || JS_IsUndefined(b)) return;
+  note_rank_read(ctx, a);
+  note_rank_read(ctx, b);
+}
+
+/* Two numbers of equal rank can be in either order, so comparing them remains a read. */
+static void unwrap_ordered_ranks(JSContext* ctx, JSValue* operands) {
+  if (!is_rank(ctx, operands[0]) || !is_rank(ctx, operands[1])) return;
+  const JSObject* a = JS_VALUE_GET_OBJ(operands[0]);
+  const JSObject* b = JS_VALUE_GET_OBJ(operands[1]);
+  if (a != b && js_strict_eq(ctx, a->u.object_data, b->u.object_data)) return;
+  set_value(ctx, &operands[0], a->u.object_data);
+  set_value(ctx, &operands[1], b->u.object_data);
+}
+
 /* A built-in function, counted by what it goes through and what it makes. */
 static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst self, int count,
                             JSValueConst* given, int flags) {
+  if (ctx->ranks != QUICKJS_NO_RANKS) {
+    if (count > 0 && is_rank(ctx, given[0]) &&
+        JS_VALUE_GET_OBJ(function)->u.cfunc.c_function.generic == js_number_constructor)
+      return JS_DupValue(ctx, given[0]);
+    note_rank_read(ctx, self);
+    for (int i = 0; i < count; i++) note_rank_read(ctx, given[i]);
+  }
   const uint32_t elements = elements_of(self);
   if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
     count_elements(ctx, elements);

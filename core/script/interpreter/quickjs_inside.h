@@ -69,6 +69,14 @@ QuickjsVariables* quickjs_remember_variables(JSContext* ctx);
 int quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables);
 void quickjs_free_variables(JSContext* ctx, QuickjsVariables* variables);
 
+/* A rank stands for a number of which only the order is known. A script may order two different
+   ranks with <, <=, > or >=, compare a rank with null, and pass it through Number(). Any other use
+   reads its value, and the context records that. */
+typedef enum { QUICKJS_NO_RANKS, QUICKJS_RANKS_UNREAD, QUICKJS_RANKS_READ } QuickjsRanks;
+JSValue quickjs_new_rank(JSContext* ctx, int64_t rank);
+/* What has happened since the last call of this function. */
+QuickjsRanks quickjs_take_ranks(JSContext* ctx);
+
 /* So many calls may be under way, one within the other. */
 #define QUICKJS_CALLS_MAX 200
 

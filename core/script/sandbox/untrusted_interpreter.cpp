@@ -129,6 +129,7 @@ class Screen final : public Surroundings {
   Condition condition(NodeId id) override {
     return judges() && is_node(id) ? engine_.condition(id) : Condition::absent;
   }
+  bool is_model_state() override { return judges() && engine_.is_model_state(); }
   Time now_us() override { return judges() ? engine_.now_us() : 0; }
   std::vector<OperationRecord> history() override {
     return judges() ? engine_.history() : std::vector<OperationRecord>();

@@ -66,6 +66,7 @@ class RemoteSurroundings final : public Surroundings {
 
   const Node& state(NodeId id) override { return state_ = ask<&S::state>(id); }
   Condition condition(NodeId id) override { return ask<&S::condition>(id); }
+  bool is_model_state() override { return ask<&S::is_model_state>(); }
   Time now_us() override { return ask<&S::now_us>(); }
   std::vector<OperationRecord> history() override { return ask<&S::history>(); }
   std::vector<EstablishedFact> facts(const std::string& name) override {
