@@ -166,6 +166,7 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
           obligations.push_back(*key);
       }
       if (act.kind == Transition::Kind::deliver) stay_us = std::min(stay_us, latency_us_);
+      reads_clock_.push_back(act.step->reads_clock);
       timing_.firings.push_back(firing_of(state, act));
       steps.push_back({next, std::move(fulfilled), act.step->choice, act.step->history_key});
     });
@@ -210,10 +211,21 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
   bool is_violated(const Goal& goal, bool is_complete) {
     const std::uint64_t bit = std::uint64_t{1} << goal.property;
     if ((model_.memory().asked_for_more & bit) != 0) return false;
-    const FairCycleSearch search =
-        find_fair_cycle(graph_, goal.is_bad, [&](std::vector<FairGraph::EdgeId>& edges) {
-          remove_premature_timers(graph_, timing_, edges);
-        });
+    const auto reads_clock = [&](FairGraph::EdgeId id) -> bool { return reads_clock_[id]; };
+    const auto find_cycle = [&](bool may_read_clock) {
+      return find_fair_cycle(graph_, goal.is_bad, [&](std::vector<FairGraph::EdgeId>& edges) {
+        if (!may_read_clock) std::erase_if(edges, reads_clock);
+        remove_premature_timers(graph_, timing_, edges);
+      });
+    };
+    FairCycleSearch search = find_cycle(true);
+    // A loop that reads a clock may end when time passes. It prevents a proof, but refutes nothing.
+    if (search.cycle &&
+        std::any_of(search.cycle->edges.begin(), search.cycle->edges.end(), reads_clock)) {
+      search = find_cycle(false);
+      search.is_inconclusive = true;
+      if (!search.cycle) result_.needs_frozen_clock |= bit;
+    }
     if (!search.cycle) {
       if (is_complete && !search.is_inconclusive && !goal.is_undecided && !is_cut_short())
         result_.proved |= bit;
@@ -248,6 +260,7 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
   StateId next_search_ = batch_states;
   InternTable<BlankedNode> blanked_nodes_;
   LoopTiming timing_;
+  std::vector<bool> reads_clock_;  // by edge
   WorldModel::Memory memory_;
   std::vector<Goal> goals_;
   FairGraph graph_;

@@ -24,6 +24,7 @@ struct LivenessResult {
   std::vector<Lasso> lassos;
   std::uint64_t states = 0;
   std::uint64_t proved = 0;  // a bit for each property that has no lasso in the whole state space
+  std::uint64_t needs_frozen_clock = 0;  // likewise: every loop that was found reads a clock
 };
 
 // Stops when every property has a lasso, at a limit, or when `on_progress` returns false.

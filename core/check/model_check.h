@@ -33,6 +33,10 @@ class ModelCheck : public StepwiseSearch<Result<CheckReport>> {
     return !control_.should_stop();
   }
 
+  // Whether a simulated run may have violated a liveness property only because it ended too early.
+  // Requires: the run has ended.
+  bool may_recover(const Session& run, std::size_t property) const;
+
   const CheckedProtocol& protocol_;
   const Setup& setup_;
   const CheckOptions& options_;

@@ -9,6 +9,7 @@
 #include "core/base/names.h"
 #include "core/check/counterexample/doomed_states.h"
 #include "core/check/counterexample/found_way.h"
+#include "core/check/counterexample/frozen_clocks.h"
 #include "core/check/counterexample/own_run.h"
 #include "core/check/endless_runs.h"
 #include "core/check/liveness.h"
@@ -84,6 +85,7 @@ class Check final : public ModelCheck {
       const LivenessResult result = finish_lasso_search();
       if (!is_last_lasso_search_) return start_last_lasso_search();
       liveness_ = result;
+      misled_ |= result.needs_frozen_clock;
       return false;
     }
     const auto watched = [&](const Progress& progress) {
@@ -188,7 +190,12 @@ class Check final : public ModelCheck {
       const std::size_t property = index_of(finding.name);
       if (finding.steps.empty() || !can_judge(property)) continue;
       if (is_told(property, kind, finding.depth)) continue;
-      tell_of_way(model, states_of(model, finding), property, finding.standing, kind);
+      const std::vector<WorldModel::State> states = states_of(model, finding);
+      if (finding.kind == PropertyKind::finally && reads_clock_later(model, states.back())) {
+        misled_ |= std::uint64_t{1} << property;
+        continue;
+      }
+      tell_of_way(model, states, property, finding.standing, kind);
     }
   }
   bool can_judge(std::size_t property) const {
@@ -212,7 +219,7 @@ class Check final : public ModelCheck {
       const PropertyState& state = session.value()->properties()[i];
       const bool sometimes = state.kind == PropertyKind::sometimes;
       const PropertyStatus wanted = sometimes ? PropertyStatus::holds : PropertyStatus::violated;
-      if (state.standing != wanted) continue;
+      if (state.standing != wanted || may_recover(*session.value(), i)) continue;
       if (!sometimes) violated_in_own_run_ |= std::uint64_t{1} << i;
       if (trail && tell_of_short_way(*trail, i, wanted)) continue;
       if (!sometimes) tell_of_run(setup_, i);
@@ -232,7 +239,8 @@ class Check final : public ModelCheck {
       for (const std::string& name : options_.hold_in_time) {
         const std::size_t property = index_of(name);
         if (property == found_.size() || (violated_in_own_run_ >> property & 1) != 0 ||
-            session.value()->properties()[property].standing != PropertyStatus::violated)
+            session.value()->properties()[property].standing != PropertyStatus::violated ||
+            may_recover(*session.value(), property))
           continue;
         violated_in_own_run_ |= std::uint64_t{1} << property;
         tell_of_run(other, property);
@@ -510,10 +518,11 @@ class Check final : public ModelCheck {
         checked.not_judged = phrase("the protocol's properties read the trace of a single run");
       } else if (properties[i].kind == PropertyKind::budget) {
         checked.not_judged = budgets_are_not_checked();
-      } else if (((misled_ & ~memory.asked_for_more) >> i & 1) != 0 && !readers_.empty()) {
+      } else if (((misled_ & ~memory.asked_for_more) >> i & 1) != 0 &&
+                 (!readers_.empty() || (liveness_.needs_frozen_clock >> i & 1) != 0)) {
         checked.not_judged = phrase(
             "the untimed check found a counterexample only with clocks that stand still, and it "
-            "disappears when each timer takes its time. Use verify or the timed check");
+            "may disappear when each timer takes its time. Use verify or the timed check");
       } else if (((memory.asked_for_more | misled_) >> i & 1) != 0) {
         checked.not_judged = reads_untracked_values();
       } else if ((memory.uneven >> i & 1) != 0) {

@@ -35,9 +35,23 @@ export class Client {
 export const scenario = { nodes: { c: [Client, 2] } };
 export const always = { fine(w) { const [a, b] = w.history; if (b && ()" +
                                         bad + ")) return 'Bad.'; } };");
-  std::string verdict = checked(scenario, check_options_of(scenario));
+  std::string verdict = checked(scenario, {});
   CHECK(checked(scenario, timed_check_options_of(scenario)) == verdict);
   return verdict;
+}
+
+// A node whose first poll comes after a second, and which must eventually call finish().
+Scenario poller(const std::string& poll) {
+  return scenario_of(R"(
+export const eventually = { done: { holds: (w) => w.first(Poller).done } };
+export class Poller {
+  done = false;
+  start(ctx) { ctx.after("1s", "poll"); }
+  finish() { this.done = true; }
+  poll(ctx) { )" + poll +
+                     R"( }
+}
+export const scenario = { until: "10s", nodes: { a: Poller } };)");
 }
 
 }  // namespace
@@ -63,6 +77,31 @@ TEST_CASE("untracked values: any other use of an operation's times or effects pr
 TEST_CASE("untracked values: a property that only several pauses violate is not checked") {
   CHECK(invariant("w.all(Client).every((c) => c.condition === 'paused')") == "not checked");
   CHECK(invariant("w.all(Client).some((c) => c.condition === 'down')") == "holds");
+}
+
+TEST_CASE("untracked values: a counterexample that needs a frozen clock violates no liveness") {
+  check::CheckOptions options;
+  options.widening = true;
+  for (const std::uint32_t repeats : {2U, check::repeats_unbounded}) {
+    options.repeats = repeats;
+    for (const std::string poll : {"ctx.after('1s', ctx.clock() < 5e6 ? 'poll' : 'finish');",
+                                   "ctx.after('1s', ctx.clock() < 60e6 ? 'poll' : 'finish');",
+                                   "if (ctx.clock() > 0) ctx.after('1s', 'finish');"}) {
+      CAPTURE(poll);
+      CHECK(checked(poller(poll), options) == "not checked");
+    }
+  }
+  CHECK(checked(poller("ctx.after('1s', 'poll');"), {}) == "violated");
+}
+
+TEST_CASE("untracked values: a run that ends during a wait violates no liveness") {
+  check::CheckOptions options;
+  options.widening = true;
+  const Scenario slow = poller("ctx.after('20s', 'finish');");
+  CHECK(checked(slow, options) == "holds");
+  CHECK(checked(slow, timed_check_options_of(slow)) == "not checked");
+  const Scenario stuck = poller("ctx.after('20s', 'poll');");
+  CHECK(checked(stuck, timed_check_options_of(stuck)) == "violated");
 }
 
 }  // namespace netsplit::test::untracked_values_test

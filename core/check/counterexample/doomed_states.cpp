@@ -60,7 +60,10 @@ bool DoomedStates::explore(const WorldModel::State& state) {
     was_unsure_ = was_unsure_ || !future_.next(next, successors, memory_);
     if (was_unsure_) return false;
   }
-  return true;
+  // A handler that reads a clock may do something else once time has passed.
+  future_.absorb(memory_);
+  was_unsure_ = future_.has_read_clock();
+  return !was_unsure_;
 }
 
 }  // namespace netsplit::check

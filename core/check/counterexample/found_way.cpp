@@ -6,6 +6,7 @@
 
 #include "core/base/time.h"
 #include "core/check/counterexample/counterexample.h"
+#include "core/check/counterexample/frozen_clocks.h"
 #include "core/check/counterexample/way_timing.h"
 #include "core/explain/explanation.h"
 
@@ -116,6 +117,9 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
     Replay::Schedule schedule = replay.schedule(apart_us, may_reorder);
     const std::optional<PropertyState> end = property_after_run(protocol, schedule.setup, property);
     if (!end || end->standing != wanted) continue;
+    if (end->kind == PropertyKind::finally && model.has_read_clock() &&
+        !ends_with_same_events(protocol, schedule.setup, replay.world()))
+      continue;
     Path ordered = way;
     ordered.setup = std::move(schedule.setup);
     for (std::size_t i = 0; i < schedule.order.size(); ++i) {

@@ -112,6 +112,7 @@ auto WorldModel::local_steps(const Event& event, Memory& memory) const -> const 
   }
   for (auto& one : outcomes.list) {
     LocalStep step;
+    step.reads_clock = outcomes.read_a_clock;
     step.timers_set = std::move(one.timers_set);
     step.choice = outcomes.list.size() > 1 ? key : 0;
     step.choices = std::move(one.choices);
@@ -297,6 +298,13 @@ void WorldModel::absorb(Memory& memory) const {
 std::int64_t WorldModel::bytes_held() const {
   return memory_.nodes.bytes_held() + memory_.letters.bytes_held() + memory_.networks.bytes_held() +
          memory_.pasts.bytes_held() + memory_.steps.bytes_held() + memory_.renamed.bytes_held();
+}
+
+bool WorldModel::has_read_clock() const {
+  bool any = false;
+  memory_.steps.for_each(
+      [&](std::uint64_t, const LocalSteps& steps) { any = any || steps.read_a_clock; });
+  return any;
 }
 
 std::uint64_t WorldModel::part_pairs_q20() const {

@@ -116,6 +116,7 @@ class WorldModel {
     std::vector<std::uint64_t> sends;
     std::uint64_t sends_sum = 0;  // of their hashes
     bool sends_loose = true;      // all of them may be overtaken
+    bool reads_clock = false;
     std::uint64_t footprint = 0;
     std::vector<HistoryEffect> history;
     std::uint64_t history_key = 0;  // of these effects
@@ -277,6 +278,7 @@ class WorldModel {
   void absorb(Memory& memory) const;
   std::int64_t bytes_held() const;
   std::uint64_t part_pairs_q20() const;
+  bool has_read_clock() const;  // in some step that has been absorbed
   void keep(CheckpointWriter& writer) const;
   bool restore(CheckpointReader& reader) const;
   bool knows(const State& state) const;

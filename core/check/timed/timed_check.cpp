@@ -164,7 +164,7 @@ class TimedCheck final : public ModelCheck {
       const PropertyState& state = session.value()->properties()[i];
       CheckedProperty& property = report_.properties[i];
       if (state.standing != PropertyStatus::violated || state.kind == PropertyKind::sometimes ||
-          property.way)
+          property.way || may_recover(*session.value(), i))
         continue;
       property.standing = state.standing;
       property.witness = state.witness;

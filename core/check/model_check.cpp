@@ -1,0 +1,24 @@
+#include "core/check/model_check.h"
+
+#include <algorithm>
+
+#include "core/activity/recovery.h"
+
+namespace netsplit::check {
+
+bool ModelCheck::may_recover(const Session& run, std::size_t property) const {
+  const PropertyState& state = run.properties()[property];
+  if (state.kind != PropertyKind::finally || state.standing != PropertyStatus::violated)
+    return false;
+  const auto is_in = [&](const std::vector<std::string>& names) {
+    return std::find(names.begin(), names.end(), state.name) != names.end();
+  };
+  // A scenario that expects a violation refers to its own end.
+  if (is_in(options_.expected_violations) && !is_in(options_.hold_in_time)) return false;
+  const SearchControl control = control_.with_grace_period();
+  const Recovery recovery = await_recovery(*run.clone(), property, Patience::verdict,
+                                           [&] { return control.should_stop(); });
+  return recovery != Recovery::stalled && recovery != Recovery::failed;
+}
+
+}  // namespace netsplit::check
