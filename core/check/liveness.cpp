@@ -23,10 +23,11 @@ constexpr FairGraph::EdgeId no_edge = UINT32_MAX;
 class LassoSearch final : public StepwiseSearch<LivenessResult> {
  public:
   LassoSearch(const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
-              const ExploreLimits& limits, OnProgress on_progress)
+              const ExploreLimits& limits, const SearchControl& control, OnProgress on_progress)
       : model_(model),
         latency_us_(latency_us),
         limits_(limits),
+        control_(control),
         on_progress_(std::move(on_progress)) {
     for (const std::size_t property : properties) goals_.push_back({property, {}, false});
     model.for_each_start([&](const State& state, const auto&) { number_of(state, no_edge); });
@@ -34,7 +35,14 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
 
   bool step() override {
     const StateId batch_end = graph_.expanded() + batch_states;
-    while (graph_.expanded() < std::min<std::size_t>(batch_end, states_.size())) expand_next();
+    memory_.stop_with(&control_);
+    while (graph_.expanded() < std::min<std::size_t>(batch_end, states_.size())) {
+      expand_next();
+      // The last state may lack transitions then, which could make an unfair loop look fair.
+      if (control_.should_stop()) return false;
+      if (bytes_held() > limits_.bytes_max) break;
+    }
+    memory_.stop_with(nullptr);
     const bool is_complete = graph_.expanded() == states_.size();
     const Progress progress{states_.size(), graph_.first_edge(graph_.expanded()),
                             states_.size() - graph_.expanded(), 0};
@@ -256,6 +264,7 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
   const WorldModel& model_;
   Time latency_us_;
   ExploreLimits limits_;
+  const SearchControl& control_;
   OnProgress on_progress_;
   StateId next_search_ = batch_states;
   InternTable<BlankedNode> blanked_nodes_;
@@ -274,8 +283,8 @@ class LassoSearch final : public StepwiseSearch<LivenessResult> {
 
 std::unique_ptr<StepwiseSearch<LivenessResult>> start_lasso_search(
     const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
-    const ExploreLimits& limits, OnProgress on_progress) {
-  return std::make_unique<LassoSearch>(model, properties, latency_us, limits,
+    const ExploreLimits& limits, const SearchControl& control, OnProgress on_progress) {
+  return std::make_unique<LassoSearch>(model, properties, latency_us, limits, control,
                                        std::move(on_progress));
 }
 

@@ -32,6 +32,6 @@ struct LivenessResult {
 // Requires: the model has timers_fire_when_idle and no symmetry.
 std::unique_ptr<StepwiseSearch<LivenessResult>> start_lasso_search(
     const WorldModel& model, std::span<const std::size_t> properties, Time latency_us,
-    const ExploreLimits& limits, OnProgress on_progress);
+    const ExploreLimits& limits, const SearchControl& control, OnProgress on_progress);
 
 }  // namespace netsplit::check

@@ -65,7 +65,7 @@ class Check final : public ModelCheck {
         model_(std::move(model)),
         found_(model_.properties().size()),
         explorer_(model_, options_.limits),
-        smaller_(model_, options_.faults, options_.limits) {}
+        smaller_(model_, options_.faults, options_.limits, control_) {}
 
   Status start() {
     if (options_.keeper == nullptr) explorer_.stop_within_batches(control_);
@@ -354,9 +354,9 @@ class Check final : public ModelCheck {
     options.limits.states_max = std::min(options.limits.states_max, states_max);
     options.limits.bytes_max -= report_.exploration.bytes;
     lasso_model_.emplace(WorldModel::make(protocol_, setup_, options).value());
-    lasso_search_ =
-        start_lasso_search(*lasso_model_, properties, latency_bound(setup_), options.limits,
-                           [this, progress](const Progress&) { return may_continue(progress); });
+    lasso_search_ = start_lasso_search(
+        *lasso_model_, properties, latency_bound(setup_), options.limits, control_,
+        [this, progress](const Progress&) { return may_continue(progress); });
     return true;
   }
 

@@ -5,8 +5,8 @@
 namespace netsplit::check {
 
 SmallerBounds::SmallerBounds(const WorldModel& model, const FaultBudget& faults,
-                             const ExploreLimits& limits)
-    : model_(model), limits_(limits) {
+                             const ExploreLimits& limits, SearchControl control)
+    : model_(model), control_(std::move(control)), limits_(limits) {
   series_.emplace_back();
   const bool changes_links = model.links().lines() > 0;
   if (faults == FaultBudget{} && !changes_links) return;
@@ -27,6 +27,7 @@ Exploration SmallerBounds::advance(Series& series, std::uint64_t states_max,
     limits.depth_max = UINT32_MAX;
     series.search = std::make_unique<Search>(
         model_.within(series.whole.faults, series.whole.changes_links, series.next), limits);
+    series.search->explorer.stop_within_batches(control_);
     made = series.search->explorer.run(execute, on_progress);
   }
   series.search->handlers.add(model_.take_coverage());

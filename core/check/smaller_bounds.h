@@ -29,7 +29,8 @@ class SmallerBounds {
  public:
   using OnFinding = std::function<void(const WorldModel& within, const Finding& finding)>;
 
-  SmallerBounds(const WorldModel& model, const FaultBudget& faults, const ExploreLimits& limits);
+  SmallerBounds(const WorldModel& model, const FaultBudget& faults, const ExploreLimits& limits,
+                SearchControl control = {});
 
   // Explores further bounds, in which there are so many states together. False when that ends the
   // check: `violated`, or cancelled.
@@ -62,6 +63,7 @@ class SmallerBounds {
                       const OnProgress& on_progress) const;
 
   const WorldModel& model_;
+  SearchControl control_;
   ExploreLimits limits_;
   std::vector<Series> series_;
 };

@@ -60,8 +60,15 @@ class Explorer {
             CheckpointStore* keeper = nullptr, std::uint64_t identity = 0);
   Exploration conclude(CheckpointStore* keeper = nullptr, std::uint64_t identity = 0);
 
-  // Lets the control stop the search in the middle of a batch, which rules out checkpoints.
-  void stop_within_batches(const SearchControl& control) { control_ = &control; }
+  // Lets the control stop the search in the middle of a batch, which rules out checkpoints. So does
+  // a slice that exceeds slice_bytes_max(). The batch is then discarded, so a model whose memory
+  // has stop_with() and new_bytes() may leave its work incomplete in either case.
+  void stop_within_batches(const SearchControl& control) {
+    control_ = &control;
+    if constexpr (is_interruptible) {
+      for (Slice& slice : slices_) slice.memory.stop_with(control_);
+    }
+  }
 
   // Continues with a higher limit, as if `run` had had that limit from the start.
   // Requires: the search has stopped with Stop::states.
@@ -140,6 +147,7 @@ class Explorer {
   };
   using Memory = detail::Memory<M>;
   static constexpr bool has_memory = !std::is_same_v<Memory, detail::NoMemory>;
+  static constexpr bool is_interruptible = requires(Memory & memory) { memory.stop_with(nullptr); };
   static constexpr std::uint32_t none = UINT32_MAX;
   static constexpr std::size_t finally_max = 32;
 
@@ -245,6 +253,13 @@ class Explorer {
     } else {
       return invariant.holds(model_, state);
     }
+  }
+  bool overflows(const Slice& slice) const {
+    if constexpr (is_interruptible) {
+      const auto candidate_bytes = static_cast<std::int64_t>(slice.generated * sizeof(Candidate));
+      return slice.memory.new_bytes() + candidate_bytes > slice_bytes_max(limits_);
+    }
+    return false;
   }
   void prepare();
   void begin();
@@ -413,6 +428,16 @@ template <Model M>
     expand(slices_[static_cast<std::size_t>(i)], first,
            std::min(first + slice_states_, frontier_.size()));
   });
+  if (control_ != nullptr) {
+    if (std::any_of(slices_.begin(), slices_.begin() + slices_used_,
+                    [&](const Slice& slice) { return overflows(slice); }))
+      result_.stop = Stop::memory;
+    if (control_->should_stop()) result_.stop = Stop::cancelled;
+    if (result_.stop != Stop::complete) {
+      position_ = batch_begin;
+      return;
+    }
+  }
   const std::uint64_t generated_before = result_.generated;
   take_all(execute);
   const std::uint64_t each = (result_.generated - generated_before) / (position_ - batch_begin);
@@ -441,7 +466,7 @@ bool Explorer<M>::step(const Executor& execute, const OnProgress& on_progress,
     return false;
   }
   do_batch(execute);
-  if (stopped_ || over_limit()) return false;
+  if (stopped_ || result_.stop != Stop::complete || over_limit()) return false;
   const std::uint64_t waiting = frontier_.size() - position_ + next_.size();
   if ((on_progress &&
        !on_progress({result_.distinct, result_.generated, waiting, result_.depth})) ||

@@ -17,7 +17,7 @@ void Explorer<M>::expand(Slice& slice, std::size_t begin, std::size_t end) {
     std::uint32_t action = 0;
     std::uint32_t edges = 0;
     if constexpr (has_memory) {
-      if (control_ != nullptr && control_->should_stop_at(i - begin)) return;
+      if (control_ != nullptr && (control_->should_stop_at(i - begin) || overflows(slice))) return;
       fetch_ahead(i, end);
     }
     const State state = frontier_[i];  // a copy: what is written meanwhile is something else
@@ -131,6 +131,8 @@ void Explorer<M>::settle(Shard& shard) {
   shard.deciding.assign(invariants_.size(), none);
   const std::size_t next_first = next_.size() - (steps_.size() - shard.first);
   for (std::size_t k = 0; k < shard.fresh.size(); ++k) {
+    // The search ends after this batch, so the remaining states are never expanded.
+    if (has_memory && control_ != nullptr && control_->should_stop_at(k + 1)) return;
     const Found& found = shard.fresh[k];
     if constexpr (requires { model_.fetch(found.state); }) {
       constexpr std::size_t ahead = 8;

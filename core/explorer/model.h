@@ -2,6 +2,7 @@
 // protocol in a world is one, and so is a specification written down by hand.
 #pragma once
 
+#include <algorithm>
 #include <concepts>
 #include <cstdint>
 #include <cstring>
@@ -12,9 +13,17 @@
 #include <vector>
 
 #include "core/base/hash.h"
+#include "core/explorer/exploration.h"
 #include "core/run/property.h"
 
 namespace netsplit::check {
+
+// The new data that one slice of a batch may hold before the search stops for lack of memory.
+inline std::int64_t slice_bytes_max(const ExploreLimits& limits) {
+  constexpr std::int64_t bytes_min = std::int64_t{8} << 20;
+  constexpr std::int64_t slices = 16;
+  return std::max(bytes_min, limits.bytes_max / slices);
+}
 
 // A model gives
 // - `State`, trivially copyable, equal exactly when its bytes are (no padding);

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/explorer/search_control.h"
 #include "core/sim/context.h"
 
 namespace netsplit::check {
@@ -16,9 +17,11 @@ inline constexpr std::size_t outcomes_max = 4096;  // combinations tried for one
 
 // run(Choices&) calls the handler and returns an outcome, whose `choices` this function fills in.
 // Of the outcomes with an equal effect_of(outcome), only the first is added to `outcomes`.
-// Returns false if there are more than outcomes_max combinations.
+// Returns false if there are more than outcomes_max combinations, or if the control, which may be
+// null, stops the search.
 template <class Outcome, class Run, class EffectOf>
-bool enumerate_outcomes(std::vector<Outcome>& outcomes, Run run, EffectOf effect_of) {
+bool enumerate_outcomes(std::vector<Outcome>& outcomes, Run run, EffectOf effect_of,
+                        const SearchControl* control) {
   std::vector<std::uint32_t> answers;  // a choice beyond these gets the answer 0
   std::vector<std::uint32_t> ranges;   // of the choices that the handler made
   std::vector<std::invoke_result_t<EffectOf, const Outcome&>> effects;
@@ -41,7 +44,8 @@ bool enumerate_outcomes(std::vector<Outcome>& outcomes, Run run, EffectOf effect
     while (!answers.empty() && answers.back() + 1 >= ranges[answers.size() - 1]) answers.pop_back();
     if (answers.empty()) return true;
     ++answers.back();
-    if (tried == outcomes_max) return false;
+    if (tried == outcomes_max || (control != nullptr && control->should_stop_at(tried)))
+      return false;
   }
 }
 

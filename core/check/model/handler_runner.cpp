@@ -231,10 +231,12 @@ bool HandlerRunner::is_unchanged(const HashedNodeState& node, const Outcomes::On
          std::all_of(before.timers.begin(), before.timers.end(), runs_still);
 }
 
-Outcomes HandlerRunner::outcomes(const HashedNodeState& node, const Coming& coming) const {
+Outcomes HandlerRunner::outcomes(const HashedNodeState& node, const Coming& coming,
+                                 const SearchControl* control) const {
   Outcomes made;
   made.cut_short = !enumerate_outcomes(
-      made.list, [&](Choices& choices) { return outcome(node, coming, choices, made); }, comes_to);
+      made.list, [&](Choices& choices) { return outcome(node, coming, choices, made); }, comes_to,
+      control);
   if (coming.cause == Cause::again) {
     const std::size_t changing = std::erase_if(
         made.list, [&](const Outcomes::One& way) { return !is_unchanged(node, way); });

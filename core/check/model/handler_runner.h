@@ -163,7 +163,8 @@ class HandlerRunner {
     const Envelope* letter = nullptr;
     const ScriptedRequest* line = nullptr;
   };
-  Outcomes outcomes(const HashedNodeState& node, const Coming& coming) const;
+  Outcomes outcomes(const HashedNodeState& node, const Coming& coming,
+                    const SearchControl* control) const;
 
   // The same of the nodes that a renaming puts in the place of others.
   HashedNodeState renamed(const HashedNodeState& node, const Permutation& renaming) const;

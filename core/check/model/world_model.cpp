@@ -139,7 +139,7 @@ Outcomes WorldModel::compute(const Event& event, const Memory& memory) const {
   if (event.cause == Cause::message) coming.letter = &get(&Memory::letters, event.detail, memory);
   if (event.of_timer()) coming.place = static_cast<std::uint32_t>(event.detail);
   if (event.cause == Cause::line) coming.line = &line(event.node, node.lines);
-  return handlers_->outcomes(node, coming);
+  return handlers_->outcomes(node, coming, memory.control);
 }
 
 std::uint64_t WorldModel::keep_node(HashedNodeState node, Memory& memory) const {

@@ -170,6 +170,13 @@ class WorldModel {
   };
   // All that is computed once.
   struct Memory {
+    // See Explorer::stop_within_batches.
+    void stop_with(const SearchControl* limits) { control = limits; }
+    std::int64_t new_bytes() const {
+      return nodes.bytes_held() + letters.bytes_held() + steps.bytes_held();
+    }
+
+    const SearchControl* control = nullptr;
     InternTable<HashedNodeState> nodes;
     InternTable<Envelope> letters;
     PartedNetworks networks;

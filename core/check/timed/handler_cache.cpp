@@ -174,7 +174,8 @@ HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& no
     return outcome;
   };
   result.is_cut_short = !enumerate_outcomes(
-      result.outcomes, run, [](const HandlerOutcome& outcome) { return outcome.hash; });
+      result.outcomes, run, [](const HandlerOutcome& outcome) { return outcome.hash; },
+      own.control);
   result.hash = hash.digest();
   result.shape = shape.digest();
   return result;

@@ -9,6 +9,7 @@
 #include "core/check/model/client_history.h"
 #include "core/check/model/intern_table.h"
 #include "core/check/timed/timed_state.h"
+#include "core/explorer/search_control.h"
 
 namespace netsplit::check {
 
@@ -79,6 +80,7 @@ class HandlerCache {
     InternTable<HandlerResult> results;
     InternTable<ClientHistory> histories;
     InternTable<std::uint64_t> histories_after;
+    const SearchControl* control = nullptr;  // may cut a handler's outcomes short
     bool has_copied_calls = false;  // some value holds a copy of a node's call tables
   };
 

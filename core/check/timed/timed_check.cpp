@@ -55,7 +55,7 @@ class TimedCheck final : public ModelCheck {
     const auto watch = [&](const Progress& progress) {
       if (!model.is_sound()) return false;
       add_paths(model, explorer_->findings(), options_);
-      return !model.caveats().overflows && may_continue(progress);
+      return may_continue(progress);
     };
     if (explorer_->step(control_.execute, watch)) return true;
     report_.exploration = explorer_->conclude();
@@ -94,8 +94,6 @@ class TimedCheck final : public ModelCheck {
 
   // Returns whether the search with injected faults follows.
   bool conclude_search(const TimedModel& model) {
-    if (model.caveats().overflows && report_.exploration.stop != Stop::violation)
-      report_.exploration.stop = Stop::memory;
     add_paths(model, report_.exploration.findings, options_);
     describe(model);
     const bool is_last = searched_.faults_in_total == options_.faults_in_total;
@@ -184,7 +182,7 @@ class TimedCheck final : public ModelCheck {
       if (property.way || !property.not_judged.empty()) continue;
       if ((caveats.needs_more >> index & 1) != 0) {
         property.not_judged = reads_untracked_values();
-      } else if (!report_.choices_cut_short && !report_.time_stops && !caveats.overflows &&
+      } else if (!report_.choices_cut_short && !report_.time_stops &&
                  ((caveats.undecided | unconfirmed_) >> index & 1) == 0) {
         property.standing = finding.standing;
       }

@@ -11,7 +11,6 @@ namespace {
 using PendingKind = PendingEvent::Kind;
 
 constexpr std::uint32_t instant_causes_max = 100;
-constexpr std::int64_t batch_bytes_min = std::int64_t{8} << 20;
 
 std::uint64_t hash_of_bytes(const std::string& bytes) {
   Hasher hasher;
@@ -209,11 +208,13 @@ void TimedModel::for_each_transition(State state, bool logs, Memory& memory,
   std::vector<Variable> kept;
   Caveats& caveats = memory.caveats;
   bool continues = from.state.has_ended;
-  // The explorer tests its limits only between batches, and each has several memories.
-  caveats.overflows =
-      caveats.overflows || (memory.states.bytes_held() + memory.tables.results.bytes_held() >
-                            std::max(batch_bytes_min, system_.options.limits.bytes_max / 16));
-  if (caveats.overflows) return;
+  // One state can have millions of successors. If this stops them, the explorer discards the batch.
+  std::uint64_t successors = 0;
+  const auto must_stop = [&] {
+    const SearchControl* control = memory.tables.control;
+    return control != nullptr && (control->should_stop_at(++successors) ||
+                                  memory.new_bytes() > slice_bytes_max(system_.options.limits));
+  };
   const TimedBounds& bounds = *system_.options.timed;
   caveats.uses_all_faults =
       caveats.uses_all_faults || from.state.faults.total() == system_.options.faults_in_total;
@@ -222,14 +223,15 @@ void TimedModel::for_each_transition(State state, bool logs, Memory& memory,
     caveats.uses_grid = caveats.uses_grid || transition.step.is_on_grid;
     if (transition.step.event.instant_causes > instant_causes_max) {
       caveats.time_stops = true;
-      return;
+      return true;
     }
     // Only a liveness property tells the end of a run from the state before it.
     if (transition.state.has_ended &&
         !(has_liveness_ && (bounds.proves_liveness || is_quiescent(transition.state))))
-      return;
+      return true;
     const State successor = store(transition, kept, reductions_.covers_zones && !logs, memory);
     visit(transition, kept, successor);
+    return !must_stop();
   });
   caveats.time_stops = caveats.time_stops || !continues;
 }
@@ -333,7 +335,6 @@ void TimedModel::absorb(Memory& memory) const {
   shared_.caveats.cut_off |= memory.caveats.cut_off;
   shared_.caveats.uses_grid = shared_.caveats.uses_grid || memory.caveats.uses_grid;
   shared_.caveats.time_stops = shared_.caveats.time_stops || memory.caveats.time_stops;
-  shared_.caveats.overflows = shared_.caveats.overflows || memory.caveats.overflows;
 }
 
 std::int64_t TimedModel::bytes_held() const {

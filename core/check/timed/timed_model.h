@@ -34,8 +34,7 @@ class TimedModel {
     bool uses_grid = false;
     bool passes_end = false;       // some event was pending for a time after the end of the run
     bool uses_all_faults = false;  // some state has no fault left
-    bool time_stops = false;  // in some run, which was therefore not followed to its end
-    bool overflows = false;   // one batch of states had more successors than fit into memory
+    bool time_stops = false;       // in some run, which was therefore not followed to its end
   };
   // Where a pending event belongs in the canonical order.
   struct EventPlace {
@@ -43,6 +42,12 @@ class TimedModel {
     PendingEvent event;
   };
   struct Memory {
+    // See Explorer::stop_within_batches.
+    void stop_with(const SearchControl* control) { tables.control = control; }
+    std::int64_t new_bytes() const {
+      return states.bytes_held() + tables.results.bytes_held() + tables.values.bytes_held();
+    }
+
     HandlerCache::Tables tables;
     InternTable<EncodedState> states;
     std::vector<ZoneCover> covers;  // of the new states

@@ -61,7 +61,7 @@ bool is_running(const TimedNode& node) {
 class Expansion {
  public:
   Expansion(const TimedSystem& system, HandlerCache::Tables& tables,
-            const std::function<void(Branch&)>& emit)
+            const std::function<bool(Branch&)>& emit)
       : system_(system),
         timetable_(system.timetable),
         bounds_(*system.options.timed),
@@ -95,7 +95,7 @@ class Expansion {
     branch.step.at = branch.zone.add(time_zero, limit_us, limit_us);
     if (entry != nullptr) return apply_entry(branch, *entry);
     branch.state.has_ended = true;
-    emit_(branch);
+    is_stopped_ = is_stopped_ || !emit_(branch);
   }
 
  private:
@@ -451,6 +451,7 @@ class Expansion {
   // A handler whose effects do not depend on the time runs once for the whole zone. Otherwise the
   // step is pinned to each time of the grid.
   void run_handler(Branch& from, const HandlerCall& call) {
+    if (is_stopped_) return;
     const TimedState& state = from.state;
     const Time first_us = from.zone.earliest(from.step.at);
     const Time last_us = from.zone.latest(from.step.at);
@@ -549,6 +550,7 @@ class Expansion {
 
   // Sends the outcome's messages from `index` on.
   void send(Branch& branch, NodeId from, const HandlerOutcome& outcome, std::size_t index) {
+    if (is_stopped_) return;
     if (index == outcome.sends.size()) return finish(branch);
     using Fate = TimedStep::Fate;
     const HandlerOutcome::Send& sent = outcome.sends[index];
@@ -654,21 +656,22 @@ class Expansion {
         add_event(branch, PendingKind::wake, event.node, 0, 0);
     }
     number_messages(branch.state);
-    emit_(branch);
+    is_stopped_ = is_stopped_ || !emit_(branch);
   }
 
   const TimedSystem& system_;
   const Timetable& timetable_;
   const TimedBounds& bounds_;
   HandlerCache::Tables& tables_;
-  const std::function<void(Branch&)>& emit_;
+  const std::function<bool(Branch&)>& emit_;
+  bool is_stopped_ = false;
 };
 
 }  // namespace
 
 void for_each_timed_transition(const TimedSystem& system, const TimedTransition& from,
                                HandlerCache::Tables& tables,
-                               const std::function<void(TimedTransition&)>& emit) {
+                               const std::function<bool(TimedTransition&)>& emit) {
   Expansion(system, tables, emit).expand(from);
 }
 

@@ -19,9 +19,9 @@ struct TimedSystem {
   const CheckOptions& options;  // with `timed`
 };
 
-// Calls `emit` for each transition from `from`, always in the same order.
+// Calls `emit` for each transition from `from`, always in the same order, until it returns false.
 void for_each_timed_transition(const TimedSystem& system, const TimedTransition& from,
                                HandlerCache::Tables& tables,
-                               const std::function<void(TimedTransition&)>& emit);
+                               const std::function<bool(TimedTransition&)>& emit);
 
 }  // namespace netsplit::check
