@@ -213,7 +213,6 @@ class Check final : public ModelCheck {
       open.faults = {faults_max, faults_max, faults_max};
       open.repeats = repeats_unbounded;
       unbounded_.emplace(WorldModel::make(protocol_, setup_, open).value());
-      trail = follow_run(*unbounded_, setup_);
     }
     for (std::size_t i = 0; i < found_.size(); ++i) {
       const PropertyState& state = session.value()->properties()[i];
@@ -221,6 +220,7 @@ class Check final : public ModelCheck {
       const PropertyStatus wanted = sometimes ? PropertyStatus::holds : PropertyStatus::violated;
       if (state.standing != wanted || may_recover(*session.value(), i)) continue;
       if (!sometimes) violated_in_own_run_ |= std::uint64_t{1} << i;
+      if (unbounded_ && !trail) trail = follow_run(*unbounded_, setup_, control_);
       if (trail && tell_of_short_way(*trail, i, wanted)) continue;
       if (!sometimes) tell_of_run(setup_, i);
     }
@@ -304,7 +304,7 @@ class Check final : public ModelCheck {
         near_progress_);
     for (const NearRuns::Found& one : near.found) {
       if (found_[one.property]) continue;
-      const auto trail = unbounded_ ? follow_run(*unbounded_, one.setup) : std::nullopt;
+      const auto trail = unbounded_ ? follow_run(*unbounded_, one.setup, control_) : std::nullopt;
       if (!trail || !tell_of_short_way(*trail, one.property, PropertyStatus::violated))
         tell_of_run(one.setup, one.property);
     }

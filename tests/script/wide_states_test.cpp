@@ -44,6 +44,7 @@ TEST_CASE("wide states: cancellation interrupts the outcomes of one handler") {
   for (const bool timed : {false, true}) {
     handler_calls = 0;
     check::CheckOptions options;
+    options.widening = !timed;
     if (timed) options.timed.emplace();
     const check::CheckReport report = check::check_world(protocol, setup, options, control).value();
     CHECK(report.exploration.stop == check::Stop::cancelled);

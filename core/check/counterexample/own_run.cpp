@@ -26,9 +26,10 @@ std::size_t kind_of(const ValueType& type, const void* value) {
 // Runs the setup in time, and takes the same steps in the model.
 class Follower {
  public:
-  Follower(const WorldModel& model, const Setup& setup)
+  Follower(const WorldModel& model, const Setup& setup, const SearchControl& control)
       : model_(model),
         setup_(setup),
+        control_(control),
         world_(model.handlers().world(setup)),
         recorder_(model.topology().node_count()),
         trace_(model.topology().node_count()) {
@@ -157,6 +158,7 @@ class Follower {
   // Of the ways the action can go the one that came to what the world is now.
   bool take(const Move& move, EventIndex since) {
     WorldModel::Memory memory;
+    memory.stop_with(&control_);
     std::optional<State> taken;
     std::vector<std::uint32_t> choices;
     const auto wanted = [&](const Transition& act) {
@@ -169,6 +171,7 @@ class Follower {
           ways.emplace_back(successor,
                             act.choices == nullptr ? std::vector<std::uint32_t>() : *act.choices);
         });
+    if (control_.should_stop()) return false;
     model_.absorb(memory);
     for (const auto& [successor, chosen] : ways) {
       if (taken || !is_as_world(successor, move.node, since)) continue;
@@ -206,6 +209,7 @@ class Follower {
 
   const WorldModel& model_;
   const Setup& setup_;
+  const SearchControl& control_;
   std::unique_ptr<WorldBase> world_;
   Recorder recorder_;
   Trace trace_;
@@ -342,8 +346,9 @@ class Shortener {
 
 }  // namespace
 
-std::optional<Trail> follow_run(const WorldModel& model, const Setup& setup) {
-  return Follower(model, setup).follow();
+std::optional<Trail> follow_run(const WorldModel& model, const Setup& setup,
+                                const SearchControl& control) {
+  return Follower(model, setup, control).follow();
 }
 
 std::vector<WorldModel::State> short_way(const WorldModel& model, const Trail& trail,

@@ -28,8 +28,10 @@ struct Trail {
 
 // The run of the setup, step by step in the model. Messages that were lost are under way for ever.
 // Nothing where the model has no such run: handlers looked at clocks, or messages were altered.
+// Also nothing if the control stops the search.
 // Requires: nobody explores the model; its bounds leave nothing out.
-std::optional<Trail> follow_run(const WorldModel& model, const Setup& setup);
+std::optional<Trail> follow_run(const WorldModel& model, const Setup& setup,
+                                const SearchControl& control);
 
 // What a way is to come to.
 struct Destination {
