@@ -42,36 +42,6 @@ struct CheckArguments {
   bool json = false;
 };
 
-Result<std::int64_t> parse_bound(const CheckBound& bound, const std::string& text) {
-  constexpr std::uint64_t repeats_max = 1'000'000;
-  const std::string option = std::string("--") + bound.option;
-  if (bound.is_duration) {
-    const Result<Time> read = parse_duration(text);
-    if (!read) return Error{option + ": " + read.error()};
-    if (read.value() <= 0) return Error{option + ": expected a positive duration"};
-    return read.value();
-  }
-  const bool is_repeats = bound.value == &CheckRequest::repeats;
-  if (is_repeats && text == "unbounded") return std::int64_t{check::repeats_unbounded};
-  const Result<std::uint64_t> number =
-      number_in_range(option, text, static_cast<std::uint64_t>(bound.low),
-                      is_repeats ? repeats_max : static_cast<std::uint64_t>(bound.high));
-  if (!number) return number.failure();
-  return static_cast<std::int64_t>(number.value());
-}
-
-void add_bound(Command& command, const CheckBound& bound, CheckRequest& request) {
-  const auto parse = [&bound, &request](const std::string& text) -> Status {
-    const Result<std::int64_t> value = parse_bound(bound, text);
-    if (!value) return value.failure();
-    request.*bound.value = value.value();
-    return Done{};
-  };
-  const char* number = bound.value == &CheckRequest::drift_ppm ? "PPM" : "N";
-  command.parsed(std::string("--") + bound.option, bound.is_duration ? "DURATION" : number,
-                 bound.help, parse);
-}
-
 // Opens the checkpoint that --save names, if any, and makes the search use it.
 Status open_checkpoint(const CheckArguments& arguments, check::CheckOptions& options,
                        std::optional<CheckpointFile>& checkpoint) {
@@ -225,20 +195,10 @@ void add_check_command(Commands& commands) {
   CheckArguments& arguments = command.runs(check_command);
   command.scenario(arguments.what);
   command.set(arguments.set);
-  command.flag("--small", arguments.request.small,
-               "Check the protocol's small setup instead: a scenario with few nodes and "
-               "requests that can be explored exhaustively. Your parameters still apply");
-  command.flag("--timed", arguments.request.timed,
-               "Explore only the runs that the scenario's latencies and timers allow, with clocks "
-               "that advance. The schedule happens as written, and the fault options count "
-               "additional faults");
-  for (const CheckBound& bound : check_bounds()) add_bound(command, bound, arguments.request);
+  command.options(search_options(arguments.request));
   command.search_memory(arguments.memory);
   command.duration("--time", arguments.time,
                    "Stop after this much wall-clock time, such as 30s [default: no limit]");
-  command.flag("--symmetry", arguments.request.symmetry,
-               "Use symmetry reduction. States that differ only by a permutation of "
-               "interchangeable nodes are explored once");
   command.threads(arguments.threads);
   command.text("--save", "FILE", arguments.save, "Write a checkpoint to FILE, for --resume");
   command.duration("--save-every", arguments.save_every,
@@ -248,10 +208,6 @@ void add_check_command(Commands& commands) {
   command.text("--out", "FILE", arguments.out,
                "Write the counterexample to FILE as a scenario (- for standard output)");
   command.regression(arguments.regression);
-  command.ignore_model(
-      arguments.request.ignores_model,
-      "violations of unclaimed properties count, and the fault model neither raises the "
-      "defaults of --drops, --duplicates and --crashes nor restricts which nodes may crash");
   command.strict(arguments.strict);
   command.allow_undecided(arguments.allow_undecided);
   command.json(arguments.json);

@@ -153,16 +153,6 @@ Result<Source> open_source_unverified(const std::string& what,
   return source;
 }
 
-Result<std::uint64_t> number_in_range(const std::string& option, const std::string& text,
-                                      std::uint64_t low, std::uint64_t high) {
-  std::uint64_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto [stop, fault] = std::from_chars(text.data(), end, value);
-  if (fault == std::errc() && stop == end && value >= low && value <= high) return value;
-  return Error{option + " " + text + ": expected a whole number from " + std::to_string(low) +
-               " to " + std::to_string(high)};
-}
-
 bool wants_colour() {
   const char* no_colour = std::getenv("NO_COLOR");
   if (no_colour != nullptr && *no_colour != '\0') return false;

@@ -12,6 +12,7 @@
 #include "core/library/share_link.h"
 #include "core/scenario/scenario.h"
 #include "core/search/headless_run.h"
+#include "core/search/search_options.h"
 
 namespace netsplit {
 struct CoverageLine;
@@ -54,10 +55,6 @@ std::string link_mismatch(const ShareLink& link);
 
 // Reads a file, or standard input for "-". A parser refuses a scenario that exceeds the default.
 Result<std::string> read_input(const std::string& path, std::size_t bytes_max = 4 << 20);
-
-// The number that an option gives. Errors: names the option and the range.
-Result<std::uint64_t> number_in_range(const std::string& option, const std::string& text,
-                                      std::uint64_t low, std::uint64_t high);
 
 // Parse an option's text into `value`, which keeps its default if the text is empty.
 template <class Number>

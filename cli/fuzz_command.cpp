@@ -22,23 +22,18 @@ namespace {
 struct FuzzOptions {
   std::string what;
   std::vector<std::string> set;
-  std::vector<std::string> property;
   FuzzRequest request;
   std::optional<Duration> time;
-  std::optional<std::uint64_t> runs;
   int threads = 1;
   std::string out;
-  bool ignore_model = false;
   bool json = false;
 };
 
 std::string command_to_repeat(const FuzzOptions& options, const FuzzOutcome& outcome) {
-  std::string text = "netsplit fuzz " + shell_quoted(options.what) +
-                     repeated_option("--set", options.set) +
-                     repeated_option("--property", options.property);
-  if (options.ignore_model) text += " --ignore-model";
-  return text + " --seed " + std::to_string(outcome.options.seed) + " --runs " +
-         std::to_string(outcome.report.runs);
+  FuzzRequest request = options.request;
+  request.runs_max = outcome.report.runs;
+  return "netsplit fuzz " + shell_quoted(options.what) + repeated_option("--set", options.set) +
+         command_arguments(search_options(request));
 }
 
 std::string fuzz_text(const FuzzOptions& options, const Scenario& scenario,
@@ -73,20 +68,18 @@ std::string fuzz_text(const FuzzOptions& options, const Scenario& scenario,
 int fuzz_command(const FuzzOptions& options) {
   Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
-  Scenario& scenario = source.value().scenario;
-  if (options.ignore_model) scenario = without_model(std::move(scenario));
+  const Scenario& scenario = source.value().scenario;
   OutputFile file;
   if (const Status opened = file.open("--out", options.out); !opened) return refuse(opened.error());
-  FuzzRequest request = options.request;
-  for (const std::string& name : options.property) request.properties.push_back(snake_case(name));
-  request.runs_max = options.runs.value_or(UINT64_MAX);
+  const FuzzRequest& request = options.request;
+  const bool has_run_limit = request.runs_max != UINT64_MAX;
 
   const Interruptible interruptible;
   std::int64_t search_ms = 0;
   StatusLine status;
-  const SearchControl control =
-      search_control(options.threads,
-                     options.runs ? options.time : options.time.value_or(std::chrono::seconds(60)));
+  const SearchControl control = search_control(
+      options.threads,
+      has_run_limit ? options.time : options.time.value_or(std::chrono::seconds(60)));
   const auto on_round = [&](const fuzz::Report& report) {
     search_ms = control.elapsed_ms();
     if (!status.is_due()) return;
@@ -133,17 +126,8 @@ void add_fuzz_command(Commands& commands) {
   command.scenario(options.what);
   command.duration("--time", options.time,
                    "Stop searching after this time [default: 60s, or no limit with --runs]");
-  command.number("--runs", 1, UINT64_MAX, options.runs, "Stop searching after N runs");
-  command.number("--seed", 0, UINT64_MAX, options.request.seed, "Seed of the search [default: 1]");
-  command.list("--property", "NAME", options.property,
-               "Search only for a violation of this property; may be repeated [default: every "
-               "claimed property, except those that the scenario's own run violates as "
-               "expected]");
+  command.options(search_options(options.request));
   command.set(options.set);
-  command.ignore_model(
-      options.ignore_model,
-      "the fuzzer injects any number of faults of any kind except disk faults, and also "
-      "searches for violations of unclaimed properties");
   command.seed_shard(options.request.seed);
   command.threads(options.threads);
   command.text("--out", "FILE", options.out,

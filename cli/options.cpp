@@ -47,6 +47,31 @@ void Command::duration(const std::string& name, std::optional<Duration>& value, 
   });
 }
 
+void Command::options(const std::vector<SearchOption>& table) {
+  for (const SearchOption& row : table) {
+    if (row.kind == SearchOption::Kind::value) {
+      parsed(row.name, row.placeholder, row.help.c_str(), row.parse);
+    } else if (row.kind == SearchOption::Kind::flag) {
+      const auto is_set = std::make_shared<bool>();
+      flag(row.name, *is_set, row.help);
+      parsers_.emplace_back([is_set, row] { return *is_set ? row.parse("") : Status(Done{}); });
+    } else {
+      const auto values = std::make_shared<std::vector<std::string>>();
+      list(row.name, row.placeholder, *values, row.help.c_str());
+      parsers_.emplace_back([values, row]() -> Status {
+        for (const std::string& value : *values) {
+          if (Status stored = row.parse(value); !stored) return stored;
+        }
+        return Done{};
+      });
+    }
+  }
+}
+
+void Command::given(const char* option, bool& is_given) {
+  app_.get_option(option)->each([&is_given](const std::string& text) { is_given = !text.empty(); });
+}
+
 void Command::size(const char* help, std::optional<std::int64_t>& bytes) {
   parsed("--memory", "SIZE", help, [&bytes](const std::string& text) -> Status {
     std::int64_t count = 0;
@@ -95,13 +120,6 @@ void Command::regression(bool& value) {
 
 void Command::allow_undecided(bool& value) {
   flag("--allow-undecided", value, "Exit with 0 instead of 3 if the result is undecided");
-}
-
-void Command::ignore_model(bool& value, const char* effect) {
-  const std::string meaning =
-      "A scenario can claim that certain properties hold under certain faults (its fault model). "
-      "This option ignores both: ";
-  flag("--ignore-model", value, meaning + effect);
 }
 
 void Command::steps(std::string& value) {

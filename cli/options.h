@@ -57,6 +57,9 @@ class Command {
     });
   }
   void duration(const std::string& name, std::optional<Duration>& value, const char* help);
+  void options(const std::vector<SearchOption>& table);
+  // Records whether a declared option has a value on the command line.
+  void given(const char* option, bool& is_given);
 
   // These apply to the option that was declared last.
   void required();
@@ -73,7 +76,6 @@ class Command {
   void strict(bool& value);
   void regression(bool& value);
   void allow_undecided(bool& value);
-  void ignore_model(bool& value, const char* effect);
   void steps(std::string& value);
   // --shard, for a search that each shard runs with a seed of its own. Declare --seed first.
   void seed_shard(std::uint64_t& seed);

@@ -1,6 +1,7 @@
 // `netsplit shrink`: the smallest run that still violates a property.
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/regression_file.h"
@@ -43,22 +44,26 @@ int shrink_command(const ShrinkOptions& options) {
   if (!code_file) return refuse(code_file.error());
   OutputFile file;
   if (const Status opened = file.open("--out", options.out); !opened) return refuse(opened.error());
+  const Interruptible interruptible;
   StatusLine progress;
   const Result<ShrunkScenario> shrunk = shrink_scenario(scenario, snake_case(options.property),
                                                         search_control(1), progress_on(progress));
   progress.clear();
+  if (!shrunk && is_interrupted()) end_as_interrupted();
   if (!shrunk) return refuse(shrunk.error());
   const std::string smallest =
       counterexample_text(design_behind(scenario), shrunk.value().found.scenario,
                           shrunk.value().property, code_file.value());
   if (const Status saved = file.save_or_print(smallest); !saved) return refuse(saved.error());
-  if (options.out == "-") return as_expected;
-  if (options.json) {
+  if (options.out == "-") {
+    // The scenario is all that is printed.
+  } else if (options.json) {
     print(shrink_json(scenario, shrunk.value()));
-    return as_expected;
+  } else {
+    print_report(shrink_text(scenario, shrunk.value()));
+    if (!options.out.empty()) print("File   " + options.out + "\n");
   }
-  print_report(shrink_text(scenario, shrunk.value()));
-  if (!options.out.empty()) print("File   " + options.out + "\n");
+  if (is_interrupted()) end_as_interrupted();
   return as_expected;
 }
 

@@ -18,11 +18,11 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/report/sweep_driver.h"
 #include "core/report/sweep_file.h"
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
 #include "core/search/found_scenario.h"
+#include "core/search/sweep_driver.h"
 
 namespace netsplit::cli {
 namespace {
@@ -30,15 +30,12 @@ namespace {
 struct SweepOptions {
   std::string what;
   std::vector<std::string> set;
-  std::vector<std::string> property;
-  std::string seeds;
+  SweepRequest request;
+  bool has_seeds = false;
   std::optional<std::uint64_t> count;
-  std::string faults;
   std::string shard;
   int threads = 1;
   std::string out;
-  bool vary_script = false;
-  bool ignore_model = false;
   bool strict = false;
   bool resume = false;
   bool allow_undecided = false;
@@ -50,22 +47,6 @@ struct MergeOptions {
   std::string out;
   bool allow_undecided = false;
 };
-
-constexpr std::uint64_t usual_count = 10'000;
-
-Result<check::SeedRange> seeds_of(const SweepOptions& options) {
-  if (!options.seeds.empty() && options.count)
-    return Error{"--seeds and --count cannot be used together"};
-  if (options.seeds.empty()) return check::SeedRange{1, options.count.value_or(usual_count)};
-  const Error wrong{"--seeds " + options.seeds +
-                    ": expected FIRST..LAST with FIRST <= LAST, such as 1..100000"};
-  const std::size_t dots = options.seeds.find("..");
-  if (dots == std::string::npos) return wrong;
-  const auto first = number_in_range("--seeds", options.seeds.substr(0, dots), 0, UINT64_MAX);
-  const auto last = number_in_range("--seeds", options.seeds.substr(dots + 2), 0, UINT64_MAX);
-  if (!first || !last || first.value() > last.value()) return wrong;
-  return check::SeedRange{first.value(), last.value()};
-}
 
 // Whether the file to resume was written without the claims or the model that the scenario states.
 bool predates_model(const SweepOptions& options, const Scenario& scenario) {
@@ -98,14 +79,10 @@ class ProgressBar {
 };
 
 // The command that runs this one seed again.
-std::string command_of(const SweepOptions& options, std::uint64_t seed) {
-  std::string text = "netsplit sweep " + shell_quoted(options.what) +
-                     repeated_option("--set", options.set) +
-                     repeated_option("--property", options.property);
-  if (!options.faults.empty()) text += " --faults " + shell_quoted(options.faults);
-  if (options.vary_script) text += " --vary-script";
-  if (options.ignore_model) text += " --ignore-model";
-  return text + " --seeds " + std::to_string(seed) + ".." + std::to_string(seed);
+std::string command_of(const SweepOptions& options, SweepRequest request, std::uint64_t seed) {
+  request.seeds = {seed, seed};
+  return "netsplit sweep " + shell_quoted(options.what) + repeated_option("--set", options.set) +
+         command_arguments(search_options(request));
 }
 
 // What the command prints while the driver runs, and afterwards.
@@ -124,7 +101,7 @@ class SweepConsole {
   std::string report_text(bool fails_strict) const;
   std::string unjudged_seed_text() const;
   bool tells() const { return !options_.json && options_.out != "-"; }
-  const SweepHeader& header() const { return driver_.request().header; }
+  const SweepHeader& header() const { return driver_.plan().header; }
   const SweepTotals& totals() const { return driver_.totals(); }
   const std::vector<FoundSeed>& first_failing() const {
     return driver_.unexpected_failures().first;
@@ -157,14 +134,16 @@ Status SweepConsole::run(int threads, SweepOutput& output,
   const SearchControl control = search_control(threads);
   const Interruptible interruptible;
   ProgressBar bar(options_.out != "-", driver_.seeds_in_shard());
-  const auto on_batch = [&](const std::vector<check::SweptBlock>& blocks) {
-    if (tells() && control.elapsed_ms() >= announce_after_ms) announce_failures(bar);
-    bar.show(totals(), fresh_runs());
+  const auto save = [&](const std::vector<check::SweptBlock>& blocks) {
     std::string text;
     for (const check::SweptBlock& block : blocks) text += block_text(header(), block);
     return output.write(text);
   };
-  const Status swept = driver_.run(control, static_cast<std::uint64_t>(threads), on_batch);
+  const auto on_progress = [&] {
+    if (tells() && control.elapsed_ms() >= announce_after_ms) announce_failures(bar);
+    bar.show(totals(), fresh_runs());
+  };
+  const Status swept = driver_.run(control, static_cast<std::uint64_t>(threads), save, on_progress);
   if (!swept) return swept;
   bar.clear();
   const Status kept = output.finish();
@@ -184,7 +163,7 @@ std::string SweepConsole::unjudged_seed_text() const {
 }
 
 std::string SweepConsole::report_text(bool fails_strict) const {
-  const Scenario& scenario = driver_.request().scenario;
+  const Scenario& scenario = driver_.plan().scenario;
   const std::unique_ptr<Session> session = make_session(scenario.setup).value();
   const Result<std::vector<JudgedProperty>> described = judge(scenario, *session);
   std::string preface = driver_.is_complete() ? "" : "the sweep stopped early; ";
@@ -217,61 +196,44 @@ int SweepConsole::report(const std::vector<std::string>& warnings) const {
   return exit_status_of(verdict_on(header(), totals()), options_.allow_undecided);
 }
 
-Result<check::Sweep> sweep_of(const Scenario& scenario, const SweepOptions& options,
-                              check::FaultSet faults) {
-  std::vector<std::string> judged = options.property;
-  for (std::string& name : judged) name = snake_case(name);
-  if (judged.empty()) {
-    Result<std::vector<std::string>> usual = judged_properties(scenario);
-    if (!usual) return usual.failure();
-    judged = std::move(usual).value();
-  }
-  return check::Sweep::make(scenario.setup, judged, faults, make_session, options.vary_script,
-                            scenario.fault_model);
-}
-
-int sweep_command(const SweepOptions& given) {
-  SweepOptions options = given;  // resuming an older file can change ignore_model
+int sweep_command(const SweepOptions& options) {
   Result<Source> source = open_source_to_search(options.what, options.set);
   if (!source) return refuse(source.error());
-  Scenario& scenario = source.value().scenario;
-  if (options.ignore_model) scenario = without_model(std::move(scenario));
-  const Result<check::SeedRange> seeds = seeds_of(options);
-  if (!seeds) return refuse(seeds.error());
+  const Scenario& scenario = source.value().scenario;
+  if (options.has_seeds && options.count)
+    return refuse("--seeds and --count cannot be used together");
+  SweepRequest request = options.request;
+  if (options.count) request.seeds = {1, *options.count};
   // The command that replays one seed must also work inside a task of a batch job.
   const bool replays =
-      options.shard.empty() && !options.seeds.empty() && seeds.value().first == seeds.value().last;
+      options.shard.empty() && options.has_seeds && request.seeds.first == request.seeds.last;
   const Result<Shard> shard = replays ? Result<Shard>(Shard{}) : shard_of(options.shard);
   if (!shard) return refuse(shard.error());
-  const auto faults = parse_faults(options.faults.empty() ? "all" : options.faults);
-  if (!faults) return refuse("--faults: " + faults.error());
-  check::Sweep sweep;
-  SweepHeader header;
-  const auto plan = [&](const Scenario& swept) -> Status {
-    Result<check::Sweep> made = sweep_of(swept, options, faults.value());
+  SweepPlan plan;
+  const auto make_plan = [&](bool ignores_model) -> Status {
+    request.ignores_model = ignores_model;
+    Result<SweepPlan> made = plan_sweep(scenario, request, shard.value());
     if (!made) return made.failure();
-    sweep = std::move(made).value();
-    header = sweep_header(swept, sweep, seeds.value(), shard.value());
-    if (!options.out.empty()) header.behaviour = sweep.behaviour();
+    plan = std::move(made).value();
+    if (!options.out.empty()) plan.header.behaviour = plan.sweep.behaviour();
     return Done{};
   };
-  const bool is_older = options.resume && predates_model(options, scenario);
+  const bool is_older =
+      options.resume && !request.ignores_model && predates_model(options, scenario);
   SweepOutput output;
   std::vector<check::SweptBlock> done;
-  Status status = plan(is_older ? without_model(scenario) : scenario);
-  if (status) status = output.open(options.out, options.resume, header, sweep, done);
+  Status status = make_plan(request.ignores_model || is_older);
+  if (status) status = output.open(options.out, options.resume, plan.header, plan.sweep, done);
   if (status && is_older && output.restarted()) {
-    status = plan(scenario);
-    if (status) status = output.start(header);
+    status = make_plan(false);
+    if (status) status = output.start(plan.header);
   } else if (status && is_older) {
     note("--out " + options.out + ": this sweep began without the scenario's claims and fault " +
          "model, and continues without them");
-    options.ignore_model = true;
-    scenario = without_model(std::move(scenario));
   }
   if (!status) return refuse(status.error());
-  const auto command = [&](std::uint64_t seed) { return command_of(options, seed); };
-  SweepDriver driver({scenario, std::move(sweep), std::move(header), {}, command});
+  const auto command = [&](std::uint64_t seed) { return command_of(options, request, seed); };
+  SweepDriver driver(std::move(plan), {}, command);
   SweepConsole console(options, driver);
   status = console.run(options.threads, output, done);
   const std::vector<std::string> warnings = warning_lines(options.what, scenario.setup);
@@ -330,20 +292,10 @@ void add_sweep_command(Commands& commands) {
       commands.add("sweep", "Run a scenario with many seeds, injecting random faults");
   SweepOptions& options = command.runs(sweep_command);
   command.scenario(options.what);
-  command.text("--seeds", "FIRST..LAST", options.seeds,
-               "Run this range of seeds, such as 1..100000, instead of --count");
+  command.options(search_options(options.request));
+  command.given("--seeds", options.has_seeds);
   command.number("--count", 1, UINT64_MAX, options.count, "Run the seeds 1 to N [default: 10000]");
-  command.list("--property", "NAME", options.property,
-               "Fail only on this property; may be repeated [default: every claimed property "
-               "that is expected to hold]");
   command.set(options.set);
-  command.text("--faults", "KIND,...", options.faults,
-               "The kinds of fault to inject. Use all, none, or a list of partition, one_way, "
-               "isolate, cut, pause, crash, clock_step, clock_drift, loss, duplicate, reorder, "
-               "lost_disk and unsynced_writes. all includes the last two only if the scenario's "
-               "fault model lists them [default: all]");
-  command.flag("--vary-script", options.vary_script,
-               "Also move and repeat the faults in the scenario's own schedule");
   command.text("--shard", "I/N", options.shard,
                "Run only shard I of N, counting from 1 [default: the task's index in a "
                "Kubernetes Indexed Job or Slurm array, otherwise 1/1]");
@@ -351,9 +303,6 @@ void add_sweep_command(Commands& commands) {
   command.text("--out", "FILE", options.out,
                "Write the results to FILE as JSON lines (- for standard output)");
   command.flag("--resume", options.resume, "Resume the sweep that the --out file records");
-  command.ignore_model(options.ignore_model,
-                       "a violation counts even if the faults exceed the fault model or "
-                       "the property is not claimed");
   command.strict(options.strict);
   command.allow_undecided(options.allow_undecided);
   command.json(options.json);

@@ -26,10 +26,8 @@ namespace {
 struct VerifyOptions {
   std::string what;
   std::vector<std::string> set;
-  std::vector<std::string> property;
   VerifyRequest request;
   std::optional<Duration> time;
-  std::optional<std::uint64_t> runs;
   int threads = 1;
   std::string out;
   std::string junit;
@@ -127,15 +125,14 @@ int verify_command(const VerifyOptions& options) {
                                markdown.open("--markdown", options.markdown)}) {
     if (!opened) return refuse(opened.error());
   }
-  VerifyRequest request = options.request;
-  for (const std::string& name : options.property) request.properties.push_back(snake_case(name));
-  request.runs_max = options.runs.value_or(UINT64_MAX);
+  const VerifyRequest& request = options.request;
+  const bool has_run_limit = request.runs_max != UINT64_MAX;
 
   const Interruptible interruptible;
   std::optional<VerifyProgress> progress(std::in_place);
-  const SearchControl control =
-      search_control(options.threads,
-                     options.runs ? options.time : options.time.value_or(std::chrono::seconds(10)));
+  const SearchControl control = search_control(
+      options.threads,
+      has_run_limit ? options.time : options.time.value_or(std::chrono::seconds(10)));
   const auto on_progress = [&](const VerifyReport& so_far) {
     progress->show(so_far, control.elapsed_ms());
   };
@@ -175,13 +172,7 @@ void add_verify_command(Commands& commands) {
   command.scenario(options.what);
   command.duration("--time", options.time,
                    "Stop after this time [default: 10s, or no limit with --runs]");
-  command.number("--runs", 1, UINT64_MAX, options.runs,
-                 "Do a fixed amount of work instead: N random runs, and model checking in "
-                 "proportion. The report is then the same on every machine");
-  command.number("--seed", 0, UINT64_MAX, options.request.seed,
-                 "Seed of the random runs [default: 1]");
-  command.list("--property", "NAME", options.property,
-               "Verify only this property; may be repeated [default: every claimed property]");
+  command.options(search_options(options.request));
   command.set(options.set);
   command.seed_shard(options.request.seed);
   command.threads(options.threads);

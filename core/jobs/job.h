@@ -14,9 +14,8 @@
 #include "core/base/result.h"
 #include "core/report/check_report.h"
 #include "core/scenario/scenario.h"
+#include "core/search/sweep_plan.h"
 #include "core/search/verify.h"
-#include "core/sweep/fault_injection.h"
-#include "core/sweep/sweep.h"
 
 namespace netsplit {
 
@@ -29,12 +28,10 @@ struct JobRequest {
   std::int64_t bytes_max = std::int64_t{1} << 30;
   CheckRequest check;
   VerifyRequest verify;
-  // sweep
-  check::SeedRange seeds{1, 10'000};
-  check::FaultSet kinds = check::all_faults;
+  SweepRequest sweep;
   // shrink
   std::string property;  // empty: the first that is violated
-  FIELDS(kind, scenario, time_ms_max, bytes_max, check, verify, seeds, kinds, property)
+  FIELDS(kind, scenario, time_ms_max, bytes_max, check, verify, sweep, property)
 };
 
 // How far it is. What a kind of job does not count stays 0.
@@ -103,7 +100,7 @@ Result<JobNews> parse_news(std::string_view text);
 
 // The command that does the same without a window. Empty when the scenario is neither in the
 // library nor short enough for a link.
-std::string job_command(const JobRequest& request);
+std::string job_command(JobRequest request);
 
 // What the core does not have of itself.
 struct JobHelp {

@@ -7,10 +7,10 @@
 #include "core/jobs/job.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
-#include "core/report/sweep_file.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
+#include "core/search/search_options.h"
 
 namespace netsplit {
 namespace {
@@ -23,20 +23,13 @@ Result<Value> parse_fields(std::string_view text, const char* what) {
 }
 
 // The options that differ from the scenario's defaults.
-std::string check_words(const Scenario& scenario, const CheckRequest& request) {
+std::string check_words(const Scenario& scenario, CheckRequest request) {
   if (request.small) return " --small";
-  std::string text = request.timed ? " --timed" : "";
   const CheckRequest defaults = default_check_request(scenario, request.timed);
   for (const CheckBound& bound : check_bounds()) {
-    const CheckRequest::Bound& value = request.*bound.value;
-    if (!value || value == defaults.*bound.value) continue;
-    const bool is_unbounded = bound.value == &CheckRequest::repeats && *value == bound.high;
-    text += std::string(" --") + bound.option + " " +
-            (is_unbounded        ? "unbounded"
-             : bound.is_duration ? format_duration(*value)
-                                 : std::to_string(*value));
+    if (request.*bound.value == defaults.*bound.value) (request.*bound.value).reset();
   }
-  return request.symmetry ? text + " --symmetry" : text;
+  return command_arguments(search_options(request));
 }
 
 // " lock-gc-pause --set fencing=on", or a link. `seeded`: what is done depends on the seed.
@@ -74,7 +67,7 @@ Result<JobRequest> parse_job(std::string_view text) {
   Result<JobRequest> request = parse_fields<JobRequest>(text, "job");
   if (!request) return request;
   if (request.value().scenario.setup.protocol.empty()) return Error{"job: expected a scenario"};
-  if (request.value().seeds.first > request.value().seeds.last)
+  if (request.value().sweep.seeds.first > request.value().sweep.seeds.last)
     return Error{"job: expected a first seed that is no larger than the last"};
   if (Status listed = list_generated_inputs(request.value().scenario); !listed)
     return listed.failure();
@@ -85,7 +78,7 @@ std::string write_news(const JobNews& news) { return compact_json(jobs::fields_j
 
 Result<JobNews> parse_news(std::string_view text) { return parse_fields<JobNews>(text, "news"); }
 
-std::string job_command(const JobRequest& request) {
+std::string job_command(JobRequest request) {
   constexpr std::array verbs{"check", "sweep", "shrink", "judge", "fuzz", "verify"};
   if (request.kind == JobKind::challenge) return {};
   const bool settable = request.kind != JobKind::judge;
@@ -95,16 +88,8 @@ std::string job_command(const JobRequest& request) {
   std::string text =
       std::string("netsplit ") + verbs[static_cast<std::size_t>(request.kind)] + what;
   if (request.kind == JobKind::explore) text += check_words(request.scenario, request.check);
-  if (request.kind == JobKind::sweep) {
-    text += " --seeds " + std::to_string(request.seeds.first) + ".." +
-            std::to_string(request.seeds.last);
-    if (request.kinds != check::all_faults) {
-      std::string names;
-      for (const std::string& name : fault_names(request.kinds))
-        names += (names.empty() ? "" : ",") + name;
-      text += " --faults " + (names.empty() ? "none" : names);
-    }
-  }
+  if (request.kind == JobKind::sweep) text += command_arguments(search_options(request.sweep));
+  if (request.kind == JobKind::verify) text += command_arguments(search_options(request.verify));
   if (request.kind == JobKind::shrink && !request.property.empty())
     text += " --property " + shell_quoted(request.property);
   return text;

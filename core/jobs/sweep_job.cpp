@@ -4,7 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/jobs/job_kinds.h"
-#include "core/report/sweep_driver.h"
+#include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
 #include "core/search/found_scenario.h"
 
@@ -79,7 +79,7 @@ Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
 
 void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDriver& driver,
                     const SearchControl& control) {
-  const SweepHeader& header = driver.request().header;
+  const SweepHeader& header = driver.plan().header;
   const SweepTotals& totals = driver.totals();
   const std::uint64_t wanted = driver.seeds_in_shard();
   const std::uint64_t unexpected = driver.unexpected_failures().count;
@@ -124,27 +124,26 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
 Result<JobResult> sweep(const JobRequest& request, const SearchControl& control, Teller& teller) {
   const Result<SweptNames> names = swept_names(request.scenario);
   if (!names) return names.failure();
-  const auto made = check::Sweep::make(request.scenario.setup, names.value().judged, request.kinds,
-                                       make_session, false, request.scenario.fault_model);
-  if (!made) return made.failure();
-  const check::Sweep& sweep = made.value();
-  const SweepHeader header = sweep_header(request.scenario, sweep, request.seeds, {});
-  SweepDriver driver({request.scenario, sweep, header, names.value().expected});
-  const auto on_batch = [&](const std::vector<check::SweptBlock>&) -> Status {
+  SweepRequest swept_request = request.sweep;
+  swept_request.properties = names.value().judged;
+  Result<SweepPlan> plan = plan_sweep(request.scenario, swept_request, {}, control);
+  if (!plan) return plan.failure();
+  SweepDriver driver(std::move(plan).value(), names.value().expected);
+  const auto on_progress = [&] {
     JobProgress at;
     at.total = driver.seeds_in_shard();
     at.done = driver.totals().runs;
     at.steps = driver.totals().steps;
     at.failing = driver.totals().failing;
     teller.report(at);
-    return Done{};
   };
-  if (const Status swept = driver.run(control, 2, on_batch); !swept) return swept.failure();
+  on_progress();
+  if (const Status swept = driver.run(control, 2, {}, on_progress); !swept) return swept.failure();
   JobResult result;
   const bool expected = driver.unexpected_failures().count == 0;
   const SweepFailures& shown = expected ? driver.expected_failures() : driver.unexpected_failures();
   for (const FoundSeed& found : shown.first)
-    result.findings.push_back(finding_of_seed(sweep, found, expected));
+    result.findings.push_back(finding_of_seed(driver.plan().sweep, found, expected));
   describe_sweep(result, names.value(), driver, control);
   return result;
 }

@@ -149,17 +149,6 @@ std::string empty_shard_text(const SweepHeader& header) {
 
 }  // namespace
 
-void SweepTotals::add(const check::SweptBlock& block) {
-  runs += block.runs;
-  steps += block.steps;
-  failing += block.failing.size();
-  undecided += block.undecided;
-  outside += block.outside;
-  for (std::size_t i = 0; i < violated.size(); ++i) violated[i] += block.violated[i];
-  for (std::size_t i = 0; i < block.violated_outside.size(); ++i)
-    violated_outside[i] += block.violated_outside[i];
-}
-
 Phrase why_undecided(const SweepHeader& header, const SweepTotals& totals) {
   if (totals.runs == 0) return phrase("no seeds were run");
   if (totals.undecided > 0)
@@ -204,27 +193,6 @@ Phrase property_total_text(const SweepHeader& header, const SweepTotals& totals,
                  share_of_seeds(outside, totals.outside)});
 }
 
-FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
-                     const check::FailingSeed& failing, const std::string& command) {
-  FoundSeed found;
-  found.failing = failing;
-  found.command = command;
-  check::FaultSet drawn = 0;
-  const Setup setup = sweep.setup_of(failing.seed, &drawn);
-  found.faults = fault_names(drawn);
-  std::string name = scenario.id.empty() ? scenario.title : scenario.id;
-  if (name.empty()) name = protocol_label(scenario.setup);
-  Result<FoundScenario> run = found_scenario(
-      scenario, setup, name + ", seed " + std::to_string(failing.seed) + " of a sweep");
-  NETSPLIT_ASSERT(run.ok());  // it ran before
-  found.scenario = std::move(run.value().scenario);
-  found.link = run.value().link;
-  found.trace_hash = run.value().trace_hash;
-  const auto first = static_cast<std::size_t>(failing.violations.front().property);
-  found.why = run.value().properties[sweep.properties()[first].place].witness.why_phrase();
-  return found;
-}
-
 std::string header_for_people(const SweepHeader& header) {
   std::string text = (header.scenario.empty() ? "Seeds " : header.scenario + ", seeds ") +
                      seeds_text(header.seeds);
@@ -254,17 +222,6 @@ std::string example_seed_text(const SweepHeader& header, const check::FailingSee
     names.push_back(header.properties[static_cast<std::size_t>(one.property)]);
   return "Example   seed " + std::to_string(failing.seed) + " violates " + listed(names) +
          "; for details and a share link, run:\n          " + command + "\n";
-}
-
-std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals) {
-  std::vector<std::string> names;
-  for (std::size_t i = 0; i < header.properties.size(); ++i) {
-    const std::string& name = header.properties[i];
-    if (totals.violated[i] > 0 && !is_among(header.judged, name) &&
-        !is_among(header.sometimes, name))
-      names.push_back(name);
-  }
-  return names;
 }
 
 std::string totals_text(const SweepHeader& header, const SweepTotals& totals,

@@ -9,25 +9,9 @@
 #include "core/report/sweep_file.h"
 #include "core/search/found_scenario.h"
 #include "core/search/headless_run.h"
+#include "core/search/sweep_driver.h"
 
 namespace netsplit {
-
-inline constexpr std::size_t shown_seeds_max = 3;
-
-// All blocks so far, together.
-struct SweepTotals {
-  explicit SweepTotals(std::size_t properties)
-      : violated(properties), violated_outside(properties) {}
-  void add(const check::SweptBlock& block);
-
-  std::uint64_t runs = 0;
-  std::uint64_t steps = 0;
-  std::uint64_t failing = 0;
-  std::uint64_t undecided = 0;
-  std::vector<std::uint64_t> violated;  // by property, in so many runs
-  std::uint64_t outside = 0;            // the fault model
-  std::vector<std::uint64_t> violated_outside;
-};
 
 // Why a sweep without failing seeds is no pass: it left seeds or properties untested. Empty when
 // it is one.
@@ -36,20 +20,6 @@ RunVerdict verdict_on(const SweepHeader& header, const SweepTotals& totals);
 // "violated in 12 of 200 seeds", "reached in 7 of 200 seeds".
 Phrase property_total_text(const SweepHeader& header, const SweepTotals& totals,
                            std::size_t property);
-
-// One that failed, with all that one needs to see it.
-struct FoundSeed {
-  check::FailingSeed failing;
-  std::vector<std::string> faults;  // the kinds that were drawn
-  Phrase why;                       // of the first violation
-  std::string command;              // that finds it again
-  Scenario scenario;
-  std::string link;  // empty when the run is too long for one
-  std::uint64_t trace_hash = 0;
-};
-
-FoundSeed found_seed(const Scenario& scenario, const check::Sweep& sweep,
-                     const check::FailingSeed& failing, const std::string& command);
 
 // The parts of a report, in order. Each ends with a line break.
 std::string header_for_people(const SweepHeader& header);
@@ -65,8 +35,6 @@ std::string example_seed_text(const SweepHeader& header, const check::FailingSee
 // Labelled lines: which properties fail a seed, the faults, the fault model, and the work done.
 std::string sweep_summary_text(const SweepHeader& header, const SweepTotals& totals);
 
-// The properties that are not judged and that some seed violates.
-std::vector<std::string> unjudged_violated(const SweepHeader& header, const SweepTotals& totals);
 std::string failing_seeds_text(const SweepFile& file);  // the first ones
 
 // One JSON document. docs/output-formats.md.

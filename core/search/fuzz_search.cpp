@@ -71,9 +71,10 @@ void find_gap(const Scenario& scenario, FuzzOutcome& outcome) {
 
 }  // namespace
 
-Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
+Result<FuzzOutcome> fuzz_scenario(Scenario scenario, const FuzzRequest& request,
                                   const SearchControl& control, const fuzz::OnRound& on_round,
                                   const check::OnShrink& on_shrink) {
+  if (request.ignores_model) scenario = without_model(std::move(scenario));
   FuzzOutcome outcome;
   outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
   const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);

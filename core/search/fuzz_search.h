@@ -17,6 +17,7 @@ struct FuzzRequest {
   std::vector<std::string> properties;  // empty for the default; see docs/searching.md
   std::uint64_t seed = 1;
   std::uint64_t runs_max = UINT64_MAX;
+  bool ignores_model = false;
 };
 
 struct FuzzCounterexample {
@@ -47,7 +48,7 @@ struct FuzzOutcome {
 };
 
 // Errors: those of fuzz::search, and a scenario that leaves no property to search.
-Result<FuzzOutcome> fuzz_scenario(const Scenario& scenario, const FuzzRequest& request,
+Result<FuzzOutcome> fuzz_scenario(Scenario scenario, const FuzzRequest& request,
                                   const SearchControl& control, const fuzz::OnRound& on_round = {},
                                   const check::OnShrink& on_shrink = {});
 

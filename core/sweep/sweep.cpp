@@ -61,7 +61,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
 
 Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& judged,
                           FaultSet faults, const MakeSession& make_session, bool vary_script,
-                          const std::optional<FaultModel>& model) {
+                          const std::optional<FaultModel>& model, const SearchControl& control) {
   if (is_recording(setup)) return recording_is_fixed();
   if (setup.manual) {
     return Error{
@@ -79,6 +79,7 @@ Result<Sweep> Sweep::make(const Setup& setup, const std::vector<std::string>& ju
   sweep.properties_ = std::move(properties).value();
   sweep.session_ = made.value()->clone();
   if (model && faults == all_faults) faults |= kinds_allowed_by(*model) & disk_faults;
+  if (!finish_run(*made.value(), control)) return Error{phrase("the search stopped early")};
   sweep.plan_ = plan_faults(*made.value(), faults);
   sweep.plan_.vary_script = vary_script;
   if (!model) return sweep;

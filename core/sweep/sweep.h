@@ -85,11 +85,12 @@ class Sweep {
   // `judged` names the properties whose violation makes a seed fail; with `vary_script`, the faults
   // of the setup's own script are moved and repeated too.
   // Errors: the setup is not sound or is in manual mode; there is no property of a name, or it is
-  // a *sometimes*, which no single run can violate.
+  // a *sometimes*, which no single run can violate; the control stops the scenario's own run.
   static Result<Sweep> make(const Setup& setup, const std::vector<std::string>& judged,
                             FaultSet faults, const MakeSession& make_session,
                             bool vary_script = false,
-                            const std::optional<FaultModel>& model = std::nullopt);
+                            const std::optional<FaultModel>& model = std::nullopt,
+                            const SearchControl& control = {});
 
   const std::vector<SweptProperty>& properties() const { return properties_; }
   const FaultPlan& plan() const { return plan_; }

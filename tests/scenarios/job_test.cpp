@@ -70,8 +70,8 @@ TEST_CASE("job: a request is the same after the way there") {
   request.verify = {{"no_stale_write"}, 7, 100};
   request.check.repeats = check::repeats_unbounded;
   request.check.symmetry = true;
-  request.seeds = {5, UINT64_MAX};
-  request.kinds = 5;
+  request.sweep.seeds = {5, UINT64_MAX};
+  request.sweep.faults = 5;
   request.property = "no_stale_write";
   const Result<JobRequest> read = parse_job(write_job(request));
   REQUIRE_MESSAGE(read.ok(), (read.ok() ? "" : read.error()));
@@ -136,7 +136,7 @@ TEST_CASE("job: verify reports a violation at once, and then one verdict for eac
             run_headless(parse_scenario(stale.scenario, "found").value()).value().properties) ==
         RunVerdict::as_expected);
   CHECK(named(*last.result, "answers_true").standing == PropertyStatus::holds);
-  CHECK(job_command(request) == "netsplit verify lock-fenced --set fencing=off");
+  CHECK(job_command(request) == "netsplit verify lock-fenced --set fencing=off --runs 300");
 }
 
 TEST_CASE("job: what is found is told while the search goes on") {
@@ -183,7 +183,7 @@ TEST_CASE("job: who is told that nobody listens any more stops") {
 TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   JobRequest request = unfenced();
   request.kind = JobKind::sweep;
-  request.seeds = {1, 650};
+  request.sweep.seeds = {1, 650};
   Heard heard;
   const JobNews last = heard.run(request);
   REQUIRE(last.result.has_value());
@@ -198,7 +198,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   CHECK(verdict_on(run_headless(scenario.value()).value().properties) == RunVerdict::as_expected);
 
   JobRequest fenced = asked(JobKind::sweep, "lock-fenced");
-  fenced.seeds = request.seeds;
+  fenced.sweep.seeds = request.sweep.seeds;
   fenced.kinds = 0;
   const JobNews none = heard.run(fenced);
   REQUIRE(none.result.has_value());
@@ -206,7 +206,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   REQUIRE(none.result->findings.size() == 3);
   CHECK(none.result->findings[0].expected);
   JobRequest sound = asked(JobKind::sweep, "2pc-commit");
-  sound.seeds = request.seeds;
+  sound.sweep.seeds = request.sweep.seeds;
   sound.kinds = 0;
   const JobNews nothing = heard.run(sound);
   REQUIRE(nothing.result.has_value());
@@ -249,9 +249,10 @@ TEST_CASE("job: the command does the same without a window") {
   CHECK(job_command(request) ==
         "netsplit check lock-fenced --set fencing=off --drops 2 --repeats unbounded --symmetry");
   request.kind = JobKind::sweep;
-  request.kinds = check::set_of(check::FaultKind::pause) | check::set_of(check::FaultKind::crash);
+  request.sweep.faults =
+      check::set_of(check::FaultKind::pause) | check::set_of(check::FaultKind::crash);
   CHECK(job_command(request) ==
-        "netsplit sweep lock-fenced --set fencing=off --seeds 1..10000 --faults pause,crash");
+        "netsplit sweep lock-fenced --set fencing=off --faults pause,crash --seeds 1..10000");
   request.scenario.setup.until_us += 1;
   CHECK(job_command(request).starts_with("netsplit sweep '#v1."));
   JobRequest judge = asked(JobKind::judge, "lock-gc-pause");

@@ -1,5 +1,5 @@
 // The cases of the sweep driver that a signal or a full disk cannot trigger reproducibly.
-#include "core/report/sweep_driver.h"
+#include "core/search/sweep_driver.h"
 
 #include <doctest/doctest.h>
 
@@ -14,15 +14,10 @@ namespace {
 using Blocks = std::vector<check::SweptBlock>;
 
 // The shard has blocks 1, 3 and 5, and block 5 has only 50 seeds.
-SweepRequest second_of_two_shards() {
-  SweepRequest request;
-  request.scenario = *find_scenario("lock-fenced");
-  request.scenario.setup.parameters.clear();  // fencing is off by default
-  request.sweep = check::Sweep::make(request.scenario.setup, {"no_stale_write"}, check::all_faults,
-                                     make_session)
-                      .value();
-  request.header = sweep_header(request.scenario, request.sweep, {1, 550}, {2, 2});
-  return request;
+SweepPlan second_of_two_shards() {
+  Scenario scenario = *find_scenario("lock-fenced");
+  scenario.setup.parameters.clear();  // fencing is off by default
+  return plan_sweep(scenario, {{"no_stale_write"}, {1, 550}}, {2, 2}).value();
 }
 
 OnSweptBatch saving_to(Blocks& saved) {
@@ -71,8 +66,10 @@ TEST_CASE("sweep driver: an interrupt leaves no gap, and resuming completes the 
   CHECK(gap.error() == "found block 5; expected block 3");
 }
 
-TEST_CASE("sweep driver: a batch that cannot be saved ends the sweep") {
-  const auto save = [](const Blocks&) { return Status(Error{"disk full"}); };
+TEST_CASE("sweep driver: blocks that could not be saved do not count") {
+  const auto save = [](const Blocks& blocks) {
+    return blocks.front().index == 1 ? Status(Done{}) : Status(Error{"disk full"});
+  };
   SweepDriver driver(second_of_two_shards());
   const Status status = driver.run({}, 1, save);
   REQUIRE(!status.ok());

@@ -295,7 +295,7 @@ TEST_CASE("translation: what a check says of its outcome is said in German") {
       request.kind = kind;
       request.scenario = *scenario;
       request.time_ms_max = 100;  // as often the work may look at the clock
-      request.seeds = {1, 100};
+      request.sweep.seeds = {1, 100};
       const Result<JobNews> news = parse_news(run_job(write_job(request), help));
       REQUIRE(news);
       CHECK(news.value().error_phrase.english() == news.value().error);

@@ -148,8 +148,8 @@ JobRequest request_for(const Workspace& workspace, JobKind kind) {
   if (workspace.host.jobs) request.bytes_max = workspace.host.jobs->bytes_max();
   request.check = checker.timed ? checker.timed_check : checker.untimed_check;
   request.check.stops_at_violation = false;  // violations are shown while the check goes on
-  request.seeds = {1, checker.seeds};
-  request.kinds = checker.kinds;
+  request.sweep.seeds = {1, checker.seeds};
+  request.sweep.faults = checker.kinds;
   return request;
 }
 
