@@ -118,14 +118,14 @@ std::vector<FaultKind> ChaosGenerator::draw_kind_order() {
 }
 
 bool ChaosGenerator::may_inject(FaultKind kind, const Session& session) const {
-  const check::FaultModel& model = spec_->faults;
+  // The rules get no schedule, because an entry that is added later must not change earlier faults.
+  const check::FaultRules rules(spec_->faults, Setup{});
   for (const FaultKind counted : {kind, outage_kind(kind)}) {
-    const std::optional<std::int64_t>& count_max = model.bounds(counted).max_count;
-    if (!model.allows(counted)) return false;
+    const std::optional<std::uint32_t> count_max = rules.allowance(counted).count;
     if (count_max && injected_[static_cast<std::size_t>(counted)] >= *count_max) return false;
   }
   // Faults from the schedule count towards the limit on simultaneous faults.
-  const std::optional<std::int64_t>& at_once = model.bounds(outage_kind(kind)).max_at_once;
+  const std::optional<std::uint32_t> at_once = rules.allowance(outage_kind(kind)).at_once;
   if (!at_once) return true;
   if (outage_kind(kind) == FaultKind::crash)
     return nodes_in_condition(session, Condition::down) < *at_once;
