@@ -254,7 +254,7 @@ void write_time(JsonBuilder& out, const Workspace& workspace) {
 void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   const CheckerTask& task = workspace.checker.task(kind);
   out.open('{').key("kind").text(job_names[static_cast<std::size_t>(kind)]);
-  out.key("running").flag(task.job != 0).key("cancelled").flag(task.cancelled);
+  out.key("running").flag(task.job.is_running()).key("cancelled").flag(task.cancelled);
   out.key("stale").flag(task.result.has_value() && !is_of_this_run(workspace, kind));
   out.key("elapsed_ms").number(task.progress.elapsed_ms);
   out.key("done").number(static_cast<std::int64_t>(task.progress.done));
@@ -323,7 +323,10 @@ void write_challenge(JsonBuilder& out, const Workspace& workspace) {
   const ChallengeResult result = page.result.value_or(ChallengeResult{});
   out.key("challenge").open('{').key("goal").text(page.goal);
   out.key("shown").text(enumerator_name_of(workspace.challenge.shown));
-  out.key("solved").flag(is_solved(workspace)).key("searching").flag(workspace.challenge.job != 0);
+  out.key("solved")
+      .flag(is_solved(workspace))
+      .key("searching")
+      .flag(workspace.challenge.job.is_running());
   out.key("playing").flag(workspace.challenge.keeps_playing);
   out.key("resets").number(workspace.challenge.resets);
   out.key("result").text(result.heading).key("why").text(result.text).key("notes").open('[');

@@ -389,7 +389,7 @@ bool App::animating() const {
   if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
   if (is_guide_moving(workspace) || workspace.challenge.hop) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
-  if (workspace.what_if.to_verify() != nullptr && workspace.what_if.job == 0) return true;
+  if (workspace.what_if.to_verify() != nullptr && !workspace.what_if.job.is_running()) return true;
   if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
   if (panels_->compare.moving() || panels_->home.moving()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;
@@ -401,7 +401,8 @@ bool App::animating() const {
 }
 
 bool App::checking() const {
-  return is_checking(*workspace_) || workspace_->challenge.job != 0 || panels_->history.working();
+  return is_checking(*workspace_) || workspace_->challenge.job.is_running() ||
+         panels_->history.working();
 }
 
 void App::keep() { workspace_->keep(); }
@@ -410,7 +411,7 @@ void App::leave(bool for_another_run) {
   // Playing does not update the address, and a reload should return to the same moment.
   if (workspace_->is_live()) workspace_->changed();
   workspace_->tell_link();
-  if (for_another_run) panels_->history.close(*workspace_);
+  if (for_another_run) panels_->history.close();
 }
 
 std::string App::mirror() const {

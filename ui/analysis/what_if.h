@@ -13,6 +13,7 @@
 #include "core/base/phrase.h"
 #include "core/jobs/job.h"
 #include "core/run/timeline.h"
+#include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
 
@@ -41,7 +42,7 @@ class WhatIf {
   void note_verified(const JobFinding& verdict, const Session& run);
   // Takes the next setup off the list if it cannot be verified.
   void skip_verification();
-  std::int64_t job = 0;  // the host's number of that search
+  JobHandle job;  // of that search
 
   bool asked() const { return !changes_.empty(); }
   bool running() const { return at_ < trials_; }

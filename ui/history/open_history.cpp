@@ -32,24 +32,17 @@ bool is_script(std::string_view text) {
 }
 
 // What the host has said of it; none: nothing yet.
-std::optional<Result<HistoryView>> answer_of(Jobs& jobs, std::int64_t& job) {
-  if (job == 0) return std::nullopt;
-  const std::string text = jobs.take_news(job);
+std::optional<Result<HistoryView>> answer_of(JobHandle& job) {
+  const std::string text = job.take_response();
   if (text.empty()) return std::nullopt;
-  job = 0;
   return parse_history_view(text);
-}
-
-void cancel(Jobs& jobs, std::int64_t& job) {
-  if (job != 0) jobs.cancel(job);
-  job = 0;
 }
 
 void begin(Jobs& jobs, OpenHistory& history) {
   history.request.operation = -1;
   history.request.misfits.clear();
   history.request.question.limits.bytes_max = jobs.bytes_max();
-  history.job = jobs.start(write_history_job(history.request));
+  history.job = JobHandle(jobs, write_history_job(history.request));
 }
 
 }  // namespace
@@ -72,20 +65,14 @@ FileKind kind_of_file(std::string_view text) {
 }
 
 void OpenHistory::open(Jobs& jobs, std::string text, std::string_view name) {
-  close(jobs);
+  close();
   request.source = name;
   request.text = std::move(text);
   begin(jobs, *this);
 }
 
-void OpenHistory::close(Jobs& jobs) {
-  cancel(jobs, job);
-  cancel(jobs, asking);
-  *this = {};
-}
-
 void OpenHistory::follow(Jobs& jobs) {
-  if (auto judged = answer_of(jobs, job)) {
+  if (auto judged = answer_of(job)) {
     if (!*judged) {
       error = judged->error_phrase();
       return;
@@ -98,14 +85,13 @@ void OpenHistory::follow(Jobs& jobs) {
     if (time.end > 2 * first_moments) time.show_range(0, first_moments);
     choose_next_misfit(jobs, false);
   }
-  if (auto told = answer_of(jobs, asking))
-    answer = *told ? told->value().text : told->error_phrase();
+  if (auto told = answer_of(asking)) answer = *told ? told->value().text : told->error_phrase();
 }
 
 void OpenHistory::take_first_value(Jobs& jobs) {
   if (!view || view->first_value.empty()) return;
   request.question.initial = view->first_value;
-  cancel(jobs, asking);
+  asking.cancel();
   view.reset();
   chosen = -1;
   answer = {};
@@ -113,7 +99,7 @@ void OpenHistory::take_first_value(Jobs& jobs) {
 }
 
 void OpenHistory::choose(Jobs& jobs, std::int64_t bar) {
-  cancel(jobs, asking);
+  asking.cancel();
   chosen = bar;
   answer = {};
   if (bar < 0) return;
@@ -125,7 +111,7 @@ void OpenHistory::choose(Jobs& jobs, std::int64_t bar) {
   }
   request.operation = view->first + bar;
   request.misfits = view->misfits;
-  asking = jobs.start(write_history_job(request));
+  asking = JobHandle(jobs, write_history_job(request));
 }
 
 void OpenHistory::choose_next_misfit(Jobs& jobs, bool back) {

@@ -24,8 +24,8 @@ FileKind kind_of_file(std::string_view text);
 
 struct OpenHistory {
   HistoryRequest request;   // with the file's text
-  std::int64_t job = 0;     // the host's number while it judges
-  std::int64_t asking = 0;  // while it finds out about one operation
+  JobHandle job;            // while it judges
+  JobHandle asking;         // while it finds out about one operation
   std::optional<HistoryView> view;
   Phrase error;
 
@@ -35,11 +35,11 @@ struct OpenHistory {
   Phrase answer;             // what is known of it
 
   bool shown() const { return !request.source.empty(); }
-  bool working() const { return job != 0 || asking != 0; }
+  bool working() const { return job.is_running() || asking.is_running(); }
 
   // `text` is plain. `name` is not empty.
   void open(Jobs& jobs, std::string text, std::string_view name);
-  void close(Jobs& jobs);
+  void close() { *this = {}; }
   // Takes what the host has found out since the last frame.
   void follow(Jobs& jobs);
   // Judges it again with the first value that would make it linearizable.

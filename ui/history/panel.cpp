@@ -89,13 +89,11 @@ Status HistoryPanel::open_file(Workspace& workspace, std::string_view bytes,
   return Done{};
 }
 
-void HistoryPanel::close(Workspace& workspace) {
-  if (history_.shown()) history_.close(*workspace.host.jobs);
-}
+void HistoryPanel::close() { history_.close(); }
 
 bool HistoryPanel::follow(Workspace& workspace) {
   if (!history_.shown()) return false;
-  if (workspace.opened != opened_) history_.close(*workspace.host.jobs);
+  if (workspace.opened != opened_) history_.close();
   if (history_.shown()) history_.follow(*workspace.host.jobs);
   return history_.shown();
 }
@@ -120,7 +118,7 @@ bool HistoryPanel::keyboard(Workspace& workspace) {
     if (history_.chosen >= 0) {
       history_.choose(*workspace.host.jobs, -1);
     } else {
-      history_.close(*workspace.host.jobs);
+      history_.close();
     }
   }
   if (hit(ImGuiKey_RightArrow)) choose_next(workspace, false);
@@ -166,8 +164,7 @@ void HistoryPanel::draw_head(Workspace& workspace, const Rect& rect) {
   draw::text_in(list, {left + back_w + px(14), rect.y, right - left - back_w - px(24), rect.h},
                 Type::strong, p.text, history_.request.source);
   if (button(workspace.controls, "history.open", {right, y, h, h}, other)) workspace.ask_for_file();
-  if (button(workspace.controls, "history.back", {left, y, back_w, h}, back))
-    history_.close(*workspace.host.jobs);
+  if (button(workspace.controls, "history.back", {left, y, back_w, h}, back)) history_.close();
   end_region();
 }
 
@@ -261,7 +258,7 @@ void HistoryPanel::results(Workspace& workspace, const Rect& rect) {
   const float margin = px(16);
   const float width = std::min(rect.w - 2 * margin, px(560));
   Column column(rect.x + margin, rect.y + px(14) - ImGui::GetScrollY(), width);
-  if (history_.job != 0) {
+  if (history_.job.is_running()) {
     column.paragraph(Type::body, palette().text, t("Checking the history …"));
   } else if (!history_.view) {
     column.paragraph(Type::title, palette().vermilion, t("This history cannot be checked"));
@@ -339,7 +336,7 @@ void HistoryPanel::chosen(Column& column) const {
                      t("Position {} in the linearization.", {bar.number}));
   }
   column.skip(4);
-  if (history_.asking != 0) {
+  if (history_.asking.is_running()) {
     column.paragraph(Type::body, palette().muted, t("Computing the possible results …"));
   } else {
     sentences(column, translated(history_.answer));

@@ -21,7 +21,7 @@ class HistoryPanel {
 
   // Hears from the host; false when there is none to show.
   bool follow(Workspace& workspace);
-  void close(Workspace& workspace);
+  void close();
   void frame(Workspace& workspace, const Rect& rect);
   // Takes the keys that are the history's own; false: the others may have them.
   bool keyboard(Workspace& workspace);

@@ -298,17 +298,17 @@ void verdict_rows(Column& column, const JobResult& result) {
 
 void pending_property_rows(Workspace& workspace, Column& column) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
-  if (task.job == 0 && task.result && !task.cancelled) return;
-  const Scenario& scenario = task.job != 0 ? task.request.scenario : workspace.scenario;
+  if (!task.job.is_running() && task.result && !task.cancelled) return;
+  const Scenario& scenario = task.job.is_running() ? task.request.scenario : workspace.scenario;
   for (const PropertyState& state : workspace.session().properties()) {
     const bool has_verdict =
         task.result &&
         std::any_of(task.result->findings.begin(), task.result->findings.end(),
                     [&](const JobFinding& one) { return one.name.english() == state.name; });
     if (has_verdict || !is_verified_by_default(scenario, state)) continue;
-    property_row(
-        column, Icon::question, palette().muted, state.name,
-        translated(task.job != 0 ? phrase("no violation so far") : phrase("not verified yet")));
+    property_row(column, Icon::question, palette().muted, state.name,
+                 translated(task.job.is_running() ? phrase("no violation so far")
+                                                  : phrase("not verified yet")));
   }
 }
 

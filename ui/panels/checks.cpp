@@ -73,7 +73,7 @@ void tabs(Workspace& workspace, Column& column) {
                {.label = words_of(kind).name, .plain = true, .on = on}))
       workspace.checker.shown = kind;
     if (on) draw::fill(list, {r.x + px(10), r.bottom() - px(3), r.w - px(20), px(2)}, p.sky, px(1));
-    if (workspace.checker.task(kind).job != 0)
+    if (workspace.checker.task(kind).job.is_running())
       list->AddCircleFilled({r.right() - px(9), r.y + px(9)}, px(3), p.sky);
   }
   column.skip(10);
@@ -401,12 +401,12 @@ void advanced_switch(Workspace& workspace, Column& column) {
 
 void verify_view(Workspace& workspace, Column& column) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
-  if (task.job != 0) {
+  if (task.job.is_running()) {
     verify_progress(workspace, column, task);
   } else {
     start_row(workspace, column);
   }
-  if (task.job == 0 && !task.result) {
+  if (!task.job.is_running() && !task.result) {
     column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f),
                      t("Searches for a violation of each property under the fault model, with "
                        "random runs and with model checking."));
@@ -414,7 +414,7 @@ void verify_view(Workspace& workspace, Column& column) {
   }
   checker_results(workspace, column);
   pending_property_rows(workspace, column);
-  if (task.job == 0) time_option(workspace, column);
+  if (!task.job.is_running()) time_option(workspace, column);
   column.skip(6);
   advanced_switch(workspace, column);
 }
@@ -446,19 +446,19 @@ void checker_panel(Workspace& workspace, Column& column) {
   const JobKind kind = workspace.checker.shown;
   const CheckerTask& asked = workspace.checker.task(kind);
   // A phone has no room to show below what could be asked what came out.
-  const bool answer_first = workspace.places.form == Form::narrow && asked.job == 0 &&
+  const bool answer_first = workspace.places.form == Form::narrow && !asked.job.is_running() &&
                             (asked.result.has_value() || !asked.error.empty());
   if (answer_first) checker_results(workspace, column);
   column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), words_of(kind).help);
   column.skip(10);
-  if (workspace.checker.task(kind).job != 0) {
+  if (workspace.checker.task(kind).job.is_running()) {
     running_card(workspace, column);
     return checker_results(workspace, column);  // what was found so far
   }
   options(workspace, column);
   start_row(workspace, column);
   const CheckerTask& task = workspace.checker.task(kind);
-  if (task.job == 0 && task.cancelled) cancelled_card(column, kind, task);
+  if (!task.job.is_running() && task.cancelled) cancelled_card(column, kind, task);
   if (!answer_first) checker_results(workspace, column);
 }
 

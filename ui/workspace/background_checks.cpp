@@ -42,11 +42,10 @@ void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
 
 void follow(Workspace& workspace, JobKind kind) {
   CheckerTask& task = workspace.checker.task(kind);
-  if (task.job == 0) return;
-  const std::string text = workspace.host.jobs->take_news(task.job);
-  if (text.empty()) return;
-  Result<JobNews> news = parse_news(text);
-  if (news && !news.value().over()) {
+  std::optional<Result<JobNews>> taken = task.job.take_news();
+  if (!taken) return;
+  Result<JobNews>& news = *taken;
+  if (task.job.is_running()) {
     task.progress = news.value().progress;
     if (news.value().result) task.result = std::move(news.value().result);
     const auto depth = static_cast<std::size_t>(task.progress.depth);
@@ -56,7 +55,6 @@ void follow(Workspace& workspace, JobKind kind) {
     }
     return;
   }
-  task.job = 0;
   task.error = error_of(news);
   if (news) task.result = std::move(news.value().result);
   if (task.error.empty() && !task.result) task.error = phrase("The check ended without a result.");
@@ -68,11 +66,10 @@ void begin(Workspace& workspace, JobRequest request) {
   if (!workspace.host.jobs)
     return workspace.say_toast(
         phrase("Checks need Web Workers, which this browser does not support."), Tone::bad);
-  cancel_check(workspace, kind);
   CheckerTask& task = workspace.checker.task(kind);
   task = {};
   task.asked_on = workspace.timeline->branch();
-  task.job = workspace.host.jobs->start(write_job(request));
+  task.job = JobHandle(*workspace.host.jobs, write_job(request));
   task.request = std::move(request);
   workspace.checker.shown = kind;
 }
@@ -85,7 +82,6 @@ Phrase error_of(const Result<JobNews>& news) {
 }
 
 void forget_checks(Workspace& workspace) {
-  for (std::size_t i = 0; i < job_kinds; ++i) cancel_check(workspace, static_cast<JobKind>(i));
   workspace.checker.tasks = {};
   Checker& checker = workspace.checker;
   const CheckRequest earlier =
@@ -102,7 +98,8 @@ void follow_checks(Workspace& workspace) {
 
 bool is_checking(const Workspace& workspace) {
   const auto& tasks = workspace.checker.tasks;
-  return std::any_of(tasks.begin(), tasks.end(), [](const auto& task) { return task.job != 0; });
+  return std::any_of(tasks.begin(), tasks.end(),
+                     [](const auto& task) { return task.job.is_running(); });
 }
 
 void toggle_checks(Workspace& workspace) {
@@ -119,7 +116,7 @@ void toggle_verify(Workspace& workspace) {
   if (!is_shown(workspace) || !workspace.host.jobs) return;
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   const bool is_current =
-      (task.job != 0 || task.result) && is_of_this_run(workspace, JobKind::verify);
+      (task.job.is_running() || task.result) && is_of_this_run(workspace, JobKind::verify);
   if (workspace.checker.shown == JobKind::verify && !is_current)
     start_check(workspace, JobKind::verify);
 }
@@ -171,9 +168,8 @@ void start_small_check(Workspace& workspace) {
 
 void cancel_check(Workspace& workspace, JobKind kind) {
   CheckerTask& task = workspace.checker.task(kind);
-  if (task.job == 0) return;
-  workspace.host.jobs->cancel(task.job);
-  task.job = 0;
+  if (!task.job.is_running()) return;
+  task.job.cancel();
   task.cancelled = true;
 }
 

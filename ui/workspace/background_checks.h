@@ -13,6 +13,7 @@
 
 #include "core/jobs/job.h"
 #include "core/run/timeline.h"
+#include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
 
@@ -23,7 +24,7 @@ inline constexpr std::array<std::string_view, job_kinds> job_names{"explore", "s
                                                                    "judge",   "fuzz",  "verify"};
 
 struct CheckerTask {
-  std::int64_t job = 0;  // the host's number while it runs
+  JobHandle job;
   JobRequest request;    // what was asked last
   BranchId asked_on = 0;
   JobProgress progress;
@@ -41,7 +42,6 @@ Phrase error_of(const Result<JobNews>& news);
 struct Checker {
   JobKind shown = JobKind::verify;
   std::array<CheckerTask, job_kinds> tasks;
-  std::int64_t what_if_job = 0;  // the verification that the lab's WhatIf waits for
   // What will be asked next.
   bool timed = false;
   CheckRequest untimed_check;

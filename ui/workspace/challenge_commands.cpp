@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <tuple>
 #include <utility>
 
 #include "core/challenge/editable_code.h"
@@ -44,14 +45,9 @@ void put_on_stage(Workspace& workspace, ShownRun shown, const Setup& setup, Time
   workspace.changed();
 }
 
-void cancel_searches(Workspace& workspace) {
-  ChallengePlay& play = workspace.challenge;
-  if (play.job != 0) workspace.host.jobs->cancel(std::exchange(play.job, 0));
-}
-
 void examine(Workspace& workspace, ShownRun shown, const Setup& setup, Time cursor_us) {
   ChallengePlay& play = workspace.challenge;
-  cancel_searches(workspace);
+  workspace.challenge.job.cancel();
   play.searched.reset();
   play.rejection = {};
   play.shows_code_error = false;
@@ -93,13 +89,13 @@ Status start_searches(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
   if (!workspace.host.jobs)
     return Error{phrase("Checks need Web Workers, which this browser does not support.")};
-  cancel_searches(workspace);
+  workspace.challenge.job.cancel();
   play.searched.reset();
   play.rejection = {};
   JobRequest request;
   request.kind = JobKind::challenge;
   request.scenario = challenge::attempt_at(play.reference, examined_setup(play), play.breaks());
-  play.job = workspace.host.jobs->start(write_job(request));
+  play.job = JobHandle(*workspace.host.jobs, write_job(request));
   return Done{};
 }
 
@@ -283,13 +279,12 @@ Status return_to_challenge(Workspace& workspace) {
   if (!workspace.challenge.reference.challenge) return Error{phrase("No challenge is open.")};
   if (workspace.defers_opening([&workspace] { return return_to_challenge(workspace); }))
     return Done{};
-  const ChallengePlay before = workspace.challenge;
+  ChallengePlay& play = workspace.challenge;
+  const std::tuple before(play.hints_shown, play.earns_credit, play.has_penalty);
   const std::uint64_t document = workspace.document;  // a desktop keeps following its file
   Status started = start_challenge(workspace, shared_attempt(workspace), 0);
   workspace.document = document;
-  workspace.challenge.hints_shown = before.hints_shown;
-  workspace.challenge.earns_credit = before.earns_credit;
-  workspace.challenge.has_penalty = before.has_penalty;
+  std::tie(play.hints_shown, play.earns_credit, play.has_penalty) = before;
   return started;
 }
 
@@ -390,7 +385,7 @@ Status start_challenge(Workspace& workspace, const Scenario& attempt,
 }
 
 void leave_challenge(Workspace& workspace) {
-  cancel_searches(workspace);
+  workspace.challenge.job.cancel();
   if (std::exchange(workspace.challenge.open, false)) workspace.playing = false;
   workspace.challenge.hop.reset();
   workspace.withheld.clear();
@@ -432,7 +427,7 @@ Status act_in_challenge(Workspace& workspace, std::string_view action) {
   else if (verb == "hint")
     play.hints_shown = std::min(play.hints_shown + 1, play.rules().hints.size());
   else if (verb == "cancel")
-    cancel_searches(workspace);
+    workspace.challenge.job.cancel();
   else
     return Error{phrase("There is no command \"{}\".", {action.substr(0, 60)})};
   return Done{};
@@ -485,10 +480,9 @@ Scenario shared_attempt(const Workspace& workspace) {
 
 void follow_challenge(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
-  const std::string text = play.job == 0 ? "" : workspace.host.jobs->take_news(play.job);
-  Result<JobNews> news = text.empty() ? Result<JobNews>(JobNews{}) : parse_news(text);
-  if (!news || news.value().over()) {
-    play.job = 0;
+  std::optional<Result<JobNews>> taken = play.job.take_news();
+  if (taken && !play.job.is_running()) {
+    Result<JobNews>& news = *taken;
     if (news) play.searched = std::move(news.value().result);
     if (!play.searched) workspace.say_toast(error_of(news), Tone::bad);
     penalize_wrong_answer(workspace);

@@ -129,7 +129,7 @@ class ChallengeText {
                 std::string(t("Your code has an error, so it was not tested.")),
                 translated(play_.code_error),
                 {}};
-    } else if (play_.job != 0) {
+    } else if (play_.job.is_running()) {
       result.heading = t("Searching…");
       result.text = play_.breaks()
                         ? t("The model checker is exploring every run with the allowed faults.")
@@ -418,7 +418,7 @@ class ChallengeText {
     std::vector<ChallengeButton>& buttons = page_.main_buttons;
     const ChallengeButton back =
         action("back", t("Back"), Icon::none, workspace_.timeline->cursor_us() > 0);
-    if (play_.job != 0) {
+    if (play_.job.is_running()) {
       buttons = {action("cancel", t("Cancel"))};
     } else if (is_solved(workspace_) && !play_.is_of_solution) {
       buttons = {action("reset", t("Start over")), next_challenge()};

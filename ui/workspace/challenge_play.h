@@ -13,6 +13,7 @@
 #include "core/challenge/rules.h"
 #include "core/explain/explanation.h"
 #include "core/jobs/job.h"
+#include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
 
@@ -62,7 +63,7 @@ struct ChallengePlay {
   std::shared_ptr<const Explanation> messages;
   std::pair<std::uint64_t, std::uint64_t> messages_at;
 
-  std::int64_t job = 0;  // the host's number of the running searches
+  JobHandle job;  // of the running searches
   std::optional<JobResult> searched;
 
   std::optional<Hop> hop;

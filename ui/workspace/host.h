@@ -8,23 +8,9 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
-
-// Work that takes longer than a frame, done beside the window: in threads, or in a Worker of the
-// page. Requests and news are the texts of core/jobs/job.h. Called from the window alone.
-class Jobs {
- public:
-  virtual ~Jobs() = default;
-  // A number for the job, never 0. The host draws a frame whenever there is news.
-  virtual std::int64_t start(const std::string& request) = 0;
-  // What the job has said last; empty when that was taken before. The last news is that it is over.
-  virtual std::string take_news(std::int64_t job) = 0;
-  // Nothing more is heard of it.
-  virtual void cancel(std::int64_t job) = 0;
-  // How much one job may keep in memory.
-  virtual std::int64_t bytes_max() const = 0;
-};
 
 class Column;
 struct Controls;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <string>
-#include <utility>
 
 #include "ui/workspace/workspace.h"
 
@@ -17,14 +16,10 @@ constexpr std::int64_t what_if_ms_max = 3'000;
 
 void verify_what_if(Workspace& workspace) {
   WhatIf& what_if = workspace.what_if;
-  std::int64_t& job = workspace.checker.what_if_job;
-  if (job != 0 && job != what_if.job) workspace.host.jobs->cancel(std::exchange(job, 0));
-  if (job != 0) {
-    const std::string text = workspace.host.jobs->take_news(job);
-    if (text.empty()) return;
-    const Result<JobNews> news = parse_news(text);
-    if (news && !news.value().over()) return;
-    job = what_if.job = 0;
+  const std::optional<Result<JobNews>> taken = what_if.job.take_news();
+  if (what_if.job.is_running()) return;
+  if (taken) {
+    const Result<JobNews>& news = *taken;
     if (news && news.value().result && !news.value().result->findings.empty()) {
       what_if.note_verified(news.value().result->findings.front(), workspace.session());
     } else {
@@ -41,7 +36,7 @@ void verify_what_if(Workspace& workspace) {
       std::string(workspace.session().properties()[what_if.property()].name)};
   request.time_ms_max =
       std::min(request.time_ms_max == 0 ? what_if_ms_max : request.time_ms_max, what_if_ms_max);
-  job = what_if.job = workspace.host.jobs->start(write_job(request));
+  what_if.job = JobHandle(*workspace.host.jobs, write_job(request));
 }
 
 }  // namespace netsplit::ui
