@@ -199,7 +199,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
 
   JobRequest fenced = asked(JobKind::sweep, "lock-fenced");
   fenced.sweep.seeds = request.sweep.seeds;
-  fenced.kinds = 0;
+  fenced.sweep.faults = 0;
   const JobNews none = heard.run(fenced);
   REQUIRE(none.result.has_value());
   CHECK(none.result->headline == "650 of 650 seeds violate \"one believer\", as expected");
@@ -207,7 +207,7 @@ TEST_CASE("job: a sweep counts its seeds, and shows the first that fail") {
   CHECK(none.result->findings[0].expected);
   JobRequest sound = asked(JobKind::sweep, "2pc-commit");
   sound.sweep.seeds = request.sweep.seeds;
-  sound.kinds = 0;
+  sound.sweep.faults = 0;
   const JobNews nothing = heard.run(sound);
   REQUIRE(nothing.result.has_value());
   CHECK(nothing.result->headline == "No violation in 650 seeds");
