@@ -5,6 +5,7 @@
 
 #include "core/faults/fault_entries.h"
 #include "core/faults/fault_rules.h"
+#include "core/faults/latency_bound.h"
 #include "core/run/clock.h"
 
 namespace netsplit {
@@ -49,6 +50,16 @@ NodeId take_random_node(std::vector<NodeId>& nodes, Rng& rng) {
   const NodeId taken = nodes.back();
   nodes.pop_back();
   return taken;
+}
+
+// The longest latency among the messages that a fault could strike now.
+Time slowest_message_us(const Session& session) {
+  Time latency_us = check::latency_bound(session.setup());
+  for (const MessageView& message : session.messages()) {
+    if (message.status == MessageStatus::in_flight)
+      latency_us = std::max(latency_us, message.due_us - message.sent_us);
+  }
+  return latency_us;
 }
 
 }  // namespace
@@ -143,8 +154,14 @@ std::optional<ChaosGenerator::Outage> ChaosGenerator::draw_fault(FaultKind kind,
       return draw_network_fault(kind, session);
     case FaultKind::loss:
     case FaultKind::duplicate:
-    case FaultKind::reorder:
       return draw_message_fault(kind);
+    case FaultKind::reorder: {
+      const Time longest_us =
+          check::longest_delay_us(spec_->faults.bounds(kind), slowest_message_us(session));
+      std::optional<Outage> delay = longest_us > 0 ? draw_message_fault(kind) : std::nullopt;
+      if (delay) delay->begin.duration_us = std::min(rate_.interval_us() / 2, longest_us);
+      return delay;
+    }
     default:
       return draw_node_fault(kind, session);
   }
@@ -219,10 +236,6 @@ std::optional<ChaosGenerator::Outage> ChaosGenerator::draw_message_fault(FaultKi
                         : kind == FaultKind::duplicate ? Action::duplicate
                                                        : Action::delay;
   outage.begin.in_order = kind != FaultKind::loss;
-  if (kind != FaultKind::reorder) return outage;
-  const Time delay_us = rate_.interval_us() / 2;
-  outage.begin.duration_us =
-      std::min(delay_us, spec_->faults.bounds(kind).max_duration_us.value_or(delay_us));
   return outage;
 }
 

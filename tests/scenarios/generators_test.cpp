@@ -126,6 +126,17 @@ TEST_CASE("chaos: only the faults of the scenario's fault model are injected") {
   }
 }
 
+TEST_CASE("chaos: a delay leaves room for the link's latency") {
+  const auto delays = [](const std::string& bound) {
+    return generated_by(register_with(R"({"at": 0, "chaos": "30/min"})",
+                                      R"(, "network": {"latency": "50ms"},
+           "fault_model": {"reorder": {"max_duration": ")" +
+                                          bound + R"("}})"));
+  };
+  CHECK(delays("80ms").at(0).duration_us == milliseconds(30));
+  CHECK(delays("40ms").empty());
+}
+
 TEST_CASE("generators: the listed inputs give the clients the same history as the switches") {
   const Scenario scenario = register_with(traffic_and_chaos);
   Scenario listed = scenario;
