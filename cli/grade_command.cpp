@@ -80,7 +80,7 @@ class CachingGrader {
   CachingGrader(const Scenario& reference, Duration time_max)
       : reference_(reference), time_max_(time_max) {}
 
-  Graded grade(const Submission& submission) {
+  Graded grade(const Submission& submission, const challenge::OnGradeProgress& on_progress) {
     const Stopwatch stopwatch;
     Graded graded{submission, challenge::Outcome::rejected, {}, {}, 0};
     const Result<Scenario> attempt = attempt_in(submission, reference_);
@@ -88,7 +88,7 @@ class CachingGrader {
       graded.reason = "The submission cannot be read: " + attempt.error();
       return graded;
     }
-    const challenge::Grade& grade = grade_of(attempt.value());
+    const challenge::Grade& grade = grade_of(attempt.value(), on_progress);
     graded.outcome = grade.outcome;
     graded.reason = joined(std::vector{grade.reason, grade.witness, grade.coverage}, " ").english();
 
@@ -107,7 +107,8 @@ class CachingGrader {
     challenge::Grade grade;
   };
 
-  const challenge::Grade& grade_of(const Scenario& attempt) {
+  const challenge::Grade& grade_of(const Scenario& attempt,
+                                   const challenge::OnGradeProgress& on_progress) {
     const bool impossible = attempt.challenge && attempt.challenge->answered_impossible;
     for (const Known& known : known_) {
       if (known.answers_impossible == impossible && known.setup == attempt.setup)
@@ -116,7 +117,8 @@ class CachingGrader {
     SearchControl control = search_control(1, time_max_);
     MemoryGrowth growth;
     control.is_cancelled = [&] { return growth.is_too_large(control.elapsed_ms()); };
-    challenge::Grade grade = challenge::grade(reference_, attempt.setup, impossible, control);
+    challenge::Grade grade =
+        challenge::grade(reference_, attempt.setup, impossible, control, on_progress);
     if (grade.outcome == challenge::Outcome::undecided) {
       grade.reason = control.is_cancelled() ? "Grading needed more than 1 GiB of memory."
                                             : "Grading reached the time limit; --time raises it.";
@@ -259,11 +261,14 @@ int grade_command(const GradeOptions& options) {
   std::vector<Graded> all;
   StatusLine progress;
   for (const Submission& submission : submissions.value()) {
-    if (progress.is_due()) {
+    const auto show_progress = [&](std::uint64_t percent) {
+      if (!progress.is_due()) return;
       progress.show("Grading submission " + std::to_string(all.size() + 1) + " of " +
-                    std::to_string(submissions.value().size()));
-    }
-    all.push_back(grader.grade(submission));
+                    std::to_string(submissions.value().size()) + ": " + std::to_string(percent) +
+                    " %");
+    };
+    show_progress(0);
+    all.push_back(grader.grade(submission, show_progress));
   }
   progress.clear();
   if (options.csv != "-" && options.junit != "-") print_report(grades_text(reference.value(), all));

@@ -53,9 +53,10 @@ class VerifyProgress {
       note("found a violation of " + property.name + "; Ctrl-C prints the report so far");
     }
     if (!line_.is_due()) return;
-    line_.show("Verifying: " + counted(report.random.runs, "random run", "random runs") + ", " +
-               counted(report.states, "state", "states") + ", " +
-               std::to_string(elapsed_ms / 1000) + " s");
+    line_.show(
+        "Verifying: " + counted(report.single_faults.runs + report.random.runs, "run", "runs") +
+        ", " + counted(report.states, "state", "states") + ", " +
+        std::to_string(elapsed_ms / 1000) + " s");
   }
 
  private:
@@ -85,7 +86,7 @@ std::string verify_junit(const VerifyOptions& options, const Scenario& scenario,
     test.seconds =
         static_cast<double>(elapsed_ms) / 1000 / static_cast<double>(report.properties.size());
     test.message = verdict_phrase(property).english();
-    if (property.status == VerifiedProperty::Status::not_tested)
+    if (property.status() == VerifiedProperty::Status::not_tested)
       test.outcome = TestCase::Outcome::error;
     if (!property.fails()) continue;
     test.outcome = TestCase::Outcome::failed;
@@ -186,9 +187,11 @@ void add_verify_command(Commands& commands) {
   command.strict(options.strict);
   command.memory_limit();
   command.help(
-      {"The command shares its time among the fuzzer, sweeps and both model checkers, under the "
+      {"The command tries every single fault, and shares the remaining time among the fuzzer, "
+       "sweeps and both model checkers, under the "
        "scenario's fault model or the default model. Each property is violated, holds in every run "
-       "with up to some number of faults, has no violation in some number of random runs, or is "
+       "with up to some number of faults (✓), has no violation in some number of sampled runs (~), "
+       "or is "
        "not tested. Every counterexample has been shrunk and replayed.",
        {{"Turn fencing off, and save the counterexample",
          {"netsplit verify lock-fenced --set fencing=off --out bug.json"}},

@@ -5,12 +5,10 @@
 #include <bit>
 #include <utility>
 
-#include "core/activity/recovery.h"
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/corpus.h"
 #include "core/fuzz/observer.h"
 #include "core/recording/recording.h"
-#include "core/run/faulty_property.h"
 
 namespace netsplit::fuzz {
 namespace {
@@ -39,22 +37,14 @@ struct RunPlan {
   bool to_the_end = false;
 };
 
-struct RunResult {
-  bool finished = false;  // false if the search was stopped during the run
-  bool complete = false;
-  bool ran_away = false;
+struct RunResult : JudgedRun {
   bool is_branch = false;
   bool is_own_run = false;
   bool is_sweep = false;
   bool is_long = false;
-  std::uint64_t steps = 0;
-  std::uint64_t steps_in_calm = 0;
   std::vector<AbstractState> states;
   std::vector<std::pair<AbstractState, Snapshot>> snapshots;
   std::vector<bool> handlers_run;
-  std::vector<bool> satisfied;  // by property
-  std::vector<bool> undecided;  // by property
-  std::optional<Finding> finding;
 };
 
 // Ends every outage when the storm ends, whatever the nemesis adds or moves later.
@@ -95,10 +85,6 @@ std::vector<Time> storm_ends_us(const check::Activity& activity) {
   return ends_us;
 }
 
-void merge_flags(std::vector<bool>& all, const std::vector<bool>& more) {
-  for (std::size_t i = 0; i < more.size(); ++i) all[i] = all[i] || more[i];
-}
-
 class Fuzzer final : public Search {
  public:
   Fuzzer(const Setup& setup, const Options& options,
@@ -107,6 +93,9 @@ class Fuzzer final : public Search {
   bool run_round() override;
   void exclude(std::string_view property) override;
   const Report& report() const override { return report_; }
+  const RunTally& tally() const override { return tally_; }
+  const RunJudge& judge() const override { return judge_; }
+  const Session& initial() const override { return *initial_; }
   const check::Activity& activity() const override { return activity_; }
 
  private:
@@ -118,11 +107,10 @@ class Fuzzer final : public Search {
 
   RunPlan plan_run(std::uint64_t number);
   RunResult run(RunPlan plan) const;
-  void finish(const Session& session, RunResult& result) const;
+  bool have_all_struck(check::FaultSet kinds) const;
   Setup starting_setup(const Limits& limits, Rng& rng, bool with_random_faults) const;
   bool is_runaway(const Session& session) const;
   Cost cost_of(const Session& session) const;
-  bool look_for_violation(const Session& session, RunResult& result) const;
   void merge(RunResult result);
   void list_gaps();
 
@@ -130,7 +118,7 @@ class Fuzzer final : public Search {
   const Options& options_;
   const SearchControl& control_;
   std::unique_ptr<const Session> initial_;
-  std::vector<check::SweptProperty> judged_;
+  RunJudge judge_;
   std::optional<check::FaultRules> model_;
   check::Activity activity_;
   std::vector<Limits> limits_;  // the long ones come last
@@ -144,9 +132,7 @@ class Fuzzer final : public Search {
   std::uint64_t steps_in_long_storms_ = 0;
   std::uint64_t own_run_steps_ = 0;
   bool is_own_run_due_ = true;  // it is repeated until it ends without a finding
-  std::vector<bool> handlers_run_;
-  std::vector<bool> satisfied_;
-  std::vector<bool> undecided_;
+  RunTally tally_;
 };
 
 Fuzzer::Fuzzer(const Setup& setup, const Options& options,
@@ -156,18 +142,15 @@ Fuzzer::Fuzzer(const Setup& setup, const Options& options,
       options_(options),
       control_(control),
       initial_(std::move(initial)),
-      activity_(check::measure_activity(*initial_, [&] { return control.should_stop(); })),
-      handlers_run_(handler_count(initial_->protocol())),
-      satisfied_(properties.size()),
-      undecided_(properties.size()) {
+      judge_(setup, options.fault_model, properties, control),
+      activity_(check::measure_activity(*initial_, [&] { return control.should_stop(); })) {
+  tally_.properties.resize(properties.size());
   for (Corpus& corpus : corpora_)
     corpus.limit_memory(control.bytes_max / std::int64_t{scope_count});
   if (options.fault_model) model_.emplace(*options.fault_model, setup);
   bool any_needs_model = false;
   bool any_unconditional = false;
-  for (const check::SweptProperty& property : properties) {
-    if (!property.judged) continue;
-    judged_.push_back(property);
+  for (const check::SweptProperty& property : judge_.judged()) {
     report_.checks_liveness = report_.checks_liveness || property.kind != PropertyKind::always;
     (property.needs_model ? any_needs_model : any_unconditional) = true;
   }
@@ -214,8 +197,9 @@ bool Fuzzer::run_round() {
 }
 
 void Fuzzer::exclude(std::string_view property) {
-  std::erase_if(judged_, [&](const check::SweptProperty& one) { return one.name == property; });
-  report_.checks_liveness = std::any_of(judged_.begin(), judged_.end(), [](const auto& one) {
+  judge_.exclude(property);
+  const std::vector<check::SweptProperty>& judged = judge_.judged();
+  report_.checks_liveness = std::any_of(judged.begin(), judged.end(), [](const auto& one) {
     return one.kind != PropertyKind::always;
   });
   if (report_.finding && report_.finding->property == property) report_.finding.reset();
@@ -293,13 +277,13 @@ RunResult Fuzzer::run(RunPlan plan) const {
   if (from == nullptr && has_nemesis && rng.below(4) == 0) nemesis.skew_clocks(*session);
   if (from != nullptr && rng.below(100) < 60) nemesis.begin_burst(*session, from->node);
 
+  RunProbe probe(*session, result.coverage);
   Observer observer(*session);
   std::array<std::size_t, scope_count> snapshots_taken{};
   while (session->now_us() <= end_us && result.steps < steps_max && session->step_unrecorded()) {
     if (control_.should_stop_at(++result.steps)) return result;
-    // A handler that exceeds its limit is very slow, and would do so again and again.
-    if (look_for_violation(*session, result) || handler_error(session->properties()) != nullptr)
-      break;
+    probe.note_crashes();
+    if (judge_.must_end(*session, result)) break;
     result.ran_away = !plan.is_own_run && is_runaway(*session);
     if (result.ran_away) break;
     if (plan.is_sweep) continue;
@@ -326,21 +310,20 @@ RunResult Fuzzer::run(RunPlan plan) const {
   }
   result.states = observer.states();
   result.handlers_run = observer.handlers_run();
-  finish(*session, result);
+  probe.finish();
+  result.is_inside_model = !model_ || limits.inside_model || plan.is_own_run;
+  judge_.finish(*session, result);
+  if (!have_all_struck(limits.plan.kinds)) result.struck = judge_.struck_in(*session);
   return result;
 }
 
-void Fuzzer::finish(const Session& session, RunResult& result) const {
-  result.finished = true;
-  result.ran_away = result.ran_away || session.ending() == Ending::too_many_steps;
-  result.complete = session.ending() == Ending::quiet || session.ending() == Ending::end_of_time;
-  const bool has_failed = handler_error(session.properties()) != nullptr;
-  for (const PropertyState& state : session.properties()) {
-    result.satisfied.push_back(state.standing == PropertyStatus::holds);
-    result.undecided.push_back(result.complete ? state.standing == PropertyStatus::open
-                                               : has_failed && state.kind == PropertyKind::finally);
-  }
-  if (!result.finding) look_for_violation(session, result);
+bool Fuzzer::have_all_struck(check::FaultSet kinds) const {
+  return std::all_of(judge_.judged().begin(), judge_.judged().end(), [&](const auto& property) {
+    const check::FaultSet wanted =
+        property.needs_model ? kinds & check::kinds_allowed_by(model_->model()) : kinds;
+    const RunTally::Property& tally = tally_.properties[property.place];
+    return tally.struck != 0 && (wanted & ~tally.struck) == 0;
+  });
 }
 
 // Whether the run takes steps at over 200 times the rate of the scenario's own run, as in a
@@ -364,35 +347,6 @@ Cost Fuzzer::cost_of(const Session& session) const {
               std::min(static_cast<int>(std::bit_width(faults)), Cost::fault_levels - 1))};
 }
 
-// Sets the result's finding. Liveness properties have a status only after the run has ended.
-bool Fuzzer::look_for_violation(const Session& session, RunResult& result) const {
-  for (const check::SweptProperty& property : judged_) {
-    const PropertyState& state = session.properties()[property.place];
-    if (state.standing != PropertyStatus::violated) continue;
-    if (property.needs_model && model_->exceeded_by(session.setup(), session.counters())) continue;
-    if (property.kind == PropertyKind::finally) {
-      const std::unique_ptr<Session> continued = session.clone();
-      const check::Recovery recovery =
-          check::await_recovery(*continued, property.place, check::Patience::verdict,
-                                [&] { return control_.should_stop(); });
-      result.steps += continued->steps() - session.steps();
-      result.steps_in_calm += continued->steps() - session.steps();
-      if (recovery == check::Recovery::too_many_steps || recovery == check::Recovery::failed)
-        result.undecided[property.place] = true;
-      if (recovery == check::Recovery::too_late || recovery == check::Recovery::interrupted)
-        result.complete = false;
-      if (recovery != check::Recovery::stalled) continue;
-    }
-    Setup setup = session.setup();
-    if (property.kind == PropertyKind::always)
-      setup.until_us = std::max<Time>({session.now_us(), state.first_us, 1});
-    result.finding = {std::string(property.name), property.kind,
-                      check::without_late_entries(std::move(setup))};
-    return true;
-  }
-  return false;
-}
-
 void Fuzzer::merge(RunResult result) {
   ++report_.runs;
   if (result.is_own_run) own_run_steps_ = result.steps;
@@ -410,39 +364,45 @@ void Fuzzer::merge(RunResult result) {
     corpora_[static_cast<std::size_t>(state.scope)].add(state.hash, std::move(snapshot));
   report_.states = 0;
   for (const Corpus& corpus : corpora_) report_.states += corpus.state_count();
-  merge_flags(handlers_run_, result.handlers_run);
-  merge_flags(satisfied_, result.satisfied);
-  merge_flags(undecided_, result.undecided);
+  tally_.add(result);
+  for (std::size_t i = 0; i < result.handlers_run.size(); ++i) {
+    if (result.handlers_run[i]) tally_.coverage.handlers.insert(static_cast<std::int64_t>(i));
+  }
   report_.finding = std::move(result.finding);
 }
 
 void Fuzzer::list_gaps() {
-  const ProtocolInfo& protocol = initial_->protocol();
-  report_.handlers_not_run.clear();
+  report_.handlers_not_run = handlers_not_in(tally_.coverage, initial_->protocol());
   report_.not_reached.clear();
   report_.undecided.clear();
-  for (const check::SweptProperty& property : judged_) {
-    if (undecided_[property.place]) report_.undecided.emplace_back(property.name);
+  for (const check::SweptProperty& property : judge_.judged()) {
+    if (tally_.properties[property.place].is_undecided)
+      report_.undecided.emplace_back(property.name);
   }
-  std::size_t number = 0;
-  const auto list = [&](Handler::Kind kind, const auto& infos) {
-    for (const auto& info : infos) {
-      bool counts = !handlers_run_[number++];
-      if constexpr (requires { info.is_built_in; }) counts = counts && !info.is_built_in;
-      if (counts) report_.handlers_not_run.push_back({kind, info.name});
-    }
-  };
-  list(Handler::Kind::message, protocol.messages);
-  list(Handler::Kind::timer, protocol.timers);
-  list(Handler::Kind::request, protocol.requests);
-  for (std::size_t i = 0; i < satisfied_.size(); ++i) {
+  for (std::size_t i = 0; i < tally_.properties.size(); ++i) {
     const PropertyState& state = initial_->properties()[i];
-    if (state.kind == PropertyKind::sometimes && !satisfied_[i])
+    if (state.kind == PropertyKind::sometimes && tally_.properties[i].runs == 0)
       report_.not_reached.emplace_back(state.name);
   }
 }
 
 }  // namespace
+
+std::vector<Handler> handlers_not_in(const ScriptCoverage& coverage, const ProtocolInfo& protocol) {
+  std::vector<Handler> missing;
+  std::int64_t number = 0;
+  const auto list = [&](Handler::Kind kind, const auto& infos) {
+    for (const auto& info : infos) {
+      bool counts = !coverage.handlers.contains(number++);
+      if constexpr (requires { info.is_built_in; }) counts = counts && !info.is_built_in;
+      if (counts) missing.push_back({kind, info.name});
+    }
+  };
+  list(Handler::Kind::message, protocol.messages);
+  list(Handler::Kind::timer, protocol.timers);
+  list(Handler::Kind::request, protocol.requests);
+  return missing;
+}
 
 Result<std::unique_ptr<Search>> Search::make(const Setup& setup, const Options& options,
                                              const check::MakeSession& make_session,

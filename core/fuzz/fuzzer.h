@@ -16,6 +16,7 @@
 #include "core/activity/activity.h"
 #include "core/base/result.h"
 #include "core/explorer/search_control.h"
+#include "core/fuzz/run_judge.h"
 #include "core/sweep/sweep.h"
 
 namespace netsplit::fuzz {
@@ -29,17 +30,14 @@ struct Options {
   std::uint32_t sweep_percent = 0;
 };
 
-struct Finding {
-  std::string property;
-  PropertyKind kind{};
-  Setup setup;  // for a safety property, it ends at the violation
-};
-
 struct Handler {
   enum class Kind : std::uint8_t { message, timer, request };
   Kind kind{};
   std::string name;
 };
+
+// The protocol's own handlers that the coverage lacks.
+std::vector<Handler> handlers_not_in(const ScriptCoverage& coverage, const ProtocolInfo& protocol);
 
 struct Report {
   std::uint64_t runs = 0;
@@ -76,6 +74,9 @@ class Search {
   // Stops searching for violations of this property, and discards a finding about it.
   virtual void exclude(std::string_view property) = 0;
   virtual const Report& report() const = 0;
+  virtual const RunTally& tally() const = 0;
+  virtual const RunJudge& judge() const = 0;
+  virtual const Session& initial() const = 0;
   virtual const check::Activity& activity() const = 0;
 };
 

@@ -4,12 +4,14 @@
 
 namespace netsplit::jobs {
 
-Result<JobResult> grade_attempt(const JobRequest& request, const SearchControl& control, Teller&) {
+Result<JobResult> grade_attempt(const JobRequest& request, const SearchControl& control,
+                                Teller& teller) {
   const Scenario& attempt = request.scenario;
   const Scenario reference = attempt.challenge ? challenge::reference_of(attempt) : attempt;
   if (const Status valid = challenge::validate(reference); !valid) return valid.failure();
-  challenge::Grade grade =
-      challenge::grade(reference, attempt.setup, attempt.challenge->answered_impossible, control);
+  challenge::Grade grade = challenge::grade(
+      reference, attempt.setup, attempt.challenge->answered_impossible, control,
+      [&](std::uint64_t percent) { teller.report({.done = percent, .total = 100}); });
   JobResult result;
   result.standing = grade.outcome == challenge::Outcome::solved      ? PropertyStatus::holds
                     : grade.outcome == challenge::Outcome::undecided ? PropertyStatus::open

@@ -65,8 +65,9 @@ struct JobFinding {
   Time at_us = -1;               // a moment of the request's own run; -1: none
   std::string scenario;          // a run that shows it, as a file; empty: none
   std::string link;              // the same as a link; empty when it is too long for one
+  bool is_sampled = false;       // it holds only in the runs that were tried
   FIELDS(name, kind, standing, expected, verdict, sentence, why, remark, steps, changes, loop_start,
-         at_us, scenario, link)
+         at_us, scenario, link, is_sampled)
 };
 
 struct JobResult {

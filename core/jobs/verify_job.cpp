@@ -15,9 +15,10 @@ JobFinding finding_of_verified(const VerifiedProperty& property) {
   finding.name = supplied(property.name);
   finding.kind = kind_phrase(property.kind);
   finding.sentence = supplied(property.sentence);
-  finding.standing = property.status == Status::violated     ? PropertyStatus::violated
-                     : property.status == Status::not_tested ? PropertyStatus::open
-                                                             : PropertyStatus::holds;
+  finding.standing = property.status() == Status::violated     ? PropertyStatus::violated
+                     : property.status() == Status::not_tested ? PropertyStatus::open
+                                                               : PropertyStatus::holds;
+  finding.is_sampled = property.status() == Status::no_violation;
   finding.expected = !property.fails();
   finding.verdict = verdict_phrase(property);
   finding.remark = joined(verdict_details(property), " ");
@@ -50,7 +51,7 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
   std::uint64_t reported = 0;
   const auto on_progress = [&](const VerifyReport& report) {
     JobProgress at;
-    at.done = report.random.runs;
+    at.done = report.single_faults.runs + report.random.runs;
     at.states = report.states;
     for (const VerifiedProperty& property : report.properties)
       at.failing += property.counterexample ? 1 : 0;

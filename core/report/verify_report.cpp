@@ -8,10 +8,10 @@
 #include "core/report/check_text.h"
 #include "core/report/disk_fault_caveat.h"
 #include "core/report/explanation_text.h"
-#include "core/report/fuzz_report.h"
 #include "core/report/report_json.h"
 #include "core/report/run_report.h"
 #include "core/report/sweep_file.h"
+#include "core/report/verify_gaps_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
 
@@ -20,26 +20,36 @@ namespace {
 
 using VerifiedStatus = VerifiedProperty::Status;
 
-Phrase extent_phrase(const Proof& proof) {
-  if (proof.faults == Proof::any_number) return phrase("with any number of faults");
-  if (proof.faults == 0) return phrase("without injected faults");
-  return plural(proof.faults, "with up to {} fault", "with up to {} faults");
+Phrase extent_phrase(std::uint32_t faults) {
+  if (faults == Proof::any_number) return phrase("with any number of faults");
+  if (faults == 0) return phrase("without injected faults");
+  return plural(faults, "with up to {} fault", "with up to {} faults");
+}
+
+// The assumptions that would be easy to overlook are part of the verdict itself.
+Phrase holds_phrase(const VerifiedProperty& property) {
+  const Proof& proof = *property.proof;
+  Phrase text =
+      phrase("holds in every run {}", {extent_phrase(property.covered() != 0 ? proof.faults : 0)});
+  if (proof.has_one_workload) text = phrase("{}, for the requests of one seed", {text});
+  if (proof.assumes_exact_latencies) text = phrase("{}, if all latencies are exact", {text});
+  return text;
 }
 
 std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof& proof) {
   std::vector<Phrase> details;
-  if (proof.covered != 0) {
+  if (property.covered() != 0) {
+    const Phrase kinds = fault_kinds_phrase(property.covered());
     details.push_back(proof.reaches_model_limit && proof.faults != Proof::any_number
-                          ? phrase("This covers {}, as often as the fault model allows.",
-                                   {fault_kinds_phrase(proof.covered)})
-                          : phrase("This covers {}.", {fault_kinds_phrase(proof.covered)}));
+                          ? phrase("This covers {}, as often as the fault model allows.", {kinds})
+                          : phrase("This covers {}.", {kinds}));
   }
-  if (proof.sampled != 0) {
-    details.push_back(plural(property.runs, "These were only sampled, in {} random run: {}.",
-                             "These were only sampled, in {} random runs: {}.",
-                             {fault_kinds_phrase(proof.sampled)}));
-  } else if (!proof.is_complete()) {
-    details.push_back(plural(property.runs, "{} random run found no violation either.",
+  if (property.sampled() != 0) {
+    details.push_back(plural(property.runs(), "These were only sampled, in {} run: {}.",
+                             "These were only sampled, in {} runs: {}.",
+                             {fault_kinds_phrase(property.sampled())}));
+  } else if (!proof.is_complete() && property.random_runs > 0) {
+    details.push_back(plural(property.random_runs, "{} random run found no violation either.",
                              "{} random runs found no violation either."));
   }
   if (proof.until_us != never_us) {
@@ -77,27 +87,46 @@ Phrase fault_model_phrase(const Scenario& scenario) {
   return text;
 }
 
-Json proof_json(const Proof& proof) {
+bool has_status(const VerifyReport& report, VerifiedStatus status) {
+  return std::any_of(report.properties.begin(), report.properties.end(),
+                     [&](const VerifiedProperty& one) { return one.status() == status; });
+}
+
+const char* verdict_mark(VerifiedStatus status) {
+  if (status == VerifiedStatus::not_tested) return "? ";
+  return status == VerifiedStatus::no_violation ? "~ " : "✓ ";
+}
+
+Json proof_json(const VerifiedProperty& property) {
+  const Proof& proof = *property.proof;
   return {{"faults", proof.faults == Proof::any_number ? Json() : Json(proof.faults)},
           {"reaches_model_limit", proof.reaches_model_limit},
-          {"covered", fault_names(proof.covered)},
-          {"sampled", fault_names(proof.sampled)},
+          {"covered", fault_names(property.covered())},
+          {"sampled", fault_names(property.sampled())},
           {"until_us", proof.until_us == never_us ? Json() : Json(proof.until_us)},
           {"partial_synchrony", proof.assumes_partial_synchrony},
+          {"exact_latencies", proof.assumes_exact_latencies},
+          {"one_workload", proof.has_one_workload},
           {"exact", proof.is_exact}};
 }
 
 Json verified_json(const VerifiedProperty& property) {
-  Json json = {{"name", property.name},
-               {"kind", enumerator_name_of(property.kind)},
-               {"sentence", property.sentence},
-               {"status", enumerator_name_of(property.status)},
-               {"as_expected", !property.fails() && property.status != VerifiedStatus::not_tested},
-               {"verdict", verdict_phrase(property).english()},
-               {"details", english_list(verdict_details(property))}};
-  if (!property.counterexample) json["runs"] = property.runs;
-  if (property.proof) json["exhaustive"] = proof_json(*property.proof);
-  if (!property.counterexample) return json;
+  Json json = {
+      {"name", property.name},
+      {"kind", enumerator_name_of(property.kind)},
+      {"sentence", property.sentence},
+      {"status", enumerator_name_of(property.status())},
+      {"as_expected", !property.fails() && property.status() != VerifiedStatus::not_tested},
+      {"verdict", verdict_phrase(property).english()},
+      {"details", english_list(verdict_details(property))}};
+  if (!property.counterexample) {
+    json["runs"] = property.random_runs;
+    json["single_fault_runs"] = property.single_fault_runs;
+    json["struck"] = fault_names(property.struck);
+    if (property.proof && property.status() != VerifiedStatus::not_tested)
+      json["exhaustive"] = proof_json(property);
+    return json;
+  }
   const Counterexample& counterexample = *property.counterexample;
   json["why"] = counterexample.explanation.why.english();
   json["found_by"] = enumerator_name_of(counterexample.source);
@@ -117,8 +146,8 @@ Phrase verify_headline(const VerifyReport& report) {
   std::uint64_t expected = 0;
   for (const VerifiedProperty& property : report.properties) {
     if (property.fails()) failed.push_back(property.name);
-    if (property.status == VerifiedStatus::not_tested) untested.push_back(property.name);
-    if (property.status == VerifiedStatus::violated && !property.fails()) ++expected;
+    if (property.status() == VerifiedStatus::not_tested) untested.push_back(property.name);
+    if (property.status() == VerifiedStatus::violated && !property.fails()) ++expected;
   }
   if (failed.size() == 1) return phrase("{} is violated", {supplied(failed.front())});
   if (!failed.empty()) return phrase("{} properties are violated", {failed.size()});
@@ -129,26 +158,28 @@ Phrase verify_headline(const VerifyReport& report) {
   if (report.properties.size() == 1 && report.properties.front().name == "no_fault" &&
       expected == 0)
     return phrase("no script error found, but no property of your own was verified");
+  if (expected == 0 && has_status(report, VerifiedStatus::no_violation))
+    return phrase("no violation found in the sampled runs");
   if (expected == 0) return phrase("no violation found");
   return plural(expected, "no unexpected violation found; {} property is violated, as expected",
                 "no unexpected violation found; {} properties are violated, as expected");
 }
 
 Phrase verdict_phrase(const VerifiedProperty& property) {
-  switch (property.status) {
+  switch (property.status()) {
     case VerifiedStatus::violated:
       return property.fails() ? phrase("violated") : phrase("violated, as expected");
     case VerifiedStatus::holds:
-      return phrase("holds in every run {}", {extent_phrase(*property.proof)});
+      return holds_phrase(property);
     case VerifiedStatus::no_violation:
-      return plural(property.runs, "no violation in {} random run",
-                    "no violation in {} random runs");
+      return phrase("no violation in {} runs (sampled, not proved)",
+                    {count_phrase(property.runs())});
     case VerifiedStatus::reached:
       return phrase("reached");
     case VerifiedStatus::not_tested:
       break;
   }
-  return phrase("not tested: {}", {property.why_not_tested});
+  return phrase("not tested: {}", {verdict_from(property).why_not_tested});
 }
 
 std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
@@ -161,15 +192,20 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
     if (!counterexample->remark.empty()) details.push_back(counterexample->remark);
     return details;
   }
-  if (property.status == VerifiedStatus::not_tested) return details;
+  if (property.status() == VerifiedStatus::not_tested) return details;
   const std::optional<Proof>& proof = property.proof;
-  if (property.status == VerifiedStatus::holds) {
+  if (property.status() == VerifiedStatus::holds) {
     details = proof_details(property, *proof);
   } else if (proof && proof->faults > 0) {
     details.push_back(
         phrase("The model checker found none {} either, but tried only some clock readings or "
                "latencies.",
-               {extent_phrase(*proof)}));
+               {extent_phrase(proof->faults)}));
+  }
+  const check::FaultSet never_struck = property.allowed & ~property.struck;
+  if (never_struck != 0 && property.kind != PropertyKind::sometimes) {
+    details.push_back(phrase("The fault model also allows these faults, which never struck: {}.",
+                             {fault_kinds_phrase(never_struck)}));
   }
   if (property.depends_on_timing) {
     details.push_back(
@@ -184,22 +220,20 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
 std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const VerifyReport& report,
                                           std::int64_t elapsed_ms) {
   std::vector<CoverageLine> lines{{phrase("Fault model"), fault_model_phrase(scenario)}};
-  const bool any_passes = std::any_of(
-      report.properties.begin(), report.properties.end(), [](const VerifiedProperty& one) {
-        return one.status == VerifiedStatus::holds || one.status == VerifiedStatus::no_violation;
-      });
+  const bool any_passes =
+      has_status(report, VerifiedStatus::holds) || has_status(report, VerifiedStatus::no_violation);
   const fuzz::Report& random = report.random;
+  for (CoverageLine& line : gap_lines(report)) lines.push_back(std::move(line));
   if (any_passes && report.stop != VerifyReport::Stop::decided) {
-    if (!random.handlers_not_run.empty())
-      lines.push_back({phrase("Not exercised"), handlers_phrase(random.handlers_not_run)});
-    if (!random.not_reached.empty())
-      lines.push_back({phrase("Never reached"), names_phrase(random.not_reached)});
+    if (report.reached_memory_limit)
+      lines.push_back({phrase("Limitation"), phrase("a model checker reached the memory limit")});
     if (!report.unsupported.empty()) lines.push_back({phrase("Limitation"), report.unsupported});
     if (scenario.fault_model &&
         (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
       lines.push_back({phrase("Note"), disk_fault_caveat()});
   }
-  if (any_passes && report.is_fruitless && scenario.id.empty()) {
+  if (any_passes && report.verdict() != RunVerdict::undecided && report.is_fruitless &&
+      scenario.id.empty()) {
     lines.push_back({phrase("Limitation"),
                      phrase("no client operation succeeds in the scenario's own run, so the "
                             "properties may hold only because nothing happens")});
@@ -220,11 +254,12 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
                      plural(random.runaway_runs, "{} run took too many steps and was cut off",
                             "{} runs took too many steps and were cut off")});
   }
-  lines.push_back(
-      {phrase("Searched"),
-       phrase("{} and {} {}; {}", {plural(random.runs, "{} random run", "{} random runs"),
-                                   plural(report.states, "{} state", "{} states"),
-                                   elapsed_phrase(elapsed_ms), stop_reason(report.stop)})});
+  lines.push_back({phrase("Searched"),
+                   phrase("{}, {} and {} {}; {}",
+                          {plural(report.single_faults.runs, "{} single fault", "{} single faults"),
+                           plural(random.runs, "{} random run", "{} random runs"),
+                           plural(report.states, "{} state", "{} states"),
+                           elapsed_phrase(elapsed_ms), stop_reason(report.stop)})});
   return lines;
 }
 
@@ -258,10 +293,8 @@ std::string verified_properties_text(const VerifyReport& report) {
       verdict += "    " + details.english() + "\n";
     auto group = std::find_if(groups.begin(), groups.end(),
                               [&](const Group& one) { return one.verdict == verdict; });
-    if (group == groups.end()) {
-      const char* mark = property.status == VerifiedStatus::not_tested ? "? " : "✓ ";
-      group = groups.insert(group, {std::move(verdict), mark, {}});
-    }
+    if (group == groups.end())
+      group = groups.insert(group, {std::move(verdict), verdict_mark(property.status()), {}});
     group->names.push_back(property.name);
   }
   for (const Group& group : groups)
@@ -299,8 +332,7 @@ std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
   json["fault_model"] = fault_model_phrase(scenario).english();
   json["runs"] = report.random.runs;
   json["states"] = report.states;
-  json["handlers_not_run"] = handlers_json(report.random.handlers_not_run);
-  json["not_reached"] = report.random.not_reached;
+  add_gaps(json, report);
   json["properties"] = Json::array();
   for (const VerifiedProperty& property : report.properties)
     json["properties"].push_back(verified_json(property));

@@ -32,6 +32,7 @@ void EngineSurroundings::warn(const Fault& warning) {
 }
 
 void EngineSurroundings::observe(const Observation& observation) {
+  if (in_routine()) routine_->observations.push_back(observation);
   notify_probe(context_ != nullptr ? context_->self() : nobody, observation);
 }
 

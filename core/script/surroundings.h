@@ -114,6 +114,7 @@ struct Routine {
     Time high_us = 0;
   };
   std::vector<Step> steps;
+  std::vector<Observation> observations;
   std::string output;  // of console.log
   bool repeats = true;
 };

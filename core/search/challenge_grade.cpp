@@ -100,7 +100,7 @@ Grade graded_as(Outcome outcome, Phrase reason) {
 }
 
 Grade grade(const Scenario& reference, const Setup& attempt, bool answers_impossible,
-            const SearchControl& control) {
+            const SearchControl& control, const OnGradeProgress& on_progress) {
   bool was_stopped = false;
   SearchControl fixed;  // the caller's clock and memory must not influence the grade
   fixed.is_cancelled = [&] {
@@ -108,7 +108,7 @@ Grade grade(const Scenario& reference, const Setup& attempt, bool answers_imposs
     return was_stopped;
   };
   Grade result = reference.challenge->kind == ChallengeKind::fix_it
-                     ? grade_fix(reference, attempt, fixed)
+                     ? grade_fix(reference, attempt, fixed, on_progress)
                      : grade_moves(reference, attempt, answers_impossible, fixed);
   if (was_stopped) return graded_as(Outcome::undecided, phrase("Grading was stopped."));
   return result;

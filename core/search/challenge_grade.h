@@ -29,9 +29,12 @@ Grade graded_as(Outcome outcome, Phrase reason);
 // The number of states after which the model checking of one search stops.
 std::uint64_t states_max_of(const Challenge& challenge);
 
+// Called often while a fix is graded, with an estimate that never decreases.
+using OnGradeProgress = std::function<void(std::uint64_t percent)>;
+
 // The searches use one thread, fixed seeds and the challenge's counts, so the grade is the same on
 // every machine unless the control stops them. Requires: the reference is valid.
 Grade grade(const Scenario& reference, const Setup& attempt, bool answers_impossible,
-            const SearchControl& control = {});
+            const SearchControl& control = {}, const OnGradeProgress& on_progress = {});
 
 }  // namespace netsplit::challenge

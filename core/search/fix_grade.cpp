@@ -56,11 +56,13 @@ Grade in_other_workload(Grade failure) {
 
 class FixGrader {
  public:
-  FixGrader(const Scenario& reference, Setup fix, const SearchControl& control)
+  FixGrader(const Scenario& reference, Setup fix, const SearchControl& control,
+            const OnGradeProgress& on_progress)
       : reference_(reference),
         challenge_(*reference.challenge),
         fix_(std::move(fix)),
-        control_(control) {}
+        control_(control),
+        on_progress_(on_progress) {}
 
   Grade grade() {
     const Replay own = replay(reference_, fix_, control_);
@@ -136,7 +138,16 @@ class FixGrader {
     control.is_cancelled = [&] { return has_violation || control_.is_cancelled(); };
     return verify_scenario(scenario, request, control, [&](const VerifyReport& report) {
       has_violation = first_violated_in(report) != nullptr;
+      if (on_progress_) on_progress_(percent_done(request, report));
     });
+  }
+
+  // A search makes at most `runs_max` random runs, and as many with a single fault.
+  std::uint64_t percent_done(const VerifyRequest& request, const VerifyReport& report) const {
+    const bool has_untimed = !challenge_.timed && reference_.fault_model;
+    const std::uint64_t searches = (challenge_.workloads.size() + 1) * (has_untimed ? 2 : 1);
+    const std::uint64_t runs = report.random.runs + report.single_faults.runs;
+    return (100 * searches_done_ + 50 * runs / request.runs_max) / searches;
   }
 
   std::optional<Grade> failure_in(const Scenario& scenario, Phrase reason_of_violation) {
@@ -150,21 +161,22 @@ class FixGrader {
       return failure_with(std::move(reason_of_violation), *state, found.scenario.setup);
     }
     for (const VerifiedProperty& property : report.value().properties) {
-      if (property.status != VerifiedProperty::Status::not_tested) continue;
-      return graded_as(Outcome::failed,
-                       phrase("The requirement “{}” was not tested: {}.",
-                              {supplied(property.sentence), property.why_not_tested}));
+      if (property.status() != VerifiedProperty::Status::not_tested) continue;
+      return graded_as(Outcome::failed, phrase("The requirement “{}” was not tested: {}.",
+                                               {supplied(property.sentence),
+                                                verdict_from(property).why_not_tested}));
     }
     add_coverage(report.value());
     return std::nullopt;
   }
 
   void add_coverage(const VerifyReport& report) {
-    runs_ += report.random.runs;
+    ++searches_done_;
+    runs_ += report.random.runs + report.single_faults.runs;
     states_ += report.states;
     for (const VerifiedProperty& property : report.properties) {
       if (property.kind == PropertyKind::sometimes) continue;
-      const bool holds = property.status == VerifiedProperty::Status::holds;
+      const bool holds = property.status() == VerifiedProperty::Status::holds;
       is_exhaustive_ = is_exhaustive_ && holds && property.proof->is_complete();
     }
   }
@@ -173,7 +185,7 @@ class FixGrader {
     return joined(
         std::array{plural(challenge_.workloads.size() + 1, "The fix was tested with {} workload.",
                           "The fix was tested with {} workloads."),
-                   phrase("No violation was found in {} random runs and {} model-checked states.",
+                   phrase("No violation was found in {} runs and {} model-checked states.",
                           {count_phrase(runs_), count_phrase(states_)}),
                    is_exhaustive_
                        ? phrase("The model checker covered every run that the faults allow.")
@@ -185,6 +197,8 @@ class FixGrader {
   const Challenge& challenge_;
   Setup fix_;
   const SearchControl& control_;
+  const OnGradeProgress& on_progress_;
+  std::uint64_t searches_done_ = 0;
   std::uint64_t runs_ = 0;
   std::uint64_t states_ = 0;
   bool is_exhaustive_ = true;
@@ -192,7 +206,8 @@ class FixGrader {
 
 }  // namespace
 
-Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control) {
+Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control,
+                const OnGradeProgress& on_progress) {
   if (Phrase problem = forbidden_change(reference, attempt); !problem.empty())
     return graded_as(Outcome::rejected, std::move(problem));
   Setup fix = attempt;
@@ -200,7 +215,7 @@ Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchCon
     fix.code.text = std::make_shared<const std::string>(
         with_regions_of(*reference.setup.code.text, *attempt.code.text));
   }
-  return FixGrader(reference, std::move(fix), control).grade();
+  return FixGrader(reference, std::move(fix), control, on_progress).grade();
 }
 
 }  // namespace netsplit::challenge

@@ -8,6 +8,7 @@ namespace netsplit::challenge {
 
 // The grade means nothing if the control has stopped the searches.
 // Requires: the reference is a valid fix-it challenge.
-Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control);
+Grade grade_fix(const Scenario& reference, const Setup& attempt, const SearchControl& control,
+                const OnGradeProgress& on_progress);
 
 }  // namespace netsplit::challenge

@@ -129,8 +129,8 @@ class RegressionRunner {
         break;
       }
       // The saved faults may keep every call from succeeding, so only the design must be testable.
-      if (property.status == VerifiedProperty::Status::not_tested && start == test_.design.setup)
-        result_.why_not_tested = property.why_not_tested;
+      if (property.status() == VerifiedProperty::Status::not_tested && start == test_.design.setup)
+        result_.why_not_tested = verdict_from(property).why_not_tested;
     }
     return Done{};
   }

@@ -17,8 +17,6 @@
 namespace netsplit {
 namespace {
 
-using VerifyStatus = VerifiedProperty::Status;
-
 // The random runs get this share of the work, and a third of that goes to sweeps. The timed check
 // gets two thirds of the rest.
 constexpr std::uint64_t random_percent = 65;
@@ -29,6 +27,10 @@ constexpr std::uint32_t sweep_percent = 33;
 // The model checkers start first, because their counterexamples have the fewest faults.
 constexpr std::uint64_t head_start_work = 15'000;
 constexpr std::uint64_t simplifying_work = 80'000;
+// The single faults come before the random runs for the first of these numbers of steps. Up to the
+// second, they get one step for every two of the random runs, and then one for every sixteen.
+constexpr std::uint64_t single_fault_lead_steps = 80'000;
+constexpr std::uint64_t single_fault_shared_steps = 400'000;
 constexpr std::uint64_t run_work = 30;
 constexpr std::uint64_t compiled_step_work = 1;
 constexpr std::uint64_t script_step_work = 5;
@@ -41,6 +43,12 @@ bool is_listed(const std::vector<std::string>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 
+bool is_requested(const Scenario& scenario, const VerifyRequest& request,
+                  const PropertyState& state) {
+  return request.properties.empty() ? is_verified_by_default(scenario, state)
+                                    : is_listed(request.properties, state.name);
+}
+
 Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scenario,
                                                            const VerifyRequest& request) {
   const Result<std::unique_ptr<Session>> initial = make_session(scenario.setup);
@@ -50,19 +58,21 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
   std::vector<std::string> known;
   for (const PropertyState& state : initial.value()->properties()) {
     known.emplace_back(state.name);
-    if (request.properties.empty() ? !is_verified_by_default(scenario, state)
-                                   : !is_listed(request.properties, state.name))
-      continue;
+    // A script error voids every pass, so the searches always look for one.
+    if (!is_requested(scenario, request, state) && state.name != "no_fault") continue;
     VerifiedProperty& property = properties.emplace_back();
     property.name = state.name;
     property.sentence = state.sentence;
+    property.place = known.size() - 1;
     property.kind = state.kind;
     property.is_violation_expected = expected_of(scenario, state.name) == PropertyStatus::violated;
   }
   for (const std::string& name : request.properties) {
     if (!is_listed(known, name)) return Error{unknown_name(phrase("property"), name, known)};
   }
-  if (!properties.empty()) return properties;
+  for (const PropertyState& state : initial.value()->properties()) {
+    if (is_requested(scenario, request, state)) return properties;
+  }
   return Error{phrase("the scenario claims no property, so there is nothing to verify")};
 }
 
@@ -79,7 +89,8 @@ class Verifier {
     control_.bytes_max /= memory_shares;
     report_.properties = std::move(properties);
     options_ = {{}, scenario.fault_model, request.seed, request.runs_max, sweep_percent};
-    for (const VerifiedProperty& property : report_.properties) {
+    for (VerifiedProperty& property : report_.properties) {
+      property.allowed = possible_kinds(findings_.rules_of(property));
       if (property.kind != PropertyKind::sometimes) options_.properties.push_back(property.name);
     }
   }
@@ -90,30 +101,41 @@ class Verifier {
     if (!random) return random.failure();
     random_ = std::move(random).value();
     report_.is_fruitless = random_->activity().is_fruitless;
-    TimedChecks timed(findings_, random_->activity(), control_, report_);
+    // The untimed check leaves the fault model, so the code that it reaches does not count.
+    SearchControl probed = control_;
+    probed.execute = timed_probe_.watching(control_.execute);
+    TimedChecks timed(findings_, random_->activity(), probed, report_);
     UntimedChecks untimed(findings_, control_, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
-    while (take_random_turn() && is_running()) {
-    }
+    while (take_random_turn() && is_running()) exclude_decided();
+    single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
+                           random_->judge(), control_);
+    exclude_decided();
     while (const std::optional<Turn> turn = next_turn(timed, untimed)) {
       switch (*turn) {
         case Turn::random:
           take_random_turn();
           break;
-        case Turn::timed:
+        case Turn::single_faults:
+          take_single_fault_turn();
+          break;
+        case Turn::timed: {
+          const ProbeScope scope(&timed_probe_);
           charge(timed_, timed.advance(checker_turn_work));
           break;
+        }
         case Turn::untimed:
           charge(untimed_, untimed.advance(checker_turn_work));
           break;
       }
+      exclude_decided();
     }
     conclude();
     return std::move(report_);
   }
 
  private:
-  enum class Turn : std::uint8_t { random, timed, untimed };
+  enum class Turn : std::uint8_t { single_faults, random, timed, untimed };
   struct Account {
     std::uint64_t work = 0;
     std::int64_t elapsed_ms = 0;
@@ -141,10 +163,14 @@ class Verifier {
         random_->activity().goes_idle && timed.faults() <= 1 && !has_violation();
     const std::uint64_t checked = spent(timed_) + spent(untimed_);
     const std::uint64_t percent = is_first_proof_near ? early_random_percent : random_percent;
-    const std::uint64_t due =
-        (checked - std::min(checked, head_start_work)) * percent / (100 - percent);
+    const std::uint64_t lead = checked - std::min(checked, head_start_work);
     const bool running = is_running();
-    if (running && spent(random_account_) < due) return Turn::random;
+    const bool has_lead = single_faults_lead();
+    const Turn simulation =
+        has_lead || are_single_faults_due() ? Turn::single_faults : Turn::random;
+    const bool is_behind = has_lead ? spent(single_fault_lead_) < 2 * lead
+                                    : spent(random_account_) < lead * percent / (100 - percent);
+    if (running && is_behind) return simulation;
 
     const bool may_check = running && report_.states < request_.states_max;
     const std::uint64_t timed_share = is_first_proof_near ? 8 : 2;
@@ -153,35 +179,100 @@ class Verifier {
         untimed.is_in_check() || !timed.has_work() || timed_share * spent(untimed_) < spent(timed_);
     if (may_check && untimed.has_work() && is_untimed_due) return Turn::untimed;
     if (timed.has_work() && (may_check || may_simplify())) return Turn::timed;
-    if (running) return Turn::random;
+    const bool seeks_single_fault =
+        has_lead && !control_.should_stop() &&
+        std::any_of(report_.properties.begin(), report_.properties.end(), has_several_faults);
+    if (running || seeks_single_fault) return simulation;
     return std::nullopt;
+  }
+
+  // With a fixed amount of work, the stage makes fewer runs than the fuzzer.
+  std::uint64_t single_fault_runs_left() const {
+    return request_.runs_max - std::min(request_.runs_max, single_faults_->report().runs + 1);
+  }
+  bool has_single_faults() const {
+    return single_faults_->has_work() && single_fault_runs_left() > 0;
+  }
+  bool single_faults_lead() const {
+    const bool is_late = control_.deadline_ms && 2 * switched_ms_ >= *control_.deadline_ms;
+    return has_single_faults() && report_.single_faults.steps < single_fault_lead_steps && !is_late;
+  }
+  bool are_single_faults_due() const {
+    const std::uint64_t random_steps = report_.random.steps;
+    return has_single_faults() &&
+           single_faults_->report().steps <
+               lead_steps_ + std::max(std::min(random_steps / 2, single_fault_shared_steps),
+                                      random_steps / 16);
+  }
+
+  static bool has_several_faults(const VerifiedProperty& property) {
+    return property.counterexample && property.counterexample->faults > 1;
+  }
+
+  void exclude_decided() {
+    for (const VerifiedProperty& property : report_.properties) {
+      if (!property.counterexample && property.obstacle.empty()) continue;
+      random_->exclude(property.name);
+      if (!single_faults_) continue;
+      single_faults_->exclude_from_outages(property.name);
+      if (!has_several_faults(property)) single_faults_->exclude(property.name);
+    }
+  }
+
+  template <class Report>
+  std::uint64_t work_between(const Report& before, const Report& after) const {
+    const std::uint64_t step_work =
+        scenario_.setup.code.text != nullptr ? script_step_work : compiled_step_work;
+    return (after.steps - before.steps) * step_work + (after.runs - before.runs) * run_work;
+  }
+
+  // Copies what the simulated runs have shown into each property's record.
+  void record_runs(std::optional<fuzz::Finding> finding, Counterexample::Source source) {
+    for (VerifiedProperty& property : report_.properties) {
+      const fuzz::RunTally::Property random = random_->tally().properties[property.place];
+      fuzz::RunTally::Property single;
+      if (single_faults_) single = single_faults_->tally().properties[property.place];
+      property.random_runs_made = report_.random.runs;
+      property.random_runs = random.runs;
+      property.single_fault_runs = single.runs;
+      property.struck = (random.struck | single.struck) & property.allowed;
+      property.has_undecided_runs =
+          random.is_undecided || single.is_undecided ||
+          (property.kind != PropertyKind::always && report_.random.runaway_runs > 0);
+    }
+    if (!finding) return;
+    VerifiedProperty& property = *findings_.find(finding->property);
+    if (!findings_.offer(property, std::move(finding->setup), source))
+      property.obstacle = phrase("a run violated it, but did not do so again");
+  }
+
+  void take_single_fault_turn() {
+    const bool has_lead = single_faults_lead();
+    const fuzz::SingleFaultReport before = report_.single_faults;
+    const std::uint64_t runs = 2 * std::clamp<std::uint64_t>(before.runs / 8, 1, 16);
+    record_runs(single_faults_->run_round(std::min(runs, single_fault_runs_left())),
+                Counterexample::Source::single_fault);
+    report_.single_faults = single_faults_->report();
+    if (has_lead) lead_steps_ = report_.single_faults.steps;
+    charge(has_lead ? single_fault_lead_ : random_account_,
+           work_between(before, report_.single_faults));
   }
 
   // Returns whether the round found a violation.
   bool take_random_turn() {
-    for (const VerifiedProperty& property : report_.properties) {
-      if (property.status != VerifyStatus::no_violation) random_->exclude(property.name);
-    }
     random_has_ended_ = !random_->run_round();
-    const fuzz::Report& latest = random_->report();
-    const std::uint64_t step_work =
-        scenario_.setup.code.text != nullptr ? script_step_work : compiled_step_work;
-    const std::uint64_t work = (latest.steps - report_.random.steps) * step_work +
-                               (latest.runs - report_.random.runs) * run_work;
-    report_.random = latest;
-    std::optional<fuzz::Finding> finding = std::exchange(report_.random.finding, std::nullopt);
-    if (finding) {
-      VerifiedProperty& property = *findings_.find(finding->property);
-      if (!findings_.offer(property, std::move(finding->setup), Counterexample::Source::random_run))
-        set_not_tested(property, phrase("a random run violated it, but did not do so again"));
-    }
-    for (VerifiedProperty& property : report_.properties) {
-      if (property.kind == PropertyKind::sometimes && report_.random.runs > 0 &&
-          !is_listed(report_.random.not_reached, property.name))
-        property.status = VerifyStatus::reached;
-    }
+    const std::uint64_t work = work_between(report_.random, random_->report());
+    report_.random = random_->report();
+    const bool has_finding = report_.random.finding.has_value();
+    record_runs(std::exchange(report_.random.finding, std::nullopt),
+                Counterexample::Source::random_run);
     charge(random_account_, work);
-    return finding.has_value();
+    return has_finding;
+  }
+
+  bool is_reported(const VerifiedProperty& property) const {
+    return property.counterexample ||
+           is_requested(scenario_, request_, random_->initial().properties()[property.place]);
   }
 
   bool is_decided() const {
@@ -189,20 +280,20 @@ class Verifier {
     bool any_passing = false;
     bool is_error_check_open = false;
     for (const VerifiedProperty& property : report_.properties) {
-      const bool is_open = VerifyFindings::is_open(property);
+      const bool is_open = property.is_open() && is_reported(property);
       if (property.name == "no_fault" && report_.properties.size() > 1) {
         is_error_check_open = is_open;
         continue;
       }
       if (has_handler_error()) continue;
       any_open = any_open || is_open;
-      any_passing = any_passing || property.status == VerifyStatus::no_violation ||
-                    property.status == VerifyStatus::reached;
+      any_passing = any_passing || (!property.counterexample && property.obstacle.empty());
     }
     // Nobody waits for the verdict on script errors once every other property has failed.
     const bool has_no_other_verdict = !any_passing && !is_error_check_open;
     if (any_open || (any_passing && is_error_check_open)) return false;
-    return has_no_other_verdict || report_.random.runs >= runs_min;
+    const std::uint64_t runs = report_.random.runs + (any_passing ? 0 : report_.single_faults.runs);
+    return has_no_other_verdict || runs >= runs_min;
   }
 
   bool is_running() const { return !random_has_ended_ && !is_decided() && !control_.should_stop(); }
@@ -215,73 +306,15 @@ class Verifier {
                        [&](const VerifiedProperty& one) { return findings_.wants_simpler(one); });
   }
 
-  static void set_not_tested(VerifiedProperty& property, Phrase why) {
-    property.status = VerifyStatus::not_tested;
-    property.why_not_tested = std::move(why);
-    property.proof.reset();
-  }
-
-  // Without requests, a protocol may still do all its work by itself, as in a leader election.
-  bool needs_request(const VerifiedProperty& property) const {
-    if (!lacks_requests(scenario_.setup) || property.name == "no_fault") return false;
-    const std::vector<fuzz::Handler>& not_run = report_.random.handlers_not_run;
-    const auto count = [&](fuzz::Handler::Kind kind) {
-      return std::count_if(not_run.begin(), not_run.end(),
-                           [&](const fuzz::Handler& handler) { return handler.kind == kind; });
-    };
-    const ProtocolInfo& protocol = *protocol_of(scenario_.setup).value().info;
-    const std::int64_t idle_messages = count(fuzz::Handler::Kind::message);
-    const auto count_own = [](const auto& infos) {
-      return std::count_if(infos.begin(), infos.end(),
-                           [](const auto& info) { return !info.is_built_in; });
-    };
-    const bool is_idle = idle_messages == count_own(protocol.messages) &&
-                         count(fuzz::Handler::Kind::timer) == count_own(protocol.timers);
-    return is_idle || property.name == "linearizable" ||
-           (scenario_.id.empty() && idle_messages > 0);
-  }
-
   bool has_violation() const {
     return std::any_of(report_.properties.begin(), report_.properties.end(),
                        [](const VerifiedProperty& one) { return one.counterexample.has_value(); });
   }
 
   bool has_handler_error() const {
-    return std::any_of(report_.properties.begin(), report_.properties.end(),
-                       [](const VerifiedProperty& one) {
-                         return one.name == "no_fault" && one.status == VerifyStatus::violated;
-                       });
-  }
-
-  void conclude(VerifiedProperty& property) const {
-    const fuzz::Report& random = report_.random;
-    const bool needs_whole_run = property.kind != PropertyKind::always;
-    property.runs = needs_whole_run ? random.complete_runs : random.runs;
-    const std::optional<Proof>& proof = property.proof;
-    if (random.runs > 0 && needs_request(property)) {
-      set_not_tested(property, phrase("no request was made; add one to the scenario's schedule"));
-    } else if (has_handler_error()) {
-      set_not_tested(property, phrase("a handler fails; fix that error first"));
-    } else if (proof && proof->is_exact &&
-               (proof->faults > 0 || (proof->reaches_model_limit && proof->sampled == 0))) {
-      property.status = VerifyStatus::holds;
-    } else if (random.runs == 0 && report_.stop == VerifyReport::Stop::time) {
-      set_not_tested(property,
-                     phrase("the time ran out during the scenario's own run; if the scenario is "
-                            "small, look for an endless loop of messages or timers"));
-    } else if (property.runs < 2) {
-      set_not_tested(property,
-                     report_.stop == VerifyReport::Stop::time
-                         ? phrase("the time ran out before a run with faults had ended")
-                         : phrase("the search stopped before a run with faults had ended"));
-    } else if (property.kind == PropertyKind::sometimes) {
-      set_not_tested(property, plural(random.runs, "it was not reached in {} random run",
-                                      "it was not reached in {} random runs"));
-    } else if (is_listed(random.undecided, property.name) ||
-               (needs_whole_run && random.runaway_runs > 0)) {
-      set_not_tested(property,
-                     phrase("some runs took too many steps to decide it, which may be a livelock"));
-    }
+    return std::any_of(
+        report_.properties.begin(), report_.properties.end(),
+        [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
   }
 
   void conclude() {
@@ -290,11 +323,37 @@ class Verifier {
                    : control_.is_cancelled()   ? Stop::cancelled
                    : control_.is_out_of_time() ? Stop::time
                                                : Stop::runs;
-    for (VerifiedProperty& property : report_.properties) {
-      if (property.status == VerifyStatus::no_violation) conclude(property);
-      NETSPLIT_ASSERT((property.status == VerifyStatus::violated) ==
-                      property.counterexample.has_value());
+    report_.single_faults = single_faults_->report();
+    const Session& initial = random_->initial();
+    fuzz::ScriptCoverage coverage = random_->tally().coverage;
+    coverage.merge(single_faults_->tally().coverage);
+    coverage.merge(timed_probe_.coverage());
+    report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
+    for (std::size_t i = 0; i < initial.properties().size(); ++i) {
+      const std::string_view name = initial.properties()[i].name;
+      if (is_listed(report_.random.not_reached, name) &&
+          single_faults_->tally().properties[i].runs == 0)
+        report_.not_reached.emplace_back(name);
     }
+    const Exercised exercised{scenario_,
+                              initial,
+                              findings_.all_rules().front(),
+                              coverage,
+                              report_.single_faults.longest_us,
+                              fuzz::affordable_fault_us(random_->activity())};
+    report_.calls = tried_calls(exercised);
+    report_.untried = untried_conditions(exercised);
+    for (VerifiedProperty& property : report_.properties) {
+      property.stop = report_.stop;
+      if (!property.obstacle.empty()) continue;
+      if (has_handler_error()) {
+        property.obstacle = phrase("a handler fails; fix that error first");
+      } else if (report_.random.runs > 0) {
+        property.obstacle = why_vacuous(exercised, property.place);
+      }
+    }
+    std::erase_if(report_.properties,
+                  [&](const VerifiedProperty& one) { return !is_reported(one); });
   }
 
   const Scenario& scenario_;
@@ -307,7 +366,11 @@ class Verifier {
   fuzz::Options options_;
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
-  Account random_account_;
+  std::optional<fuzz::SingleFaultStage> single_faults_;
+  fuzz::SharedProbe timed_probe_;
+  std::uint64_t lead_steps_ = 0;
+  Account single_fault_lead_;
+  Account random_account_;  // includes the single faults after their lead
   Account timed_;
   Account untimed_;
   std::optional<std::uint64_t> simplifying_since_;
@@ -334,7 +397,7 @@ RunVerdict VerifyReport::verdict() const {
   RunVerdict verdict = RunVerdict::as_expected;
   for (const VerifiedProperty& property : properties) {
     if (property.fails()) return RunVerdict::not_as_expected;
-    if (property.status == VerifyStatus::not_tested) verdict = RunVerdict::undecided;
+    if (property.status() == VerifiedProperty::Status::not_tested) verdict = RunVerdict::undecided;
   }
   return verdict;
 }

@@ -8,15 +8,23 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
+#include "core/search/fault_address.h"
 
 namespace netsplit {
 namespace {
 
-constexpr std::uint64_t fault_complexity = 4;  // in steps
+// A changed link strikes any number of messages at random.
+constexpr std::uint64_t faults_of_changed_links = 3;
+
+bool is_simpler(const Counterexample& a, const Counterexample& b) {
+  return std::pair(a.faults, a.explanation.run_steps) <
+         std::pair(b.faults, b.explanation.run_steps);
+}
 
 // Such entries pick a timer's duration, a handler's choices or the order of simultaneous events.
 // They are valid only in the run that they were written for, so that run cannot be shrunk.
@@ -59,11 +67,6 @@ const check::FaultRules& VerifyFindings::rules_of(const VerifiedProperty& proper
   return rules_.front().model().covers(property.name) ? rules_.front() : rules_.back();
 }
 
-bool VerifyFindings::is_open(const VerifiedProperty& property) {
-  return property.status == VerifiedProperty::Status::no_violation &&
-         !(property.proof && property.proof->is_complete());
-}
-
 bool VerifyFindings::wants_simpler(const VerifiedProperty& property) const {
   return simplifiable_.contains(&property);
 }
@@ -80,24 +83,79 @@ Setup VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
 }
 
 bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample::Source source) {
+  using Source = Counterexample::Source;
+  const bool is_timed = source == Source::timed_check;
   const bool may_replace =
-      source == Counterexample::Source::timed_check && simplifiable_.erase(&property) > 0;
-  if (property.status != VerifiedProperty::Status::no_violation && !may_replace) return true;
-  const check::FaultRules& rules = rules_of(property);
-  // The fuzzer has already waited for the recovery of its runs. The timed check has replayed its
-  // runs, which is enough for a safety property.
-  const bool is_timed = source == Counterexample::Source::timed_check;
-  const bool needs_confirmation = source == Counterexample::Source::untimed_check ||
-                                  (is_timed && property.kind != PropertyKind::always);
-  if (needs_confirmation &&
-      !fuzz::is_confirmed({property.name, property.kind, run}, make_session, control_)) {
-    if (is_timed && !may_replace && control_.should_stop()) {
-      property.status = VerifiedProperty::Status::not_tested;
-      property.why_not_tested = phrase("the search stopped before it could confirm a violation");
-      property.proof.reset();
-    }
+      is_timed ? simplifiable_.erase(&property) > 0 : source == Source::single_fault;
+  if (property.counterexample ? !may_replace : !property.obstacle.empty()) return true;
+  // The simulated runs have already waited for a recovery. The timed check has replayed its runs,
+  // which is enough for a safety property.
+  if (is_timed && property.kind != PropertyKind::always && !confirm(property, run)) return false;
+  if (source == Source::untimed_check &&
+      !fuzz::is_confirmed({property.name, property.kind, run}, make_session, control_))
     return false;
+  return accept(property, std::move(run), source);
+}
+
+// A violation that the search has no time to confirm must not turn into a pass.
+bool VerifyFindings::confirm(VerifiedProperty& property, const Setup& run) const {
+  if (fuzz::is_confirmed({property.name, property.kind, run}, make_session, control_)) return true;
+  if (control_.should_stop())
+    property.obstacle = phrase("the search stopped before it could confirm a violation");
+  return false;
+}
+
+// A safety counterexample ends at its violation, and may lack requests and the ends of its faults.
+Setup VerifyFindings::continued(const VerifiedProperty& violated) const {
+  const Setup& own = scenario_.setup;
+  Setup run = violated.counterexample->found.scenario.setup;
+  if (violated.kind != PropertyKind::always) return run;
+  run = with_ended_outages(std::move(run), own, rules_.front().crashes_are_permanent());
+  if (run.network != own.network || run.links != own.links) {
+    for (Input& entry : check::entries_restoring_links(own, run.until_us))
+      check::insert_by_time(run.script, std::move(entry));
   }
+  for (const Input& entry : own.script) {
+    const auto is_same = [&](const Input& other) {
+      return other.action == entry.action && other.groups == entry.groups &&
+             other.name == entry.name && other.arguments == entry.arguments;
+    };
+    if (entry.at_us > run.until_us || std::none_of(run.script.begin(), run.script.end(), is_same))
+      check::insert_by_time(run.script, entry);
+  }
+  run.until_us += own.until_us;
+  return run;
+}
+
+void VerifyFindings::judge_other_properties(const VerifiedProperty& violated) {
+  const auto is_unsettled = [](const VerifiedProperty& one) {
+    return !one.counterexample && one.obstacle.empty() && one.kind != PropertyKind::sometimes;
+  };
+  if (violated.name == "no_fault") return;
+  const Counterexample& counterexample = *violated.counterexample;
+  const Setup& shown = counterexample.found.scenario.setup;
+  for (VerifiedProperty& other : report_.properties) {
+    if (is_unsettled(other) && other.kind == PropertyKind::always &&
+        counterexample.found.properties[other.place].standing == PropertyStatus::violated &&
+        !rules_of(other).exceeded_by(shown))
+      accept(other, shown, counterexample.source);
+  }
+  // A drifting clock would never return to normal in the continued run.
+  const bool faults_end = violated.kind != PropertyKind::always ||
+                          (counterexample.injected & set_of(check::FaultKind::clock_drift)) == 0;
+  const Setup run = continued(violated);
+  const std::unique_ptr<Session> replay = make_session(run).value();
+  if (!finish_run(*replay, control_)) return;
+  for (VerifiedProperty& other : report_.properties) {
+    if (is_unsettled(other) && (faults_end || other.kind == PropertyKind::always) &&
+        replay->properties()[other.place].standing == PropertyStatus::violated &&
+        !rules_of(other).exceeded_by(run, replay->counters()) && confirm(other, run))
+      accept(other, run, counterexample.source);
+  }
+}
+
+bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexample::Source source) {
+  const check::FaultRules& rules = rules_of(property);
   // A run that follows an untimed path has many delays, most of which do not matter.
   const bool is_inside = !rules.exceeded_by(run);
   run = shrunk(property, std::move(run), is_inside ? &rules : nullptr);
@@ -109,17 +167,12 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
       found_scenario(scenario_, run, shrunk_title(scenario_, property.name),
                      property.kind == PropertyKind::always);
   NETSPLIT_ASSERT(found.ok());
-  const std::vector<PropertyState>& states = found.value().properties;
-  const auto state = std::find_if(states.begin(), states.end(), [&](const PropertyState& one) {
-    return one.name == property.name;
-  });
-  if (state->standing != PropertyStatus::violated) return false;
+  const PropertyState& state = found.value().properties[property.place];
+  if (state.standing != PropertyStatus::violated) return false;
   property.proof.reset();
-  if (is_faulty(state->witness)) {
-    if (may_replace) return true;
-    property.status = VerifiedProperty::Status::not_tested;
-    property.why_not_tested = phrase("the property cannot be evaluated: {}",
-                                     {state->witness.why.substr(faulty_words.size())});
+  if (is_faulty(state.witness)) {
+    property.obstacle = phrase("the property cannot be evaluated: {}",
+                               {state.witness.why.substr(faulty_words.size())});
     return true;
   }
   Counterexample counterexample;
@@ -136,7 +189,7 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
                                 "does not satisfy the property either.")},
         " ");
   }
-  if (may_replace && property.counterexample->complexity < counterexample.complexity) return true;
+  if (property.counterexample && is_simpler(*property.counterexample, counterexample)) return true;
   if (source != Counterexample::Source::timed_check && counterexample.injected != 0)
     simplifiable_.insert(&property);
   // Unless a fault model says which faults the timing must survive, "holds in time" excuses all.
@@ -145,7 +198,7 @@ bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample
     property.is_violation_expected = !has_model && counterexample.injected != 0;
   }
   property.counterexample = std::move(counterexample);
-  property.status = VerifiedProperty::Status::violated;
+  judge_other_properties(property);
   return true;
 }
 
@@ -154,26 +207,30 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
   const Setup& run = counterexample.found.scenario.setup;
   counterexample.explanation = explain_run(*make_session(run).value(), property.name);
   counterexample.remark = counterexample.explanation.left_out;
-  // A changed link strikes messages at random, which is harder to follow than single faults.
   const Setup& own = scenario_.setup;
-  const auto is_added = [&](const Input& entry) {
-    return entry.action != Action::request && !rules_of(property).is_normal_latency(run, entry) &&
+  const auto is_injected = [&](const Input& entry) {
+    const bool begins_fault = check::counted_kind(entry.action) ||
+                              check::cuts_links(entry.action) ||
+                              (entry.action == Action::clock_drift && entry.ppm != 0);
+    return begins_fault && !rules_of(property).is_normal_latency(run, entry) &&
            std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
   };
-  const bool changes_links = counterexample.source == Counterexample::Source::random_run &&
-                             (run.network != own.network || run.links != own.links);
-  const auto added =
-      static_cast<std::uint64_t>(std::count_if(run.script.begin(), run.script.end(), is_added));
-  counterexample.complexity =
-      counterexample.explanation.run_steps + fault_complexity * (added + (changes_links ? 3 : 0));
+  if (counterexample.injected == 0) return;
+  counterexample.faults =
+      static_cast<std::uint64_t>(std::count_if(run.script.begin(), run.script.end(), is_injected));
+  if (counterexample.source == Counterexample::Source::random_run &&
+      (run.network != own.network || run.links != own.links))
+    counterexample.faults += faults_of_changed_links;
 }
 
-void VerifyFindings::offer(VerifiedProperty& property, const Proof& proof) {
+void VerifyFindings::offer(VerifiedProperty& property, Proof proof) const {
   const auto strength = [](const Proof& one) {
     return std::tuple(one.is_complete(), one.is_exact && one.faults > 0, one.faults,
-                      one.reaches_model_limit, !one.assumes_partial_synchrony, one.until_us);
+                      one.reaches_model_limit, !one.assumes_partial_synchrony, one.until_us,
+                      !one.assumes_exact_latencies);
   };
-  if (property.status != VerifiedProperty::Status::no_violation) return;
+  if (property.counterexample) return;
+  proof.has_one_workload = !scenario_.setup.workload.empty();
   if (!property.proof || strength(proof) > strength(*property.proof)) property.proof = proof;
 }
 

@@ -24,20 +24,22 @@ class VerifyFindings {
   const std::vector<check::FaultRules>& all_rules() const { return rules_; }
   const check::FaultRules& rules_of(const VerifiedProperty& property) const;
 
-  // Whether a search can still change the property's verdict.
-  static bool is_open(const VerifiedProperty& property);
-
   // Whether the timed check should look for a counterexample with fewer faults.
   bool wants_simpler(const VerifiedProperty& property) const;
 
   // Returns false if the run does not violate the property, or stays outside its fault model, or if
-  // the search is stopped before that is known.
+  // the search is stopped before that is known. The run is then judged against all other
+  // properties.
   bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
   // Keeps the stronger of this proof and the property's present one.
-  static void offer(VerifiedProperty& property, const Proof& proof);
+  void offer(VerifiedProperty& property, Proof proof) const;
 
  private:
   Setup shrunk(const VerifiedProperty& property, Setup run, const check::FaultRules* rules) const;
+  bool confirm(VerifiedProperty& property, const Setup& run) const;
+  bool accept(VerifiedProperty& property, Setup run, Counterexample::Source source);
+  void judge_other_properties(const VerifiedProperty& violated);
+  Setup continued(const VerifiedProperty& violated) const;
   void describe_steps(const VerifiedProperty& property, Counterexample& counterexample) const;
 
   const Scenario& scenario_;

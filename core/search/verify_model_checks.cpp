@@ -30,15 +30,6 @@ constexpr std::uint64_t stage_work = 300;
 constexpr FaultSet counted_kinds = set_of(FaultKind::loss, FaultKind::duplicate, FaultKind::crash);
 constexpr FaultSet timing_kinds = set_of(FaultKind::reorder, FaultKind::pause);
 
-FaultSet possible_kinds(const check::FaultRules& rules) {
-  FaultSet kinds = 0;
-  for (std::uint32_t i = 0; i < check::fault_kinds; ++i) {
-    const auto kind = static_cast<FaultKind>(i);
-    if (rules.allowance(kind).count != 0 || rules.happens_by_chance(kind)) kinds |= set_of(kind);
-  }
-  return kinds;
-}
-
 // The most faults of these kinds that one run can have.
 std::uint32_t model_limit(const check::FaultRules& rules, FaultSet kinds) {
   std::uint32_t sum = 0;
@@ -58,10 +49,10 @@ Proof proof_of(const check::FaultRules& rules, std::uint32_t faults, FaultSet co
                FaultSet free, bool needs_no_more) {
   const FaultSet possible = possible_kinds(rules);
   Proof proof;
-  proof.covered = possible & (counted | free);
-  proof.sampled = possible & ~proof.covered;
+  proof.explored = possible & (counted | free);
+  proof.unexplored = possible & ~proof.explored;
   proof.reaches_model_limit = needs_no_more || faults >= model_limit(rules, counted & possible);
-  proof.faults = proof.reaches_model_limit ? model_limit(rules, proof.covered) : faults;
+  proof.faults = proof.reaches_model_limit ? model_limit(rules, proof.explored) : faults;
   return proof;
 }
 
@@ -141,7 +132,7 @@ std::uint64_t CheckSeries::advance(std::uint64_t work) {
 }
 
 bool CheckSeries::is_wanted(const VerifiedProperty& property) const {
-  return (VerifyFindings::is_open(property) || (is_timed_ && findings_.wants_simpler(property))) &&
+  return (property.is_open() || (is_timed_ && findings_.wants_simpler(property))) &&
          !beyond_.contains(property.name);
 }
 
@@ -240,7 +231,7 @@ void TimedChecks::conclude(const check::CheckReport& report) {
   if (!proves_liveness) derive_proof(report);
   for (VerifiedProperty* property : attempt_.properties) {
     if (has_held(checked_as(report, *property)) && !(proves_liveness && report.passes_end))
-      VerifyFindings::offer(*property, proof_);
+      findings_.offer(*property, proof_);
   }
   if (!proves_liveness && (faults_ == 1 || exhausted_.contains(attempt_.rules)) &&
       activity_.goes_idle && !report.passes_end)
@@ -256,6 +247,7 @@ void TimedChecks::derive_proof(const check::CheckReport& report) {
       proof_of(rules, faults_, counted_kinds | timing_kinds,
                report.reads_clock ? 0 : set_of(FaultKind::clock_step), !report.uses_all_faults);
   proof.until_us = report.passes_end ? attempt_.setup.until_us : never_us;
+  proof.assumes_exact_latencies = has_exact_latencies(setup_, rules);
   proof.is_exact = !report.uses_grid && report.limits.empty();
   const FaultSet tried_clock_kinds =
       injected & (report.reads_clock ? clock_kinds : set_of(FaultKind::clock_drift));
@@ -320,7 +312,7 @@ void UntimedChecks::conclude(const check::CheckReport& report) {
     const bool is_proved = !is_bounded || (property->kind == PropertyKind::finally &&
                                            stage.repeats == verified_repeats_max);
     if (is_proved && report.limits.empty() && has_held(checked_as(report, *property)))
-      VerifyFindings::offer(*property, proof);
+      findings_.offer(*property, proof);
   }
   const std::uint64_t states_max = std::max(first_states_max, 4 * report.exploration.distinct);
   if (is_bounded && stage.repeats < verified_repeats_max)

@@ -213,6 +213,7 @@ const consumer_offsets = {
     'keyed by offset alone': [record_id, 'record.offset'],
     'keyed by value': [record_id, '`${account}-${amount}`'],
     'handles only the first record': ['of records', 'of records.slice(0, 1)', commit, 'await topic.commit(records.at(-1));'],
+    'commits in parallel': ['for (const record of records) {', 'await Promise.all(records.map(async (record) => {', `${commit}\n    }`, `${commit} }));`],
     'skips a failed record': [`      });\n      ${commit}`, `}).catch(() => {}); ${commit}`],
   },
   correct: {
@@ -247,6 +248,7 @@ const outbox = {
     'refuses everything': order_handler('throw new Failure("closed");'),
     'serves only order 1': [store, `if (order !== 1) throw new Failure("closed"); ${store}`],
     'marks before sending': [mark, '', ship, mark + ship],
+    'gives up after five attempts': [ship, `await ctx.retry(async () => { ${ship} }, { attempts: 5 }).catch(() => {});`],
     'marks every row': [mark, 'await db.update("orders", {}, { sent: true });'],
     'ends the relay after a failure': ['console.log(', 'return; console.log('],
     'ends the relay after one order': [mark, `${mark} return;`],

@@ -12,7 +12,7 @@ incident() {
     prints "✗ $2 ("
   done
   expect 0 verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict
-  prints "✓ $2: $5"
+  prints " $2: $5"
 }
 covered='holds in every run with up to'
 incident recharge charged_at_most_once flag key "$covered"

@@ -26,7 +26,7 @@ grep -q '"solution"' solved.json || fail "solve --out stored no solution"
 expect 0 solve fix-slow-page
 prints "A solution may change these parameters:"
 prints "the parameter \"batch\". A lower cost is better, and the cost must not exceed 16."
-prints "The fix was tested with 1 workload. No violation was found in 100 random runs"
+prints "The fix was tested with 1 workload. No violation was found in "
 
 # link_with MOVES [SED-EXPRESSION]
 link_with() {

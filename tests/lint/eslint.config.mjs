@@ -31,7 +31,7 @@ export default [
     },
   },
   {
-    files: ['tests/designs/corpus/*.js'],  // a design retries after a failure, and keeps the signatures of its twin
+    files: ['tests/designs/{corpus,verdicts}/*.js'],  // a design retries after a failure, and keeps the signatures of its twin
     rules: { 'no-empty': ['error', { allowEmptyCatch: true }], 'no-unused-vars': ['error', { args: 'none', caughtErrors: 'none' }] },
   },
 ];

@@ -133,7 +133,7 @@ Names violated_in_verify(const Scenario& scenario) {
   Names violated;
   for (const VerifiedProperty& property : report.properties) {
     CAPTURE(property.name);
-    CHECK(property.status != VerifiedProperty::Status::not_tested);
+    CHECK(property.status() != VerifiedProperty::Status::not_tested);
     if (!property.counterexample) continue;
     violated.insert(property.name);
     const Setup& run = property.counterexample->found.scenario.setup;

@@ -24,13 +24,13 @@ struct StatusSign {
   ImU32 ink;
 };
 
-StatusSign sign_of(PropertyStatus standing, bool expected) {
+StatusSign sign_of(PropertyStatus standing, bool expected, bool is_sampled) {
   const Palette& p = palette();
   switch (standing) {
     case PropertyStatus::violated:
       return {Icon::cross, expected ? p.orange : p.vermilion};
     case PropertyStatus::holds:
-      return {Icon::check, p.green};
+      return {is_sampled ? Icon::tilde : Icon::check, p.green};
     case PropertyStatus::open:
       break;
   }
@@ -237,7 +237,7 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   const JobFinding& finding = task.result->findings[index];
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
-  const StatusSign sign = sign_of(finding.standing, finding.expected);
+  const StatusSign sign = sign_of(finding.standing, finding.expected, finding.is_sampled);
   if (kind == JobKind::verify) {
     property_row(column, sign.icon, sign.ink, finding.name.english(), translated(finding.verdict));
   } else {
@@ -284,7 +284,7 @@ void verdict_rows(Column& column, const JobResult& result) {
     for (std::size_t i = first; i < rows.size(); ++i) {
       if (rows[i]->remark != rows[first]->remark) continue;
       is_drawn[i] = true;
-      const StatusSign sign = sign_of(rows[i]->standing, true);
+      const StatusSign sign = sign_of(rows[i]->standing, true, rows[i]->is_sampled);
       property_row(column, sign.icon, sign.ink, rows[i]->name.english(),
                    translated(rows[i]->verdict));
     }
@@ -328,8 +328,11 @@ void checker_results(Workspace& workspace, Column& column) {
       std::none_of(result.findings.begin(), result.findings.end(), [](const JobFinding& one) {
         return one.standing == PropertyStatus::violated && !one.expected;
       });
+  const bool is_sampled = kind == JobKind::sweep || kind == JobKind::fuzz ||
+                          std::any_of(result.findings.begin(), result.findings.end(),
+                                      [](const JobFinding& one) { return one.is_sampled; });
   column.skip(4);
-  signed_text(column, sign_of(result.standing, expected), Type::title,
+  signed_text(column, sign_of(result.standing, expected, is_sampled), Type::title,
               headline_text(result.headline));
   column.skip(10);
   const bool shows_counterexample =

@@ -381,7 +381,7 @@ void verify_progress(Workspace& workspace, Column& column, const CheckerTask& ta
   progress_bar(column, static_cast<std::uint64_t>(at.elapsed_ms),
                static_cast<std::uint64_t>(task.request.time_ms_max));
   column.paragraph(Type::caption, palette().muted,
-                   t("{} and {} so far", {plural(at.done, "{} random run", "{} random runs"),
+                   t("{} and {} so far", {plural(at.done, "{} run", "{} runs"),
                                           plural(at.states, "{} state", "{} states")}));
   column.skip(8);
   if (cancelled) cancel_check(workspace, JobKind::verify);

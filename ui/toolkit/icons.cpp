@@ -225,6 +225,9 @@ void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 colo
     case Icon::check:
       g.path({{-5.5f, 0.4f}, {-1.6f, 4.2f}, {5.5f, -4.4f}}, false);
       break;
+    case Icon::tilde:
+      g.path({{-6, 1.5f}, {-4, -1.5f}, {-2, -1.8f}, {2, 1.8f}, {4, 1.5f}, {6, -1.5f}}, false);
+      break;
     case Icon::question:
       g.arc(0, -2.8f, 3.2f, -2.9f, 1.3f);
       g.line(0.9f, 0.2f, 0, 1.8f);

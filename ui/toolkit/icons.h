@@ -23,6 +23,7 @@ enum class Icon : std::uint8_t {
   pause_bars,
   cross,
   check,
+  tilde,
   question,
   warning,
   panel,

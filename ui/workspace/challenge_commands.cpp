@@ -95,6 +95,7 @@ Status start_searches(Workspace& workspace) {
   JobRequest request;
   request.kind = JobKind::challenge;
   request.scenario = challenge::attempt_at(play.reference, examined_setup(play), play.breaks());
+  play.percent_graded = 0;
   play.job = JobHandle(*workspace.host.jobs, write_job(request));
   return Done{};
 }
@@ -481,6 +482,7 @@ Scenario shared_attempt(const Workspace& workspace) {
 void follow_challenge(Workspace& workspace) {
   ChallengePlay& play = workspace.challenge;
   std::optional<Result<JobNews>> taken = play.job.take_news();
+  if (taken && taken->ok()) play.percent_graded = taken->value().progress.done;
   if (taken && !play.job.is_running()) {
     Result<JobNews>& news = *taken;
     if (news) play.searched = std::move(news.value().result);

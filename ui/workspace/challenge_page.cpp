@@ -134,6 +134,8 @@ class ChallengeText {
       result.text = play_.breaks()
                         ? t("The model checker is exploring every run with the allowed faults.")
                         : t("The fuzzer and the model checker are looking for a violation.");
+      if (play_.percent_graded > 0)
+        result.heading += " " + std::to_string(play_.percent_graded) + " %";
     } else if (const std::optional<JobResult>& searched = play_.searched) {
       result = {Tone::bad, translated(searched->headline), {}, {}};
       for (const JobFinding& finding : searched->findings) {

@@ -64,6 +64,7 @@ struct ChallengePlay {
   std::pair<std::uint64_t, std::uint64_t> messages_at;
 
   JobHandle job;  // of the running searches
+  std::uint64_t percent_graded = 0;
   std::optional<JobResult> searched;
 
   std::optional<Hop> hop;

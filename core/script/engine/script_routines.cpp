@@ -8,7 +8,8 @@
 namespace netsplit::script {
 namespace {
 
-constexpr std::size_t routine_bytes_max = 256 << 10;
+constexpr std::size_t shard_bytes_max = 32 << 10;
+constexpr std::size_t large_shard_bytes_max = 1 << 20;
 
 // It ends with the state.
 std::string occasion_of(const Node& node, NodeId self, const Happening& happening) {
@@ -39,12 +40,11 @@ void repeat(const Routine::Step& step, ScriptContext& context) {
   }
 }
 
-void notify_of_handler(const Declaration& declaration, NodeId self, const Happening& happening) {
-  if (happening.content == nullptr) return;
+Observation handler_ran(const Declaration& declaration, const Happening& happening) {
   std::int64_t number = static_cast<const Event*>(happening.content)->kind;
   if (happening.kind != Happening::Kind::message) number += std::ssize(declaration.messages);
   if (happening.kind == Happening::Kind::request) number += std::ssize(declaration.timers);
-  notify_probe(self, {Observation::Kind::handler_ran, nobody, number});
+  return {Observation::Kind::handler_ran, nobody, number};
 }
 
 }  // namespace
@@ -52,18 +52,14 @@ void notify_of_handler(const Declaration& declaration, NodeId self, const Happen
 void call_handler(Node& node, ScriptContext& context, const Happening& happening,
                   Routine* routine) {
   const Script& script = *context.params().script;
-  notify_of_handler(script.declaration(), context.self(), happening);
+  EngineSurroundings around(context, routine);
+  if (happening.content != nullptr) around.observe(handler_ran(script.declaration(), happening));
   const std::optional<Fault> fault =
-      script.interpreter().handle(EngineSurroundings(context, routine), node, happening);
+      script.interpreter().handle(std::move(around), node, happening);
   if (!fault) return;
   if (routine != nullptr) routine->repeats = false;
   context.withdraw();
   context.establish(script.fact_of(*fault));
-}
-
-void Routines::forget() {
-  known_.clear();
-  bytes_ = 0;
 }
 
 bool Routines::handle(Node& node, ScriptContext& context, const Happening& happening,
@@ -73,22 +69,32 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
   const auto has_changed = [&] {
     return std::string_view(occasion).substr(state_at) != node.content.bytes;
   };
-  if (const auto found = known_.find(occasion); found != known_.end()) {
-    node.content = found->second.state;
-    for (const Routine::Step& step : found->second.routine.steps) repeat(step, context);
+  Shard& shard = shared_->shards[std::hash<std::string>()(occasion) % shared_->shards.size()];
+  std::unique_lock lock(shard.guard);
+  if (const auto found = shard.known.find(occasion); found != shard.known.end()) {
+    const Known& known = found->second;
+    node.content = known.state;
+    for (const Routine::Step& step : known.routine.steps) repeat(step, context);
+    for (const Observation& one : known.routine.observations) notify_probe(context.self(), one);
     return has_changed();
   }
+  lock.unlock();
   Routine routine;
   routine.steps.reserve(4);
   call_handler(node, context, happening, &routine);
   output = std::exchange(routine.output, {});
   const bool changed = has_changed();
   if (!routine.repeats || happening.content == nullptr) return changed;
-  bytes_ += sizeof(Known) + occasion.capacity() + node.content.bytes.size();
+  lock.lock();
+  shard.bytes += sizeof(Known) + occasion.capacity() + node.content.bytes.size() +
+                 routine.observations.capacity() * sizeof(Observation);
   for (const Routine::Step& step : routine.steps)
-    bytes_ += sizeof step + step.event.content.bytes.size();
-  known_.emplace(std::move(occasion), Known{node.content, std::move(routine)});
-  if (bytes_ > routine_bytes_max) forget();
+    shard.bytes += sizeof step + step.event.content.bytes.size();
+  shard.known.emplace(std::move(occasion), Known{node.content, std::move(routine)});
+  if (shard.bytes > (shared_->is_large ? large_shard_bytes_max : shard_bytes_max)) {
+    shard.known.clear();
+    shard.bytes = 0;
+  }
   return changed;
 }
 

@@ -2,7 +2,11 @@
 // for neither time nor chance does the same whenever the same happens to the same state.
 #pragma once
 
+#include <array>
+#include <atomic>
 #include <cstddef>
+#include <memory>
+#include <mutex>
 #include <string>
 #include <unordered_map>
 
@@ -14,15 +18,12 @@ namespace netsplit::script {
 void call_handler(Node& node, ScriptContext& context, const Happening& happening,
                   Routine* routine = nullptr);
 
-// Of one run, and no part of it: a copy knows none.
+// A cache that is no part of a run. Its copies share their entries, and so must belong to worlds
+// with the same nodes and parameters. They may be used on different threads.
 class Routines {
  public:
-  Routines() = default;
-  Routines(const Routines&) {}
-  Routines& operator=(const Routines& other) {
-    if (this != &other) forget();
-    return *this;
-  }
+  // A search makes many similar runs, which is worth more memory.
+  void enlarge() { shared_->is_large = true; }
 
   // As call_handler. Returns whether the node's state has changed.
   bool handle(Node& node, ScriptContext& context, const Happening& happening, std::string& output);
@@ -32,10 +33,17 @@ class Routines {
     Packed state;  // afterwards
     Routine routine;
   };
-  void forget();
+  struct Shard {
+    std::mutex guard;
+    std::unordered_map<std::string, Known> known;  // by node, happening and state
+    std::size_t bytes = 0;
+  };
+  struct Shared {
+    std::array<Shard, 16> shards;
+    std::atomic<bool> is_large = false;
+  };
 
-  std::unordered_map<std::string, Known> known_;  // by node, happening and state
-  std::size_t bytes_ = 0;
+  std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };
 
 }  // namespace netsplit::script

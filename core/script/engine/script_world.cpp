@@ -2,6 +2,13 @@
 
 namespace netsplit::script {
 
+void ScriptWorld::restart(const Setup& setup) {
+  Routines routines = std::move(routines_);
+  *this = ScriptWorld(topology_, params(), setup);
+  routines_ = std::move(routines);
+  routines_.enlarge();
+}
+
 void ScriptWorld::handle(NodeId id, const Happening& happening, Recorder* recorder) {
   const std::optional<Fault> error = endless_calls_.before_handler(*this, id, happening);
   run<false>(id, happening, {}, recorder, [&](Node& node, Ctx& context) {

@@ -18,7 +18,7 @@ class ScriptWorld final : public HandlerWorld<Node, Event, Event, Parameters> {
               const Setup& setup)
       : HandlerWorld(parameters.script->types(), std::move(topology), parameters, setup) {}
 
-  void restart(const Setup& setup) override { *this = ScriptWorld(topology_, params(), setup); }
+  void restart(const Setup& setup) override;
 
   static bool same_event(const void* a, const void* b) { return same_timer(a, b); }
 

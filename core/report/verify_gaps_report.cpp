@@ -1,0 +1,135 @@
+#include "core/report/verify_gaps_report.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/report/fuzz_report.h"
+
+namespace netsplit {
+namespace {
+
+using fuzz::CallOutcome;
+
+// The calls that pass the test; empty if none does.
+template <class Test>
+Phrase calls_phrase(const VerifyReport& report, Test test) {
+  constexpr std::size_t named_max = 4;
+  std::vector<Phrase> names;
+  for (const TriedCall& call : report.calls) {
+    // Nothing awaits the rollback of a failed transaction.
+    if (call.request == "Rollback" && call.code.ends_with(".transaction")) continue;
+    Phrase name = call.file.empty() ? phrase("{} (line {})", {call.code, call.line})
+                                    : call.code + " (" + call.file + ":" + Phrase(call.line) + ")";
+    if (test(call) && (names.empty() || names.back() != name)) names.push_back(std::move(name));
+  }
+  if (names.size() <= named_max) return joined(names, ", ");
+  return phrase("{} and {} more",
+                {joined(std::span(names).first(named_max), ", "), names.size() - named_max});
+}
+
+Phrase calls_without(const VerifyReport& report, CallOutcome outcome) {
+  return calls_phrase(report, [&](const TriedCall& call) {
+    const auto found = call.outcomes.find(outcome);
+    return !call.request.empty() && found != call.outcomes.end() && !found->second;
+  });
+}
+
+// Faults that the same calls lack share a clause.
+Phrase missing_faults_phrase(const VerifyReport& report) {
+  const std::pair<CallOutcome, Phrase> faults[] = {
+      {CallOutcome::request_lost, phrase("a lost request")},
+      {CallOutcome::response_lost, phrase("a lost response")},
+      {CallOutcome::took_effect_late, phrase("a late effect")},
+      {CallOutcome::crash_after, phrase("a crash of the caller")}};
+  std::map<std::string, std::pair<Phrase, std::vector<Phrase>>> by_calls;
+  for (const auto& [outcome, name] : faults) {
+    Phrase calls = calls_without(report, outcome);
+    if (calls.empty()) continue;
+    auto& clause = by_calls[calls.english()];
+    clause.first = std::move(calls);
+    clause.second.push_back(name);
+  }
+  std::vector<Phrase> clauses;
+  clauses.reserve(by_calls.size());
+  for (const auto& [key, clause] : by_calls)
+    clauses.push_back(clause.first + ": " + joined(clause.second, ", "));
+  return joined(clauses, "; ");
+}
+
+Json call_json(const TriedCall& call) {
+  Json json = {{"line", call.line},
+               {"column", call.column},
+               {"call", call.code},
+               {"ran", !call.request.empty()}};
+  if (!call.file.empty()) json["file"] = call.file;
+  if (!call.request.empty()) json["request"] = call.request;
+  for (const std::string_view name : enumerator_names<CallOutcome>())
+    json[std::string(name)] = nullptr;
+  for (const auto& [outcome, happened] : call.outcomes)
+    json[std::string(enumerator_name_of(outcome))] = happened;
+  return json;
+}
+
+}  // namespace
+
+std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
+  std::vector<CoverageLine> lines;
+  const auto any_property = [&](auto test) {
+    return std::any_of(report.properties.begin(), report.properties.end(), test);
+  };
+  const bool has_other_verdict = any_property([](const auto& one) { return !one.counterexample; });
+  if (report.verdict() == RunVerdict::not_as_expected || !has_other_verdict ||
+      report.random.runs == 0)
+    return lines;
+  const auto add = [&](Phrase label, Phrase text) {
+    if (!text.empty()) lines.push_back({std::move(label), std::move(text)});
+  };
+  std::vector<Phrase> idle;
+  if (!report.handlers_not_run.empty()) idle.push_back(handlers_phrase(report.handlers_not_run));
+  idle.push_back(calls_phrase(report, [](const TriedCall& call) { return call.request.empty(); }));
+  add(phrase("Not exercised"), joined(idle, ", "));
+  add(phrase("No success"), calls_without(report, CallOutcome::succeeded));
+  add(phrase("Never reached"), names_phrase(report.not_reached));
+  if (report.verdict() != RunVerdict::as_expected) return lines;
+
+  const fuzz::SingleFaultReport& single = report.single_faults;
+  const bool is_sampled = any_property([](const VerifiedProperty& one) {
+    return one.status() == VerifiedProperty::Status::no_violation;
+  });
+  if (is_sampled && !single.is_complete()) {
+    const Phrase left = count_phrase(single.faults - single.faults_tried);
+    add(phrase("Not tried"),
+        phrase("{}; use fewer calls or nodes, or allow more time",
+               {single.is_truncated
+                    ? phrase("most single faults, because the run is long")
+                    : phrase("{} of the {} single faults", {left, count_phrase(single.faults)})}));
+  }
+  // A complete proof includes every fault at every call.
+  if (any_property([](const VerifiedProperty& one) { return one.is_open(); }))
+    add(phrase("Not tried"), missing_faults_phrase(report));
+  for (const Untried& one : report.untried) add(phrase("Not tried"), one.what + ": " + one.setting);
+  return lines;
+}
+
+void add_gaps(Json& json, const VerifyReport& report) {
+  const fuzz::SingleFaultReport& single = report.single_faults;
+  json["single_faults"] = {{"runs", single.runs},
+                           {"listed", single.faults},
+                           {"tried", single.faults_tried},
+                           {"complete", single.is_complete()}};
+  json["handlers_not_run"] = handlers_json(report.handlers_not_run);
+  json["not_reached"] = report.not_reached;
+  json["calls"] = Json::array();
+  for (const TriedCall& call : report.calls) json["calls"].push_back(call_json(call));
+  json["not_tried"] = Json::array();
+  for (const Untried& one : report.untried) {
+    json["not_tried"].push_back({{"kind", enumerator_name_of(one.kind)},
+                                 {"what", one.what.english()},
+                                 {"setting", one.setting}});
+  }
+}
+
+}  // namespace netsplit

@@ -1,0 +1,239 @@
+#include "core/search/verify_gaps.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "core/faults/latency_bound.h"
+#include "core/run/design_info.h"
+#include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
+#include "core/search/check_search.h"
+#include "core/search/evidence.h"
+#include "core/sim/world_base.h"
+
+namespace netsplit {
+namespace {
+
+using check::FaultKind;
+using fuzz::CallOutcome;
+
+const DesignInfo& design_of(const Exercised& exercised) {
+  static const DesignInfo none;
+  const DesignInfo* design = exercised.initial.protocol().design;
+  return design != nullptr ? *design : none;
+}
+
+std::vector<NodeId> parts_where(const Exercised& exercised, bool DesignInfo::Part::*test) {
+  std::vector<NodeId> nodes;
+  for (const DesignInfo::Part& part : design_of(exercised).parts) {
+    if (!(part.*test)) continue;
+    exercised.initial.current_world().topology().each_of(
+        part.role, [&](NodeId node) { nodes.push_back(node); });
+  }
+  return nodes;
+}
+
+TriedCall call_at(std::string_view source, std::int64_t given_offset, std::string request) {
+  const auto offset =
+      static_cast<std::size_t>(std::clamp<std::int64_t>(given_offset, 0, std::ssize(source)));
+  std::size_t begin = offset;
+  for (int dots = 0; begin > 0; --begin) {
+    if (!is_word_byte(source[begin - 1]) && (source[begin - 1] != '.' || ++dots > 1)) break;
+  }
+  const SourcePlace place = source_place(source, begin);
+  TriedCall call{{},
+                 place.line,
+                 place.column,
+                 std::string(source.substr(begin, offset - begin)),
+                 std::move(request)};
+  if (call.code.empty()) call.code = call.request;
+  for (const BundledFile& file : bundled_files(source)) {
+    if (offset < file.begin || offset >= file.end) continue;
+    call.file = file.path;
+    call.line -= file.lines_before;
+  }
+  return call;
+}
+
+std::map<CallOutcome, bool> outcomes_of(const fuzz::ScriptCoverage::Call& call,
+                                        const check::FaultRules& rules) {
+  const auto allows = [&](FaultKind kind) { return (possible_kinds(rules) & set_of(kind)) != 0; };
+  std::map<CallOutcome, bool> outcomes{{CallOutcome::succeeded, false},
+                                       {CallOutcome::refused, false}};
+  for (const auto& [caller, callee] : call.routes) {
+    if (allows(FaultKind::crash) && rules.may_strike(FaultKind::crash, caller))
+      outcomes[CallOutcome::crash_after] = false;
+    if (caller == callee) continue;
+    if (allows(FaultKind::loss))
+      outcomes[CallOutcome::request_lost] = outcomes[CallOutcome::response_lost] = false;
+    if (allows(FaultKind::reorder) &&
+        call.timeout_us < rules.allowance(FaultKind::reorder).longest_us)
+      outcomes[CallOutcome::took_effect_late] = false;
+  }
+  for (const CallOutcome outcome : call.outcomes) outcomes[outcome] = true;
+  return outcomes;
+}
+
+// A script's own faultModel replaces the options of design() that would change the default model.
+bool has_own_fault_model(const Exercised& exercised) {
+  return design_of(exercised).parts.empty() ||
+         SourceTokens(*exercised.scenario.setup.code.text).find("faultModel") != nullptr;
+}
+
+void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untried) {
+  const Session& run = exercised.initial;
+  std::map<NodeId, Time> longest_us;
+  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
+    const std::string& name = run.protocol().timers[static_cast<std::size_t>(timer.second)].name;
+    if (name != "timeout" && name != "sleep" && length_us >= exercised.longest_fault_us)
+      longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
+  }
+  for (const auto& [node, length_us] : longest_us) {
+    Phrase what = phrase("a fault that outlasts the {} expiry in {}",
+                         {format_duration(length_us), run.node_name(node)});
+    const std::string longer = "\"" + format_duration(2 * length_us) + "\"";
+    std::string setting = has_own_fault_model(exercised)
+                              ? "faultModel: { reorder: { maxDuration: " + longer + " }, … }"
+                              : "design(…, { longestFault: " + longer + " })";
+    // No search simulates such a fault, whatever the model allows.
+    if (length_us >= exercised.affordable_fault_us) {
+      what = phrase("{}, which is too long to simulate; shorten it", {what});
+      setting = "\"" + format_duration(std::max<Time>(exercised.longest_fault_us / 2, 1)) + "\"";
+    }
+    untried.push_back({Untried::Kind::expiry, std::move(what), std::move(setting)});
+  }
+}
+
+bool clocks_always_agree(const Exercised& exercised) {
+  const Setup& setup = exercised.scenario.setup;
+  const auto is_skewed = [](const NodeGroup& group) {
+    return group.clock.drift_ppm != 0 || group.clock.offset_us != 0;
+  };
+  const auto moves_clock = [](const Input& entry) {
+    return entry.action == Action::clock_step || entry.action == Action::clock_drift;
+  };
+  const check::FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
+  return (possible_kinds(exercised.rules) & clock_kinds) == 0 &&
+         std::none_of(setup.nodes.begin(), setup.nodes.end(), is_skewed) &&
+         std::none_of(setup.script.begin(), setup.script.end(), moves_clock);
+}
+
+// A read cannot fail with a server error.
+bool was_asked_for_effect(const fuzz::ScriptCoverage& coverage, NodeId provider) {
+  for (const auto& [site, call] : coverage.calls) {
+    for (const auto& [caller, callee] : call.routes) {
+      if (callee == provider && site.second != "Get") return true;
+    }
+  }
+  return false;
+}
+
+// Without requests, a protocol may still do all its work by itself, as in a leader election.
+bool needs_request(const Exercised& exercised, std::string_view property) {
+  if (!lacks_requests(exercised.scenario.setup)) return false;
+  const ProtocolInfo& protocol = exercised.initial.protocol();
+  const std::vector<fuzz::Handler> not_run = fuzz::handlers_not_in(exercised.coverage, protocol);
+  const auto count = [&](fuzz::Handler::Kind kind) {
+    return std::count_if(not_run.begin(), not_run.end(),
+                         [&](const fuzz::Handler& handler) { return handler.kind == kind; });
+  };
+  const std::int64_t idle_messages = count(fuzz::Handler::Kind::message);
+  const auto count_own = [](const auto& infos) {
+    return std::count_if(infos.begin(), infos.end(),
+                         [](const auto& info) { return !info.is_built_in; });
+  };
+  const bool is_idle = idle_messages == count_own(protocol.messages) &&
+                       count(fuzz::Handler::Kind::timer) == count_own(protocol.timers);
+  return is_idle || property == "linearizable" ||
+         (exercised.scenario.id.empty() && idle_messages > 0);
+}
+
+bool all_clients_failed(const Exercised& exercised) {
+  return exercised.coverage.successful_clients.empty() &&
+         parts_where(exercised, &DesignInfo::Part::is_client).size() >
+             parts_where(exercised, &DesignInfo::Part::may_always_fail).size();
+}
+
+}  // namespace
+
+bool has_exact_latencies(const Setup& setup, const check::FaultRules& rules) {
+  const auto is_fixed = [](const auto& settings) {
+    return check::latency_bound(settings.link.latency) == settings.link.latency.base_us;
+  };
+  const bool has_links = setup.nodes.size() > 1 || setup.nodes.front().count > 1;
+  return has_links && (possible_kinds(rules) & set_of(FaultKind::reorder)) == 0 &&
+         is_fixed(setup.network) && std::all_of(setup.links.begin(), setup.links.end(), is_fixed);
+}
+
+std::vector<TriedCall> tried_calls(const Exercised& exercised) {
+  auto sites = exercised.coverage.calls;
+  for (const std::int64_t offset : design_of(exercised).calls) {
+    const auto next = sites.lower_bound({offset, ""});
+    if (next == sites.end() || next->first.first != offset) sites[{offset, ""}];
+  }
+  std::vector<TriedCall> calls;
+  for (const auto& [site, call] : sites) {
+    calls.push_back(call_at(*exercised.scenario.setup.code.text, site.first, site.second));
+    calls.back().outcomes = outcomes_of(call, exercised.rules);
+  }
+  return calls;
+}
+
+std::vector<Untried> untried_conditions(const Exercised& exercised) {
+  using Part = DesignInfo::Part;
+  std::vector<Untried> untried;
+  if (!exercised.coverage.wall_clock_readers.empty() && clocks_always_agree(exercised)) {
+    untried.push_back({Untried::Kind::clock_skew, phrase("clock skew; all clocks agreed"),
+                       has_own_fault_model(exercised)
+                           ? "faultModel: { clockStep: { maxDuration: \"5s\" }, … }"
+                           : "design(…, { clockSkew: \"5s\" })"});
+  }
+  if (design_of(exercised).parts.empty()) return untried;
+  add_untried_expiries(exercised, untried);
+  if (has_exact_latencies(exercised.scenario.setup, exercised.rules)) {
+    untried.push_back({Untried::Kind::jitter, phrase("jitter or a delayed message"),
+                       "faultModel: { reorder: true, … }"});
+  }
+  for (const NodeId provider : parts_where(exercised, &Part::never_fails)) {
+    if (!was_asked_for_effect(exercised.coverage, provider)) continue;
+    untried.push_back({Untried::Kind::server_error,
+                       phrase("a server error from {}", {exercised.initial.node_name(provider)}),
+                       ".with({ errors: true })"});
+  }
+  const std::vector<NodeId> clients = parts_where(exercised, &Part::is_client);
+  if (clients.size() == 1 && parts_where(exercised, &Part::submits_twice).empty()) {
+    untried.push_back({Untried::Kind::second_client, phrase("a second client at the same time"),
+                       exercised.initial.node_name(clients.front()) + ": [Client.with(…), 2]"});
+  }
+  return untried;
+}
+
+Phrase why_vacuous(const Exercised& exercised, std::size_t property) {
+  const std::string_view name = exercised.initial.properties()[property].name;
+  if (name == "no_fault") return {};
+  if (needs_request(exercised, name))
+    return phrase("no request was made; add one to the scenario's schedule");
+  if (all_clients_failed(exercised)) {
+    return phrase(
+        "no call of a client succeeded in any run; check the design's initial data and timeouts, "
+        "or set {} if that is intended",
+        {"Client.with({ mayAlwaysFail: true })"});
+  }
+  for (const auto& [selector, use] : exercised.coverage.selectors) {
+    if (selector.first != static_cast<std::int64_t>(property)) continue;
+    if (use == Observation::Kind::helper_created) {
+      return phrase("its helper for {} was never applied; make the helper the property",
+                    {selector.second});
+    }
+    if (use == Observation::Kind::selected_nothing) {
+      return phrase(
+          "{} was empty in every run; make a client reach the code that fills it, or pass {} to "
+          "the helper if that is intended",
+          {selector.second, "{ mayBeEmpty: true }"});
+    }
+  }
+  return {};
+}
+
+}  // namespace netsplit

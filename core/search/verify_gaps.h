@@ -1,0 +1,51 @@
+// Compares what a verification has exercised with what the design contains.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/fuzz/fuzzer.h"
+#include "core/scenario/scenario.h"
+
+namespace netsplit {
+
+// A call in the user's code.
+struct TriedCall {
+  std::string file;  // empty unless the call is in an imported file
+  std::int32_t line = 0;
+  std::int32_t column = 0;
+  std::string code;     // "payments.charge"
+  std::string request;  // empty if the call never ran
+  // Whether a simulated run had the outcome. An outcome that the model rules out has no entry.
+  std::map<fuzz::CallOutcome, bool> outcomes = {};
+};
+
+// Something that can happen to this design in reality, but that its scenario rules out.
+struct Untried {
+  enum class Kind : std::uint8_t { expiry, clock_skew, server_error, second_client, jitter };
+  Kind kind{};
+  Phrase what;
+  std::string setting;  // the code that would try it
+};
+
+struct Exercised {
+  const Scenario& scenario;
+  const Session& initial;
+  const check::FaultRules& rules;
+  const fuzz::ScriptCoverage& coverage;
+  Time longest_fault_us = 0;     // that the model allows and the searches can simulate
+  Time affordable_fault_us = 0;  // the same without the model
+};
+
+// In the order of the source.
+std::vector<TriedCall> tried_calls(const Exercised& exercised);
+std::vector<Untried> untried_conditions(const Exercised& exercised);
+// Why the property with this index had nothing to check, and what to change; otherwise empty.
+Phrase why_vacuous(const Exercised& exercised, std::size_t property);
+
+// Whether every message of every run takes exactly the latency of its link.
+bool has_exact_latencies(const Setup& setup, const check::FaultRules& rules);
+
+}  // namespace netsplit

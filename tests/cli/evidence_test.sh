@@ -1,0 +1,116 @@
+# A pass of `netsplit verify` rests on evidence, and names its gaps.   evidence_test.sh PROGRAM
+netsplit=$1
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+cp "$(dirname "$0")"/../designs/{corpus,verdicts}/*.js "$work"
+cd "$work" || exit 1
+
+omits() { ! grep -qF -e "$1" out || fail "expected not to print: $1"; }
+# verifies STATUS FILE [OPTION…]
+verifies() { expect "$1" verify "$2" --runs 200 "${@:3}"; }
+# after_edit STATUS FILE SED_SCRIPT [OPTION…]
+after_edit() {
+  sed "$3" "$2" >edited.js
+  ! cmp -s "$2" edited.js || fail "$3 changes $2"
+  verifies "$1" edited.js "${@:4}"
+}
+# json_has EXPRESSION: the JavaScript expression is true for the printed `report`.
+json_has() {
+  node -e 'const report = JSON.parse(fs.readFileSync("out")); process.exit(eval(process.argv[1]) ? 0 : 1)' "$1" ||
+    fail "expected in the report: $1"
+}
+
+# Nothing happened, unless the design says that this is intended.
+verifies 3 all-refused.js
+prints "not tested: no call of a client succeeded"
+prints "Not exercised  payments.charge (line 8), db.update (line 9)"
+prints "No success     shop.Order (line 13)"
+after_edit 3 all-refused.js 's/Client.with({/& mayAlwaysFail: true,/'
+prints "payments.charged was empty in every run"
+after_edit 0 all-refused.js 's/Client.with({/& mayAlwaysFail: true,/; s/payments.charged)/payments.charged, { mayBeEmpty: true })/'
+after_edit 1 all-refused.js 's/id: 100/id: 1/'
+verifies 3 missing-await.js
+verifies 3 dead-handler.js
+prints "message Cancel, pay.refund (line 3)"
+prints "Never reached  refunded"
+after_edit 0 dead-handler.js 's/once: .*/flag({ parts: { pay } }) { if (pay.refunded.length) return "refunded"; } };/'
+prints "✓ flag"
+prints "message Cancel"
+after_edit 3 dead-handler.js 's/atMostOnce/agree/g; s/pay.refunded)/pay.object(1), ({ pay }) => pay.object(2))/'
+after_edit 0 dead-handler.js 's/atMostOnce/agree/g; s/pay.refunded)/pay.refunded, () => [])/'
+expect 0 link missing-await.js
+expect 3 verify "$(grep -o '#v1\.[A-Za-z0-9_-]*' out)" --runs 10
+prints "Not exercised  db.select (line 7)"
+
+# Errors.
+verifies 1 hidden-error.js --property once
+prints "✗ no_fault"
+prints "once: not tested"
+verifies 3 not-a-number.js
+prints "is NaN"
+verifies 3 unused-helper.js
+prints "never applies it"
+after_edit 3 unused-helper.js 's/once()/once(world)/'
+prints "was never applied"
+after_edit 1 unused-helper.js 's/once() { \(.*\); }/once(world) { return \1(world); }/'
+
+# A proof names its assumptions.
+expect 0 verify fixed-latency.js --runs 1500
+prints ", if all latencies are exact"
+after_edit 1 fixed-latency.js 's/loss: true/reorder: true/'
+expect 0 verify random-workload.js --runs 300
+prints "for the requests of one seed"
+prints "run limit reached"
+verifies 0 delay-bound.js
+prints "never struck: reorder"
+omits "covers reorder"
+
+# The setting that "Not tried" names finds the bug.
+verifies 0 long-ttl.js
+prints 'the 5min expiry in locks: design(…, { longestFault: "10min" })'
+after_edit 1 long-ttl.js 's/^});/}, { longestFault: "10min" });/'
+verifies 0 key-lifetime.js
+prints 'the 5min expiry in pay'
+verifies 0 clock-skew.js
+prints 'clockSkew: "5s"'
+omits "server error"
+after_edit 1 clock-skew.js '/design(/s/);$/, { clockSkew: "5s" });/'
+verifies 0 server-error.js
+prints "a server error from pay: .with({ errors: true })"
+prints "a second client"
+omits "clock"
+omits "expiry"
+after_edit 1 server-error.js 's/pay: Payments/&.with({ errors: true })/'
+
+# Each call has its outcomes, and an outcome that the model rules out is null.
+verifies 0 outbox-fixed.js --json --threads 1
+json_has '["Begin", "Commit"].every((request) => report.calls.some((one) => one.request === request &&
+  one.call === "db.transaction" && one.line === 4 && one.succeeded && one.request_lost && one.response_lost &&
+  one.took_effect_late && one.crash_after))'
+json_has 'report.calls.every((one) => one.ran) && report.calls.at(-1).crash_after === null'
+cp out one.json
+verifies 0 outbox-fixed.js --json --threads 3
+cmp -s out one.json || fail "the report does not depend on the threads"
+verifies 3 dead-handler.js --json
+json_has 'report.calls[0].response_lost && report.calls[0].took_effect_late === null && !report.calls[1].ran'
+expect 0 verify outbox-fixed.js --runs 4
+prints "~ "
+omits "✓"
+prints "single faults; use fewer calls"
+prints "a crash of the caller"
+
+# Single faults, and one counterexample for several properties.
+verifies 1 outbox-cursor.js --json
+json_has 'report.properties[0].injected.join() === "reorder"'
+verifies 1 poller-and-ttl.js
+verifies 1 orders-mark-first.js
+prints "✗ all_charged"
+prints "✗ all_mailed"
+for design in "$(dirname "$0")"/../designs/corpus/*.js; do
+  case $design in
+    *-fixed.js) expect 0 verify "$design" --runs 150 ;;
+    *) expect 1 verify "$design" --runs 400 ;;
+  esac
+done
+
+exit "$((failures > 0))"
