@@ -122,7 +122,7 @@ class RecoveryWait {
   }
 
   // A forecast can decide that the run recovers. Only the ordinary run decides that it has stalled.
-  std::optional<Recovery> consult_forecast(Repetition& repetition) {
+  std::optional<Recovery> consult_forecast(const Repetition& repetition) {
     const std::unique_ptr<Session> ahead = run_.clone();
     const auto [recovery, is_exact] = forecast(*ahead, repetition);
     if (recovery == Recovery::interrupted || recovery == Recovery::too_late) return recovery;
@@ -130,7 +130,9 @@ class RecoveryWait {
       // A leap can expire a stored deadline that the ordinary run keeps renewing.
       const Time us_per_step =
           std::max<Time>(run_.now_us() - first_end_us_, 0) / static_cast<Time>(steps()) + 1;
-      if (is_exact || (ahead->now_us() - run_.now_us()) / us_per_step > confirmation_steps_max)
+      const Time wait_us = ahead->now_us() - run_.now_us();
+      if (is_exact || (wait_us / us_per_step > confirmation_steps_max &&
+                       recovers_in_short_leaps(repetition, wait_us)))
         return recovery;
     }
     is_stall_forecast_ = recovery == Recovery::stalled;
@@ -138,8 +140,18 @@ class RecoveryWait {
     return std::nullopt;
   }
 
+  // The first forecast recovered after `wait_us`. Its earlier leaps were harmless, and these are
+  // shorter still, so they expire no renewed deadline. They do reach a fixed deadline.
+  bool recovers_in_short_leaps(const Repetition& repetition, Time wait_us) const {
+    constexpr Time short_leaps = 16;
+    const Time end_us = std::min(run_.now_us() + 2 * wait_us, forecast_end_us);
+    return forecast(*run_.clone(), repetition, wait_us / short_leaps, end_us).recovery ==
+           Recovery::recovered;
+  }
+
   // Continues `ahead` and skips its repetitions.
-  Forecast forecast(Session& ahead, Repetition& repetition) const {
+  Forecast forecast(Session& ahead, Repetition repetition, Time leap_max_us = never_us,
+                    Time end_us = forecast_end_us) const {
     bool is_exact = true;
     for (int leaps = 0;;) {
       const Time now_us = ahead.now_us();
@@ -159,9 +171,9 @@ class RecoveryWait {
         to_us = std::max(now_us, forecast_horizon_us);
         ++leaps;
       }
-      if (to_us > forecast_end_us) return {Recovery::too_late};
-      if (!repetition.is_exact())
-        to_us = std::min(to_us, now_us + leap_factor * std::max<Time>(now_us - first_end_us_, 0));
+      if (to_us > forecast_end_us || now_us > end_us) return {Recovery::too_late};
+      const Time leap_us = std::clamp<Time>(leap_factor * (now_us - first_end_us_), 0, leap_max_us);
+      if (!repetition.is_exact()) to_us = std::min(to_us, now_us + leap_us);
       ahead.set_until(forecast_end_us);
       repetition.skip_to(ahead, to_us);
       while (ahead.step_unrecorded()) {

@@ -104,7 +104,7 @@ std::optional<Finding> SingleFaultStage::run_round(std::uint64_t runs_max) {
     // The scenario's own faults may have used up a bound.
     if (!rules_.exceeded_by(setup) && setup.until_us <= check::search_end_max_us) {
       trials.push_back({std::move(fault), std::move(setup)});
-    } else if (!fault.is_shortened) {
+    } else {
       --report_.faults;
     }
   }
@@ -116,7 +116,8 @@ std::optional<Finding> SingleFaultStage::run_round(std::uint64_t runs_max) {
     if (!trial.run.finished) continue;
     if (!trial.run.finding) {
       ++report_.runs;
-      if (!trial.fault.is_shortened && trial.run.complete) ++report_.faults_tried;
+      if (trial.run.complete) ++report_.faults_tried;
+      report_.faults += trial.shorter.size();
       tally_.add(trial.run);
       enqueue(std::move(trial.shorter));
       continue;

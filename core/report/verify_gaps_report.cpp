@@ -100,12 +100,11 @@ std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
     return one.status() == VerifiedProperty::Status::no_violation;
   });
   if (is_sampled && !single.is_complete()) {
-    const Phrase left = count_phrase(single.faults - single.faults_tried);
-    add(phrase("Not tried"),
-        phrase("{}; use fewer calls or nodes, or allow more time",
-               {single.is_truncated
-                    ? phrase("most single faults, because the run is long")
-                    : phrase("{} of the {} single faults", {left, count_phrase(single.faults)})}));
+    const Phrase left = single.is_truncated
+                            ? phrase("most single faults, because the run is long")
+                            : plural(single.faults - single.faults_tried,
+                                     "at least {} single fault", "at least {} single faults");
+    add(phrase("Not tried"), phrase("{}; use fewer calls or nodes, or search longer", {left}));
   }
   // A complete proof includes every fault at every call.
   if (any_property([](const VerifiedProperty& one) { return one.is_open(); }))

@@ -178,8 +178,8 @@ std::vector<SearchOption> search_options(SweepRequest& request) {
 
 std::vector<SearchOption> search_options(VerifyRequest& request) {
   return {number_row("--runs", request.runs_max, 1, UINT64_MAX,
-                     "Do a fixed amount of work instead: N random runs, and model checking in "
-                     "proportion. The report is then the same on every machine"),
+                     "Do a fixed amount of work instead: N random runs, and the other searches "
+                     "in proportion. The report is then the same on every machine"),
           number_row("--seed", request.seed, 0, VerifyRequest().seed,
                      "Seed of the random runs [default: 1]"),
           properties_row(

@@ -27,9 +27,11 @@ constexpr std::uint32_t sweep_percent = 33;
 // The model checkers start first, because their counterexamples have the fewest faults.
 constexpr std::uint64_t head_start_work = 15'000;
 constexpr std::uint64_t simplifying_work = 80'000;
-// The single faults come before the random runs for the first of these numbers of steps. Up to the
-// second, they get one step for every two of the random runs, and then one for every sixteen.
-constexpr std::uint64_t single_fault_lead_steps = 80'000;
+// The single faults come before the random runs for this many steps. The compiled protocols mostly
+// have long runs, in which the fuzzer finds a bug sooner.
+constexpr std::uint64_t script_lead_steps = 80'000;
+constexpr std::uint64_t compiled_lead_steps = 10'000;
+// For this many further steps, they get one for every two of the random runs; then one for sixteen.
 constexpr std::uint64_t single_fault_shared_steps = 400'000;
 constexpr std::uint64_t run_work = 30;
 constexpr std::uint64_t compiled_step_work = 1;
@@ -141,6 +143,7 @@ class Verifier {
     std::int64_t elapsed_ms = 0;
   };
 
+  bool is_script() const { return scenario_.setup.code.text != nullptr; }
   void report_progress() const {
     if (on_progress_) on_progress_(report_);
   }
@@ -170,7 +173,11 @@ class Verifier {
         has_lead || are_single_faults_due() ? Turn::single_faults : Turn::random;
     const bool is_behind = has_lead ? spent(single_fault_lead_) < 2 * lead
                                     : spent(random_account_) < lead * percent / (100 - percent);
-    if (running && is_behind) return simulation;
+    // One batch of a model checker can take seconds for a script, so a first sample comes before
+    // it.
+    const bool lacks_sample =
+        has_lead && is_script() && report_.single_faults.runs < sampled_runs_min;
+    if (running && (is_behind || lacks_sample)) return simulation;
 
     const bool may_check = running && report_.states < request_.states_max;
     const std::uint64_t timed_share = is_first_proof_near ? 8 : 2;
@@ -195,7 +202,8 @@ class Verifier {
   }
   bool single_faults_lead() const {
     const bool is_late = control_.deadline_ms && 2 * switched_ms_ >= *control_.deadline_ms;
-    return has_single_faults() && report_.single_faults.steps < single_fault_lead_steps && !is_late;
+    const std::uint64_t steps = is_script() ? script_lead_steps : compiled_lead_steps;
+    return has_single_faults() && report_.single_faults.steps < steps && !is_late;
   }
   bool are_single_faults_due() const {
     const std::uint64_t random_steps = report_.random.steps;
@@ -221,8 +229,7 @@ class Verifier {
 
   template <class Report>
   std::uint64_t work_between(const Report& before, const Report& after) const {
-    const std::uint64_t step_work =
-        scenario_.setup.code.text != nullptr ? script_step_work : compiled_step_work;
+    const std::uint64_t step_work = is_script() ? script_step_work : compiled_step_work;
     return (after.steps - before.steps) * step_work + (after.runs - before.runs) * run_work;
   }
 

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/faults/fault_entries.h"
 #include "core/faults/latency_bound.h"
 #include "core/run/design_info.h"
 #include "core/run/script_bundle.h"
@@ -149,8 +150,14 @@ bool needs_request(const Exercised& exercised, std::string_view property) {
          (exercised.scenario.id.empty() && idle_messages > 0);
 }
 
+// A scenario that schedules a fault may be about the very call that the fault makes fail.
 bool all_clients_failed(const Exercised& exercised) {
-  return exercised.coverage.successful_clients.empty() &&
+  const std::vector<Input>& schedule = exercised.scenario.setup.script;
+  const auto is_fault = [](const Input& entry) {
+    return check::counted_kind(entry.action) || check::cuts_links(entry.action);
+  };
+  return std::none_of(schedule.begin(), schedule.end(), is_fault) &&
+         exercised.coverage.successful_clients.empty() &&
          parts_where(exercised, &DesignInfo::Part::is_client).size() >
              parts_where(exercised, &DesignInfo::Part::may_always_fail).size();
 }
@@ -203,7 +210,8 @@ std::vector<Untried> untried_conditions(const Exercised& exercised) {
   }
   const std::vector<NodeId> clients = parts_where(exercised, &Part::is_client);
   if (clients.size() == 1 && parts_where(exercised, &Part::submits_twice).empty()) {
-    untried.push_back({Untried::Kind::second_client, phrase("a second client at the same time"),
+    untried.push_back({Untried::Kind::second_client,
+                       phrase("a second client, which selectors then see in an array"),
                        exercised.initial.node_name(clients.front()) + ": [Client.with(…), 2]"});
   }
   return untried;
@@ -227,10 +235,14 @@ Phrase why_vacuous(const Exercised& exercised, std::size_t property) {
                     {selector.second});
     }
     if (use == Observation::Kind::selected_nothing) {
+      const bool is_liveness =
+          exercised.initial.properties()[property].kind == PropertyKind::finally;
       return phrase(
-          "{} was empty in every run; make a client reach the code that fills it, or pass {} to "
-          "the helper if that is intended",
-          {selector.second, "{ mayBeEmpty: true }"});
+          "{}; check the selector and the code that fills it, or pass {} to the helper if that is "
+          "intended",
+          {is_liveness ? phrase("{} was empty at the end of every run", {selector.second})
+                       : phrase("{} was empty in every run", {selector.second}),
+           "{ mayBeEmpty: true }"});
     }
   }
   return {};

@@ -29,6 +29,7 @@ after_edit 3 all-refused.js 's/Client.with({/& mayAlwaysFail: true,/'
 prints "payments.charged was empty in every run"
 after_edit 0 all-refused.js 's/Client.with({/& mayAlwaysFail: true,/; s/payments.charged)/payments.charged, { mayBeEmpty: true })/'
 after_edit 1 all-refused.js 's/id: 100/id: 1/'
+verifies 0 early-job-fixed  # its schedule makes the only call fail
 verifies 3 missing-await.js
 verifies 3 dead-handler.js
 prints "message Cancel, pay.refund (line 3)"
@@ -103,6 +104,9 @@ prints "a crash of the caller"
 verifies 1 outbox-cursor.js --json
 json_has 'report.properties[0].injected.join() === "reorder"'
 verifies 1 poller-and-ttl.js
+expect 1 verify watchdog.js --runs 20
+sed 's/Beat(ctx) .*/Beat() {}/' watchdog.js >deadline.js
+expect 0 verify deadline.js --runs 20
 verifies 1 orders-mark-first.js
 prints "✗ all_charged"
 prints "✗ all_mailed"
