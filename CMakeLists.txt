@@ -72,6 +72,7 @@ netsplit_core_part(protocols ${protocol_sources})
 netsplit_core_part(engine ${engine_sources})
 netsplit_core_part(search ${search_sources})
 netsplit_core_part(history ${history_sources})
+netsplit_core_part(probe core/threads/probe.cpp)  # it starts no thread, and the page needs it too
 netsplit_core_part(formats ${format_sources} ${embedded_scenarios})
 netsplit_runs_seldom(netsplit_formats)
 netsplit_sources(recording_sources core/recording)
@@ -114,6 +115,7 @@ endif()
 
 # --- Threads. WebAssembly can start none, so there the calling thread does all the work. ---------------------------
 netsplit_sources(thread_sources core/threads)
+list(FILTER thread_sources EXCLUDE REGEX "/probe\\.cpp$")
 add_library(netsplit_threads STATIC ${thread_sources})
 target_link_libraries(netsplit_threads PUBLIC netsplit_platform)
 

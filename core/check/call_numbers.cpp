@@ -147,6 +147,19 @@ CallRole call_role(const ValueType& type, const void* message) {
   return member_of(*tree, "_#callee") != nullptr ? CallRole::response : CallRole::none;
 }
 
+CallMessage awaited_call_of(const Session& run, MessageId id) {
+  const WorldBase& world = run.current_world();
+  const ValueType& type = world.types().message;
+  CallMessage call;
+  world.each_message([&](const WorldBase::MessageRecord& message, const void* content) {
+    if (message.id != id) return;
+    std::optional<PackedTree> tree = tree_with_marker(type, content, "_#call");
+    const PackedTree* number = tree ? member_of(*tree, "_#call") : nullptr;
+    if (number != nullptr) call = {call_role(type, content), number->number};
+  });
+  return call;
+}
+
 Content with_other_call_numbers(const ValueType& type, const void* value) {
   return changed_value(type, value, "_#route", reverse_numbers);
 }

@@ -30,6 +30,13 @@ enum class CallRole : std::uint8_t { none, request, response };
 // Only the message's own fields count, and not those of a value that it carries.
 CallRole call_role(const ValueType& type, const void* message);
 
+struct CallMessage {
+  CallRole role = CallRole::none;
+  std::int64_t number = 0;
+};
+// The awaited call to which a message in flight belongs, if any.
+CallMessage awaited_call_of(const Session& run, MessageId id);
+
 // `value` is a node's state, a message or a timer.
 BlankedValue without_call_numbers(const ValueType& type, const void* value, bool blanks_slots);
 

@@ -67,17 +67,18 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   insert_all(successful_clients, other.successful_clients);
 }
 
-void SharedProbe::observe(NodeId node, const Observation& observation) {
-  const std::lock_guard lock(guard_);
+void CheckProbe::observe(NodeId node, const Observation& observation) {
   coverage_.add(node, observation);
 }
 
-check::Executor SharedProbe::watching(check::Executor execute) {
+check::Executor CheckProbe::watching(check::Executor execute) {
   return [this, execute = std::move(execute)](std::int32_t count, const auto& task) {
+    std::vector<CheckProbe> probes(static_cast<std::size_t>(count));
     execute(count, [&](std::int32_t i) {
-      const ProbeScope scope(this);
+      const ProbeScope scope(&probes[static_cast<std::size_t>(i)]);
       task(i);
     });
+    for (const CheckProbe& probe : probes) coverage_.merge(probe.coverage_);
   };
 }
 

@@ -3,15 +3,14 @@
 
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <set>
 #include <string>
 #include <tuple>
 #include <utility>
 
 #include "core/explorer/exploration.h"
-#include "core/run/probe.h"
 #include "core/run/session.h"
+#include "core/threads/probe.h"
 
 namespace netsplit::fuzz {
 
@@ -47,16 +46,14 @@ struct ScriptCoverage {
 };
 
 // Collects the coverage of a model check, whose handler calls form no single run.
-class SharedProbe final : public Probe {
+class CheckProbe final : public Probe {
  public:
   void observe(NodeId node, const Observation& observation) override;
-  // An executor whose tasks report to this probe, on whichever thread they run.
+  // An executor that gives each task a probe of its own, and merges them into this one.
   check::Executor watching(check::Executor execute);
-  // Requires: no task is running.
   const ScriptCoverage& coverage() const { return coverage_; }
 
  private:
-  std::mutex guard_;
   ScriptCoverage coverage_;
 };
 

@@ -16,7 +16,7 @@ namespace netsplit::fuzz {
 struct SingleFaultReport {
   std::uint64_t runs = 0;
   std::uint64_t steps = 0;
-  // The listed faults, without their shorter variants.
+  // The number of faults grows as the runs reveal shorter variants.
   std::uint64_t faults = 0;
   std::uint64_t faults_tried = 0;
   bool is_truncated = false;

@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/run/probe.h"
 #include "core/script/declaration.h"
 #include "core/script/script_types.h"
 #include "core/sim/run_view.h"
+#include "core/threads/probe.h"
 
 namespace netsplit::script {
 

@@ -8,11 +8,10 @@
 #include <utility>
 
 #include "core/activity/activity.h"
-#include "core/base/packed.h"
+#include "core/check/call_numbers.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/fault_end.h"
 #include "core/scenario/registry.h"
-#include "core/sim/world_base.h"
 
 namespace netsplit {
 namespace {
@@ -56,35 +55,19 @@ class MessageLog {
   const std::vector<LoggedMessage>& messages() const { return messages_; }
 
  private:
-  PackedTree fields_of(MessageId id) const {
-    const WorldBase& world = run_->current_world();
-    PackedTree fields;
-    world.each_message([&](const WorldBase::MessageRecord& message, const void* content) {
-      const auto held = held_by(*world.types().message.schema, content);
-      if (message.id != id || held.schema->kind != Schema::Kind::packed) return;
-      fields = packed_tree(static_cast<const Packed*>(held.value)->bytes).value_or(PackedTree());
-    });
-    return fields;
-  }
-
   MessageAddress address_of(const MessageView& message) {
     MessageAddress address;
     address.from = run_->node_name(message.from);
     address.to = run_->node_name(message.to);
     address.text = label_of(*run_, message);
     address.type = run_->protocol().messages[message.kind].name;
-    // The hidden fields are those of core/script/interpreter/async_runtime.js.
-    const PackedTree fields = fields_of(message.id);
-    const std::vector<std::string>& names = fields.names;
-    if (const auto name = std::find(names.begin(), names.end(), "_#call"); name != names.end()) {
-      const std::int64_t call = fields.parts[static_cast<std::size_t>(name - names.begin())].number;
-      if (std::find(names.begin(), names.end(), "_#callee") == names.end()) {
-        requests_[{message.from, message.to, call}] = address;
-      } else {
-        const MessageAddress& request = requests_[{message.to, message.from, call}];
-        address.text = "response to " + request.text;
-        address.type = "response to " + request.type;
-      }
+    const check::CallMessage call = check::awaited_call_of(*run_, message.id);
+    if (call.role == check::CallRole::request) {
+      requests_[{message.from, message.to, call.number}] = address;
+    } else if (call.role == check::CallRole::response) {
+      const MessageAddress& request = requests_[{message.to, message.from, call.number}];
+      address.text = "response to " + request.text;
+      address.type = "response to " + request.type;
     }
     address.text_number = ++text_counts_[{message.from, message.to, address.text}];
     address.type_number = ++type_counts_[{message.from, message.to, address.type}];

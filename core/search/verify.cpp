@@ -374,7 +374,7 @@ class Verifier {
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
   std::optional<fuzz::SingleFaultStage> single_faults_;
-  fuzz::SharedProbe timed_probe_;
+  fuzz::CheckProbe timed_probe_;
   std::uint64_t lead_steps_ = 0;
   Account single_fault_lead_;
   Account random_account_;  // includes the single faults after their lead

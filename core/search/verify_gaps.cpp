@@ -11,7 +11,6 @@
 #include "core/run/script_tokens.h"
 #include "core/search/check_search.h"
 #include "core/search/evidence.h"
-#include "core/sim/world_base.h"
 
 namespace netsplit {
 namespace {
@@ -29,8 +28,9 @@ std::vector<NodeId> parts_where(const Exercised& exercised, bool DesignInfo::Par
   std::vector<NodeId> nodes;
   for (const DesignInfo::Part& part : design_of(exercised).parts) {
     if (!(part.*test)) continue;
-    exercised.initial.current_world().topology().each_of(
-        part.role, [&](NodeId node) { nodes.push_back(node); });
+    for (NodeId node{0}; node.value < exercised.initial.node_count(); ++node.value) {
+      if (exercised.initial.node_role(node) == part.role) nodes.push_back(node);
+    }
   }
   return nodes;
 }
@@ -100,7 +100,8 @@ void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untr
     // No search simulates such a fault, whatever the model allows.
     if (length_us >= exercised.affordable_fault_us) {
       what = phrase("{}, which is too long to simulate; shorten it", {what});
-      setting = "\"" + format_duration(std::max<Time>(exercised.longest_fault_us / 2, 1)) + "\"";
+      setting =
+          "\"" + format_duration(std::max<Time>(exercised.longest_fault_us / 2, seconds(1))) + "\"";
     }
     untried.push_back({Untried::Kind::expiry, std::move(what), std::move(setting)});
   }

@@ -21,7 +21,7 @@
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
-  // These are the numbers of Observation::Kind in core/run/probe.h.
+  // These are the numbers of Observation::Kind in core/threads/probe.h.
   const observed = {
     sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
     created: 7, nothing: 8, something: 9,

@@ -1,4 +1,4 @@
-#include "core/run/probe.h"
+#include "core/threads/probe.h"
 
 #include <utility>
 
