@@ -27,6 +27,7 @@ constexpr std::uint32_t sweep_percent = 33;
 // The model checkers start first, because their counterexamples have the fewest faults.
 constexpr std::uint64_t head_start_work = 15'000;
 constexpr std::uint64_t simplifying_work = 80'000;
+constexpr std::int64_t simplifying_ms_max = 1'000;
 // The single faults come before the random runs for this many steps. The compiled protocols mostly
 // have long runs, in which the fuzzer finds a bug sooner.
 constexpr std::uint64_t script_lead_steps = 80'000;
@@ -307,8 +308,10 @@ class Verifier {
 
   // After the verdicts, the timed check briefly looks for counterexamples with fewer faults.
   bool may_simplify() {
-    if (!simplifying_since_) simplifying_since_ = spent(timed_);
-    return spent(timed_) < *simplifying_since_ + simplifying_work && !control_.should_stop() &&
+    if (!simplifying_since_) simplifying_since_ = timed_;
+    return timed_.work < simplifying_since_->work + simplifying_work &&
+           timed_.elapsed_ms < simplifying_since_->elapsed_ms + simplifying_ms_max &&
+           !control_.should_stop() &&
            std::any_of(report_.properties.begin(), report_.properties.end(),
                        [&](const VerifiedProperty& one) { return findings_.wants_simpler(one); });
   }
@@ -380,7 +383,7 @@ class Verifier {
   Account random_account_;  // includes the single faults after their lead
   Account timed_;
   Account untimed_;
-  std::optional<std::uint64_t> simplifying_since_;
+  std::optional<Account> simplifying_since_;
 };
 
 }  // namespace
