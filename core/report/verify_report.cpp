@@ -31,6 +31,8 @@ Phrase holds_phrase(const VerifiedProperty& property) {
   const Proof& proof = *property.proof;
   Phrase text =
       phrase("holds in every run {}", {extent_phrase(property.covered() != 0 ? proof.faults : 0)});
+  if (proof.until_us != never_us)
+    text = phrase("{}, during the first {}", {text, format_duration(proof.until_us)});
   if (proof.has_one_workload) text = phrase("{}, for the requests of one seed", {text});
   if (proof.assumes_exact_latencies) text = phrase("{}, if all latencies are exact", {text});
   return text;
@@ -51,10 +53,6 @@ std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof&
   } else if (!proof.is_complete() && property.random_runs > 0) {
     details.push_back(plural(property.random_runs, "{} random run found no violation either.",
                              "{} random runs found no violation either."));
-  }
-  if (proof.until_us != never_us) {
-    details.push_back(phrase("The model checker followed each run for {} of simulated time.",
-                             {format_duration(proof.until_us)}));
   }
   if (proof.assumes_partial_synchrony)
     details.push_back(phrase(

@@ -82,28 +82,43 @@ bool has_own_fault_model(const Exercised& exercised) {
          SourceTokens(*exercised.scenario.setup.code.text).find("faultModel") != nullptr;
 }
 
+std::string longer_fault_setting(const Exercised& exercised, Time length_us) {
+  const std::string length = "\"" + format_duration(length_us) + "\"";
+  return has_own_fault_model(exercised)
+             ? "faultModel: { reorder: { maxDuration: " + length + " }, … }"
+             : "design(…, { longestFault: " + length + " })";
+}
+
 void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untried) {
   const Session& run = exercised.initial;
+  const Time fault_us = exercised.longest_fault_us;
   std::map<NodeId, Time> longest_us;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     const std::string& name = run.protocol().timers[static_cast<std::size_t>(timer.second)].name;
-    if (name != "timeout" && name != "sleep" && length_us >= exercised.longest_fault_us)
+    if (name != "timeout" &&
+        length_us >= (name == "sleep" ? exercised.affordable_fault_us : fault_us))
       longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
   }
   for (const auto& [node, length_us] : longest_us) {
-    Phrase what = phrase("a fault that outlasts the {} expiry in {}",
-                         {format_duration(length_us), run.node_name(node)});
-    const std::string longer = "\"" + format_duration(2 * length_us) + "\"";
-    std::string setting = has_own_fault_model(exercised)
-                              ? "faultModel: { reorder: { maxDuration: " + longer + " }, … }"
-                              : "design(…, { longestFault: " + longer + " })";
-    // No search simulates such a fault, whatever the model allows.
-    if (length_us >= exercised.affordable_fault_us) {
-      what = phrase("{}, which is too long to simulate; shorten it", {what});
-      setting =
-          "\"" + format_duration(std::max<Time>(exercised.longest_fault_us / 2, seconds(1))) + "\"";
+    const std::vector<Phrase> timer{format_duration(length_us), run.node_name(node)};
+    if (length_us < exercised.affordable_fault_us) {
+      untried.push_back({Untried::Kind::expiry,
+                         phrase("a fault that outlasts the {} expiry in {}", timer),
+                         longer_fault_setting(exercised, 2 * length_us)});
+      continue;
     }
-    untried.push_back({Untried::Kind::expiry, std::move(what), std::move(setting)});
+    const Time shorter_us = std::clamp(fault_us / 2, seconds(1), seconds(30));
+    untried.push_back({Untried::Kind::expiry,
+                       phrase("the {} timer in {}, which is too long to search; shorten it", timer),
+                       "\"" + format_duration(shorter_us) + "\""});
+  }
+  // A deadline that is stored as data sets no timer, so its length is unknown.
+  if (longest_us.empty() && !exercised.coverage.wall_clock_readers.empty() && fault_us > 0 &&
+      fault_us < std::min(hours(1), exercised.affordable_fault_us)) {
+    untried.push_back({Untried::Kind::expiry,
+                       phrase("a fault of over {}, in case the code stores a longer deadline",
+                              {format_duration(fault_us)}),
+                       longer_fault_setting(exercised, hours(1))});
   }
 }
 
@@ -151,16 +166,29 @@ bool needs_request(const Exercised& exercised, std::string_view property) {
          (exercised.scenario.id.empty() && idle_messages > 0);
 }
 
-// A scenario that schedules a fault may be about the very call that the fault makes fail.
+// A client that ignores the results of its calls completes its operation although they all fail.
+bool made_only_failing_calls(const fuzz::ScriptCoverage& coverage, NodeId client) {
+  bool has_called = false;
+  for (const auto& [site, call] : coverage.calls) {
+    for (const auto& [caller, callee] : call.routes) {
+      if (caller != client) continue;
+      if (call.outcomes.contains(CallOutcome::succeeded)) return false;
+      has_called = true;
+    }
+  }
+  return has_called;
+}
+
 bool all_clients_failed(const Exercised& exercised) {
-  const std::vector<Input>& schedule = exercised.scenario.setup.script;
-  const auto is_fault = [](const Input& entry) {
-    return check::counted_kind(entry.action) || check::cuts_links(entry.action);
-  };
-  return std::none_of(schedule.begin(), schedule.end(), is_fault) &&
-         exercised.coverage.successful_clients.empty() &&
-         parts_where(exercised, &DesignInfo::Part::is_client).size() >
-             parts_where(exercised, &DesignInfo::Part::may_always_fail).size();
+  // A scenario that schedules a fault may be about the very call that the fault makes fail.
+  for (const Input& entry : exercised.scenario.setup.script) {
+    if (check::counted_kind(entry.action) || check::cuts_links(entry.action)) return false;
+  }
+  for (const NodeId client : exercised.coverage.successful_clients) {
+    if (!made_only_failing_calls(exercised.coverage, client)) return false;
+  }
+  return parts_where(exercised, &DesignInfo::Part::is_client).size() >
+         parts_where(exercised, &DesignInfo::Part::may_always_fail).size();
 }
 
 }  // namespace

@@ -229,6 +229,8 @@ void TimedChecks::conclude(const check::CheckReport& report) {
   if (report.exploration.stop != check::Stop::complete) return;
   const bool proves_liveness = attempt_.options.timed->proves_liveness;
   if (!proves_liveness) derive_proof(report);
+  // Beside a fast loop, the runs may all have ended before a long timer could fire.
+  if (proof_.until_us < activity_.longest_wait_us) return;
   for (VerifiedProperty* property : attempt_.properties) {
     if (has_held(checked_as(report, *property)) && !(proves_liveness && report.passes_end))
       findings_.offer(*property, proof_);

@@ -30,6 +30,8 @@ prints "payments.charged was empty in every run"
 after_edit 0 all-refused.js 's/Client.with({/& mayAlwaysFail: true,/; s/payments.charged)/payments.charged, { mayBeEmpty: true })/'
 after_edit 1 all-refused.js 's/id: 100/id: 1/'
 verifies 0 early-job-fixed  # its schedule makes the only call fail
+after_edit 3 all-refused.js 's/=> shop.Order({ order })/&.catch(() => {})/'
+prints "no call of a client succeeded"
 verifies 3 missing-await.js
 verifies 3 dead-handler.js
 prints "message Cancel, pay.refund (line 3)"
@@ -70,10 +72,14 @@ omits "covers reorder"
 verifies 0 long-ttl.js
 prints 'the 5min expiry in locks: design(…, { longestFault: "10min" })'
 after_edit 1 long-ttl.js 's/^});/}, { longestFault: "10min" });/'
+after_edit 0 long-ttl.js 's/5min/24h/; s/class Shop {/& async start(ctx) { for (;;) await ctx.sleep("1s"); }/'
+prints "the 24h timer in locks, which is too long to search"
+omits "✓"
 verifies 0 key-lifetime.js
 prints 'the 5min expiry in pay'
 verifies 0 clock-skew.js
 prints 'clockSkew: "5s"'
+prints 'stores a longer deadline'
 omits "server error"
 after_edit 1 clock-skew.js '/design(/s/);$/, { clockSkew: "5s" });/'
 verifies 0 server-error.js
