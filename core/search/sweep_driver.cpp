@@ -5,6 +5,7 @@
 
 #include "core/base/assert.h"
 #include "core/search/found_scenario.h"
+#include "core/search/headless_run.h"
 
 namespace netsplit {
 
