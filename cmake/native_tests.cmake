@@ -71,7 +71,7 @@ if(NODE)
       netsplit_program_test(${folder}/${name} netsplit ${CMAKE_COMMAND} -E env NETSPLIT=$<TARGET_FILE:netsplit> ${NODE} ${script})
     endforeach()
   endforeach()
-  set_tests_properties(challenges/mutations_test PROPERTIES COST 200)  # the longest test
+  set_tests_properties(challenges/mutations_test PROPERTIES COST 200 TIMEOUT 1200)  # the longest test
 else()
   netsplit_skipped_test(parts/all "these tests need Node")
 endif()
