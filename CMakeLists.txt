@@ -167,10 +167,11 @@ if(UNIX AND NOT EMSCRIPTEN)
 endif()
 
 # --- The window: the same sources on the desktop and in the browser. --------------------------------------------
-netsplit_sources(ui_sources ui ui/analysis ui/challenge ui/editor ui/history ui/lesson ui/network ui/panels ui/space_time ui/text ui/toolkit
-  ui/sequence ui/views ui/workspace)
+netsplit_sources(ui_sources ui ui/analysis ui/catalogue ui/challenge ui/design ui/editor ui/history ui/history_chart ui/home ui/lab
+  ui/lesson ui/network ui/panels ui/playground ui/space_time ui/text ui/toolkit ui/sequence ui/views ui/workspace)
 netsplit_embed_translations(embedded_translations)
-add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations})
+netsplit_embed_json(embedded_rules ${NETSPLIT_RULES_AND_REASONS} netsplit::ui)
+add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations} ${embedded_rules})
 target_link_libraries(netsplit_ui PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)
 target_compile_options(netsplit_ui PRIVATE ${NETSPLIT_QUICK_OPTIONS})
 netsplit_runs_seldom(netsplit_ui)

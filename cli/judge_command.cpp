@@ -16,7 +16,7 @@
 #include "core/report/judged_history.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
-#include "ui/history/picture.h"
+#include "ui/history_chart/picture.h"
 #include "ui/run_picture.h"
 
 namespace netsplit::cli {

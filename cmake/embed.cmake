@@ -1,10 +1,24 @@
 # Scenarios, translations and fonts travel inside every program, but for the page's window, which has all but the fonts
 # beside it. embed_files.cmake writes them at build time.
 
+set(NETSPLIT_RULES_AND_REASONS ${PROJECT_SOURCE_DIR}/scenarios/challenges/rules_and_reasons.json)  # not a scenario
+
+# netsplit_embed_json(out file namespace): a source that defines namespace::STEM_text(), which returns the file's text.
+function(netsplit_embed_json out file namespace)
+  cmake_path(GET file STEM name)
+  set(generated ${NETSPLIT_GENERATED}/embedded_${name}.cpp)
+  add_custom_command(OUTPUT ${generated}
+    COMMAND ${CMAKE_COMMAND} -D KIND=json -D OUT=${generated} -D FILES=${file} -D NAMESPACE=${namespace}
+      -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
+    DEPENDS ${file} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
+  set(${out} ${generated} PARENT_SCOPE)
+endfunction()
+
 # netsplit_write_scenarios(kind generated): all of them in one file. `kind` as in embed_files.cmake.
 function(netsplit_write_scenarios kind generated)
   set(folder ${PROJECT_SOURCE_DIR}/scenarios)
   file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/*.json ${folder}/*.js)
+  list(REMOVE_ITEM files ${NETSPLIT_RULES_AND_REASONS})
   list(SORT files)
   add_custom_command(OUTPUT ${generated}
     COMMAND ${CMAKE_COMMAND} -D KIND=${kind} -D OUT=${generated} -D ROOT=${folder} -D "FILES=${files}"
@@ -18,12 +32,8 @@ function(netsplit_embed_scenarios out)
   netsplit_write_scenarios(scenarios ${generated})
   netsplit_write_scenarios(scripted ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
   list(APPEND generated ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
-  set(setups ${PROJECT_SOURCE_DIR}/core/search/checking_setups.json)
-  add_custom_command(OUTPUT ${NETSPLIT_GENERATED}/embedded_checking_setups.cpp
-    COMMAND ${CMAKE_COMMAND} -D KIND=checking_setups -D OUT=${NETSPLIT_GENERATED}/embedded_checking_setups.cpp
-      -D FILES=${setups} -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
-    DEPENDS ${setups} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
-  list(APPEND generated ${NETSPLIT_GENERATED}/embedded_checking_setups.cpp)
+  netsplit_embed_json(setups ${PROJECT_SOURCE_DIR}/core/search/checking_setups.json netsplit)
+  list(APPEND generated ${setups})
   # Objects of their own: a program that has its scenarios from elsewhere does without them.
   set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   set(${out} ${generated} PARENT_SCOPE)

@@ -6,7 +6,7 @@
 #   KIND=translations    OUT FILES        ui/text/translation.h's embedded_german()
 #   KIND=page_translations OUT FILES      the text that it is, for the page to fetch
 #   KIND=script_texts    OUT FILES        core/script/embedded_texts.h's functions, each called as its file
-#   KIND=checking_setups OUT FILES        core/search/checking_setup.h's checking_setups_text()
+#   KIND=json            OUT FILES NAMESPACE  the function STEM_text() of one file
 #   KIND=fonts           OUT FONTS        core/picture/fonts_embedded.h's functions; FONTS is a list of function=file
 
 # Sets `name` and `text` to a scenario's, or to those of its head where it names a script.
@@ -101,10 +101,11 @@ elseif(KIND STREQUAL "script_texts")
   file(WRITE ${OUT} "#include \"core/script/embedded_texts.h\"\n\n${functions}"
     "std::string_view netsplit::script::template_text(std::string_view name) {\n${templates}  return {};\n}\n"
     "std::string_view netsplit::script::part_text(std::string_view file) {\n${parts}  return {};\n}\n")
-elseif(KIND STREQUAL "checking_setups")
+elseif(KIND STREQUAL "json")
+  cmake_path(GET FILES STEM name)
   file(READ ${FILES} text)
-  file(WRITE ${OUT} "#include <string_view>\n\nnamespace netsplit {\n"
-    "std::string_view checking_setups_text() {\n  return R\"json(${text})json\";\n}\n}\n")
+  file(WRITE ${OUT} "#include <string_view>\n\nnamespace ${NAMESPACE} {\n"
+    "std::string_view ${name}_text() {\n  return R\"json(${text})json\";\n}\n}\n")
 elseif(KIND STREQUAL "fonts")
   set(body)
   foreach(font IN LISTS FONTS)

@@ -8,12 +8,10 @@
 #include "core/run/faulty_property.h"
 #include "core/scenario/workload_json.h"
 #include "ui/analysis/handler_calls.h"
-#include "ui/lesson/lesson_mirror.h"
 #include "ui/outline_mirror.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/challenge_page.h"
 #include "ui/workspace/code_edit.h"
 #include "ui/workspace/commands.h"
 #include "ui/workspace/live.h"
@@ -318,40 +316,6 @@ void write_checker(JsonBuilder& out, const Workspace& workspace) {
   out.close(']').close('}');
 }
 
-void write_challenge(JsonBuilder& out, const Workspace& workspace) {
-  const ChallengePage page = challenge_page(workspace);
-  const ChallengeResult result = page.result.value_or(ChallengeResult{});
-  out.key("challenge").open('{').key("goal").text(page.goal);
-  out.key("shown").text(enumerator_name_of(workspace.challenge.shown));
-  out.key("solved")
-      .flag(is_solved(workspace))
-      .key("searching")
-      .flag(workspace.challenge.job.is_running());
-  out.key("playing").flag(workspace.challenge.keeps_playing);
-  out.key("resets").number(workspace.challenge.resets);
-  out.key("result").text(result.heading).key("why").text(result.text).key("notes").open('[');
-  for (const std::string& note : {result.details, page.prompt}) {
-    if (!note.empty()) out.text(note);
-  }
-  for (const auto* notes : {&page.moves, &page.requirements, &page.hints, &page.pane_lines}) {
-    for (const std::string& note : *notes) out.text(note);
-  }
-  out.close(']').key("buttons").open('[');
-  const auto add = [&](const ChallengeButton& one, const std::string& prefix) {
-    if (!one.enabled) return;
-    out.open('{').key("name").text(one.name).key("label").text(prefix + one.label);
-    out.key("command").text(one.command).key("on").flag(one.on).close('}');
-  };
-  for (const ChallengeButton& one : page.main_buttons) add(one, "");
-  for (const ChallengeButton& one : page.tools) add(one, "");
-  for (const ChallengeTarget& one : page.targets) add(one.button, "");
-  for (const ChallengeParameter& parameter : page.parameters) {
-    for (const ChallengeButton& one : parameter.values) add(one, parameter.label + ": ");
-  }
-  for (const ChallengeButton& one : page.options) add(one, "");
-  out.close(']').close('}');
-}
-
 // What an editor shows in the code.
 void write_code_marks(JsonBuilder& out, const Scene& scene) {
   const Session& session = scene.session();
@@ -399,6 +363,19 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
     out.key("now").flag(trace[event].step == session.steps()).close('}');
   }
   out.close(']').close('}');
+}
+
+// The keys "view" and "overlay" predate the key "screen", and keep their released values.
+std::string_view released_view(const Workspace& workspace) {
+  if (workspace.stage.follows_lesson()) return "lesson";
+  return workspace.screen->kind() == ScreenKind::challenge ? "challenge" : "lab";
+}
+
+std::string_view released_overlay(const Workspace& workspace) {
+  const ScreenKind kind = workspace.screen->kind();
+  const bool is_start = kind == ScreenKind::home || kind == ScreenKind::catalogue;
+  if (is_start && workspace.overlay == Overlay::none) return "start";
+  return enumerator_name_of(workspace.overlay);
 }
 
 }  // namespace
@@ -459,19 +436,12 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("theme").text(theme() == Theme::dark ? "dark" : "light");
   out.key("language").text(languages[static_cast<std::size_t>(language())].code);
   out.key("form").text(enumerator_name_of(workspace.places.form));
-  out.key("view").text(workspace.guide.open       ? "lesson"
-                       : workspace.challenge.open ? "challenge"
-                                                  : "lab");
-  if (workspace.challenge.open) write_challenge(out, workspace);
-  if (workspace.guide.open) {
-    out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
-    out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
-    out.key("moving").flag(is_guide_moving(workspace));
-  }
+  out.key("screen").text(enumerator_name_of(workspace.screen->kind()));
+  out.key("view").text(released_view(workspace));
   const bool toasting = workspace.toast.is_shown(workspace.now_s);
   out.key("toast").text(toasting ? workspace.toast.text() : "");
   out.key("toast_tone").text(enumerator_name_of(workspace.toast.tone));
-  out.key("overlay").text(enumerator_name_of(workspace.overlay));
+  out.key("overlay").text(released_overlay(workspace));
   out.key("editing").text(
       workspace.editing ? section_names[static_cast<std::size_t>(workspace.section)] : "");
   out.key("focus").text(workspace.controls.focus);
@@ -501,7 +471,6 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
       .text(translated(workspace.scenario, workspace.scenario.summary))
       .close('}');
   write_time(out, workspace);
-  write_lesson(out, workspace);
   write_compared(out, workspace);
   write_properties(out, workspace);
   write_network(out, workspace);

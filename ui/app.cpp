@@ -2,22 +2,26 @@
 
 #include <algorithm>
 #include <cmath>
+#include <variant>
 
 #include "core/base/assert.h"
 #include "core/base/plain_text.h"
 #include "core/library/library.h"
 #include "core/scenario/script_file.h"
 #include "ui/accessibility.h"
-#include "ui/challenge/challenge_view.h"
-#include "ui/lesson/lesson_view.h"
-#include "ui/panels/lab_columns.h"
+#include "ui/catalogue/catalogue_screen.h"
+#include "ui/challenge/challenge_screen.h"
+#include "ui/design/design_screen.h"
+#include "ui/history/history_screen.h"
+#include "ui/home/home_screen.h"
+#include "ui/lab/lab_screen.h"
+#include "ui/lesson/lesson_screen.h"
 #include "ui/panels/panels.h"
+#include "ui/playground/playground_screen.h"
 #include "ui/run_picture.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/window_layout.h"
 #include "ui/workspace/code_edit.h"
-#include "ui/workspace/commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -27,163 +31,23 @@ constexpr std::string_view first_scenario = "lock-gc-pause";
 // How long after the last touch frames go on: tooltips appear late, ImGui settles.
 constexpr double settle_s = 0.7;
 
-// A border that can be dragged, and double-clicked shut.
-void splitter(Workspace& workspace, const char* name, const Rect& grip, bool upright, float& share,
-              float usual, float sign) {
-  begin_region(name, grip, IM_COL32(0, 0, 0, 0), Region::floats);
-  ImGui::SetCursorScreenPos(grip.min());
-  ImGui::InvisibleButton("##grip", {std::max(1.f, grip.w), std::max(1.f, grip.h)});
-  workspace.controls.add(name, grip);
-  const bool active = ImGui::IsItemActive();
-  if (ImGui::IsItemHovered() || active) {
-    ImGui::SetMouseCursor(upright ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
-    const Rect line = upright ? Rect{grip.x + grip.w / 2 - px(1), grip.y, px(2), grip.h}
-                              : Rect{grip.x, grip.y + grip.h / 2 - px(1), grip.w, px(2)};
-    draw::fill(ImGui::GetWindowDrawList(), line, palette().sky);
-  }
-  if (ImGui::IsItemHovered() && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
-    share = share > 0.1f ? 0.f : 1.f;
-  } else if (active && ImGui::IsMouseDragging(ImGuiMouseButton_Left, px(2))) {
-    const ImVec2 by = ImGui::GetIO().MouseDelta;
-    share = std::clamp(share + sign * (upright ? by.x : by.y) / usual, 0.f, 1.7f);
-    if (share < 0.25f && sign * (upright ? by.x : by.y) < 0) share = 0;
-  }
-  end_region();
-}
+struct ScreenMaker {
+  using Made = std::unique_ptr<Screen>;
+  CatalogueMemory& catalogue;
 
-bool legend_is_beside(const Places& at) { return at.legend.h > 0 && at.legend.y == at.canvas.y; }
-
-// The network, or several side by side.
-void network(Workspace& workspace, Panels& panels, const Rect& rect) {
-  const Rect own = panels.compare.own_pane(workspace, rect);
-  panels.canvas.head = panels.compare.heading_room(workspace);
-  const bool floats = workspace.compared.empty() && workspace.places.form != Form::narrow;
-  panels.canvas.corner = floats ? panels.compare.button_place() : Rect{};
-  if (own.w > px(40)) panels.canvas.frame(workspace, own);
-  panels.compare.frame(workspace, rect);
-}
-
-void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
-  panels.canvas.overlay(workspace, rect);
-  const float views = workspace.places.views.w;
-  panels.compare.overlay(workspace, {rect.x, rect.y, rect.w - views, rect.h},
-                         panels.canvas.view_bar(workspace, rect));
-}
-
-void narrow_frame(Workspace& workspace, Panels& panels) {
-  const Places& at = workspace.places;
-  if (workspace.sequence.is_open) {
-    const ImVec2 size = ImGui::GetIO().DisplaySize;
-    return panels.sequence.frame(workspace, Rect::between({0, at.top.bottom()}, size));
+  Made operator()(to::Home) const { return std::make_unique<HomeScreen>(); }
+  Made operator()(to::Catalogue where) const {
+    return std::make_unique<CatalogueScreen>(where.section, catalogue);
   }
-  network(workspace, panels, at.canvas);
-  network_overlays(workspace, panels, at.canvas);
-  network_stops(workspace);
-  play_row(workspace, at.play);
-
-  const Rect& tabs = at.tabs;
-  begin_region("tabs", tabs, palette().panel);
-  constexpr std::array<std::string_view, 5> names{"tab.time", "tab.lesson", "tab.inspect",
-                                                  "tab.check", "tab.data"};
-  const std::string_view first_label = shows_code(workspace)           ? t("Code")
-                                       : workspace.scenario.playground ? t("Try")
-                                                                       : t("Lesson");
-  const std::array<std::string_view, 5> labels{t("Time"), first_label, t("Inspect"), t("Verify"),
-                                               t("Data")};
-  std::vector<Sheet> sheets{Sheet::time, Sheet::lesson, Sheet::inspect};
-  if (is_available(workspace, "checks")) sheets.push_back(Sheet::check);
-  if (!workspace.views.empty())
-    sheets.insert(sheets.begin() + 2, Sheet::data);
-  else if (workspace.sheet == Sheet::data)
-    workspace.sheet = Sheet::lesson;
-  const float w = (tabs.w - px(24)) / static_cast<float>(sheets.size());
-  Rect r{tabs.x + px(12) - w, tabs.y, w, px(44)};
-  for (const Sheet one : sheets) {
-    const auto i = static_cast<std::size_t>(one);
-    const bool on = !workspace.legend.open && workspace.sheet == one;
-    r.x += w;
-    if (button(workspace.controls, names[i], r, {.label = labels[i], .plain = true, .on = on})) {
-      workspace.sheet = one;
-      workspace.legend.open = false;
-    }
-    if (on)
-      draw::fill(ImGui::GetWindowDrawList(),
-                 {r.x + px(12), r.bottom() - px(2), r.w - px(24), px(2)}, palette().sky);
+  Made operator()(to::Playground) const { return std::make_unique<PlaygroundScreen>(); }
+  Made operator()(to::Lesson where) const { return std::make_unique<LessonScreen>(where); }
+  Made operator()(const to::Challenge& where) const {
+    return std::make_unique<ChallengeScreen>(where);
   }
-  end_region();
-
-  const Rect& sheet = at.time;
-  if (workspace.legend.open) {
-    legend_below(workspace, sheet);
-  } else if (workspace.sheet == Sheet::time) {
-    panels.space_time.frame(workspace, sheet);
-  } else {
-    phone_sheet(workspace, panels, sheet);
-  }
-}
-
-void embedded_frame(Workspace& workspace, Panels& panels) {
-  const Places& at = workspace.places;
-  panels.canvas.head = 0;
-  panels.canvas.corner = {};
-  panels.canvas.frame(workspace, at.canvas);
-  network_stops(workspace);
-  told_line(workspace, at.time);
-  short_play_row(workspace, at.play);
-}
-
-// Carries out a command of the lesson view or the challenge view.
-void staged_command(Workspace& workspace, const std::string& command) {
-  if (command == "lab" && workspace.embedded) {
-    if (workspace.host.open_in_full) workspace.host.open_in_full();
-  } else if (!command.empty()) {
-    workspace.command(command, {});
-  }
-}
-
-void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
-  const bool beside = legend_is_beside(at);
-  Rect rest = at.canvas;
-  if (beside) {
-    rest.x += at.legend.w;
-    rest.w -= at.legend.w;
-  }
-  rest.w -= at.views.w;
-  network(workspace, panels, rest);
-  if (at.views.w > 0) views_region(workspace, workspace.controls, panels);
-  if (workspace.legend.open && !beside)
-    legend_below(workspace, at.legend);
-  else if (at.time.h > px(40))
-    panels.space_time.frame(workspace, at.time);
-  if (beside) legend_beside(workspace, at.legend);
-  network_overlays(workspace, panels, at.canvas);
-  network_stops(workspace);
-}
-
-void wide_frame(Workspace& workspace, Panels& panels) {
-  const Places at = workspace.places;
-  if (at.left.w > px(40)) left_column(workspace, panels, at.left);
-  const bool shows_sequence = workspace.sequence.is_open;
-  if (shows_sequence)
-    panels.sequence.frame(workspace, Rect::between(at.canvas.min(), at.time.max()));
-  else
-    network_and_chart(workspace, panels, at);
-  if (at.right.w > px(40) && !workspace.editing) right_column(workspace, panels, at.right);
-  const float grip = px(7);
-  if (has_left_column(workspace)) {
-    splitter(workspace, "split left",
-             {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h}, true,
-             workspace.left_share, usual_left(workspace, at.top.w), 1);
-  }
-  if (!shows_sequence) {
-    splitter(workspace, "split time", {at.canvas.x, at.time.y - grip / 2, at.canvas.w, grip}, false,
-             workspace.time_share, usual_time(at.time.bottom()), -1);
-  }
-  if (at.form == Form::wide) {
-    splitter(workspace, "split right", {at.right.x - grip / 2, at.top.bottom(), grip, at.right.h},
-             true, workspace.right_share, usual_right(workspace, at.top.w), -1);
-  }
-}
+  Made operator()(to::Design) const { return std::make_unique<DesignScreen>(); }
+  Made operator()(to::Lab) const { return std::make_unique<LabScreen>(); }
+  Made operator()(const to::History& file) const { return std::make_unique<HistoryScreen>(file); }
+};
 
 // Shows an error in a toast and keeps frames coming. Returns `done`.
 Status report_opening(Workspace& workspace, Status done) {
@@ -210,15 +74,21 @@ bool take_kept(Workspace& workspace) {
 }  // namespace
 
 App::App(Host host)
-    : workspace_(std::make_unique<Workspace>()),
-      panels_(std::make_unique<Panels>()),
-      lesson_view_(std::make_unique<LessonView>()),
-      challenge_view_(std::make_unique<ChallengeView>()) {
+    : catalogue_(std::make_unique<CatalogueMemory>()),
+      workspace_(std::make_unique<Workspace>()),
+      overlays_(std::make_unique<OverlayState>()) {
   workspace_->host = std::move(host);
-  workspace_->draw_run = [panels = panels_.get()](Scene& scene) {
+  workspace_->make_screen = [this](const Destination& where) {
+    return std::visit(ScreenMaker{*catalogue_}, where);
+  };
+  workspace_->draw_run = [this](Scene& scene) {
     if (scene.sequence.is_open && scene.sequence.explanation)
       return sequence_picture(scene, *scene.sequence.explanation, 1200);
-    return run_picture(scene, PicturePart::both, 1200, 800, panels->compare.scenes());
+    const TimeView shown = scene.time_view;  // the picture fits the diagram to its own width
+    picture::Picture drawn =
+        run_picture(scene, PicturePart::both, 1200, 800, workspace_->screen->compared_scenes());
+    scene.time_view = shown;
+    return drawn;
   };
   workspace_->touch = workspace_->host.touch;
   workspace_->reduced_motion = workspace_->host.reduced_motion;
@@ -238,6 +108,7 @@ App::App(Host host)
     (void)workspace_->open_scenario(library().front().id);
   }
   NETSPLIT_ASSERT(workspace_->open());
+  workspace_->run_screen.reset();  // the user has not chosen this run
   workspace_->link_due_s = 1e18;
   workspace_->touched_s = 0;
 }
@@ -253,15 +124,16 @@ bool App::restore() {
   }
   const std::string work = workspace.saved.work;
   if (work.empty()) return false;
-  const bool of_lesson = work.front() == '#' && work.find('.') == std::string::npos;
-  const Status done = work.front() == '{' ? workspace.open_file(work, "")
-                      : of_lesson         ? workspace.open_lesson(work.substr(1))
-                                          : workspace.open_link(work);
+  const Status done =
+      work.front() == '{' ? workspace.open_file(work, "") : workspace.open_address(work);
   if (!done)
     workspace.say_toast(
         phrase("Your last session could not be restored: {}", {done.error_phrase()}), Tone::bad);
   if (done && !workspace.toast.stays) workspace.say_toast(phrase("Restored your last session."));
-  if (done) workspace.changed();  // the host learns its link
+  if (done) {  // the host learns the address
+    workspace.last_link.clear();
+    workspace.changed();
+  }
   return done.ok();
 }
 
@@ -281,36 +153,36 @@ void App::start() {
   if (!workspace_->embedded) workspace_->command("start", {});
 }
 
+Status App::open_address(std::string_view address) {
+  Status done = report_opening(*workspace_, workspace_->open_address(address));
+  if (!done) workspace_->toast.stays = true;
+  return done;
+}
+
 Status App::open_scenario(std::string_view id) {
-  workspace_->overlay = Overlay::none;
   return report_opening(*workspace_, workspace_->open_scenario(id));
 }
 
 Status App::open_lesson(std::string_view address) {
-  workspace_->overlay = Overlay::none;
   return report_opening(*workspace_, workspace_->open_lesson(address));
 }
 
 Status App::open_link(std::string_view link) {
-  workspace_->overlay = Overlay::none;
   Status done = report_opening(*workspace_, workspace_->open_link(link));
   if (!done) workspace_->toast.stays = true;
   return done;
 }
 
 Status App::open_file(std::string_view text, std::string_view name) {
-  workspace_->overlay = Overlay::none;
   workspace_->toast = {};  // what was said of another file
   const std::string converted =
       is_utf16(text) || text.starts_with("\xef\xbb\xbf") ? plain_text(text) : std::string();
   if (!converted.empty()) text = converted;
-  return report_opening(*workspace_, panels_->history.open_file(*workspace_, text, name));
+  return report_opening(*workspace_, open_any_file(*workspace_, text, name));
 }
 
-bool App::shows_history() { return panels_->history.follow(*workspace_); }
-
 Status App::change_code(const std::string& source, CodeChange change) {
-  return ui::change_code(*workspace_, source, change);
+  return workspace_->screen->change_code(*workspace_, source, change);
 }
 
 const std::string* App::code() const { return code_of(*workspace_); }
@@ -323,7 +195,7 @@ void App::frame(double dt_seconds) {
   Workspace& workspace = *workspace_;
   const ImGuiIO& io = ImGui::GetIO();
   workspace.controls.touch = workspace.touch;
-  if (!panels_->history.keyboard(workspace)) keyboard(workspace);
+  keyboard(workspace);
   workspace.controls.begin_frame();
   if (io.MouseDelta.x != 0 || io.MouseDelta.y != 0 || io.MouseWheel != 0 ||
       ImGui::IsAnyMouseDown() || ImGui::IsMouseReleased(0) || ImGui::IsMouseReleased(1) ||
@@ -331,45 +203,17 @@ void App::frame(double dt_seconds) {
       !io.InputQueueCharacters.empty()) {
     workspace.touched_s = workspace.now_s;
   }
-  if (workspace.embeds_lesson && !workspace.guide.open &&
+  if (workspace.embeds_lesson && workspace.screen->kind() == ScreenKind::lab &&
       (!workspace.scenario.lesson.empty() || workspace.has_exercise()))
-    (void)workspace.return_to_lesson();
+    (void)workspace.show_run_on(ScreenKind::lesson);
   // A host that slept hands over a long time; effects must not be over before they are seen.
   workspace.advance(std::clamp(dt_seconds, 0.0, 0.25));
-  if (!workspace.staged()) note_withheld(workspace);
   workspace.legend.follow(workspace);
-  panels_->compare.follow(workspace);
   const float width = io.DisplaySize.x;
   const float height = io.DisplaySize.y;
   if (width < px(200) || height < px(200)) return;
-  workspace.places = arrange(workspace, width, height);
-  const Form form = workspace.places.form;
-  const bool shows_history = panels_->history.follow(workspace);
-  if (!workspace.shows_home()) panels_->home.close();
-  if (workspace.shows_home()) {
-    panels_->home.frame(workspace, {0, 0, width, height}, std::clamp(dt_seconds, 0.0, 0.25));
-  } else if (shows_history) {
-    panels_->history.frame(workspace, {0, 0, width, height});
-  } else if (workspace.guide.open) {
-    staged_command(workspace,
-                   lesson_view_->frame(workspace, workspace.controls, {0, 0, width, height}));
-  } else if (workspace.challenge.open) {
-    staged_command(workspace, challenge_view_->frame(workspace, {0, 0, width, height}));
-  } else if (form == Form::embedded) {
-    embedded_frame(workspace, *panels_);
-  } else {
-    top_bar(workspace, panels_->seed_field, workspace.places.top);
-    if (form == Form::narrow)
-      narrow_frame(workspace, *panels_);
-    else
-      wide_frame(workspace, *panels_);
-  }
-  if (!workspace.staged() && !workspace.shows_home())
-    editor_drawer(workspace, panels_->editor, width, height);
-  overlays(workspace, *panels_, width, height);
-  workspace.refused.clear();
-  for (const auto& [name, refusal] : panels_->editor.fields.refused)
-    workspace.refused.emplace_back(name, refusal.sentence);
+  workspace.screen->draw(workspace, {0, 0, width, height});
+  overlays(workspace, *overlays_, width, height);
   // Over a sequence diagram, a toast stays clear of the names and the verdict.
   Rect toast_place = workspace.places.canvas;
   if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
@@ -378,8 +222,9 @@ void App::frame(double dt_seconds) {
 }
 
 bool App::seeking() const {
+  if (is_page(workspace_->screen->kind())) return false;
   return workspace_->pending_seek.has_value() ||
-         (is_guide_moving(*workspace_) && !workspace_->guide.animated) ||
+         workspace_->screen->is_seeking(*workspace_) ||
          (workspace_->sequence.is_open && !workspace_->sequence.explanation) ||
          workspace_->views.catching_up();
 }
@@ -387,11 +232,9 @@ bool App::seeking() const {
 bool App::animating() const {
   const Workspace& workspace = *workspace_;
   if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
-  if (is_guide_moving(workspace) || workspace.challenge.hop) return true;
+  if (workspace.screen->is_moving(workspace)) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (workspace.what_if.to_verify() != nullptr && !workspace.what_if.job.is_running()) return true;
-  if (panels_->canvas.moving() || panels_->space_time.moving()) return true;
-  if (panels_->compare.moving() || panels_->home.moving()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;
   if (!workspace.toast.message.empty() && workspace.now_s - workspace.toast.born_s <= toast_life_s)
     return true;
@@ -401,26 +244,19 @@ bool App::animating() const {
 }
 
 bool App::checking() const {
-  return is_checking(*workspace_) || workspace_->challenge.job.is_running() ||
-         panels_->history.working();
+  return is_checking(*workspace_) || workspace_->screen->is_working();
 }
 
 void App::keep() { workspace_->keep(); }
 
-void App::leave(bool for_another_run) {
-  // Playing does not update the address, and a reload should return to the same moment.
-  if (workspace_->is_live()) workspace_->changed();
-  workspace_->tell_link();
-  if (for_another_run) panels_->history.close();
-}
+void App::leave() { workspace_->flush_address(); }
 
 std::string App::mirror() const {
   JsonBuilder out;
   write_ui_state(out.open('{'), *workspace_);
   write_live_state(out, *workspace_);
   write_sequence_state(out, *workspace_);
-  panels_->home.write_state(out);
-  panels_->history.write_state(out);
+  workspace_->screen->write_mirror(out, *workspace_);
   return out.close('}').dump();
 }
 
@@ -435,9 +271,6 @@ std::string App::picture() {
 Result<std::string> App::share_link() { return workspace_->share_link(); }
 
 void App::command(std::string_view name, std::string_view argument) {
-  // Whoever tells the window what to do wants to see it done.
-  if (workspace_->overlay == Overlay::start && !works_in(in_first_screen, name))
-    workspace_->overlay = Overlay::none;
   workspace_->command(name, argument);
 }
 
@@ -449,7 +282,10 @@ void App::press(std::string_view control) {
 }
 
 float App::zoom(float width_css, float height_css) const {
-  return zoom_for(workspace_->text_size, width_css, height_css);
+  // People sit further away from a very large screen.
+  constexpr float large = 1.3f;
+  const float usual = width_css >= 2200 && height_css >= 1200 ? large : 1;
+  return workspace_->text_size == TextSize::large ? std::max(usual * large, 1.4f) : usual;
 }
 
 bool App::light() const { return theme() == Theme::light; }

@@ -16,9 +16,8 @@
 namespace netsplit::ui {
 
 struct Workspace;
-struct Panels;
-class LessonView;
-class ChallengeView;
+struct CatalogueMemory;
+struct OverlayState;
 
 class App {
  public:
@@ -27,14 +26,14 @@ class App {
   App(const App&) = delete;
   App& operator=(const App&) = delete;
 
-  // Errors (all four): one sentence; what is open stays, and a toast shows the sentence.
+  // Errors (all five): one sentence; what is open stays, and a toast shows the sentence.
+  Status open_address(std::string_view address);
   Status open_scenario(std::string_view id);
   // In the lesson view: "ID", or "ID/PAGE".
   Status open_lesson(std::string_view address);
   // A link that carries a hash is replayed and compared; the toast says what came out.
   Status open_link(std::string_view link);
   Status open_file(std::string_view text, std::string_view name);
-  bool shows_history();  // a recorded history covers the run
   // The work that the last visit kept (Host::kept), if it is sound; a toast tells. False: none was
   // opened.
   bool restore();
@@ -50,8 +49,7 @@ class App {
   // so.
   void take_translations(std::string text);
 
-  // The first screen, for who comes with nothing to open. Whatever is then opened or done closes
-  // it.
+  // Shows the first screen, for a visitor who comes with nothing to open.
   void start();
 
   // Draws one frame. Requires: between ImGui::NewFrame and ImGui::Render. Uses io.DisplaySize.
@@ -72,7 +70,7 @@ class App {
   // Saves the work now: the page may never come back.
   void keep();
   // The host is about to go elsewhere, and learns of a changed link at once.
-  void leave(bool for_another_run);
+  void leave();
 
   // The run as it is drawn, as SVG on a light ground: for a printer.
   std::string picture();
@@ -101,10 +99,9 @@ class App {
   Workspace& workspace() { return *workspace_; }
 
  private:
+  std::unique_ptr<CatalogueMemory> catalogue_;
   std::unique_ptr<Workspace> workspace_;
-  std::unique_ptr<Panels> panels_;
-  std::unique_ptr<LessonView> lesson_view_;
-  std::unique_ptr<ChallengeView> challenge_view_;
+  std::unique_ptr<OverlayState> overlays_;
 };
 
 }  // namespace netsplit::ui

@@ -28,6 +28,7 @@ void write_navigation(JsonBuilder& out, const Workspace& workspace) {
   out.key("navigation").open('[');
   if (!workspace.embedded) {
     add(t("First screen"), "start");
+    add(t("Catalogue"), "library");
     add(t("Course"), "start:course");
     add(std::string(t("Challenges")), "start:challenges");
   }

@@ -60,8 +60,8 @@
   };
 
   // --- The address ----------------------------------------------------------------------------------------------
-  // The run stands in the fragment, which browsers send to no server. What is done to an experiment replaces it; another
-  // experiment gets an entry of its own, so that Back leaves the experiment and not the page.
+  // The fragment names the screen and holds its run; browsers send it to no server. A change to the run replaces the
+  // address, and another screen gets an entry of its own in the history.
   let shown_link = '';
   let another = false;
   let travelled = true;  // the next run is the first, or is opened by the address
@@ -82,10 +82,10 @@
     }
   }
 
-  function leave(for_another_run) {
+  function leave() {
     if (!netsplit.running) return;
     leaving = true;
-    Module._page_leave(for_another_run);
+    Module._page_leave();
     leaving = false;
   }
 
@@ -93,10 +93,9 @@
     if (leaving) return another || last_link(link);
     if (link === shown_link) another = false;
     shown_link = link;
-    const address = link || location.pathname + location.search;
     try {
-      if (another && link) history.pushState({ entry: entry = new_entry() }, '', address);
-      else history.replaceState({ entry }, '', address);
+      if (another) history.pushState({ entry: entry = new_entry() }, '', link);
+      else history.replaceState({ entry }, '', link);
       last_link();
       another = false;
     } catch { /* some browsers allow only so many changes; the next one will stand */ }
@@ -111,22 +110,14 @@
       embeds_lesson || window.top !== window || new URLSearchParams(location.search).has('embed');
   netsplit.open_in_full = () => window.open(location.pathname + shown_link, '_blank', 'noopener');
 
-  // "#v1.…" is a run, "#lock-fenced" an experiment's lesson, "#lock-fenced/3" its third step. What
-  // cannot be opened changes nothing but earns a sentence.
+  // An address that cannot be opened changes nothing, and the window says why.
   function open_address(address) {
-    const link = last_link() ?? new URL(address).hash;
+    const link = last_link() ?? (new URL(address).hash || '#/');
     if (link === shown_link) return;
-    if (link.length < 2) {
-      shown_link = '';
-      return netsplit.command('start', '');
-    }
     travelled = true;
-    const open_listed = embedded && !embeds_lesson ? netsplit.open_scenario : netsplit.open_lesson;
-    const opened = /^#[a-z0-9][a-z0-9-]*(\/\d+)?$/.test(link) && !/^#v\d/.test(link) ?
-        open_listed(link.slice(1)) :
-        netsplit.open_link(link);
+    const opened = netsplit.open_address(link);
     if (opened) shown_link = link;
-    show_link(shown_link);
+    if (shown_link) show_link(shown_link);
     travelled &&= opened;
   }
 
@@ -213,8 +204,8 @@
     });
   }
 
-  // Sliders, and a button that only scrolls the canvas, are of no use as buttons of the text view.
-  const is_useful = ({ name }) => !['guide.slider', 'guide.time', 'start.playgrounds'].includes(name);
+  // Sliders are of no use as buttons of the text view.
+  const is_useful = ({ name }) => !['guide.slider', 'guide.time'].includes(name);
 
   // The buttons of the lesson view or the challenge view. `listed` has better labels than the canvas, and also the values
   // of sliders. A button that repeats another one, such as a target on the stage, is left out.
@@ -446,8 +437,6 @@
   }
 
   function show(state) {
-    // Back leaves a recorded history for the run.
-    if (state.history && !history.state?.judged) history.pushState({ entry, judged: true }, '');
     if (state.language !== netsplit.language) netsplit.speak(state.language);
     if (state.told_in !== listed_in) fill_library(state.told_in);
     set_text(by_id('mirror-status'), state.toast);
@@ -556,9 +545,9 @@
       netsplit.say('');
       by_id('canvas').focus();
     });
-    addEventListener('pagehide', () => leave(false));
+    addEventListener('pagehide', leave);
     addEventListener('popstate', (event) => {
-      leave(true);
+      leave();
       entry = event.state?.entry ?? new_entry();
     });
     // The event's own address: the window may have written its run into the page's since.
@@ -579,6 +568,7 @@
     by_id('mirror').hidden = false;
     if (embedded) netsplit.command('embed', embeds_lesson ? 'lesson' : '');
     else netsplit.restore_text_size();
+    travelled = true;  // the first screen takes the entry that the visitor came to
     if (location.hash.length > 1) open_address(location.href);
     else if (!embedded) Module._page_restore();
     if (!embedded) netsplit.keep_when_left();

@@ -37,13 +37,6 @@
   /** @param {Error} error */
   const not_loaded = (error) => netsplit.words('The JavaScript interpreter could not be loaded: {}.', error.message);
 
-  // What the editor keeps for the next visit (web/editor/draft.js).
-  netsplit.draft_key = 'netsplit code ' + new URL('.', location.href).pathname;
-
-  function editor_was_open() {
-    try { return JSON.parse(localStorage.getItem(netsplit.draft_key) ?? '{}').open === true; } catch { return false; }
-  }
-
   // A run waits for it. A page that was opened for that run shows no other meanwhile, and keeps none in its place.
   netsplit.fetch_interpreter = async function () {
     const first = netsplit.awaits_code = !netsplit.running;
@@ -56,7 +49,8 @@
     }
     netsplit.awaits_code = false;
     Module._page_interpreter_loaded();
-    if (first && editor_was_open()) with_editor(() => netsplit.editor.resume(address));
+    // An address that names its screen decides by itself whether the editor opens.
+    if (first && !address.startsWith('#/') && netsplit.designs.last_visit().open === true) with_editor(() => netsplit.editor.resume(address));
   };
 
   /** @param {() => void} act */
@@ -67,6 +61,8 @@
     });
   }
 
-  /** @param {string} what "new", "lesson", a protocol that has a twin, or "" for the script that is open. */
+  /** @param {string} what "begin:" and a template's name, a compiled protocol that has a twin, or "" for the open script. */
   netsplit.edit_code = (what) => with_editor(() => netsplit.editor.open(what));
+  /** @param {string} id is listed by netsplit.designs_text(). */
+  netsplit.open_design = (id) => with_editor(() => netsplit.editor.open_design(id));
 })();

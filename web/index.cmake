@@ -9,7 +9,7 @@ set(of_this_build boot.js input.js jobs.js keep.js record.js print.js accessibil
 # Of this build too, but service.js keeps them only for who has needed them.
 set(when_wanted german.txt scripted.txt interpreter.js netsplit-interpreter.wasm editor.js)
 set(of_any_build icon-180.png icon-maskable.svg icon.svg site.webmanifest LICENSE.txt NOTICES.txt)
-list(APPEND of_this_build frozen.js letters.js outline.js)
+list(APPEND of_this_build designs.js frozen.js letters.js outline.js)
 set(contents)
 foreach(file IN LISTS of_this_build when_wanted of_any_build)
   file(SHA256 ${SITE}/${file} hash)

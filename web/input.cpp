@@ -179,6 +179,8 @@ EMSCRIPTEN_KEEPALIVE void page_focus(int focused) {
   wake();
 }
 
+EMSCRIPTEN_KEEPALIVE void page_wake() { wake(); }
+
 EMSCRIPTEN_KEEPALIVE void page_flush() {
   // One frame for what came before the gesture's last event, one for that event: ImGui takes a
   // press and its release in two.

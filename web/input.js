@@ -19,6 +19,7 @@
     Module.ccall('page_' + name, 'number', strings.map(() => 'string'), strings);
 
   netsplit.open_link = (text) => !!string_call('open_link', text.slice(0, link_longest));
+  netsplit.open_address = (address) => !!string_call('open_address', address.slice(0, link_longest));
   netsplit.open_scenario = (id) => !!string_call('open_scenario', id.slice(0, 100));
   netsplit.open_lesson = (address) => !!string_call('open_lesson', address.slice(0, 100));
   netsplit.command = (name, argument = '') => void string_call('command', name, String(argument));
@@ -229,6 +230,7 @@
       const text = event.clipboardData.getData('text/plain').trim();
       event.preventDefault();
       if (Module._page_wants_text()) string_call('paste', text.slice(0, 10000));
+      else if (/^\S*#\/\S*$/.test(text)) location.hash = text.slice(text.indexOf('#/'));
       else if (/(^|#)v\d+\./.test(text)) netsplit.open_link(text);
       else if (text.startsWith('{') || /^export /m.test(text)) netsplit.open_file(new File([text], netsplit.words('pasted text')));
     });

@@ -5,6 +5,8 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include <GLES3/gl3.h>
 #include <emscripten.h>
@@ -39,6 +41,11 @@ EM_JS(void, js_save, (const char* name, const char* bytes, int count),
       { netsplit.save(UTF8ToString(name), HEAPU8.slice(bytes, bytes + count)); });
 EM_JS(void, js_cursor, (const char* name), { netsplit.set_cursor(UTF8ToString(name)); });
 EM_JS(void, js_other_run, (), { netsplit.other_run(); });
+EM_JS(void, js_go_back, (), { history.back(); });
+EM_JS(void, js_designs, (),
+      { Module.ccall("page_designs", null, ["string"], [netsplit.designs_text()]); });
+EM_JS(void, js_on_design, (const char* action, const char* id),
+      { netsplit[UTF8ToString(action)](UTF8ToString(id)); });
 EM_JS(void, js_open_in_full, (), { netsplit.open_in_full(); });
 EM_JS(void, js_open_url, (const char* url),
       { window.open(UTF8ToString(url), "_blank", "noopener"); });
@@ -88,6 +95,7 @@ struct Page {
   ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
   unsigned frames = 0;
   std::string kept;               // by the last visit
+  std::vector<ui::SavedDesign> designs;
   std::function<bool()> waiting;  // what is opened when the interpreter is there
 };
 Page page;
@@ -225,6 +233,14 @@ ui::Host host() {
   };
   host.link_changed = [](const std::string& link) { js_link(link.c_str()); };
   host.other_run = js_other_run;
+  host.go_back = js_go_back;
+  host.designs = [] {
+    js_designs();
+    return page.designs;
+  };
+  host.open_design = [](const std::string& id) { js_on_design("open_design", id.c_str()); };
+  host.download_design = [](const std::string& id) { js_on_design("download_design", id.c_str()); };
+  host.delete_design = [](const std::string& id) { js_on_design("delete_design", id.c_str()); };
   host.open_in_full = js_open_in_full;
   host.open_url = [](const std::string& url) { js_open_url(url.c_str()); };
   host.page_address = [] {
@@ -367,17 +383,32 @@ EMSCRIPTEN_KEEPALIVE int page_open_lesson(const char* address) {
   return open_or_wait(
       [address = std::string(address)] { return page.app->open_lesson(address).ok(); });
 }
+EMSCRIPTEN_KEEPALIVE int page_open_address(const char* address) {
+  return open_or_wait(
+      [address = std::string(address)] { return page.app->open_address(address).ok(); });
+}
+// Each line has a design's id, name and time, separated by tabs.
+EMSCRIPTEN_KEEPALIVE void page_designs(const char* text) {
+  std::string_view rest = text;
+  const auto take = [&](char separator) {
+    const std::string field(rest.substr(0, rest.find(separator)));
+    rest.remove_prefix(std::min(rest.size(), field.size() + 1));
+    return field;
+  };
+  page.designs.clear();
+  while (!rest.empty()) page.designs.push_back({take('\t'), take('\t'), take('\n')});
+}
 EMSCRIPTEN_KEEPALIVE void page_kept(const char* text) { page.kept = text; }
 EMSCRIPTEN_KEEPALIVE void page_restore() {
   if (!open_or_wait([] { return page.app->restore(); })) page.app->start();
 }
 EMSCRIPTEN_KEEPALIVE void page_keep() { page.app->keep(); }
-EMSCRIPTEN_KEEPALIVE void page_leave(int for_another_run) {
+EMSCRIPTEN_KEEPALIVE void page_leave() {
   if (ImGui::GetIO().WantTextInput) {  // what is being typed counts as entered
     ImGui::ClearActiveID();
     draw_now();
   }
-  page.app->leave(for_another_run != 0);
+  page.app->leave();
   wake();
 }
 EMSCRIPTEN_KEEPALIVE int page_open_file(const char* name) {

@@ -8,6 +8,8 @@
 #include "core/library/share_link.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/script/embedded_texts.h"
+#include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 #include "ui/desktop/jobs.h"
 #include "ui/text/strings.h"
@@ -242,6 +244,48 @@ TEST_CASE("checks: another parameter makes the answer one of an earlier run, and
   checks.window.app->command("parameter", "fencing=off");
   checks.window.frames(2);
   CHECK(checks.task("explore")["stale"] == false);
+}
+
+TEST_CASE("checks: Verify closes its panel only while the result is up to date") {
+  Checks checks;
+  App& app = *checks.window.app;
+  checks.open_unfenced();
+  app.command("check", "verify");
+  app.command("parameter", "fencing=token");
+  checks.window.frames(2);
+  app.command("verify");
+  CHECK(checks.window.seen()["checker"]["open"] == true);
+  CHECK(checks.task("verify")["running"] == true);
+  app.command("verify");
+  CHECK(checks.window.seen()["checker"]["open"] == false);
+}
+
+TEST_CASE("checks: no check reports on the previous code while the editor's text has an error") {
+  script::run_scripts();
+  Checks checks;
+  App& app = *checks.window.app;
+  const std::string source(script::starter_text());
+  REQUIRE(app.change_code(source, CodeChange::begun));
+  checks.window.frames(2);
+  app.command("check_set", "seconds=1");
+  app.command("verify");
+  CHECK(checks.result("verify")["stale"] == false);
+
+  REQUIRE_FALSE(app.change_code(source + "oops ( (", CodeChange::typed));
+  app.command("verify");
+  app.command("check", "explore");
+  CHECK(checks.task("verify")["running"] == false);
+  CHECK(checks.task("explore")["running"] == false);
+  checks.window.frames(2);
+  CHECK(checks.task("verify")["stale"] == true);
+  CHECK(checks.has("check.code"));
+  CHECK_FALSE(checks.has("check.open.0"));
+
+  REQUIRE(app.change_code(source, CodeChange::typed));
+  app.command("verify");
+  CHECK(checks.task("verify")["running"] == true);
+  checks.window.frames(2);
+  CHECK_FALSE(checks.has("check.code"));
 }
 
 TEST_CASE("checks: at every width there is a way in, and what is shown stays inside") {

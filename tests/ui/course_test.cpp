@@ -34,7 +34,7 @@ void complete_course(Harness& window) {
   window.frames(3);
   std::set<std::string> visited, acted_in, played;
   nlohmann::json seen = press_and_wait(window, "start.course");
-  while (seen["overlay"] != "start") {
+  while (seen["view"] != "catalogue") {
     const std::string id = seen["scenario"]["id"];
     const int page = seen["page"];
     const std::string control = control_to_press(seen);
@@ -45,8 +45,7 @@ void complete_course(Harness& window) {
       visited.insert(id);
     if (control == "guide.target" || control == "guide.task") acted_in.insert(id);
     seen = press_and_wait(window, control);
-    REQUIRE((seen["overlay"] == "start" || seen["page"] > page ||
-             seen["scenario"]["id"] != id));
+    REQUIRE((seen["view"] == "catalogue" || seen["page"] > page || seen["scenario"]["id"] != id));
     CHECK(seen["toast"] == "");
     if (control != "guide.answer.0") continue;
     const std::string note = seen["lesson"]["note"];

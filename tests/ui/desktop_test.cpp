@@ -220,7 +220,7 @@ TEST_CASE("desktop: an argument is a file even if its name looks like a link") {
   }
   CHECK(Window("https://example.org/" + link).title() == "Numbered - Netsplit");
   const Window wrong("no-such-experiment");
-  CHECK(wrong.app->workspace().shows_home());
+  CHECK(wrong.app->workspace().screen->kind() == ScreenKind::home);
   CHECK(wrong.error().starts_with("there is no scenario"));
 }
 
@@ -328,7 +328,7 @@ TEST_CASE("desktop: unsaved work is not replaced without a question") {
   window.answer("cancel");
   window.paste("#lamport");
   window.answer("discard");
-  CHECK(window.app->workspace().guide.open);
+  CHECK(window.app->workspace().screen->kind() == ScreenKind::lesson);
   window.does("undo");
   REQUIRE(window.title() == "*a.json - Netsplit");
 
@@ -495,7 +495,7 @@ TEST_CASE("desktop: a challenge's script is still followed after a visit to the 
   set_clock("77");
   window.does("challenge:attempt");
   CHECK(window.question().empty());
-  REQUIRE(window.app->workspace().challenge.open);
+  REQUIRE(window.app->workspace().screen->kind() == ScreenKind::challenge);
   CHECK(window.title() == "fix.js - Netsplit");
   CHECK(window.app->code()->find("clock = 77") != std::string::npos);
   put("fix.js", text_of("fix.js") + "\n(");

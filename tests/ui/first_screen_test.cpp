@@ -3,12 +3,10 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <map>
 #include <string>
 #include <vector>
 
 #include "core/library/course.h"
-#include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
 #include "ui/workspace/reading_pace.h"
 #include "ui/workspace/saved_session.h"
@@ -28,10 +26,10 @@ TEST_CASE("first screen: one press begins the course, and what is read stays rea
                  [&](Host& host) { host.keep = [&](const std::string& text) { kept = text; }; });
   window.app->start();
   window.frames(3);
-  CHECK(window.seen()["overlay"] == "start");
+  CHECK(window.seen()["view"] == "home");
   REQUIRE(window.press("start.course"));
   window.frames(2);
-  CHECK(window.seen()["overlay"] == "none");
+  CHECK(window.seen()["view"] == "lesson");
   CHECK(window.seen()["scenario"]["id"] == std::string(course()[0].scenario));
 
   for (std::size_t i = 0; i < 20 && !kept.ends_with("done"); ++i) {
@@ -48,47 +46,8 @@ TEST_CASE("first screen: one press begins the course, and what is read stays rea
   CHECK(window.seen()["scenario"]["id"] == std::string(course()[1].scenario));
 }
 
-TEST_CASE("first screen: the course is listed by unit, and saved progress follows a lesson's id") {
-  SavedSession saved;
-  saved.done = {"idem-key"};
-  Harness window(1280, 800, [&](Host& host) { host.kept = write_saved_session(saved); });
-  window.app->command("start:course");
-  window.frames(3);
-  std::map<std::string, std::vector<std::string>> labels;  // by heading
-  std::string heading;
-  const nlohmann::json seen = window.seen();
-  for (const nlohmann::json& item : seen["outline"]) {
-    if (item["role"] == "heading") heading = item["label"].get<std::string>();
-    if (item["role"] == "button") labels[heading].push_back(item["label"].get<std::string>());
-  }
-  for (const CourseUnit& unit : course_units()) {
-    const std::vector<std::string>& listed = labels[std::string(unit.title)];
-    REQUIRE(listed.size() == unit.lessons.size());
-    for (std::size_t i = 0; i < listed.size(); ++i)
-      CHECK(listed[i].ends_with("(done)") == (unit.lessons[i].scenario == "idem-key"));
-  }
-}
-
-TEST_CASE("first screen: a topic is found by what one types, and a protocol can be played freely") {
+TEST_CASE("free play: a phone shows the nodes, and a misspelt protocol is reported") {
   Harness window(390, 844, false, false, {}, true);
-  window.app->command("start:topics");
-  window.frames(3);
-  REQUIRE(window.press("start.query"));
-  window.frames(2);
-  window.type("two generals");
-  window.frames(2);
-  REQUIRE(window.press("start.found.idem-ambiguous"));
-  window.frames(2);
-  CHECK(window.seen()["scenario"]["id"] == "idem-ambiguous");
-
-  // Enter opens the best match.
-  REQUIRE(window.app->open_scenario("lock-fenced").ok());
-  window.app->command("start:topics");
-  window.frames(3);
-  REQUIRE(window.enter("start.query", "unknown outcome"));
-  CHECK(window.seen()["scenario"]["id"] == "idem-ambiguous");
-  CHECK(window.seen()["overlay"] == "none");
-
   window.app->command("free_play:raft");
   window.frames(3);
   CHECK(window.seen()["nodes"].size() >= 3);
@@ -119,7 +78,7 @@ TEST_CASE("first screen: who opens a link sees the link's run and none of it") {
   window.app->start();
   REQUIRE(window.app->open_scenario("lock-fenced"));
   window.frames(2);
-  CHECK(window.seen()["overlay"] == "none");
+  CHECK(window.seen()["view"] == "lab");
 }
 
 TEST_CASE("reading: playing waits until a step can have been read, and goes on when told to") {
@@ -197,7 +156,7 @@ TEST_CASE("layout: embedded, the page is the network, a line, and the time; noth
     window.frames(3);
     const auto seen = window.seen();
     CHECK(seen["form"] == "embedded");
-    CHECK(seen["overlay"] == "none");
+    CHECK(seen["view"] == "lab");
     CHECK(control(window, "share").is_null());
     CHECK_FALSE(control(window, "time_rail").is_null());
     for (const auto& node : seen["nodes"]) CHECK(node["y"].get<double>() < height - 74);
@@ -205,35 +164,6 @@ TEST_CASE("layout: embedded, the page is the network, a line, and the time; noth
     window.app->command("play");
     window.frames(400);
     CHECK_MESSAGE(window.seen()["time_us"].get<std::int64_t>() > 7'000'000, "no question stops it");
-  }
-}
-
-TEST_CASE("first screen: who looks for a topic can type at once") {
-  Harness window;
-  window.app->command("start");
-  window.frames(3);
-  REQUIRE(window.press("start.topics"));
-  window.frames(4);
-  window.type("raft");
-  window.frames(3);
-  CHECK(window.press("start.found.raft-election"));
-}
-
-TEST_CASE("first screen: an empty network begins with one node of any role") {
-  Harness window;
-  window.app->command("start:free_play");
-  for (const char* control : {"start.build.lease_lock", "start.role.storage", "node.add.client"}) {
-    window.frames(3);
-    REQUIRE(window.press(control));
-  }
-  CHECK(window.seen()["nodes"].size() == 2);
-  for (const ProtocolEntry& protocol : protocols()) {
-    for (const RoleInfo& role : protocol.info->roles) {
-      window.app->command("free_play", protocol.info->name + "," + role.name);
-      window.app->command("seek:3000000");
-      window.frames();
-      CHECK_MESSAGE(window.seen()["nodes"][0]["name"] == role.name, protocol.info->name);
-    }
   }
 }
 

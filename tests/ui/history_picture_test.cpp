@@ -1,7 +1,7 @@
 // The picture of a judged history: that it is XML, that nothing is missing from it, and that what
 // stands in it does not overlap.
 #include "tests/core/read_history.h"
-#include "ui/history/picture.h"
+#include "ui/history_chart/picture.h"
 
 #include <doctest/doctest.h>
 

@@ -7,6 +7,8 @@
 
 #include "core/library/library.h"
 #include "core/scenario/lesson_reader.h"
+#include "ui/lab/lab_screen.h"
+#include "ui/lesson/lesson_screen.h"
 #include "ui/lesson/reference_runs.h"
 #include "ui/network/drawing.h"
 #include "ui/run_picture.h"
@@ -35,8 +37,12 @@ struct Lesson {
   ReferenceRuns references;
 
   Lesson(const Scenario& scenario, std::size_t page) {
-    REQUIRE(workspace.start(scenario).ok());
-    open_guide(workspace, page);
+    workspace.make_screen = [](const Destination& where) -> std::unique_ptr<Screen> {
+      if (const auto* lesson = std::get_if<to::Lesson>(&where))
+        return std::make_unique<LessonScreen>(*lesson);
+      return std::make_unique<LabScreen>();
+    };
+    REQUIRE(workspace.start(scenario, to::Lesson{page}).ok());
     while (is_guide_moving(workspace)) advance_guide(workspace, 0.1);
   }
 
@@ -73,7 +79,7 @@ TEST_CASE("lesson stage: only the listed fields and timers are drawn, and the la
   Lesson lesson(scenario, 1);
   CHECK(lesson.draws("\nPut(value=42)\n"));
   CHECK(lesson.workspace.moment.timers.empty());
-  lesson.workspace.open_lab();
+  lesson.workspace.go_to(to::Lab{});
   CHECK(lesson.draws("\nPut(value=42, serial=1)\n"));
   CHECK(lesson.workspace.moment.timers.size() == 1);
 }
@@ -83,7 +89,7 @@ TEST_CASE("lesson stage: hidden messages and captions come back in the lab") {
   CHECK(available.draws("Store("));
   CHECK_FALSE(available.draws("Hashes"));
   CHECK_FALSE(available.draws("hints"));
-  available.workspace.open_lab();
+  available.workspace.go_to(to::Lab{});
   CHECK(available.draws("Hashes"));
   CHECK(available.draws("hints"));
 }
@@ -91,7 +97,7 @@ TEST_CASE("lesson stage: hidden messages and captions come back in the lab") {
 TEST_CASE("lesson stage: the lesson has its own choice of views") {
   Lesson election(*find_scenario("raft-election"), 1);
   CHECK(election.workspace.views.shown().all.size() == 1);
-  election.workspace.open_lab();
+  election.workspace.go_to(to::Lab{});
   CHECK(election.workspace.views.shown().all.size() == 2);
 }
 
@@ -126,8 +132,8 @@ TEST_CASE("lesson stage: switching to the lab and back adds no branches") {
   Lesson lesson(*find_scenario("lock-gc-pause"), 5);
   const std::size_t branches = lesson.workspace.timeline->branches().size();
   for (int visit = 0; visit < 3; ++visit) {
-    lesson.workspace.open_lab();
-    REQUIRE(lesson.workspace.return_to_lesson().ok());
+    lesson.workspace.go_to(to::Lab{});
+    REQUIRE(lesson.workspace.show_run_on(ScreenKind::lesson).ok());
     while (is_guide_moving(lesson.workspace)) advance_guide(lesson.workspace, 0.1);
   }
   CHECK(lesson.workspace.lesson.page == 5);
@@ -136,7 +142,7 @@ TEST_CASE("lesson stage: switching to the lab and back adds no branches") {
 
 TEST_CASE("lesson stage: the lab hides the titles after a question until it is answered") {
   Lesson lesson(*find_scenario("lock-gc-pause"), 5);
-  lesson.workspace.open_lab();
+  lesson.workspace.go_to(to::Lab{});
   CHECK_FALSE(follows_open_question(lesson.workspace, 4));
   CHECK(follows_open_question(lesson.workspace, 5));
   pick_answer(lesson.workspace, 0);

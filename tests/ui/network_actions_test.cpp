@@ -3,7 +3,7 @@
 
 #include "tests/ui/harness.h"
 
-namespace netsplit::ui::gestures_test {
+namespace netsplit::ui::network_actions_test {
 namespace {
 
 TEST_CASE("window: the first visit opens lock-gc-pause, standing still at its first moment") {
@@ -59,7 +59,7 @@ TEST_CASE("window: a click with the pause tool pauses a node, another lets it ru
 
 TEST_CASE("window: the crash tool takes a node down and up again") {
   Harness window;
-  CHECK(window.press("tool.crash"));
+  window.key(ImGuiKey_X);
   const auto at = window.node("storage");
   window.click(at["x"], at["y"]);
   CHECK(window.node("storage")["condition"] == "down");
@@ -151,14 +151,14 @@ TEST_CASE("window: a node's menu isolates it and heals again") {
   CHECK(window.link("bob", "lock")["state"] == "open");
 }
 
-TEST_CASE("window: a message is dropped by its menu") {
+TEST_CASE("window: a message is dropped by the button beside it") {
   Harness window;
   window.app->command("seek", "600000");
   window.frames(2);
   const auto message = window.seen()["messages"].at(0);
   window.click(message["x"], message["y"]);
   window.frames(2);
-  REQUIRE(window.press("menu.drop"));
+  REQUIRE(window.press("action.drop"));
   CHECK(window.seen()["messages"].empty());
 }
 
@@ -222,4 +222,4 @@ TEST_CASE("window: what a menu holds is told, from the first frame, where a clic
 }
 
 }  // namespace
-}  // namespace netsplit::ui::gestures_test
+}  // namespace netsplit::ui::network_actions_test

@@ -42,6 +42,14 @@ void open_card(Harness& window, Time at_us) {
   window.frames(2);
   const auto at = message(window);
   window.click(at["x"], at["y"]);
+  REQUIRE(window.press("action.more"));
+  window.frames(2);
+}
+
+// Requires: the Partition tool is chosen.
+void open_partition_menu(Harness& window, std::string_view member) {
+  const auto node = window.node(member);
+  window.click(node["x"], node["y"]);
   window.frames(2);
 }
 
@@ -60,8 +68,7 @@ TEST_CASE("lasso: drawn round a node it parts it from the rest, and says whom it
   window.key(ImGuiKey_L);
   CHECK(window.seen()["tool"] == "partition");
   lasso_round(window, "alice");
-  CHECK(state_of(window, "alice", "lock") == "open");  // the menu asks first
-  REQUIRE(window.press("menu.apart"));
+  CHECK_FALSE(has_control(window, "menu.heal_island"));
   CHECK(state_of(window, "alice", "lock") == "cut");
   CHECK(state_of(window, "alice", "storage") == "cut");
   CHECK(state_of(window, "bob", "lock") == "open");
@@ -70,29 +77,28 @@ TEST_CASE("lasso: drawn round a node it parts it from the rest, and says whom it
   CHECK(islands[0] == "alice cannot reach bob, lock and storage");
 }
 
-TEST_CASE("lasso: one way, those inside are not heard, or hear nobody") {
+TEST_CASE("lasso: a partition's own menu makes it one-way, in either direction") {
   Harness window;
   window.key(ImGuiKey_L);
   lasso_round(window, "alice");
+  open_partition_menu(window, "alice");
   REQUIRE(window.press("menu.not_heard"));
   CHECK(state_of(window, "alice", "lock") == "one_way");
   CHECK(has(window.seen()["islands"][0], "alice cannot send to"));
-  window.app->command("heal_all");
-  window.frames();
-  CHECK(window.seen()["islands"].empty());
-  lasso_round(window, "alice");
+  open_partition_menu(window, "alice");
   REQUIRE(window.press("menu.deaf"));
   CHECK(state_of(window, "alice", "lock") == "one_way");
   CHECK(has(window.seen()["islands"][0], "alice cannot receive from"));
+  open_partition_menu(window, "alice");
+  REQUIRE(window.press("menu.apart"));
+  CHECK(state_of(window, "alice", "lock") == "cut");
 }
 
 TEST_CASE("lasso: a second one makes a second partition; a click on a region heals that one") {
   Harness window;
   window.key(ImGuiKey_L);
   lasso_round(window, "alice");
-  REQUIRE(window.press("menu.apart"));
   lasso_round(window, "bob");
-  REQUIRE(window.press("menu.apart"));
   CHECK(window.seen()["islands"].size() == 2);
   const auto alice = window.node("alice");
   // Beside the node, still inside its region.
@@ -104,36 +110,36 @@ TEST_CASE("lasso: a second one makes a second partition; a click on a region hea
   CHECK(window.seen()["islands"].size() == 1);
 }
 
-TEST_CASE("lasso: round several, each of them can be isolated; round none, it says so") {
-  Harness window(1920, 900);  // wide enough for a circle to pass between the two clients
+TEST_CASE("lasso: the menu of a partition of several nodes isolates each of them") {
+  Harness window;
+  REQUIRE(window.app->open_scenario("raft-partition"));
+  window.app->command("partition:s1,s2");
+  window.key(ImGuiKey_L);
+  CHECK(state_of(window, "s1", "s2") == "open");
+  open_partition_menu(window, "s1");
+  REQUIRE(window.press("menu.each_alone"));
+  CHECK(state_of(window, "s1", "s2") == "cut");
+}
+
+TEST_CASE("lasso: a loop around no node says so") {
+  Harness window;
   window.key(ImGuiKey_L);
   const auto lock = window.node("lock");
   const auto storage = window.node("storage");
-  const double x = lock["x"];
-  const double y0 = lock["y"];
-  const double y1 = storage["y"];
-  lasso(window, x, (y0 + y1) / 2, (y1 - y0) / 2 + 30);
-  REQUIRE(has_control(window, "menu.each_alone"));
-  CHECK(window.press("menu.each_alone"));
-  for (const char* client : {"alice", "bob"}) {
-    CHECK(state_of(window, client, "lock") == "cut");
-    CHECK(state_of(window, client, "storage") == "cut");
-  }
-  lasso(window, x - 90, (y0 + y1) / 2, 20);
+  lasso(window, lock["x"], (lock["y"].get<double>() + storage["y"].get<double>()) / 2, 20);
   CHECK(has(window.seen()["toast"], "No node was selected"));
 }
 
-TEST_CASE("lasso: a node's own click parts it alone, and its links heal by the same menu") {
+TEST_CASE("lasso: a node's own click parts it alone, and a second click offers to heal it") {
   Harness window;
   window.key(ImGuiKey_L);
   const auto bob = window.node("bob");
   window.click(bob["x"], bob["y"]);
   window.frames(2);
-  REQUIRE(window.press("menu.apart"));
   CHECK(state_of(window, "bob", "storage") == "cut");
   window.click(bob["x"], bob["y"]);
   window.frames(2);
-  REQUIRE(window.press("menu.heal_around"));
+  REQUIRE(window.press("menu.heal_island"));
   CHECK(state_of(window, "bob", "storage") == "open");
 }
 
@@ -341,11 +347,10 @@ TEST_CASE("keyboard: nodes are gone through, and Enter does what a click would")
   window.key(ImGuiKey_V);
   window.key(ImGuiKey_Enter);
   window.frames(2);
-  REQUIRE(has_control(window, "menu.crash"));
-  window.key(ImGuiKey_DownArrow);  // inspect → let it run
+  REQUIRE(window.seen()["focus"] == "action.resume");
   window.key(ImGuiKey_Enter);
   CHECK(window.node("bob")["condition"] == "up");
-  CHECK_FALSE(has_control(window, "menu.crash"));
+  CHECK_FALSE(has_control(window, "action.crash"));
 }
 
 TEST_CASE("keyboard: a link is cut between two marked nodes, and Escape lets go of a mark") {
@@ -370,8 +375,6 @@ TEST_CASE("keyboard: marked nodes are parted, and a message is dropped") {
   window.key(ImGuiKey_Enter);
   window.key(ImGuiKey_Enter);
   window.frames(2);
-  REQUIRE(has_control(window, "menu.apart"));
-  window.key(ImGuiKey_Enter);
   CHECK(state_of(window, "alice", "lock") == "cut");
   window.app->command("heal_all");
   window.app->command("seek", "600000");
@@ -379,8 +382,8 @@ TEST_CASE("keyboard: marked nodes are parted, and a message is dropped") {
   window.key(ImGuiKey_M);
   window.key(ImGuiKey_Enter);
   window.frames(2);
-  REQUIRE(has_control(window, "menu.drop"));
-  window.key(ImGuiKey_Enter);  // the first entry
+  REQUIRE(window.seen()["focus"] == "action.drop");
+  window.key(ImGuiKey_Enter);
   CHECK(window.seen()["messages"].empty());
 }
 

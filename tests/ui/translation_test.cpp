@@ -21,6 +21,7 @@
 #include "core/scenario/registry.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
+#include "ui/challenge/rules_and_reasons.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui::translation_test {
@@ -100,7 +101,25 @@ std::set<std::string> challenge_keys(const Scenario& scenario) {
   return keys;
 }
 
+std::set<std::string> rules_and_reasons_keys() {
+  std::set<std::string> keys;
+  for (const nlohmann::json& section : nlohmann::json::parse(rules_and_reasons_text())) {
+    for (const auto& subject : section.items()) {
+      int number = 0;
+      for (const nlohmann::json& entry : subject.value()) {
+        const std::string place = subject.key() + "." + std::to_string(++number) + ".";
+        for (const char* part : {"text", "rebuttal"}) {
+          if (entry.contains(part))
+            keys.insert(place + part + " " + fingerprint(entry.value(part, "")));
+        }
+      }
+    }
+  }
+  return keys;
+}
+
 void take_experiments(Told& told) {
+  told["rules_and_reasons"] = rules_and_reasons_keys();
   for (const Scenario& listed : challenges())
     told[listed.id] = challenge_keys(netsplit::test::experiment(listed.id));
   for (const Scenario& scenario : netsplit::test::all_experiments()) {

@@ -26,9 +26,7 @@ async function write(at, source) {
 
 lab.test('from New protocol to a link that somebody else reproduces', async (at) => {
   assert.deepEqual(at.requests.filter((url) => /interpreter|editor/.test(url)), [], 'a first visit loads neither');
-  await at.press('library');
-  await at.press('chapter.5 Fencing');
-  await at.press('code.new');
+  await at.command('code', 'new');
   await at.page.locator('.cm-focused').waitFor();
   await at.command('end');
   await at.shows((state) => standing(state, 'served_once') === 'violated', 'the starter fails');
@@ -112,18 +110,15 @@ lab.test('neither a new protocol nor another tab writes over what was written', 
   await write(at, `${mine}// more`);
   await at.shows((state) => state.link, 'the address follows');
 
-  await at.page.locator('#begin').press('Enter');
-  for (const key of ['ArrowDown', 'ArrowUp']) await at.page.keyboard.press(key);
-  assert.equal(await text(at), `${mine}// more`, 'arrows choose nothing');
-  await at.page.keyboard.press('Enter');
+  await at.command('code', 'new');
+  await says(at, '.cm-line', 'My protocol');
   await write(at, `${starter}// another`);
   await at.shows((state) => state.scenario.title === 'My protocol' && state.link, 'the address has the new one');
   await at.page.goBack();
   await at.shows((state) => state.scenario.title === 'Mine', 'Back leads to the first');
-  await begin(at, '');
-  await at.page.locator('#begin').click();
-  await at.page.locator('#offers button', { hasText: 'Mine' }).last().click();
-  assert.equal(await text(at), `${mine} unfinished(`);
+  await at.until(async () => await text(at) === `${mine}// more`, 'the editor has this tab’s text');
+  assert.deepEqual(await at.page.evaluate(() => netsplit.designs.all().map((design) => design.text)),
+    [`${starter}// another`, `${mine}// more`, `${mine} unfinished(`]);
 }, options);
 
 lab.test('text that is typed just before another run opens does not replace that run', async (at) => {

@@ -14,13 +14,13 @@ async function complete_course(at, press) {
   await press(await at.control('start.course'));
   const acted = new Set(), visited = new Set(), closing_stages = new Set();
   let state = await at.shows((seen) => seen.view === 'lesson', 'the first lesson');
-  while (state.overlay !== 'start') {
+  while (state.view !== 'catalogue') {
     const { page, scenario: { id } } = state;
     const name = control_to_press(await at.shows((seen) => has(seen, 'guide.next'), 'the page is drawn'));
     (state.lesson.page_kind === 'closing_stage' ? closing_stages : visited).add(id);
     if (name === 'guide.target' || name === 'guide.task') acted.add(id);
     await press(await at.control(name));
-    state = await at.shows((seen) => seen.overlay === 'start' || (!seen.moving && (seen.page !== page || seen.scenario.id !== id)),
+    state = await at.shows((seen) => seen.view === 'catalogue' || (!seen.moving && (seen.page !== page || seen.scenario.id !== id)),
       `${name} leads on from ${id}/${page}`);
     if (name === 'guide.answer.0') assert.match(state.lesson.note, /^(Correct|Not quite)\. \S/, `${id}/${page}`);
     assert.equal(state.toast, '');

@@ -1,5 +1,7 @@
 // "Test your own design": from the first screen to an explained bug, its fix and a shared bundle.
+/* global netsplit */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { laboratory } from './browser.mjs';
 
 const lab = laboratory();
@@ -7,6 +9,39 @@ const options = { alone: true };
 
 const verify_ends_with = (at, headline) => at.shows(({ checker }) =>
   checker.tasks.some((task) => task.kind === 'verify' && headline.test(task.headline) && !task.running), `Verify reports ${headline}`);
+
+const verify_task = (state) => state.checker.tasks.find(({ kind }) => kind === 'verify');
+const text = (at) => at.page.evaluate(() => netsplit.editor?.text());
+const editor_shows = (at, source) => at.until(async () =>
+  await text(at) === source && await at.page.locator('.cm-content').isVisible(), `the editor shows …${source.slice(-40)}`);
+const has_address = (at, start) => at.until(() => at.page.evaluate((start) =>
+  location.hash.startsWith(start) && location.hash === netsplit.mirror().link, start), `the address starts with ${start}`);
+
+async function designs(at) {
+  const lines = (await at.page.evaluate(() => netsplit.designs_text())).split('\n').filter(Boolean);
+  return lines.map((line) => line.split('\t')).map(([id, name, saved_at]) => ({ id, name, saved_at }));
+}
+const lists = (at, names) => at.until(async () =>
+  (await designs(at)).map(({ name }) => name).join() === names.join(), `My designs has ${names.join()}`);
+
+async function begin(at, template, title) {
+  await at.command('code', template);
+  await at.shows((state) => state.scenario.title === title && state.code?.shown, `${template} opens`);
+  await has_address(at, '#/design/v1.');
+  return text(at);
+}
+
+async function append(at, more) {
+  await at.page.locator('.cm-content').focus();
+  await at.page.keyboard.press('Control+End');
+  await at.page.keyboard.insertText(more);
+  return text(at);
+}
+
+async function downloaded(at, act) {
+  const [download] = await Promise.all([at.page.waitForEvent('download'), act()]);
+  return [download.suggestedFilename(), readFileSync(await download.path(), 'utf8')];
+}
 
 lab.test('the checkout design charges twice, and the step of a charge marks its await', async (at) => {
   await at.command('code', 'checkout');
@@ -41,4 +76,152 @@ export class Node { async start(ctx) { await ctx.sleep("1ms"); throw new Error(g
 //# file: words.js
 export const greeting = "from another file";`);
   await at.page.locator('#editor #status', { hasText: 'from another file' }).waitFor();
+}, options);
+
+lab.test('after an edit, Verify in the top bar verifies again and does not close the panel', async (at) => {
+  await begin(at, 'checkout', 'Checkout');
+  await at.press('check');
+  await verify_ends_with(at, /charged.once is violated/i);
+  await at.press('check.open.0');
+  await append(at, '// a comment');
+  await at.shows((state) => !verify_task(state).headline || verify_task(state).stale, 'the verdict is out of date');
+  await at.press('check');
+  const state = await verify_ends_with(at, /charged.once is violated/i);
+  assert.equal(state.checker.open, true);
+  assert.equal(verify_task(state).stale, false);
+}, options);
+
+lab.test('while the code has an error, Verify says so and does not report on the previous code', async (at) => {
+  const source = await begin(at, 'checkout', 'Checkout');
+  await append(at, 'oops ( (');
+  await at.page.locator('#editor #status', { hasText: 'last working version' }).waitFor();
+  await at.press('check');
+  await at.control('check.code');
+  await at.page.locator('.cm-content').press('Control+i');
+  const task = verify_task(await at.mirror());
+  assert.deepEqual([task.running, task.headline], [false, '']);
+  await has_address(at, '#/design/');
+  await at.page.reload();
+  await editor_shows(at, `${source}oops ( (`);
+  await at.command('check_show', 'verify');
+  await at.control('check.code');
+  await at.replace_code(source);
+  await at.press('check.start');
+  await verify_ends_with(at, /charged.once is violated/i);
+}, options);
+
+lab.test('pasting another design keeps the earlier one, and renaming a design does not copy it', async (at) => {
+  const starter = await begin(at, 'new', 'My protocol');
+  await begin(at, 'checkout', 'Checkout');
+  const mine = await append(at, '// mine');
+  await at.replace_code(starter);
+  await lists(at, ['My protocol', 'Checkout']);
+  await at.page.keyboard.press('Control+Home');
+  await at.page.keyboard.press('End');
+  for (const key of ['ArrowLeft', 'ArrowLeft', ' ', 't', 'w', 'o']) await at.page.keyboard.press(key);
+  await lists(at, ['My protocol two', 'Checkout']);
+  await at.page.keyboard.press('Control+a');
+  await at.page.keyboard.press('Delete');
+  await at.page.keyboard.insertText('unfinished(');
+  await lists(at, ['Untitled design', 'My protocol two', 'Checkout']);
+  await at.page.reload();
+  await editor_shows(at, 'unfinished(');
+  const [untitled, , checkout] = await designs(at);
+  await at.page.evaluate((id) => netsplit.open_design(id), checkout.id);
+  await editor_shows(at, mine);
+  await at.page.evaluate((id) => netsplit.open_design(id), untitled.id);
+  await editor_shows(at, 'unfinished(');
+  await lists(at, ['Untitled design', 'My protocol two', 'Checkout']);
+}, options);
+
+lab.test('Back, Forward and reload show the latest text of each design, and a template opens untouched', async (at) => {
+  const sample = await begin(at, 'checkout', 'Checkout');
+  const broken = await append(at, 'oops ( (');
+  await at.page.locator('#editor #designs').click();
+  await has_address(at, '#/catalogue/designs');
+  await lists(at, ['Checkout']);
+  assert.equal(await begin(at, 'checkout', 'Checkout'), sample);
+  await at.page.reload();
+  await editor_shows(at, sample);
+  await at.page.goBack();
+  await has_address(at, '#/catalogue/designs');
+  await at.page.goBack();
+  await editor_shows(at, broken);
+
+  await begin(at, 'stock', 'The last item in stock');
+  await append(at, '// first');
+  await at.page.locator('#editor #designs').click();
+  await has_address(at, '#/catalogue/designs');
+  await at.page.evaluate((id) => netsplit.open_design(id), (await designs(at))[0].id);
+  await has_address(at, '#/design/');
+  const latest = await append(at, ' and second');
+  await at.page.evaluate(() => history.go(-3));
+  await editor_shows(at, broken);
+  await at.page.goForward();
+  await editor_shows(at, latest);
+  await lists(at, ['The last item in stock', 'Checkout']);
+}, options);
+
+lab.test('a design downloads under its name', async (at) => {
+  for (const [template, title, file] of [
+    ['checkout', 'Checkout', 'checkout.js'], ['stock', 'The last item in stock', 'the-last-item-in-stock.js'],
+  ]) {
+    const source = await begin(at, template, title);
+    assert.deepEqual(await downloaded(at, () => at.page.locator('#editor #download').click()), [file, source]);
+  }
+}, options);
+
+lab.test('drafts of earlier releases are listed without the editor, and a new design displaces none', async (at) => {
+  const other = await at.new_page();
+  await other.open();
+  assert.deepEqual(await designs(at), []);
+  await other.page.evaluate(() => {
+    const key = `netsplit code ${location.pathname}`;
+    const source = (title) => `export const title = "${title}";\nexport class Node {}`;
+    localStorage.setItem(key, JSON.stringify({ text: `${source('Oldest')} (`, running: source('Oldest') }));
+    for (let at_ms = 1; at_ms <= 25; ++at_ms) {
+      const text = source(`Draft\t${at_ms}`);
+      localStorage.setItem(`${key} ${at_ms}`, JSON.stringify({ text, running: text, address: '', title: '', at_ms }));
+    }
+  });
+  await other.page.close();
+  const names = [...Array.from({ length: 25 }, (_, i) => `Draft ${25 - i}`), 'Oldest'];
+  await lists(at, names);
+  const [file, source] = await downloaded(at, () => at.page.evaluate(() => netsplit.download_design('visit')));
+  assert.equal(file, 'oldest.js');
+  assert.deepEqual(at.requests.filter((url) => /interpreter|editor/.test(url)), []);
+  await at.page.evaluate(() => netsplit.open_design('visit'));
+  await editor_shows(at, source);
+  await begin(at, 'checkout', 'Checkout');
+  await append(at, '// mine');
+  await lists(at, ['Checkout', ...names]);
+  await at.page.evaluate(() => netsplit.delete_design('25'));
+  await lists(at, ['Checkout', ...names.slice(1)]);
+}, options);
+
+lab.test('the saved work of an earlier release reopens the editor', async (at) => {
+  const source = await begin(at, 'new', 'My protocol');
+  const address = await at.page.evaluate(() => location.hash.replace('/design/', ''));
+  await at.page.goto(`${at.url}LICENSE.txt`);
+  await at.page.evaluate(([address, source]) => {
+    const key = `netsplit code ${new URL('.', location.href).pathname}`;
+    localStorage.clear();
+    localStorage.setItem(key, JSON.stringify({ lesson: -1, open: true }));
+    localStorage.setItem(`${key} 1`, JSON.stringify({ text: `${source}// newer\n(`, running: `${source}// newer`, address, at_ms: 1 }));
+  }, [address, source]);
+  await at.page.goto(at.url + address);
+  await editor_shows(at, `${source}// newer\n(`);
+}, { ...options, expected: /favicon|404/ });
+
+lab.test('a browser that refuses to save a design says so once', async (at) => {
+  await begin(at, 'checkout', 'Checkout');
+  await at.page.evaluate(() => {
+    Storage.prototype.setItem = () => { throw new DOMException('The storage is full.', 'QuotaExceededError'); };
+  });
+  await append(at, '// first');
+  await at.page.locator('#notice', { hasText: 'Use Download' }).waitFor();
+  await at.page.evaluate(() => netsplit.say(''));
+  const source = await append(at, ' and second');
+  await at.until(() => at.page.evaluate((source) => netsplit.designs.all()[0].text === source, source), 'the page still has it');
+  assert.equal(await at.page.locator('#notice').isVisible(), false);
 }, options);

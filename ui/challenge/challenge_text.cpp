@@ -190,14 +190,11 @@ class ChallengeColumn {
   }
 
   // Short labels share a line, and long ones wrap.
-  void targets(const std::vector<ChallengeTarget>& all) {
-    std::vector<ChallengeButton> buttons;
-    bool are_short = true;
-    for (const ChallengeTarget& target : all) {
-      buttons.push_back(target.button);
-      are_short = are_short && target.button.label.size() < 24;
-    }
-    if (!all.empty()) column_.skip(4);
+  void targets(const std::vector<ChallengeButton>& buttons) {
+    const bool are_short =
+        std::all_of(buttons.begin(), buttons.end(),
+                    [](const ChallengeButton& one) { return one.label.size() < 24; });
+    if (!buttons.empty()) column_.skip(4);
     if (are_short) return row(buttons);
     for (const ChallengeButton& one : buttons) wide_button(one);
   }

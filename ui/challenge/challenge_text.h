@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "ui/challenge/challenge_page.h"
 #include "ui/toolkit/widgets.h"
-#include "ui/workspace/challenge_page.h"
 
 namespace netsplit::ui {
 

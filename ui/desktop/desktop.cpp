@@ -19,6 +19,7 @@ Desktop::Desktop(const Options& options, Host host, ShowFileDialog show_dialog)
                 [this](std::string text) { prompts_.show_error(std::move(text)); }),
       chooser_(prompts_, std::move(show_dialog)),
       app_(with_session(std::move(host))),
+      history_(app_.workspace()),
       documents_(app_, prompts_, chooser_, settings_),
       page_(page_address_of(options.page.empty() ? settings_.read_page() : options.page)),
       last_work_(app_.workspace().saved.work),
@@ -48,7 +49,7 @@ void Desktop::connect_host(const Options& options) {
   host.kept_now = [this] { return settings_.read_session(); };
   host.choose_file = [this] { documents_.choose_and_open(); };
   host.save_file = [this](const std::string& name, const std::string& bytes) {
-    if (app_.workspace().overlay == Overlay::share) app_.workspace().close_overlay();
+    if (app_.workspace().overlay == Overlay::share) app_.workspace().overlay = Overlay::none;
     documents_.save(name, bytes);
     return Result<std::string>("");
   };
@@ -84,7 +85,7 @@ void Desktop::keep() {
   const bool stored_is_unsaved = !stored.work.empty() && stored.work == settings_.read_unsaved();
   const bool may_replace =
       stored.work == own_work_ || is_unsaved || (!is_settled && !stored_is_unsaved);
-  if (has_shown_run_ && may_replace) {
+  if (app_.workspace().run_screen && may_replace) {
     own_work_ = saved.work = is_settled ? "" : saved.work;
     settings_.write_unsaved(is_unsaved ? saved.work : "");
   } else {
@@ -127,6 +128,17 @@ void Desktop::poll() {
   documents_.reload_written_files();
 }
 
+// Alt with an arrow, or a side button of the mouse.
+void Desktop::follow_history_keys() {
+  const ImGuiIO& io = ImGui::GetIO();
+  const auto is_pressed = [&](ImGuiKey arrow, ImGuiKey mouse_button) {
+    return ImGui::IsKeyPressed(mouse_button, false) ||
+           (io.KeyAlt && !io.WantTextInput && ImGui::IsKeyPressed(arrow, false));
+  };
+  if (is_pressed(ImGuiKey_LeftArrow, ImGuiKey_MouseX1)) history_.back();
+  if (is_pressed(ImGuiKey_RightArrow, ImGuiKey_MouseX2)) history_.forward();
+}
+
 void Desktop::frame(double dt_s) {
   prompts_.draw();
   const ImGuiIO& io = ImGui::GetIO();
@@ -137,9 +149,9 @@ void Desktop::frame(double dt_s) {
       documents_.open_pasted(text == nullptr ? "" : text);
     }
   }
+  if (prompts_.top() == nullptr) follow_history_keys();
   app_.frame(dt_s);
   documents_.update();
-  if (!app_.workspace().shows_home()) has_shown_run_ = true;
   if (std::exchange(copied_bare_link_, false)) {
     app_.workspace().say_toast(
         phrase("Share link copied. To open it, paste it into a Netsplit window."), Tone::good);
@@ -174,7 +186,7 @@ void Desktop::draw_file_row(Controls& controls, Column& column) {
   if (offer("start.open", {.icon = Icon::folder, .label = t("Open a file")}))
     documents_.choose_and_open();
   const std::string_view resume = t("Continue where you left off");
-  if (!has_shown_run_ && !last_work_.empty() &&
+  if (!app_.workspace().run_screen && !last_work_.empty() &&
       offer("start.continue", {.icon = Icon::play, .label = resume}))
     continue_last_work();
   const std::vector<std::string> paths = settings_.recent_files();

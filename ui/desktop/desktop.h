@@ -10,6 +10,7 @@
 #include "ui/desktop/prompts.h"
 #include "ui/desktop/settings.h"
 #include "ui/workspace/saved_session.h"
+#include "ui/workspace/address_history.h"
 
 namespace netsplit::ui {
 
@@ -40,6 +41,7 @@ class Desktop {
   Host with_session(Host host);
   void connect_host(const Options& options);
   void keep();
+  void follow_history_keys();
   void continue_last_work();
   void draw_file_row(Controls& controls, Column& column);
   void draw_recent_entries(Controls& controls, Column& column);
@@ -49,6 +51,7 @@ class Desktop {
   Settings settings_;
   FileChooser chooser_;
   App app_;
+  AddressHistory history_;
   Documents documents_;
   std::string page_;       // the address that share links begin with; may be empty
   std::string last_work_;  // what the previous session left open
@@ -57,7 +60,6 @@ class Desktop {
   std::string dropped_;
   Inputs page_field_;
   bool copied_bare_link_ = false;
-  bool has_shown_run_ = false;  // the default run behind the first screen does not count
   bool is_closed_ = false;
 };
 

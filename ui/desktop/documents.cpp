@@ -32,12 +32,13 @@ bool has_share_link(std::string_view text) {
 }
 
 // Returns "ID" or "ID/PAGE" if the text is the page's address of a lesson, and otherwise "".
-std::string lesson_in_address(const std::string& text) {
+// The part from "#" on, if the text is the address of a screen or a lesson, and otherwise nothing.
+std::string screen_in_address(const std::string& text) {
   const std::size_t mark = text.find('#');
   if (mark == text.npos || (mark > 0 && !text.starts_with("http"))) return {};
-  const bool is_id =
-      text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-/", mark + 1) == text.npos;
-  return is_id ? text.substr(mark + 1) : "";
+  const std::string address = text.substr(mark);
+  const Result<ParsedAddress> parsed = parse_address(address);
+  return parsed && (parsed.value().screen || parsed.value().is_experiment) ? address : "";
 }
 
 }  // namespace
@@ -54,7 +55,7 @@ Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings&
 Documents::Document& Documents::document() {
   const auto [entry, is_new] = documents_.try_emplace(workspace_.document);
   Document& open = entry->second;
-  const std::tuple now{workspace_.generation, workspace_.link_due_s, workspace_.staged()};
+  const std::tuple now{workspace_.generation, workspace_.link_due_s, workspace_.stage.is_simplified};
   if (std::exchange(compared_at_, now) == now && current_ == workspace_.document && !is_new)
     return open;
   if (std::exchange(current_, workspace_.document) != current_) {
@@ -70,6 +71,12 @@ Documents::Document& Documents::document() {
   return open;
 }
 
+bool Documents::shows(ScreenKind kind) const { return workspace_.screen->kind() == kind; }
+
+bool Documents::shows_start() const {
+  return shows(ScreenKind::home) || shows(ScreenKind::catalogue);
+}
+
 void Documents::report_outdated(Document& open) {
   open.is_outdated = true;
   prompts_.show_error(t("{} has changed on disk. Open it again to see the changes.",
@@ -82,7 +89,7 @@ void Documents::mark_as_unsaved() {
 }
 
 FollowedFile& Documents::shown_file() {
-  return app_.shows_history() ? history_file_ : document().file;
+  return shows(ScreenKind::history) ? history_file_ : document().file;
 }
 
 std::string Documents::document_name() {
@@ -93,8 +100,8 @@ std::string Documents::document_name() {
 
 std::string Documents::title() {
   const bool is_unsaved = document().is_unsaved;
-  if (workspace_.shows_home() && !is_unsaved) return "Netsplit";
-  const std::string history = app_.shows_history() ? file_name(history_file_.path()) : "";
+  if (shows_start() && !is_unsaved) return "Netsplit";
+  const std::string history = shows(ScreenKind::history) ? file_name(history_file_.path()) : "";
   if (!history.empty()) return history + " - Netsplit";
   return (is_unsaved ? "*" : "") + document_name() + " - Netsplit";
 }
@@ -110,12 +117,12 @@ bool Documents::is_settled() {
 
 // A challenge and its copy in the lab are one document, but each has its own copy of the script.
 void Documents::follow_challenge(bool has_switched) {
-  const bool shows_challenge = workspace_.challenge.open;
+  const bool shows_challenge = shows(ScreenKind::challenge);
   if (std::exchange(showed_challenge_, shows_challenge) == shows_challenge || has_switched) return;
   Document& open = document();
   if (shows_challenge) {
     if (open.file.path().ends_with(".js")) load(open.file, true);
-  } else if (find_scenario(workspace_.challenge.reference.id) != nullptr) {
+  } else if (find_scenario(workspace_.scenario.id) != nullptr) {
     open.saved = open.work;  // the attempt at a built-in challenge is saved automatically
     compared_at_ = {};
   }
@@ -129,8 +136,8 @@ void Documents::update() {
   if (workspace_.toast.tone == Tone::bad &&
       asks_for_consent(workspace_.toast.text(), last_opening_))
     return;
-  const auto draft = workspace_.saved.drafts.find(workspace_.challenge.reference.id);
-  if (!has_switched || !workspace_.challenge.open || draft == workspace_.saved.drafts.end()) return;
+  const auto draft = workspace_.saved.drafts.find(workspace_.scenario.id);
+  if (!has_switched || !shows(ScreenKind::challenge) || draft == workspace_.saved.drafts.end()) return;
   if (const Result<ShareLink> link = decode_share_link(draft->second.link); !link)
     asks_for_consent(link.error(), last_opening_);
 }
@@ -194,19 +201,16 @@ void Documents::report(const Phrase& error, const Continuation& again) {
 void Documents::open_guarded(const std::function<Status()>& open) {
   const auto again = [this, open] { open_guarded(open); };
   if (defers_opening(again)) return;
-  const bool showed_home = workspace_.shows_home();
-  const Status done = open();
-  if (done) return;
-  if (showed_home) app_.start();
-  report(done.error_phrase(), again);
+  if (const Status done = open(); !done) report(done.error_phrase(), again);
 }
 
 void Documents::open_argument(const std::string& argument) {
-  const std::string lesson = lesson_in_address(argument);
+  const std::string address = screen_in_address(argument);
   const bool names_file = argument.ends_with(".js") || argument.ends_with(".json");
   if (names_file || (platform::exists(argument) && !platform::is_folder(argument)))
     return open_path(argument);
-  if (!lesson.empty()) return open_guarded([this, lesson] { return app_.open_lesson(lesson); });
+  if (!address.empty())
+    return open_guarded([this, address] { return app_.open_address(address); });
   if (has_share_link(argument) || argument.find('#') != argument.npos)
     return open_guarded([this, argument] { return app_.open_link(argument); });
   if (argument.find('.') != argument.npos) return open_path(argument);
@@ -223,17 +227,17 @@ void Documents::open_pasted(const std::string& text, const Continuation& opened)
   };
   const std::size_t first = std::min(text.find_first_not_of(" \t\r\n"), text.size());
   const std::string trimmed = text.substr(first, text.find_last_not_of(" \t\r\n") + 1 - first);
-  const std::string lesson = lesson_in_address(trimmed);
+  const std::string address = screen_in_address(trimmed);
   if (trimmed.starts_with('{') || trimmed.starts_with("export ") ||
       trimmed.find("\nexport ") != trimmed.npos) {
     open_with([this, text] {
       history_file_ = {};
       return app_.open_file(text, t("Pasted text"));
     });
+  } else if (!address.empty()) {
+    open_with([this, address] { return app_.open_address(address); });
   } else if (has_share_link(trimmed)) {
     open_with([this, trimmed] { return app_.open_link(trimmed); });
-  } else if (!lesson.empty()) {
-    open_with([this, lesson] { return app_.open_lesson(lesson); });
   } else {
     workspace_.say_toast(phrase("The clipboard contains no share link, scenario or script."),
                          Tone::bad);
@@ -257,7 +261,7 @@ void Documents::reload_written_files() {
   if (prompts_.top() != nullptr) return;
   if (broken_file_.was_written())
     load(broken_file_, false);
-  else if (!workspace_.shows_home() && shown_file().was_written())
+  else if (!shows_start() && shown_file().was_written())
     load(shown_file(), true);
 }
 
@@ -275,7 +279,7 @@ bool Documents::edit_code(const std::string& source) {
   if (app_.code() == nullptr || !is_javascript(source)) return false;
   const bool was_unsaved = document().is_unsaved;
   bool loses_work = false;
-  if (was_unsaved && !workspace_.challenge.open &&
+  if (was_unsaved && !shows(ScreenKind::challenge) &&
       (!with_script(document().work, source, &loses_work) || loses_work))
     return false;
   workspace_.toast = {};
@@ -302,15 +306,13 @@ Status Documents::show_file(const FollowedFile& file, const std::string& text, b
     if (replaces_run && asks_to_save([this, file, keeps_place] { load(file, keeps_place); }))
       return Done{};
     const Time at_us = workspace_.timeline->cursor_us();
-    const bool showed_home = workspace_.shows_home();
     Status opened = app_.open_file(text, name);
-    if (!opened && showed_home) app_.start();
     if (!opened) return opened;
     if (keeps_place && replaces_run)
       workspace_.seek_time(std::min(at_us, workspace_.session().setup().until_us));
   }
   shown_file() = file;
-  if (!app_.shows_history()) document().is_outdated = false;
+  if (!shows(ScreenKind::history)) document().is_outdated = false;
   broken_file_ = {};
   prompts_.show_error({});
   return Done{};

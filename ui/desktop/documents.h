@@ -14,6 +14,7 @@
 #include "ui/desktop/followed_file.h"
 #include "ui/desktop/prompts.h"
 #include "ui/desktop/settings.h"
+#include "ui/workspace/screen.h"
 
 namespace netsplit::ui {
 
@@ -62,6 +63,8 @@ class Documents {
   };
 
   Document& document();
+  bool shows(ScreenKind kind) const;
+  bool shows_start() const;
   void follow_challenge(bool has_switched);
   void report_outdated(Document& open);
   FollowedFile& shown_file();
@@ -79,7 +82,7 @@ class Documents {
   Prompts& prompts_;
   FileChooser& chooser_;
   Settings& settings_;
-  std::map<std::uint64_t, Document> documents_;  // by Lab::document, since undo can return to each
+  std::map<std::uint64_t, Document> documents_;  // by RunDocument::document, since undo can return to each
   std::uint64_t current_ = 0;
   std::tuple<std::uint64_t, double, bool> compared_at_;  // changes whenever the work may have
   FollowedFile history_file_;

@@ -2,17 +2,23 @@
 
 #include "core/library/library.h"
 #include "core/run/generator_switch.h"
-#include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/original_run.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 
 std::optional<Scenario> work_shown(const Workspace& workspace) {
-  if (workspace.guide.open || workspace.found_from() >= 0) return std::nullopt;
-  if (!workspace.challenge.open) return workspace.edited();
-  if (find_scenario(workspace.challenge.reference.id) != nullptr) return std::nullopt;
-  return shared_attempt(workspace);
+  // A page leaves the run as it is, so the screen that last showed the run decides.
+  const bool is_hidden = is_page(workspace.screen->kind());
+  const bool is_in_lesson = workspace.stage.follows_lesson() ||
+                            workspace.run_screen == ScreenKind::lesson ||
+                            (is_hidden && workspace.has_exercise());
+  if (is_in_lesson || workspace.found_from() >= 0) return std::nullopt;
+  if (workspace.run_screen != ScreenKind::challenge) return workspace.edited();
+  if (is_hidden) return std::nullopt;
+  Scenario attempt = workspace.screen->link(workspace).scenario;
+  if (find_scenario(attempt.id) != nullptr) return std::nullopt;
+  return attempt;
 }
 
 bool has_changes(const Scenario& saved, Scenario work, bool is_file) {

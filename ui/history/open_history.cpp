@@ -65,7 +65,7 @@ FileKind kind_of_file(std::string_view text) {
 }
 
 void OpenHistory::open(Jobs& jobs, std::string text, std::string_view name) {
-  close();
+  *this = {};
   request.source = name;
   request.text = std::move(text);
   begin(jobs, *this);

@@ -13,7 +13,7 @@
 #include "core/base/result.h"
 #include "core/jobs/history_job.h"
 #include "ui/analysis/time_view.h"
-#include "ui/history/chart.h"
+#include "ui/history_chart/chart.h"
 #include "ui/workspace/host.h"
 
 namespace netsplit::ui {
@@ -34,12 +34,10 @@ struct OpenHistory {
   std::int64_t chosen = -1;  // a bar
   Phrase answer;             // what is known of it
 
-  bool shown() const { return !request.source.empty(); }
   bool working() const { return job.is_running() || asking.is_running(); }
 
   // `text` is plain. `name` is not empty.
   void open(Jobs& jobs, std::string text, std::string_view name);
-  void close() { *this = {}; }
   // Takes what the host has found out since the last frame.
   void follow(Jobs& jobs);
   // Judges it again with the first value that would make it linearizable.

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/library/course.h"
 #include "ui/panels/lesson_prompts.h"
+#include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -18,7 +20,7 @@ Rect LessonPlaces::button_row() const {
 LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only) {
   LessonPlaces at;
   at.compact = window.w < px(900) || window.h < px(560);
-  at.header = {0, 0, window.w, px(at.compact ? 48 : 56)};
+  at.header = {0, 0, window.w, top_bar_height()};
   const Rect rest{0, at.header.h, window.w, window.h - at.header.h};
   const float buttons = px(at.compact ? 60 : 92);
   if (window.h > window.w * 0.9f) {
@@ -39,44 +41,50 @@ LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only
   return at;
 }
 
-std::string draw_lesson_header(const Scene& scene, Controls& controls, const LessonPlaces& at,
-                               const LessonHeader& header) {
-  const Palette& p = palette();
-  const Rect& rect = at.header;
-  begin_region("lesson header", rect, p.panel);
-  const float height = px(44);
-  const float y = std::round(rect.y + (rect.h - height) / 2);
-  const float margin = px(at.compact ? 4 : 10);
+std::string course_position(const Scene& scene, bool compact) {
+  const CourseStep* step = find_in_course(scene.scenario.id);
+  if (step == nullptr || scene.embedded) return {};
+  return t(compact ? "{}/{}" : "Lesson {} of {}",
+           {std::to_string(step - course().data() + 1), std::to_string(course().size())});
+}
+
+std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,
+                              const NextAction& next) {
+  begin_region("lesson buttons", at.buttons, palette().panel);
+  const Rect row = at.button_row();
   const Zoom zoom(large_type);
+  const float back = std::round(row.w * 0.3f);
+  controls.default_focus = next.awaits_task ? "guide.task" : "guide.next";
   std::string command;
-  float x = rect.x + margin + (scene.embedded ? px(10) : 0);
-  if (!scene.embedded) {
-    const ButtonLook home{.icon = Icon::list,
-                          .label = at.compact ? "" : header.home_label,
-                          .tip = at.compact ? header.home_label : "",
-                          .plain = true};
-    const float width = std::max(height, button_width(home));
-    if (button(controls, "guide.home", {x, y, width, height}, home)) command = header.home_command;
-    x += width + (at.compact ? 0 : px(14));
-  }
-  const ButtonLook lab{.label = scene.embedded ? t("Open full size")
-                                : at.compact   ? t("Lab")
-                                               : t("Open in the lab"),
-                       .plain = at.compact};
-  const Rect lab_rect{rect.right() - margin - button_width(lab), y, button_width(lab), height};
-  if (button(controls, "guide.lab", lab_rect, lab)) command = "lab";
-  const std::string& position = header.position;
-  const std::string_view title = translated(scene.scenario, scene.scenario.title);
-  const float position_width =
-      position.empty() ? 0 : draw::text_width(Type::body, position) + px(12);
-  const float title_width =
-      std::min(draw::text_width(Type::strong, title) + 1, lab_rect.x - x - position_width - px(4));
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  draw::text_in(list, {x, rect.y, title_width, rect.h}, Type::strong, p.text, title);
-  draw::text_in(list, {x + title_width + px(10), rect.y, position_width, rect.h}, Type::body,
-                p.muted, position);
+  if (button(controls, "guide.back", {row.x, row.y, back, row.h},
+             {.label = t("Back"), .enabled = can_go_back}))
+    command = "lesson_previous";
+  if (button(controls, "guide.next", {row.x + back + px(10), row.y, row.w - back - px(10), row.h},
+             {.label = next.label,
+              .loud = next.loud,
+              .enabled = !next.command.empty() && !next.awaits_task}))
+    command = next.command;
   end_region();
   return command;
+}
+
+std::string page_keys(Scene& scene, const Controls& controls, const NextAction& next) {
+  const ImGuiIO& io = ImGui::GetIO();
+  if (scene.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper ||
+      ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
+    return {};
+  const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
+  const bool unfocused = controls.focus.empty();
+  if (pressed(ImGuiKey_RightArrow) || pressed(ImGuiKey_PageDown) ||
+      (unfocused && (pressed(ImGuiKey_Space) || pressed(ImGuiKey_Enter))))
+    return next.command;
+  if (pressed(ImGuiKey_LeftArrow) || pressed(ImGuiKey_PageUp)) return "lesson_previous";
+  if (pressed(ImGuiKey_Home)) return "lesson_restart";
+  if (pressed(ImGuiKey_Escape)) scene.guide.term.clear();
+  for (int i = 0; i < 9; ++i) {
+    if (pressed(static_cast<ImGuiKey>(ImGuiKey_1 + i))) return "answer:" + std::to_string(i);
+  }
+  return {};
 }
 
 std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, const Rect& rect,

@@ -1,11 +1,11 @@
-// The parts that the lesson view and the challenge view share: their layout, header, time line and
-// cards.
+// The parts that lessons, playgrounds and challenges share: their layout, time line and cards.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "ui/lesson/next_action.h"
 #include "ui/toolkit/widgets.h"
 #include "ui/workspace/scene.h"
 
@@ -24,14 +24,13 @@ struct LessonPlaces {
 // The text stands beside the stage, or below it in an upright window.
 LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only);
 
-struct LessonHeader {
-  std::string_view home_label;
-  std::string_view home_command;
-  std::string position;
-};
-// Returns the command that the reader gave, or nothing.
-std::string draw_lesson_header(const Scene& scene, Controls& controls, const LessonPlaces& at,
-                               const LessonHeader& header);
+// "Lesson 3 of 20" for a lesson of the course or its closing stage, and otherwise nothing.
+std::string course_position(const Scene& scene, bool compact);
+// These two return the command that the reader gave, or nothing.
+std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,
+                              const NextAction& next);
+// The keys of a slide show, so that a presenter's remote control works.
+std::string page_keys(Scene& scene, const Controls& controls, const NextAction& next);
 
 // The track and the clock. The run is known up to `reached_us`. Returns the time that the reader
 // points at while pressing the track.

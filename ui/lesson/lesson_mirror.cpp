@@ -7,10 +7,8 @@
 #include "core/library/course.h"
 #include "core/library/glossary.h"
 #include "ui/lesson/evidence.h"
-#include "ui/lesson/next_action.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/closing_stage.h"
 
 namespace netsplit::ui {
 namespace {
@@ -37,27 +35,9 @@ void write_step(JsonBuilder& out, const Scene& scene, const LessonStep& step) {
   }
 }
 
-void write_closing_stage(JsonBuilder& out, const Scene& scene) {
-  const ClosingStagePage page = closing_stage_page(scene);
-  const std::string& answer = scene.scenario.playground->exercise->answer;
-  out.key("closing_stage").open('{').key("violations").text(page.violations);
-  out.key("answer").text(scene.guide.shows_answer ? translated(scene.scenario, answer) : "");
-  out.key("buttons").open('[');
-  const auto add = [&](const StageAction& action, const std::string& prefix) {
-    out.open('{').key("name").text(action.name).key("label").text(prefix + action.label);
-    out.key("command").text(action.command).key("on").flag(action.on).close('}');
-  };
-  for (const StageAction& value : page.values) add(value, page.setting + ": ");
-  for (const StageAction& suggestion : page.suggestions) add(suggestion, "");
-  for (const StageAction& repair : page.repairs) add(repair, "");
-  add(reveal_action(scene), "");
-  for (const StageTarget& target : closing_stage_targets(scene)) add(target.action, "");
-  out.close(']').close('}');
-}
+}  // namespace
 
-// What only the lesson view shows.
-void write_lesson_page(JsonBuilder& out, const Scene& scene) {
-  const NextAction next = next_action(scene);
+void write_lesson_page(JsonBuilder& out, const Scene& scene, const NextAction& next) {
   out.key("page_kind").text(enumerator_name_of(page_kind(scene)));
   out.key("next").open('{').key("label").text(next.label);
   out.key("command").text(next.awaits_task ? "" : next.command).close('}');
@@ -76,19 +56,16 @@ void write_lesson_page(JsonBuilder& out, const Scene& scene) {
     }
   }
   out.close(']');
-  if (scene.on_closing_stage()) write_closing_stage(out, scene);
 }
 
-}  // namespace
-
-void write_lesson(JsonBuilder& out, const Scene& scene) {
-  if (scene.scenario.lesson.empty() && !scene.on_closing_stage()) return;
+void write_lesson(JsonBuilder& out, const Scene& scene, const std::function<void()>& write_page) {
+  if (scene.scenario.lesson.empty() && !write_page) return;
   const auto told = [&](std::string_view text) { return translated(scene.scenario, text); };
   const LessonState& state = scene.lesson;
   out.key("lesson").open('{').key("step").number(static_cast<std::int64_t>(step_index(scene)));
   out.key("steps").number(static_cast<std::int64_t>(scene.scenario.lesson.size()));
   const auto feedback =
-      scene.guide.open && state.page >= 2 ? answer_feedback(scene, state.page - 2) : std::nullopt;
+      write_page && state.page >= 2 ? answer_feedback(scene, state.page - 2) : std::nullopt;
   out.key("note").text(
       feedback     ? feedback->heading + ". " + feedback->explanation
       : state.left ? std::string(t("You changed this run. The lesson describes the original."))
@@ -96,9 +73,9 @@ void write_lesson(JsonBuilder& out, const Scene& scene) {
   const Takeaway& end = scene.scenario.takeaway;
   if (const LessonStep* step = step_told(scene))
     write_step(out, scene, *step);
-  else if (scene.guide.open && page_kind(scene) == LessonPage::recap)
+  else if (write_page && page_kind(scene) == LessonPage::recap)
     out.key("title").text(t("The course on one page")).key("text").text("");
-  else if (scene.guide.open && scene.lesson.page > scene.scenario.lesson.size())
+  else if (write_page && scene.lesson.page > scene.scenario.lesson.size())
     out.key("title")
         .text(t("Takeaway"))
         .key("text")
@@ -106,7 +83,7 @@ void write_lesson(JsonBuilder& out, const Scene& scene) {
               end.source);
   else
     out.key("title").text("").key("text").text("");
-  if (scene.guide.open) write_lesson_page(out, scene);
+  if (write_page) write_page();
   out.key("answered").open('[');
   for (const auto& [index, guess] : state.picked) {
     const RevealedAnswer* truth = truth_of(scene, index);

@@ -5,10 +5,6 @@
 #include <span>
 
 #include "core/scenario/highlights.h"
-#include "ui/lesson/closing_controls.h"
-#include "ui/lesson/lesson_frame.h"
-#include "ui/lesson/stage_targets.h"
-#include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
@@ -32,7 +28,7 @@ bool has_evidence(const LessonStep& step) {
 }
 
 std::span<const LessonStep> staged_steps(const Scene& scene) {
-  if (scene.on_closing_stage()) return {step_told(scene), 1};
+  if (scene.stage.subject == StageSubject::exercise) return {step_told(scene), 1};
   return scene.scenario.lesson;
 }
 
@@ -95,25 +91,9 @@ StagePlaces stage_places(const Scene& scene, Rect rest, float time_line_height) 
 // The stage's type already grows with its room. With the large text size, the stage therefore gives
 // back as much of the enlargement as it needs to keep the layout of a laptop.
 float stage_zoom(const Scene& scene, const Rect& rect) {
-  constexpr float enlargement_min = 1.4f;  // see window_layout.cpp
+  constexpr float enlargement_min = 1.4f;  // see App::zoom
   if (scene.text_size != TextSize::large || rect.w < rect.h) return 1;
   return std::clamp(std::min(rect.w / px(800), rect.h / px(570)), 1 / enlargement_min, 1.f);
-}
-
-void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
-  begin_region("lesson time line", rect, palette().ground);
-  const bool can_replay = scene.guide.replay_from_us < scene.guide.shown.time_us;
-  if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
-             {.icon = Icon::restart,
-              .tip = t("Play this step again"),
-              .plain = true,
-              .enabled = can_replay}))
-    guide_replay(scene);
-  const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
-  if (const auto time_us = draw_time_track(scene, controls, track, scene.guide.shown.time_us,
-                                           lesson_length_us(scene)))
-    guide_rewind(scene, *time_us);
-  end_region();
 }
 
 }  // namespace
@@ -125,32 +105,24 @@ void LessonStage::draw_diagram(Scene& scene, const Rect& rect) {
   end_region();
 }
 
-Rect LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
-                       const std::function<void()>& draw_targets) {
+LessonStage::Drawn LessonStage::draw(Scene& scene, Controls& controls, const Rect& rect,
+                                     const Offers& offers) {
   const float time_line_height = px(44);
   const Zoom zoom(stage_zoom(scene, rect));
   const StagePlaces at = stage_places(scene, rect, time_line_height);
   scene.places.views = at.data;
+  Drawn drawn{at.time_line, {}};
   if (at.network.h > 0) {
     begin_region("lesson network", at.network, palette().ground);
     network_.bare = network_.dims_rest = network_.large = true;
     network_.arrange(scene, at.network, scene.network, false);
     network_.draw(scene, ImGui::GetWindowDrawList(), scene.network);
-    draw_targets();
+    drawn.chosen = picker_.frame(scene, controls, network_, at.network, offers);
     end_region();
   }
   if (at.data.h > 0) cards_.draw(scene, controls, at.data);
   if (at.diagram.h > 0) draw_diagram(scene, at.diagram);
-  return at.time_line;
-}
-
-std::string LessonStage::frame(Scene& scene, Controls& controls, const Rect& rect) {
-  std::string command;
-  const Rect time_line =
-      draw(scene, controls, rect, [&] { command = draw_stage_targets(scene, controls, network_); });
-  if (!scene.on_closing_stage()) return draw_time_line(scene, controls, time_line), command;
-  const std::string pressed = draw_closing_transport(scene, controls, time_line);
-  return pressed.empty() ? command : pressed;
+  return drawn;
 }
 
 }  // namespace netsplit::ui

@@ -5,7 +5,6 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
-#include "ui/lesson/closing_controls.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/linked_text.h"
 #include "ui/panels/lesson_prompts.h"
@@ -23,7 +22,6 @@ class PageText {
     const Scenario& scenario = scene_.scenario;
     const LessonPage kind = page_kind(scene_);
     if (kind == LessonPage::recap) return recap(), command_;
-    if (kind == LessonPage::closing_stage) return closing_stage(*step_told(scene_)), command_;
     progress();
     if (kind == LessonPage::introduction) {
       heading(said(scenario.title));
@@ -61,21 +59,7 @@ class PageText {
   }
 
   void body(std::string_view text, const std::vector<std::string>& terms) {
-    std::string& open = scene_.guide.term;
-    {
-      const Zoom zoom(body_type());
-      const std::string pressed = linked_paragraph(controls_, column_, text, terms);
-      if (!pressed.empty()) open = open == pressed ? std::string() : pressed;
-    }
-    gap();
-    if (const GlossaryEntry* english = find_term(open)) {
-      const GlossaryEntry entry = translated(*english);
-      card(Icon::none, palette().sky, entry.term, entry.definition);
-    }
-  }
-
-  void card(Icon icon, ImU32 ink, std::string_view title, std::string_view text) {
-    draw_lesson_card(column_, icon, ink, title, text);
+    draw_linked_text(scene_, controls_, column_, text, terms, body_type(), compact_);
   }
 
   void feedback() {
@@ -120,41 +104,11 @@ class PageText {
     if (choice("guide.task", look, 0)) command_ = "lesson_show";
   }
 
-  // The answer takes the place of the instructions, so that the controls stay in sight.
-  void closing_stage(const LessonStep& prompt) {
-    const ClosingStagePage page = closing_stage_page(scene_);
-    {
-      const Zoom zoom(compact_ ? 1.1f : 1.4f);
-      column_.paragraph(Type::title, palette().text, said(prompt.title));
-      column_.skip(compact_ ? 3 : 8);
-    }
-    if (scene_.guide.shows_answer) {
-      card(Icon::none, palette().sky, t("Answer"),
-           said(scene_.scenario.playground->exercise->answer));
-    } else {
-      const Zoom zoom(large_type / body_type());
-      const std::string hint = page.tools_hint.empty() ? "" : " " + page.tools_hint;
-      body(std::string(said(prompt.text)) + hint, prompt.terms);
-    }
-    command_ = draw_closing_controls(scene_, controls_, page, column_, compact_);
-    challenge_button();
-  }
-
   void aside(std::string_view title, std::string_view text, ImU32 ink) {
     if (text.empty()) return;
     const Zoom zoom(large_type);
     column_.paragraph(Type::strong, palette().muted, title);
     column_.paragraph(Type::body, ink, text);
-  }
-
-  void challenge_button() {
-    const Scenario* listed = find_listed(challenge_after(scene_.scenario.id));
-    if (listed == nullptr || scene_.embedded) return;
-    const std::string label = t("Challenge: {}", {translated(*listed, listed->title)});
-    if (choice("guide.challenge", {.icon = Icon::hand, .label = label, .on = true, .left = true},
-               palette().sky))
-      command_ = "learn:" + listed->id;
-    gap();
   }
 
   void takeaway(const Takeaway& end) {
@@ -210,6 +164,21 @@ class PageText {
 };
 
 }  // namespace
+
+void draw_linked_text(Scene& scene, Controls& controls, Column& column, std::string_view text,
+                      const std::vector<std::string>& terms, float zoom, bool compact) {
+  std::string& open = scene.guide.term;
+  {
+    const Zoom large(zoom);
+    const std::string pressed = linked_paragraph(controls, column, text, terms);
+    if (!pressed.empty()) open = open == pressed ? std::string() : pressed;
+  }
+  column.skip(compact ? 8 : 20);
+  if (const GlossaryEntry* english = find_term(open)) {
+    const GlossaryEntry entry = translated(*english);
+    draw_lesson_card(column, Icon::none, palette().sky, entry.term, entry.definition);
+  }
+}
 
 std::string draw_lesson_page(Scene& scene, Controls& controls, Column& column, bool compact) {
   return PageText(scene, controls, column, compact).draw();

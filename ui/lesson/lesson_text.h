@@ -2,11 +2,17 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "ui/toolkit/widgets.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
+
+// A paragraph whose terms can be pressed, and below it the definition that is open.
+void draw_linked_text(Scene& scene, Controls& controls, Column& column, std::string_view text,
+                      const std::vector<std::string>& terms, float zoom, bool compact);
 
 // Returns the command that the reader gave, or nothing. `compact` is for phones and small frames.
 std::string draw_lesson_page(Scene& scene, Controls& controls, Column& column, bool compact);

@@ -7,7 +7,6 @@
 #include "core/library/library.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/closing_stage.h"
 
 namespace netsplit::ui {
 
@@ -17,12 +16,6 @@ NextAction next_action(const Scene& scene) {
   };
   const LessonPage kind = page_kind(scene);
   const LessonStep* step = step_told(scene);
-  if (kind == LessonPage::closing_stage) {
-    if (address_after_closing_stage(scene).empty()) return action(t("Next"), {}, false);
-    const bool is_last = next_in_course(scene.scenario.id) == nullptr;
-    return action(is_last ? t("Course recap") : t("Next lesson"), "lesson_next",
-                  scene.guide.shows_answer);
-  }
   if (is_arriving(scene)) return action(t("Next"), "lesson_next", false);
   if (kind == LessonPage::introduction) return action(t("Start"), "lesson_next");
   if (step != nullptr && !step->answers.empty()) return action(t("Skip"), "lesson_next", false);

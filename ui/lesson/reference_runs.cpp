@@ -92,7 +92,7 @@ void ReferenceRuns::follow(const Scene& scene) {
   overlaid_.clear();
   faults_.reset();
   const LessonStep* step = step_told(scene);
-  if (step == nullptr || scene.on_closing_stage() || scene.manual() ||
+  if (step == nullptr || scene.is_live() || scene.manual() ||
       scene.session().node_count() > detailed_nodes_max)
     return;
 

@@ -43,7 +43,7 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
 }  // namespace
 
 // The views that the step names come first. If it names none, the last view with a finding does.
-// On a closing stage, measurements come before the views that the prompt does not name. So does a
+// In a live run, measurements come before the views that the prompt does not name. So does a
 // violation, except on a phone, where it would hide the view that explains it.
 std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) const {
   const auto& all = scene.views.shown().all;
@@ -56,7 +56,7 @@ std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) cons
   };
   const std::vector<Card> named = named_views(scene);
   for (const Card card : named) add(card);
-  if (scene.on_closing_stage() && std::any_of(evidence_.begin(), evidence_.end(), is_news))
+  if (scene.is_live() && std::any_of(evidence_.begin(), evidence_.end(), is_news))
     add(nullptr);
   if (named.empty() && !all.empty()) {
     const auto finding = std::find_if(all.rbegin(), all.rend(), has_finding);
@@ -140,8 +140,8 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     draw_group(cards.begin(), fold, in_sight_, room);
   }
   if (fold != cards.end()) {
-    // On a closing stage the next card begins in sight, so that the reader knows to scroll.
-    if (!scene.on_closing_stage())
+    // In a live run the next card begins in sight, so that the reader knows to scroll.
+    if (!scene.is_live())
       column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
     draw_group(fold, cards.end(), below_, std::max(room, needed));
   }

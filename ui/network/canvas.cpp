@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "ui/network/targets.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -10,7 +11,7 @@ namespace netsplit::ui {
 void Canvas::frame(Workspace& workspace, const Rect& rect) {
   begin_region(region.c_str(), rect, palette().ground);
   const Surface surface = ImGui::GetWindowDrawList();
-  grant(workspace);
+  const bool enters_selection = grant(workspace);
   const bool fit = std::exchange(workspace.fit_wanted, false);
   if (arrange(workspace, rect, workspace.network, fit)) lasso_.clear();
   act(workspace, rect);
@@ -23,20 +24,26 @@ void Canvas::frame(Workspace& workspace, const Rect& rect) {
   draw(workspace, surface, workspace.network);
   for (const InboxRow& row : rows_) workspace.controls.add(row.control, row.rect);
   if (!bare) draw_narration(workspace, rect);
-  draw_knife(workspace);
+  if (dragging_ == Drag::knife && moved_)
+    draw_stroke(workspace, *this, offers_of(workspace), pressed_at_);
   draw_lasso(workspace);
   if (!bare) draw_hints(workspace, rect);
   explain(workspace);
+  if (const auto pressed =
+          target_controls(workspace, workspace.controls, *this, offers_of(workspace)))
+    enter(workspace, *pressed);
+  if (enters_selection) enter_selection(workspace);
+  draw_offer_row(workspace);
   menus(workspace);
   end_region();
 }
 
-// What keys and commands have asked for since the last frame.
-void Canvas::grant(Workspace& workspace) {
+// What keys and commands have asked for since the last frame. Returns true if Enter was pressed.
+bool Canvas::grant(Workspace& workspace) {
   const NetworkWish wish = std::exchange(workspace.network_wish, {});
   if (wish.zoom != 1) zoom_by(wish.zoom, area_.center());
   pan_ = pan_ + wish.pan;
-  if (wish.press) enter(workspace);
+  return wish.press;
 }
 
 Canvas::Gesture Canvas::gesture() const {
@@ -44,7 +51,6 @@ Canvas::Gesture Canvas::gesture() const {
   now.over = hot_;
   now.pointer = ImGui::GetIO().MousePos;
   if (!moved_) return now;
-  if (dragging_ == Drag::knife) now.cut = {pressed_at_, now.pointer};
   if (dragging_ == Drag::clock) {
     now.turned = dragged_;
     now.drift_ppm = drift_of_drag();
@@ -52,47 +58,33 @@ Canvas::Gesture Canvas::gesture() const {
   return now;
 }
 
-Canvas::Hit Canvas::hit(const Scene& scene, ImVec2 mouse) const {
+Offers Canvas::offers_of(const Scene& scene) { return fault_offers(scene, common_faults()); }
+
+Canvas::Hit Canvas::hit_of(const std::optional<NetworkTarget>& target) {
   Hit found;
-  const float finger = scene.touch ? 1.8f : 1.f;
-  for (std::size_t i = 0; i < rows_.size(); ++i) {
-    if (!rows_[i].rect.contains(mouse)) continue;
-    found.row = static_cast<std::int64_t>(i);
-    found.message = rows_[i].message;
-    return found;
-  }
-  float best = px(13) * finger;
-  const bool rows = scene.moment.detailed();  // what waits is in an inbox
-  for (std::size_t i = 0; i < scene.network.messages.size(); ++i) {
-    if (rows && scene.moment.messages[i].status == MessageStatus::waiting) continue;
-    const float d = length(scene.network.messages[i].at - mouse);
-    if (d >= best) continue;
-    best = d;
-    found.message = static_cast<std::int64_t>(i);
-  }
-  best = std::max(scene.network.node_radius + px(5), px(12) * finger);
-  for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
-    float d = length(scene.network.nodes[i] - mouse);
-    // A clock belongs to its node.
-    if (scene.tool == Tool::clock && scene.moment.detailed())
-      d = std::min(d, length(clock_at(scene, i) - mouse) + scene.network.node_radius - px(10));
-    if (d >= best) continue;
-    best = d;
-    found.node = NodeId{static_cast<std::int32_t>(i)};
-  }
-  // The other tools act on nodes and links; a message passing by must not take the click.
-  if (scene.tool != Tool::select) found.message = -1;
-  if (found.message >= 0) found.node = nobody;
-  if (found.node != nobody || found.message >= 0) return found;
-  best = px(9) * finger;
-  for (std::size_t i = 0; i < scene.moment.links.size(); ++i) {
-    const LinkShown& link = scene.moment.links[i];
-    const float d = route_between(scene, link.a, link.b).distance_to(mouse);
-    if (d >= best) continue;
-    best = d;
-    found.link = static_cast<std::int64_t>(i);
-  }
+  if (!target) return found;
+  if (target->kind == ToolTarget::node) found.node = target->node();
+  if (target->kind == ToolTarget::link) found.link = static_cast<std::int64_t>(target->index);
+  if (target->kind == ToolTarget::message) found.message = static_cast<std::int64_t>(target->index);
   return found;
+}
+
+Canvas::Hit Canvas::hit(const Scene& scene, ImVec2 mouse) const {
+  for (std::size_t i = 0; i < rows_.size(); ++i) {
+    if (rows_[i].rect.contains(mouse))
+      return {.node = nobody, .message = rows_[i].message, .row = static_cast<std::int64_t>(i)};
+  }
+  const Offers offers = offers_of(scene);
+  if (scene.tool == Tool::select) return hit_of(target_at(scene, *this, offers, mouse));
+  // A clock belongs to its node.
+  if (scene.tool == Tool::clock && scene.moment.detailed()) {
+    for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
+      if (length(clock_at(scene, i) - mouse) < px(15))
+        return hit_of(NetworkTarget{ToolTarget::node, i});
+    }
+  }
+  // The other tools act on nodes and links, so a passing message must not take the click.
+  return hit_of(target_at(scene, *this, offers, mouse, PassingMessages::ignored));
 }
 
 }  // namespace netsplit::ui

@@ -2,12 +2,12 @@
 // canvas_gestures.cpp, menus in canvas_menu.cpp.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "ui/network/drawing.h"
+#include "ui/network/offer_row.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -33,44 +33,41 @@ class Canvas : private NetworkDrawing {
 
  private:
   enum class Drag : std::uint8_t { none, pan, node, knife, lasso, clock };
-  enum class Menu : std::uint8_t { none, node, link, message, partition, island, clock, inbox };
+  enum class Menu : std::uint8_t { none, node, link, message, requests, island, clock, inbox };
   struct ViewButton {
     std::string_view name;
     const Command* command;
     ButtonLook look;
     float width;
   };
-  struct NodeAction {
-    std::string name;
-    Icon icon;
-    std::string label;
-    std::function<void(Workspace&)> run;
-  };
+  static Offers offers_of(const Scene& scene);
+  static Hit hit_of(const std::optional<NetworkTarget>& target);
   Hit hit(const Scene& scene, ImVec2 mouse) const;
   Gesture gesture() const;
 
   // Gestures.
   void act(Workspace& workspace, const Rect& rect);
   void zoom_by(float factor, ImVec2 about);
-  void begin_drag(const Scene& scene);
+  void begin_drag(Scene& scene);
   void go_on_dragging(Workspace& workspace);
   void end_drag(Workspace& workspace);
   void press(Workspace& workspace, const Hit& at);
   void press_link(Workspace& workspace, const LinkShown& link);
+  void press_with_partition_tool(Workspace& workspace, NodeId node, ImVec2 at);
   void press_waiting_message(Workspace& workspace, std::size_t index, ImVec2 anchor);
   void press_row(Workspace& workspace, const InboxRow& row);
-  void finish_knife(Workspace& workspace);
   void finish_lasso(Workspace& workspace);
   void step_aside(const Scene& scene);
   void keep_places(Workspace& workspace);
   std::vector<NodeId> nodes_in_lasso(const Scene& scene) const;
   std::int64_t island_at(ImVec2 point) const;
+  bool opens_island_of(const Scene& scene, NodeId node, bool by_key);
   std::int64_t drift_of_drag() const;
-  void enter(Workspace& workspace);
+  void enter(Workspace& workspace, const NetworkTarget& target);
+  void enter_selection(Workspace& workspace);
   void mark(Workspace& workspace, NodeId id);
-  void grant(Workspace& workspace);
+  bool grant(Workspace& workspace);
 
-  void draw_knife(const Scene& scene) const;
   void draw_lasso(const Scene& scene) const;
   void draw_hints(const Scene& scene, const Rect& rect) const;
   void draw_long_seek(Workspace& workspace, const Rect& rect) const;
@@ -79,16 +76,17 @@ class Canvas : private NetworkDrawing {
   void draw_view_buttons(Workspace& workspace, const Rect& rect);
 
   // canvas_actions.cpp
-  static std::vector<NodeAction> actions_of(const Scene& scene, NodeId node);
-  std::vector<NodeAction> bar_actions(const Scene& scene) const;
-  void draw_action_bar(Workspace& workspace);
-  void draw_phone_actions(Workspace& workspace);
+  static std::vector<std::string> requests_of(const Scene& scene, NodeId node);
+  static void inject(Workspace& workspace, const Input& input);
+  void draw_offer_row(Workspace& workspace);
+  bool offers_new_nodes(const Scene& scene) const;
+  void draw_node_bar(Workspace& workspace);
 
   // Menus and tips.
   void explain(Workspace& workspace);
   void node_tip(Workspace& workspace, NodeId id);
   void message_tip(Workspace& workspace, std::size_t index);
-  void open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor);
+  void open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor, bool by_key = false);
   void ask_for(Menu menu, ImVec2 anchor, bool by_key = false);
   void menus(Workspace& workspace);
   ImVec2 pivot_for(const Scene& scene) const;
@@ -101,11 +99,13 @@ class Canvas : private NetworkDrawing {
   void message_menu(Workspace& workspace);
   void message_fields(Workspace& workspace, const MessageView& message);
   void delay_row(Workspace& workspace);
-  void partition_menu(Workspace& workspace);
+  void request_entries(Workspace& workspace);
+  void requests_menu(Workspace& workspace);
   void island_menu(Workspace& workspace);
   void clock_menu(Workspace& workspace);
   void inbox_menu(Workspace& workspace);
 
+  OfferRow row_;
   Drag dragging_ = Drag::none;
   bool moved_ = false;
   NodeId dragged_;
@@ -127,7 +127,6 @@ class Canvas : private NetworkDrawing {
   std::int64_t menu_link_ = -1;
   std::int64_t menu_island_ = -1;
   MessageId menu_message_ = 0;
-  std::vector<NodeId> menu_nodes_;
   Time delay_us_ = 0;
   std::string edited_;  // the field of the message that is being written
   char edit_[64] = "";

@@ -1,14 +1,15 @@
 // The network's gestures: mouse, finger and keys.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "ui/network/canvas.h"
+#include "ui/network/targets.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
 
-constexpr float drag_start_css = 4;
 constexpr double long_press_s = 0.5;
 constexpr float zoom_min = 0.4f;
 constexpr float zoom_max = 40;
@@ -37,6 +38,11 @@ void Canvas::zoom_by(float factor, ImVec2 about) {
 
 void Canvas::act(Workspace& workspace, const Rect& rect) {
   ImGuiIO& io = ImGui::GetIO();
+  if (dragging_ == Drag::none && row_.covers(io.MousePos)) {
+    hovered_ = false;
+    hot_ = {};
+    return;
+  }
   ImGui::SetCursorScreenPos(rect.min());
   ImGui::InvisibleButton("##network", {rect.w, rect.h},
                          ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight |
@@ -45,6 +51,9 @@ void Canvas::act(Workspace& workspace, const Rect& rect) {
   hot_ = hovered_ && dragging_ == Drag::none ? hit(workspace, io.MousePos) : Hit{};
   if (hovered_ && io.MouseWheel != 0) zoom_by(std::pow(1.12f, io.MouseWheel), io.MousePos);
   const bool on_nothing = hot_.node == nobody && hot_.link < 0 && hot_.message < 0 && hot_.row < 0;
+  const bool draws = workspace.tool == Tool::cut || workspace.tool == Tool::partition;
+  if (hovered_ && dragging_ == Drag::none && (draws || !on_nothing))
+    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (hovered_ && on_nothing && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left))
     workspace.fit_wanted = true;
   if (ImGui::IsItemActivated()) begin_drag(workspace);
@@ -54,20 +63,31 @@ void Canvas::act(Workspace& workspace, const Rect& rect) {
   const bool held_still = workspace.touch && dragging_ != Drag::none && !moved_ &&
                           io.MouseDownDuration[ImGuiMouseButton_Left] > long_press_s;
   if (held_still) dragging_ = Drag::none;
-  if (held_still || (hovered_ && ImGui::IsMouseReleased(ImGuiMouseButton_Right)))
+  if (held_still || (hovered_ && ImGui::IsMouseReleased(ImGuiMouseButton_Right))) {
+    row_.close(workspace);
     open_menu(workspace, hit(workspace, io.MousePos), io.MousePos);
+  }
 }
 
-void Canvas::begin_drag(const Scene& scene) {
+void Canvas::begin_drag(Scene& scene) {
   pressed_at_ = ImGui::GetIO().MousePos;
   pressed_on_ = hit(scene, pressed_at_);
   moved_ = false;
   dragging_ = Drag::none;
   if (ImGui::IsMouseDown(ImGuiMouseButton_Right)) return;
+  if (ImGui::IsMouseDown(ImGuiMouseButton_Left) && scene.tool == Tool::select &&
+      pressed_on_.row < 0)
+    row_.aim_at_pointer(scene, *this, offers_of(scene));
+  else
+    row_.close(scene);
   dragged_ = pressed_on_.node;
   dragging_ = Drag::pan;
-  if (ImGui::IsMouseDown(ImGuiMouseButton_Middle) || pressed_on_.row >= 0) return;
-  if (scene.tool == Tool::cut) dragging_ = Drag::knife;
+  if (ImGui::IsMouseDown(ImGuiMouseButton_Middle) || ImGui::GetIO().KeyShift ||
+      pressed_on_.row >= 0)
+    return;
+  const bool prefers_panning =
+      zoom_ > 1.01f || quiet_link_strength(scene) == 0 || scene.is_recording();
+  if (scene.tool == Tool::cut || !prefers_panning) dragging_ = Drag::knife;
   if (scene.tool == Tool::partition) {
     dragging_ = Drag::lasso;
     lasso_.assign(1, pressed_at_);
@@ -79,8 +99,10 @@ void Canvas::begin_drag(const Scene& scene) {
 
 void Canvas::go_on_dragging(Workspace& workspace) {
   const ImGuiIO& io = ImGui::GetIO();
-  if (length(io.MousePos - pressed_at_) > px(drag_start_css)) moved_ = true;
+  if (is_dragged_from(workspace, pressed_at_)) moved_ = true;
   if (!moved_) return;
+  row_.close(workspace);
+  if (!ImGui::IsMousePosValid()) return;
   if (dragging_ == Drag::pan) pan_ = pan_ + io.MouseDelta;
   if (dragging_ == Drag::node) {
     ImVec2& place = places_[static_cast<std::size_t>(dragged_.value)];
@@ -96,8 +118,13 @@ void Canvas::end_drag(Workspace& workspace) {
   const Drag was = dragging_;
   dragging_ = Drag::none;
   if (was == Drag::none) return;
+  // The host withdraws the pointer when a touch turns out to be a scroll or a pinch.
+  if (!ImGui::IsMousePosValid() && was != Drag::node) return;
   if (!moved_) return press(workspace, pressed_on_);
-  if (was == Drag::knife) finish_knife(workspace);
+  if (was == Drag::knife) {
+    for (const Input& input : stroke_inputs(workspace, *this, offers_of(workspace), pressed_at_))
+      inject(workspace, input);
+  }
   if (was == Drag::lasso) finish_lasso(workspace);
   if (was == Drag::node) {
     step_aside(workspace);
@@ -160,16 +187,9 @@ void Canvas::press(Workspace& workspace, const Hit& at) {
       press_row(workspace, InboxRow(rows_[static_cast<std::size_t>(at.row)]));
     return;
   }
-  if (at.message >= 0) {
-    // The message may have arrived while the button was down.
-    if (static_cast<std::size_t>(at.message) < workspace.moment.messages.size())
-      open_menu(workspace, at, mouse);
-    return;
-  }
   switch (workspace.tool) {
     case Tool::select:
-      workspace.selected_node = at.node;
-      workspace.selected_message = 0;
+      row_.open(workspace);
       if (at.node != nobody && workspace.places.form == Form::narrow)
         workspace.sheet = Sheet::inspect;
       if (at.node != nobody && workspace.places.form == Form::medium &&
@@ -182,12 +202,7 @@ void Canvas::press(Workspace& workspace, const Hit& at) {
         press_link(workspace, LinkShown(workspace.moment.links[static_cast<std::size_t>(at.link)]));
       break;
     case Tool::partition:
-      if (at.node != nobody) {
-        menu_nodes_ = {at.node};
-        ask_for(Menu::partition, mouse);
-      } else if ((menu_island_ = island_at(mouse)) >= 0) {
-        ask_for(Menu::island, mouse);
-      }
+      press_with_partition_tool(workspace, at.node, mouse);
       break;
     case Tool::pause:
       if (at.node != nobody) workspace.toggle_pause(at.node);
@@ -207,6 +222,16 @@ void Canvas::press_link(Workspace& workspace, const LinkShown& link) {
   workspace.cut_link(link.a, link.b, !(link.cut_ab || link.cut_ba));
 }
 
+// A click on a partition opens its menu, and a click on any other node partitions that node.
+void Canvas::press_with_partition_tool(Workspace& workspace, NodeId node, ImVec2 at) {
+  if (node == nobody) {
+    menu_island_ = island_at(at);
+    if (menu_island_ >= 0) ask_for(Menu::island, at);
+  } else if (!opens_island_of(workspace, node, false)) {
+    workspace.partition({node}, Apart::both_ways);
+  }
+}
+
 // By hand a click delivers or fires; in a run that goes by itself it shows the message.
 void Canvas::press_row(Workspace& workspace, const InboxRow& row) {
   menu_node_ = row.node;
@@ -223,21 +248,6 @@ void Canvas::press_waiting_message(Workspace& workspace, std::size_t index, ImVe
   open_menu(workspace, {.node = nobody, .message = static_cast<std::int64_t>(index)}, anchor);
 }
 
-// Cuts what the stroke crossed; when all of it was cut already, heals it.
-void Canvas::finish_knife(Workspace& workspace) {
-  const ImVec2 end = ImGui::GetIO().MousePos;
-  std::vector<LinkShown> crossed;
-  for (const LinkShown& link : workspace.moment.links) {
-    if (route_between(workspace, link.a, link.b).crosses(pressed_at_, end)) crossed.push_back(link);
-  }
-  const bool all_cut = std::all_of(crossed.begin(), crossed.end(), [](const LinkShown& link) {
-    return link.cut_ab || link.cut_ba;
-  });
-  for (const LinkShown& link : crossed) {
-    if (all_cut || !(link.cut_ab && link.cut_ba)) workspace.cut_link(link.a, link.b, !all_cut);
-  }
-}
-
 std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
   std::vector<NodeId> found;
   if (lasso_.size() < 3) return found;
@@ -249,13 +259,11 @@ std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
 }
 
 void Canvas::finish_lasso(Workspace& workspace) {
-  menu_nodes_ = nodes_in_lasso(workspace);
+  const std::vector<NodeId> caught = nodes_in_lasso(workspace);
   lasso_.clear();
-  if (menu_nodes_.empty())
+  if (caught.empty())
     return workspace.say_toast(phrase("No node was selected. Draw around the centre of a node."));
-  if (menu_nodes_.size() == workspace.network.nodes.size())
-    return workspace.say_toast(phrase("A partition needs nodes on both sides."));
-  ask_for(Menu::partition, ImGui::GetIO().MousePos);
+  workspace.partition(caught, Apart::both_ways);
 }
 
 std::int64_t Canvas::island_at(ImVec2 point) const {
@@ -265,27 +273,37 @@ std::int64_t Canvas::island_at(ImVec2 point) const {
   return -1;
 }
 
-// What a click would do, to what the keyboard has selected.
-void Canvas::enter(Workspace& workspace) {
-  if (workspace.selected_message != 0) {
-    for (std::size_t i = 0; i < workspace.moment.messages.size(); ++i) {
-      if (workspace.moment.messages[i].id != workspace.selected_message) continue;
-      menu_message_ = workspace.selected_message;
-      const bool placed = i < workspace.network.messages.size();
-      return ask_for(Menu::message, placed ? workspace.network.messages[i].at : area_.center(),
-                     true);
-    }
-    workspace.selected_message = 0;
+// Opens the menu of the partition that contains the node. Returns false if there is none.
+bool Canvas::opens_island_of(const Scene& scene, NodeId node, bool by_key) {
+  const std::vector<Island>& islands = scene.moment.islands;
+  const auto found = std::find_if(islands.begin(), islands.end(), [&](const Island& island) {
+    return std::find(island.nodes.begin(), island.nodes.end(), node) != island.nodes.end();
+  });
+  if (found == islands.end()) return false;
+  menu_island_ = found - islands.begin();
+  ask_for(Menu::island, scene.network.nodes[static_cast<std::size_t>(node.value)], by_key);
+  return true;
+}
+
+// Enter without a focused control acts on the selected message or node.
+void Canvas::enter_selection(Workspace& workspace) {
+  const std::vector<MessageView>& messages = workspace.moment.messages;
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    if (messages[i].id == workspace.selected_message)
+      return enter(workspace, {ToolTarget::message, i});
   }
-  const NodeId id = workspace.selected_node;
-  if (id == nobody) return;
-  menu_node_ = id;
-  const auto index = static_cast<std::size_t>(id.value);
-  const ImVec2 at =
-      index < workspace.network.nodes.size() ? workspace.network.nodes[index] : area_.center();
+  workspace.selected_message = 0;
+  if (workspace.selected_node != nobody)
+    enter(workspace, {ToolTarget::node, static_cast<std::size_t>(workspace.selected_node.value)});
+}
+
+// Enter does what a click with the chosen tool would do.
+void Canvas::enter(Workspace& workspace, const NetworkTarget& target) {
+  if (target.kind != ToolTarget::node) return row_.open_by_key(workspace, target);
+  const NodeId id = target.node();
   switch (workspace.tool) {
     case Tool::select:
-      return ask_for(Menu::node, at, true);
+      return row_.open_by_key(workspace, target);
     case Tool::cut:
     case Tool::partition:
       return mark(workspace, id);
@@ -294,7 +312,8 @@ void Canvas::enter(Workspace& workspace) {
     case Tool::crash:
       return workspace.toggle_crash(id);
     case Tool::clock:
-      return ask_for(Menu::clock, at, true);
+      menu_node_ = id;
+      return ask_for(Menu::clock, workspace.network.nodes[target.index], true);
   }
 }
 
@@ -303,11 +322,9 @@ void Canvas::enter(Workspace& workspace) {
 void Canvas::mark(Workspace& workspace, NodeId id) {
   const auto known = std::find(workspace.marked.begin(), workspace.marked.end(), id);
   if (workspace.tool == Tool::partition) {
+    if (workspace.marked.empty() && opens_island_of(workspace, id, true)) return;
     if (known == workspace.marked.end()) return workspace.marked.push_back(id);
-    menu_nodes_ = workspace.marked;
-    workspace.marked.clear();
-    return ask_for(Menu::partition, workspace.network.nodes[static_cast<std::size_t>(id.value)],
-                   true);
+    return workspace.partition(std::exchange(workspace.marked, {}), Apart::both_ways);
   }
   if (known != workspace.marked.end()) return workspace.marked.clear();
   if (workspace.marked.empty()) return workspace.marked.push_back(id);
@@ -322,20 +339,8 @@ void Canvas::mark(Workspace& workspace, NodeId id) {
              {workspace.session().node_name(other), workspace.session().node_name(id)}));
 }
 
-void Canvas::draw_knife(const Scene& scene) const {
-  if (dragging_ != Drag::knife || !moved_) {
-    if (scene.tool == Tool::cut && hovered_) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    return;
-  }
-  const ImVec2 end = ImGui::GetIO().MousePos;
-  surface_.tail(pressed_at_, end, palette().vermilion, px(3));
-  draw_icon(surface_, Icon::scissors, end, px(20), palette().vermilion);
-}
-
 // The line as it is drawn, closed by a straight one, and how many nodes are inside.
 void Canvas::draw_lasso(const Scene& scene) const {
-  if (scene.tool == Tool::partition && hovered_ && dragging_ == Drag::none)
-    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (dragging_ != Drag::lasso || lasso_.size() < 3) return;
   const Palette& p = palette();
   ImGui::GetWindowDrawList()->AddConcavePolyFilled(lasso_.data(), static_cast<int>(lasso_.size()),

@@ -1,5 +1,5 @@
-// The small menus of nodes, links, partitions, clocks and inboxes. A message has a card of its own
-// (canvas_message_card.cpp). All open from a click, a long press or the Enter key.
+// The small menus of nodes, requests, links, partitions, clocks and inboxes. A message has a card
+// of its own (canvas_message_card.cpp). All open from a click, a long press or the Enter key.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -14,7 +14,7 @@ namespace netsplit::ui {
 namespace {
 
 constexpr std::array<const char*, 8> popup_names{
-    "",           "node menu", "link menu", "message menu", "partition menu", "island menu",
+    "",           "node menu", "link menu", "message menu", "requests menu", "island menu",
     "clock menu", "inbox menu"};
 
 }  // namespace
@@ -34,7 +34,7 @@ void Canvas::ask_for(Menu menu, ImVec2 anchor, bool by_key) {
   edited_.clear();
 }
 
-void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor) {
+void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor, bool by_key) {
   menu_node_ = at.node;
   menu_link_ = at.link;
   menu_message_ = 0;
@@ -43,12 +43,12 @@ void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor) {
     workspace.selected_message = menu_message_;
     workspace.play(false);  // it must not arrive while the reader chooses
     delay_us_ = workspace.usual_delay_us();
-    return ask_for(Menu::message, anchor);
+    return ask_for(Menu::message, anchor, by_key);
   }
   if (at.row >= 0) return;
-  if (at.node != nobody) return ask_for(Menu::node, anchor);
+  if (at.node != nobody) return ask_for(Menu::node, anchor, by_key);
   if (workspace.is_recording()) return;  // the menus of links and partitions have only faults
-  if (at.link >= 0) return ask_for(Menu::link, anchor);
+  if (at.link >= 0) return ask_for(Menu::link, anchor, by_key);
   menu_island_ = island_at(anchor);
   if (menu_island_ >= 0) ask_for(Menu::island, anchor);
 }
@@ -59,16 +59,16 @@ void Canvas::menus(Workspace& workspace) {
       &Canvas::node_menu,
       &Canvas::link_menu,
       &Canvas::message_menu,
-      &Canvas::partition_menu,
+      &Canvas::requests_menu,
       &Canvas::island_menu,
       &Canvas::clock_menu,
       &Canvas::inbox_menu};
   if (asked_ != Menu::none) {
+    workspace.controls.focus.clear();  // a menu has its own focus
     ImGui::OpenPopup(popup_names[static_cast<std::size_t>(asked_)]);
     pivot_ = pivot_for(workspace);
     // A guess, until it has been laid out; that is before it is seen.
     menu_size_ = {px(menu_width_css + 12), px(asked_ == Menu::message ? 250 : 200)};
-    if (asked_ == Menu::message && delay_us_ == 0) delay_us_ = workspace.usual_delay_us();
     shown_ = std::exchange(asked_, Menu::none);
   }
   if (!begin_menu(workspace)) return;
@@ -151,6 +151,18 @@ bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::
   return pressed;
 }
 
+void Canvas::request_entries(Workspace& workspace) {
+  for (const std::string& name : requests_of(workspace, menu_node_)) {
+    if (entry(workspace, "request." + name, Icon::play, t("Request: {}", {translated_name(name)})))
+      workspace.ask(menu_node_, name);
+  }
+}
+
+void Canvas::requests_menu(Workspace& workspace) {
+  menu_title(workspace.session().node_name(menu_node_));
+  request_entries(workspace);
+}
+
 void Canvas::node_menu(Workspace& workspace) {
   const Session& session = workspace.session();
   menu_title(session.node_name(menu_node_));
@@ -159,8 +171,17 @@ void Canvas::node_menu(Workspace& workspace) {
     workspace.drawer_open = true;
   }
   if (workspace.is_recording()) return;
-  for (const NodeAction& action : actions_of(workspace, menu_node_)) {
-    if (entry(workspace, action.name, action.icon, action.label)) action.run(workspace);
+  request_entries(workspace);
+  const Condition condition = session.node_condition(menu_node_);
+  if (condition == Condition::up && entry(workspace, "pause", Icon::pause_bars, t("Pause")))
+    workspace.toggle_pause(menu_node_);
+  if (condition == Condition::paused && entry(workspace, "resume", Icon::play, t("Resume")))
+    workspace.toggle_pause(menu_node_);
+  if (condition == Condition::down) {
+    if (entry(workspace, "restart", Icon::restart, t("Restart")))
+      workspace.toggle_crash(menu_node_);
+  } else if (condition != Condition::absent && entry(workspace, "crash", Icon::cross, t("Crash"))) {
+    workspace.toggle_crash(menu_node_);
   }
   if (entry(workspace, "clock", Icon::clock, t("Adjust clock")))
     ask_for(Menu::clock, anchor_, focus_ >= 0);
@@ -188,28 +209,11 @@ void Canvas::link_menu(Workspace& workspace) {
       if (!entry(workspace, name, Icon::scissors, label)) return;
       Input input = on_link(Action::cut, 0, from, to);
       input.one_way = true;
-      workspace.push(input);
+      workspace.apply(input);
     };
     if (!link.cut_ab) one_way(link.a, link.b, "cut_forth");
     if (!link.cut_ba) one_way(link.b, link.a, "cut_back");
   }
-}
-
-void Canvas::partition_menu(Workspace& workspace) {
-  const std::size_t count = menu_nodes_.size();
-  menu_title(count == 1 ? workspace.session().node_name(menu_nodes_.front())
-                        : t("{} nodes", {count}));
-  if (entry(workspace, "apart", Icon::scissors, t("Partition both ways")))
-    workspace.partition(menu_nodes_, Apart::both_ways);
-  if (entry(workspace, "not_heard", Icon::deliver, t("Block outgoing only")))
-    workspace.partition(menu_nodes_, Apart::not_heard);
-  if (entry(workspace, "deaf", Icon::drop, t("Block incoming only")))
-    workspace.partition(menu_nodes_, Apart::deaf);
-  if (count > 1 && entry(workspace, "each_alone", Icon::isolate, t("Isolate each of them")))
-    workspace.partition(menu_nodes_, Apart::each_alone);
-  if (!workspace.moment.islands.empty() &&
-      entry(workspace, "heal_around", Icon::link, t("Heal their links")))
-    workspace.heal_around(menu_nodes_);
 }
 
 void Canvas::island_menu(Workspace& workspace) {
@@ -219,6 +223,19 @@ void Canvas::island_menu(Workspace& workspace) {
     menu_title(island.caption);
     if (entry(workspace, "heal_island", Icon::link, t("Heal this partition")))
       workspace.heal_around(island.nodes);
+    const auto variant = [&](std::string_view name, Icon icon, std::string_view label,
+                             Apart apart) {
+      if (!entry(workspace, name, icon, label)) return;
+      // A partition only adds cuts, so the direction that it leaves open is healed first.
+      if (apart == Apart::not_heard || apart == Apart::deaf) workspace.heal_around(island.nodes);
+      workspace.partition(island.nodes, apart);
+    };
+    if (island.one_way)
+      variant("apart", Icon::scissors, t("Partition both ways"), Apart::both_ways);
+    variant("not_heard", Icon::deliver, t("Block outgoing only"), Apart::not_heard);
+    variant("deaf", Icon::drop, t("Block incoming only"), Apart::deaf);
+    if (island.nodes.size() > 1)
+      variant("each_alone", Icon::isolate, t("Isolate each of them"), Apart::each_alone);
     if (entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
   }
 }

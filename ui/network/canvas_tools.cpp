@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <vector>
 
 #include "ui/network/canvas.h"
 #include "ui/text/strings.h"
@@ -12,7 +13,18 @@
 namespace netsplit::ui {
 namespace {
 
-constexpr std::size_t tools = tool_names.size();
+// Select offers the other tools' faults too, so those tools appear only while they are chosen.
+std::vector<Tool> shown_tools(Tool chosen) {
+  std::vector<Tool> shown{Tool::select, Tool::partition, Tool::clock};
+  if (std::find(shown.begin(), shown.end(), chosen) == shown.end()) shown.push_back(chosen);
+  return shown;
+}
+
+std::string_view tool_label(Tool tool, const Command& command) {
+  if (tool == Tool::cut) return t("Cut a link");
+  if (tool == Tool::pause) return t("Pause a node");
+  return tool == Tool::crash ? t("Crash a node") : t(command.title);
+}
 
 // Takes the place of the tools, to say why they are missing.
 void draw_recording_label(const Scene& scene, const Rect& rect) {
@@ -34,26 +46,28 @@ void draw_recording_label(const Scene& scene, const Rect& rect) {
 }
 
 void draw_tools(Workspace& workspace, const Rect& rect) {
-  std::array<const Command*, tools> commands;
-  std::array<std::string, tools> keys;
+  const std::vector<Tool> shown = shown_tools(workspace.tool);
+  const std::size_t tools = shown.size();
+  std::vector<const Command*> commands(tools);
+  std::vector<std::string> keys(tools);
   for (std::size_t i = 0; i < tools; ++i) {
-    commands[i] = find_command("select_tool", tool_names[i]);
+    commands[i] = find_command("select_tool", tool_names[static_cast<std::size_t>(shown[i])]);
     keys[i] = key_text(*commands[i]);
   }
   const bool narrow = workspace.places.form == Form::narrow;
   const Rect& rail = workspace.places.tools;
-  std::array<ButtonLook, tools> looks;
+  std::vector<ButtonLook> looks(tools);
   float width = px(8);
   const auto measure_with = [&](bool labels, bool with_keys) {
     width = px(8);
     for (std::size_t i = 0; i < tools; ++i) {
       looks[i] = {.icon = commands[i]->icon,
-                  .label = labels ? t(commands[i]->title) : std::string_view(),
+                  .label = labels ? tool_label(shown[i], *commands[i]) : std::string_view(),
                   .key = with_keys ? std::string_view(keys[i]) : std::string_view(),
                   .tip = t(commands[i]->tip),
                   .tip_key = keys[i],
                   .plain = true,
-                  .on = workspace.tool == static_cast<Tool>(i)};
+                  .on = workspace.tool == shown[i]};
       width += button_width(looks[i]) + (i == 0 ? 0 : px(2));
     }
   };
@@ -65,8 +79,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
   measure_with(true, true);
   if (width > room) measure_with(true, false);
   // A name says more than a key.
-  std::array<float, tools> small_widths;
-  small_widths.fill((rect.w - px(24 + 8)) / static_cast<float>(tools));
+  std::vector<float> small_widths(tools, (rect.w - px(24 + 8)) / static_cast<float>(tools));
   bool small = narrow;
   if (!narrow && width > room) {
     width = px(8);
@@ -92,7 +105,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
   float x = bar.x + px(4);
   const float down = std::min(px(52), rail.h / static_cast<float>(tools));
   for (std::size_t i = 0; i < tools; ++i) {
-    const std::string name = std::string("tool.") + std::string(tool_names[i]);
+    const std::string name = "tool." + std::string(commands[i]->argument);
     const float w = small ? small_widths[i] : button_width(looks[i]);
     Rect r{x, bar.y + px(4), w, height};
     if (rail.w > 0) {
@@ -101,7 +114,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
     }
     const bool pressed = small ? stacked_button(workspace.controls, name, r, looks[i])
                                : button(workspace.controls, name, r, looks[i]);
-    if (pressed) workspace.tool = static_cast<Tool>(i);
+    if (pressed) workspace.tool = shown[i];
     x += w + (small ? 0 : px(2));
   }
   end_region();
@@ -126,7 +139,7 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
     const Rect card = crowd_.legend(workspace, whole_);
     crowd_legend_ = {std::max(crowd_legend_.x, card.w), std::max(crowd_legend_.y, card.h)};
   }
-  draw_action_bar(workspace);
+  draw_node_bar(workspace);
 }
 
 // The legend, by hand, closer, further, the whole network. A phone pinches, and needs the way back
@@ -198,17 +211,16 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
   if (scene.scenario.playground) return;  // it has its own suggestions
   if (scene.hints.over() || covered || no_room || !scene.compared.empty()) return;
   if (!is_available(scene, "cut")) return;  // one of the hints suggests a cut
-  if (!bar_actions(scene).empty()) return;  // the bar stands where the hints do
+  if (offers_new_nodes(scene)) return;      // the bar stands where the hints do
   const bool narrow = scene.places.form == Form::narrow;
   struct Hint {
     std::string_view text, brief;
     bool done;
   };
-  std::array<Hint, 3> hints{
-      {{narrow || scene.touch ? t("Press Play") : t("Press Space to play"), t("Press Play"),
-        scene.hints.space},
-       {t("Choose Cut and drag across a link"), t("Cut a link"), scene.hints.cut},
-       {t("Drag the timeline to rewind"), t("Rewind"), scene.hints.back}}};
+  std::array<Hint, 3> hints{{{narrow || scene.touch ? t("Press Play") : t("Press Space to play"),
+                              t("Press Play"), scene.hints.space},
+                             {t("Drag across a link to cut it"), t("Cut a link"), scene.hints.cut},
+                             {t("Drag the timeline to rewind"), t("Rewind"), scene.hints.back}}};
   if (narrow) {  // one at a time, between the buttons
     const auto next =
         std::find_if(hints.begin(), hints.end(), [](const Hint& h) { return !h.done; });

@@ -131,7 +131,8 @@ void NetworkDrawing::draw_lesson_marks(const Scene& scene) const {
     const NodeId node = scene.session().find_node(highlight.node);
     const auto at = static_cast<std::size_t>(node.value);
     if (highlight.kind == Highlight::Kind::node || highlight.kind == Highlight::Kind::field) {
-      if (node == nobody || scene.guide.open) continue;  // the lesson view dims the other nodes
+      if (node == nobody || scene.stage.follows_lesson())
+        continue;  // the lesson view dims the other nodes
       symbols::spoken_of(surface_, nodes[at], spoken_reach_[at] - px(1));
     } else if (highlight.kind == Highlight::Kind::link) {
       const NodeId other = scene.session().find_node(highlight.other);
@@ -140,7 +141,7 @@ void NetworkDrawing::draw_lesson_marks(const Scene& scene) const {
                         routes_.bend(node, other), 0);
       surface_.path(route.points(), with_alpha(color, 0.3f), px(9));
     } else if (highlight.kind == Highlight::Kind::message) {
-      if (scene.guide.open && step->wait) continue;  // a ring would invite a click
+      if (scene.stage.follows_lesson() && step->wait) continue;  // a ring would invite a click
       const auto& messages = scene.moment.messages;
       const std::size_t count = std::min(messages.size(), scene.network.messages.size());
       const auto is_meant = [&](const MessageView& message) {
@@ -157,24 +158,31 @@ void NetworkDrawing::draw_lesson_marks(const Scene& scene) const {
   }
 }
 
+bool NetworkDrawing::shows_link(const Scene& scene, const LinkShown& link) const {
+  if (!scene.stage.is_simplified || spoken_.is_used(link.a, link.b)) return true;
+  if (link.cut_ab || link.cut_ba) return !crosses_wall(scene, link);
+  return scene.stage.draws_unused_link(link.a, link.b);
+}
+
+// Hundreds of intact links would be one grey surface, so the more there are, the fainter each is.
+// The result is 0 if they are not drawn at all.
+float NetworkDrawing::quiet_link_strength(const Scene& scene) {
+  if (scene.session().node_count() > drawn_links_nodes_max) return 0;
+  const float strength = std::min(1.f, 100.f / static_cast<float>(scene.moment.links.size() + 1));
+  return strength > 0.12f ? strength : 0;
+}
+
 void NetworkDrawing::draw_links(const Scene& scene) const {
   const Palette& p = palette();
-  // Hundreds of quiet links would be one grey surface: the more there are, the fainter each.
   const std::size_t count = scene.moment.links.size();
-  const float strength = std::min(1.f, 100.f / static_cast<float>(count + 1));
-  const bool all = strength > 0.12f;
+  const float strength = quiet_link_strength(scene);
   for (std::size_t i = 0; i < count; ++i) {
     const LinkShown& link = scene.moment.links[i];
+    if (!shows_link(scene, link)) continue;
     const bool hot = gesture_.over.link == static_cast<std::int64_t>(i);
     const Route route = route_between(scene, link.a, link.b);
     const Surface surface = surface_.dimmed(!hot && focus_.dims(link.a, link.b));
-    const bool walled = crosses_wall(scene, link);
-    const bool intact = !link.cut_ab && !link.cut_ba;
-    const bool is_target = intact && (scene.challenge.tool == Action::cut ||
-                                      scene.challenge.is_solution_link(link.a, link.b));
-    if (scene.staged() && !is_target && (walled || intact) && !spoken_.is_used(link.a, link.b))
-      continue;
-    if (walled && !hot) {
+    if (crosses_wall(scene, link) && !hot) {
       draw::dashed(surface, draw::Path::open, route.points(), with_alpha(p.link, 0.7f), px(1),
                    px(2), px(6));
       continue;
@@ -183,15 +191,14 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
       draw_cut(surface, route, link, hot, scissors_[i]);
       continue;
     }
-    const bool crossed = gesture_.cut && route.crosses(gesture_.cut->first, gesture_.cut->second);
-    if (!all && !crossed && !hot) continue;
-    const bool threatened = crossed || (hot && scene.tool == Tool::cut);
+    if (strength == 0 && !hot) continue;
+    const bool threatened = hot && scene.tool == Tool::cut;
     const float share = spoken_.strength(link.a, link.b, count);
     surface.path(route.points(),
                  threatened ? p.vermilion
                  : hot      ? p.strong_line
                             : with_alpha(p.link, strength * share),
-                 px(threatened || hot         ? 2.5f
+                 px(hot                       ? 2.5f
                     : scene.moment.detailed() ? 1.8f
                                               : 1.f));
   }
@@ -230,7 +237,7 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
   const float r = scene.network.node_radius;
   const NodeId id{static_cast<std::int32_t>(index)};
   const double age_s = scene.now_s - node.changed_s;
-  if (age_s < 0.3 && !scene.reduced_motion && !scene.staged()) {
+  if (age_s < 0.3 && !scene.reduced_motion && !scene.stage.is_simplified) {
     const float left = 1 - static_cast<float>(age_s / 0.3);
     surface_.ring(c, r + px(5), with_alpha(p.sky, 0.55f * left), px(6));
   }

@@ -25,6 +25,17 @@ inline constexpr float worded_radius_css = 24;
 
 class NetworkDrawing {
  public:
+  // One line of an inbox: a message that waits, a timer that could fire, or how many more.
+  struct InboxRow {
+    Rect rect;
+    NodeId node;
+    std::int64_t message = -1;  // of moment.messages
+    std::int64_t timer = -1;    // among the node's timers
+    std::int32_t more = 0;
+    std::string text, from;
+    std::string control;  // its name among the window's controls
+  };
+
   float head = 0;      // room for a heading, in pixels
   Rect corner;         // what floats over its upper right corner; the nodes keep clear of it
   bool alone = false;  // no tools and hints float over it
@@ -38,8 +49,13 @@ class NetworkDrawing {
   bool arrange(const Scene& scene, const Rect& rect, NetworkPlaces& places, bool fit);
   // Requires: arranged. Finds room for the words first, and tells `places` of it.
   void draw(const Scene& scene, Surface surface, NetworkPlaces& places);
-  // Whether the link has carried a message in the run that was last drawn.
-  bool is_used(const LinkShown& link) const { return spoken_.is_used(link.a, link.b); }
+
+  // These require that the scene has been arranged.
+  // A simplified stage hides the links that have never carried a message.
+  bool shows_link(const Scene& scene, const LinkShown& link) const;
+  // With `lane`, the route of messages, which keep to the right of their link.
+  Route route_between(const Scene& scene, NodeId from, NodeId to, bool lane = false) const;
+  const std::vector<InboxRow>& inbox_rows() const { return rows_; }
 
  protected:
   // What lies under the pointer, by index where it has no number.
@@ -52,8 +68,7 @@ class NetworkDrawing {
   // What a person is doing; nothing of it in a file.
   struct Gesture {
     Hit over;
-    std::optional<std::pair<ImVec2, ImVec2>> cut;  // the knife's stroke so far
-    NodeId turned = nobody;                        // whose clock is being turned, to this drift
+    NodeId turned = nobody;  // whose clock is being turned, to this drift
     std::int64_t drift_ppm = 0;
     ImVec2 pointer;
   };
@@ -87,16 +102,6 @@ class NetworkDrawing {
     std::int64_t count;
     bool brief;  // its words are shortened
   };
-  // One line of an inbox: a message that waits, a timer that could fire, or how many more.
-  struct InboxRow {
-    Rect rect;
-    NodeId node;
-    std::int64_t message = -1;  // of moment.messages
-    std::int64_t timer = -1;    // among the node's timers
-    std::int32_t more = 0;
-    std::string text, from;
-    std::string control;  // its name among the window's controls
-  };
 
   // drawing_room.cpp: where things stand
   Rect open_within(const Scene& scene, const Rect& rect) const;
@@ -105,8 +110,6 @@ class NetworkDrawing {
   Rect crowd_area(const Scene& scene, Rect area) const;
   void make_room_at_top(const Scene& scene);
   void measure(const Scene& scene, NetworkPlaces& places);
-  // With `lane`, the route of messages, which keep to the right of their link.
-  Route route_between(const Scene& scene, NodeId from, NodeId to, bool lane = false) const;
   bool crosses_link(const Scene& scene, const Rect& rect) const;
   float message_part(const Scene& scene, const MessageView& message, const Route& route) const;
   ImVec2 message_place(const Scene& scene, const MessageView& message, std::int32_t in_queue) const;
@@ -120,6 +123,7 @@ class NetworkDrawing {
   void place_scissors(const Scene& scene);
   float scissors_part(const Scene& scene, NodeId from, NodeId to) const;
   void draw_lesson_marks(const Scene& scene) const;
+  static float quiet_link_strength(const Scene& scene);
   void draw_links(const Scene& scene) const;
   void draw_nodes(const Scene& scene);
   static bool is_filled(const Scene& scene, std::size_t index);  // as a leader is
@@ -227,7 +231,7 @@ class NetworkDrawing {
   std::vector<std::vector<ImVec2>> coasts_;    // of each island
   std::vector<InboxRow> rows_;
   std::vector<Rect> inboxes_;
-  std::vector<Rect> bar_rows_;  // of the action bar in the last frame; words keep clear of them
+  std::vector<Rect> bar_rows_;  // of the node bar in the last frame; words keep clear of them
   std::vector<Rect> taken_;     // by nodes and labels, so that the next label keeps clear
   std::unordered_map<MessageId, std::int8_t> label_side_;
 };

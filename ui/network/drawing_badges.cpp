@@ -88,7 +88,7 @@ NetworkDrawing::Badges NetworkDrawing::badges_of(const Scene& scene, std::size_t
     const ImVec2 upper{-out, -badge_up(scene, index, px(11), px(9))};
     badges.epoch = symbols::epoch_plate(inside ? c : c + upper, node.epoch->number, small, tiny);
   }
-  if (!node.lock || ((small || scene.staged()) && !node.lock->held)) return badges;
+  if (!node.lock || ((small || scene.stage.is_simplified) && !node.lock->held)) return badges;
   // Clear of the second line inside, of a name below, and of the log.
   const float low = small ? out : std::max(out, px(27));
   ImVec2 at = c + ImVec2(-low, small || name_fits(scene, index) ? low : low / 2);
@@ -98,7 +98,7 @@ NetworkDrawing::Badges NetworkDrawing::badges_of(const Scene& scene, std::size_t
     if (at.y > lowest) at = {std::max(whole_.x + px(13), c.x - low - px(5)), lowest};
   }
   badges.lock = {at.x - r, at.y - r, 2 * r, 2 * r};
-  if (!node.lock->held || small || scene.staged()) return badges;
+  if (!node.lock->held || small || scene.stage.is_simplified) return badges;
   const float w = draw::text_width(Type::small, lock_owner(*node.lock));
   badges.owner = {at.x - px(21) - w, at.y - px(8), w + px(8), px(16)};
   if (badges.owner.x < whole_.x) badges.owner.x = at.x + px(11);  // the window ends there
@@ -234,7 +234,7 @@ ImVec2 NetworkDrawing::clock_at(const Scene& scene, std::size_t index) const {
 
 bool NetworkDrawing::shows_clock(const Scene& scene, const NodeShown& node) const {
   if (scene.tool == Tool::clock) return true;
-  if (scene.staged() || !scene.views.shown().stamps.empty()) return false;  // views show clocks
+  if (scene.stage.is_simplified || !scene.views.shown().stamps.empty()) return false;  // views show clocks
   return node.drift_ppm != 0 || node.has_wrong_clock();
 }
 
@@ -268,7 +268,7 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
   if (!moment.detailed()) return;
   const bool by_hand = scene.manual();
   // In a live run, the inbox of a paused node soon overflows, and its length is what matters.
-  const bool is_live = scene.is_live() && !scene.staged();
+  const bool is_live = scene.is_live() && !scene.stage.is_simplified;
   const bool counts_only = is_live && scene.places.form == Form::narrow;
   const std::size_t shown_max = counts_only ? 1 : is_live || moment.nodes.size() > 8 ? 2 : 5;
   const float row_h = px(scene.touch ? 34 : 23);
@@ -334,7 +334,7 @@ Rect NetworkDrawing::inbox_spot(const Scene& scene, std::size_t index, float wid
   const float r = scene.network.node_radius + px(16);
   const bool left = c.x < area_.center().x - px(20);
   const bool has_buttons_below =
-      scene.places.form == Form::narrow && !scene.staged() && scene.places.view.w <= 0;
+      scene.places.form == Form::narrow && !scene.stage.is_simplified && scene.places.view.w <= 0;
   const Rect bounds{whole_.x + px(8), whole_.y + px(62), whole_.w - px(16),
                     whole_.h - px(has_buttons_below ? 124 : 70)};
   const std::array<Rect, 6> spots{

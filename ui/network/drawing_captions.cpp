@@ -71,7 +71,7 @@ void NetworkDrawing::find_spoken(const Scene& scene) {
   spoken_reach_.assign(scene.network.nodes.size(), 0);
   const LessonStep* step = step_told(scene);
   if (step == nullptr) return;
-  if (scene.guide.open) {  // it rings only the node that the reader is to act on
+  if (scene.stage.follows_lesson()) {  // it rings only the node that the reader is to act on
     const bool acts = step->wait && step->wait->input && step->wait->input->groups.size() == 1 &&
                       step->wait->input->groups[0].size() == 1;
     const auto at = static_cast<std::size_t>(acts ? step->wait->input->groups[0][0].value : -1);
@@ -515,7 +515,7 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
   const bool has_state = state_of(scene, index) != nullptr;
   if (has_state && !inside_fits(scene, index))
     add(inside_text(scene, index), is_filled(scene, index) ? p.text : inside_ink(scene, index));
-  if (!has_state && !gone && small && !chosen && scene.staged() && !has_log &&
+  if (!has_state && !gone && small && !chosen && scene.stage.is_simplified && !has_log &&
       scene.moment.nodes.size() <= valued_nodes_max)
     add(scene.session().find_node(node.inside) != nobody ? '"' + node.inside + '"' : node.inside,
         p.text);

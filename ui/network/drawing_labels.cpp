@@ -178,7 +178,7 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
       const bool chosen = message.id == scene.selected_message ||
                           gesture_.over.message == static_cast<std::int64_t>(i);
       const std::size_t copies = chosen ? 1 : labelled_copies(moment, i);
-      if (copies == 0 || (dimmed && scene.guide.open && !scene.playing)) continue;
+      if (copies == 0 || (dimmed && scene.stage.follows_lesson() && !scene.playing)) continue;
       if (chosen || labels++ < labels_max) draw_message_label(scene, i, chosen, copies);
     }
   }
@@ -195,7 +195,7 @@ void NetworkDrawing::draw_loss_labels(const Scene& scene) {
       return other->from == loss.from && other->kind == loss.kind;
     };
     if (std::any_of(labelled.begin(), labelled.end(), alike)) continue;
-    if (scene.guide.open && focus_.dims(loss.from, loss.to, loss.kind)) continue;
+    if (scene.stage.follows_lesson() && focus_.dims(loss.from, loss.to, loss.kind)) continue;
     const std::string text = message_name(scene.session().protocol().messages[loss.kind].name) +
                              " " + std::string(t("lost"));
     const ImVec2 at = mark.second;

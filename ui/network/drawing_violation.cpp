@@ -12,17 +12,18 @@ namespace {
 
 const PropertyState* recent_violation(const Scene& scene) {
   if (!scene.moment.detailed()) return nullptr;
-  if (scene.challenge.open) {  // only the properties that judge the challenge
-    const std::vector<std::string>& judged = scene.challenge.rules().properties;
+  if (scene.stage.marked_properties) {
+    const std::vector<std::string>& judged = *scene.stage.marked_properties;
+    const bool has_ended = scene.timeline->cursor_us() >= scene.session().setup().until_us;
     for (const PropertyState& state : scene.session().properties()) {
       if (state.standing == PropertyStatus::violated &&
-          (!judged_at_end(state) || is_at_end(scene)) &&
+          (!judged_at_end(state) || has_ended) &&
           std::find(judged.begin(), judged.end(), state.name) != judged.end())
         return &state;
     }
     return nullptr;
   }
-  if (scene.guide.open) {  // a lesson's step shows only the violation that it is about
+  if (scene.stage.follows_lesson()) {  // a lesson's step shows only the violation that it is about
     for (const PropertyState& state : scene.session().properties()) {
       const bool of_this_step =
           judged_at_end(state) || state.first_us >= scene.guide.replay_from_us;

@@ -2,86 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "core/challenge/from_run.h"
-#include "core/library/challenge_map.h"
-#include "core/library/library.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
-
-std::string solved_text(const Scenario& listed, const SolvedChallenge& solved) {
-  if (solved.par < 0) return std::string(t("Shown to be impossible"));
-  const bool fixes = is_fix_it(listed.id);
-  const auto score = [&](std::int64_t value) {
-    return translated(challenge::score_text(fixes ? ChallengeKind::fix_it : ChallengeKind::break_it,
-                                            solved.unit, value));
-  };
-  return fixes ? t("Cost {} · par {}", {score(solved.score), score(solved.par)})
-               : t("{} · par {}", {score(solved.score), solved.par});
-}
-
-bool challenge_tile(Workspace& workspace, const Scenario& listed, const Rect& rect) {
-  const Palette& p = palette();
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  const SolvedChallenge* solved = workspace.saved.solution_of(listed.id);
-  const std::string name = "start.challenge." + listed.id;
-  const Touch touch = touch_area(workspace.controls, name, rect);
-  draw::card(list, rect,
-             solved != nullptr ? p.green
-             : touch.hovered   ? p.strong_line
-                               : p.line,
-             touch.hovered ? p.hover : p.raised, px(9));
-  const ImVec2 badge{rect.x + px(22), rect.center().y};
-  list->AddCircleFilled(badge, px(12), solved != nullptr ? p.green : p.panel);
-  if (solved != nullptr) {
-    draw_icon(list, Icon::check, badge, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
-  } else {
-    draw_icon(list, is_fix_it(listed.id) ? Icon::pencil : Icon::scissors, badge, px(14),
-              is_fix_it(listed.id) ? p.sky : p.orange);
-  }
-  const Rect line{rect.x + px(44), rect.y + px(7), rect.w - px(50), px(20)};
-  draw::text_in(list, line, Type::strong, p.text, translated(listed, listed.title));
-  std::string about(is_fix_it(listed.id) ? t("Fix it") : t("Break it"));
-  if (solved != nullptr) about += " · " + solved_text(listed, *solved);
-  workspace.controls.describe(name, translated(listed, listed.title), about);
-  draw::text_in(list, {line.x, line.bottom(), line.w, px(18)}, Type::body,
-                solved != nullptr ? p.green : mix(p.muted, p.text, 0.3f), about);
-  return touch.pressed;
-}
-
-// Returns the challenge that was pressed, or null.
-const Scenario* challenge_tiles(Workspace& workspace, Column& column, const ChallengeGroup& group) {
-  const std::vector<const Scenario*>& all = group.challenges;
-  const auto solved = std::count_if(all.begin(), all.end(), [&](const Scenario* one) {
-    return workspace.saved.solution_of(one->id) != nullptr;
-  });
-  const std::string count = t("{} of {} solved", {solved, all.size()});
-  workspace.controls.add_text(OutlineRole::heading, translated(group.unit->title));
-  workspace.controls.add_text(OutlineRole::text, count);
-  const Rect head = column.take(px(32));
-  const float count_width = draw::text_width(Type::body, count) + px(8);
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  {
-    const Zoom zoom(1.12f);
-    draw::text_in(list, {head.x, head.y, head.w - count_width, head.h}, Type::strong,
-                  palette().text, translated(group.unit->title));
-  }
-  draw::text_in(list, head, Type::body, palette().muted, count, draw::Align::right);
-  const std::size_t across = column.width() > px(520) ? 2 : 1;
-  const float pitch = (column.width() + px(8)) / static_cast<float>(across);
-  const Scenario* pressed = nullptr;
-  Rect line;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (i % across == 0) line = column.take(px(58));
-    const Rect tile{line.x + pitch * static_cast<float>(i % across), line.y, pitch - px(8), px(52)};
-    if (challenge_tile(workspace, *all[i], tile)) pressed = all[i];
-  }
-  column.skip(12);
-  return pressed;
-}
 
 ChallengeKind choose_kind(Workspace& workspace, const std::string& name, const Rect& rect,
                           ChallengeKind chosen) {
@@ -134,36 +60,6 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
 
 }  // namespace
 
-void challenge_map(Workspace& workspace, Column& column) {
-  const float top = column.y();
-  for (const auto& [kind, about] :
-       {std::pair(t("Break it"), t("You are the network. Reach the goal in as few moves as you "
-                                   "can; par is the best known score.")),
-        std::pair(t("Fix it"), t("Change parameters or code. A fuzzer, which injects random "
-                                 "faults, and a model checker test your fix."))}) {
-    const std::string text = std::string(kind) + ": " + std::string(about);
-    workspace.controls.add_text(OutlineRole::text, text);
-    column.paragraph(Type::body, mix(palette().muted, palette().text, 0.5f), text);
-    column.skip(4);
-  }
-  column.skip(6);
-  const CourseUnit* current = unit_of_challenge(workspace.challenge.reference.id);
-  for (const ChallengeGroup& group : challenge_groups()) {
-    if (group.unit == current && current != course_units().data() && ImGui::IsWindowAppearing())
-      ImGui::SetScrollY(column.y() - top);
-    if (const Scenario* pressed = challenge_tiles(workspace, column, group)) {
-      workspace.overlay = Overlay::none;
-      return workspace.command("learn", pressed->id);
-    }
-  }
-  const ButtonLook look{.icon = Icon::save,
-                        .label = t("Export progress"),
-                        .enabled = !workspace.saved.solved.empty()};
-  const Rect row = column.take(px(44));
-  if (button(workspace.controls, "start.export", {row.x, row.y, button_width(look), row.h}, look))
-    workspace.command("challenge", "export");
-}
-
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column) {
   if (workspace.is_recording()) return;
   const float height = px(workspace.touch ? 44 : 34);
@@ -202,7 +98,7 @@ void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& c
 }
 
 void challenge_return_panel(Workspace& workspace, Column& column) {
-  if (!workspace.challenge.reference.challenge) return;
+  if (!workspace.left_challenge) return;
   column.paragraph(Type::body, palette().text,
                    t("This run comes from a challenge. Changes in the lab do not count."));
   column.skip(6);

@@ -1,15 +1,14 @@
-// Challenges outside their own view: the map on the first screen, the part of the share dialog that
-// makes one, and the lab's way back to one.
+// Challenges outside their own screen: the part of the share dialog that makes one, and the lab's
+// way back to one.
 #pragma once
 
 #include <string>
 
+#include "core/scenario/challenge.h"
 #include "ui/toolkit/inputs.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
-
-void challenge_map(Workspace& workspace, Column& column);
 
 struct ChallengeMakerState {
   Inputs fields;

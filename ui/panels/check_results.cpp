@@ -24,13 +24,14 @@ struct StatusSign {
   ImU32 ink;
 };
 
-StatusSign sign_of(PropertyStatus standing, bool expected, bool is_sampled) {
+// A pass that is out of date is not green.
+StatusSign sign_of(PropertyStatus standing, bool expected, bool is_sampled, bool is_outdated) {
   const Palette& p = palette();
   switch (standing) {
     case PropertyStatus::violated:
       return {Icon::cross, expected ? p.orange : p.vermilion};
     case PropertyStatus::holds:
-      return {is_sampled ? Icon::tilde : Icon::check, p.green};
+      return {is_sampled ? Icon::tilde : Icon::check, is_outdated ? p.muted : p.green};
     case PropertyStatus::open:
       break;
   }
@@ -232,12 +233,13 @@ bool deeds(Workspace& workspace, Column& column, JobKind kind, const JobFinding&
 }
 
 bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTask& task,
-                  std::size_t index) {
+                  std::size_t index, bool is_outdated) {
   const Palette& p = palette();
   const JobFinding& finding = task.result->findings[index];
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
-  const StatusSign sign = sign_of(finding.standing, finding.expected, finding.is_sampled);
+  const StatusSign sign =
+      sign_of(finding.standing, finding.expected, finding.is_sampled, is_outdated);
   if (kind == JobKind::verify) {
     property_row(column, sign.icon, sign.ink, finding.name.english(), translated(finding.verdict));
   } else {
@@ -272,7 +274,7 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
 }
 
 // Properties with the same details share a card.
-void verdict_rows(Column& column, const JobResult& result) {
+void verdict_rows(Column& column, const JobResult& result, bool is_outdated) {
   std::vector<const JobFinding*> rows;
   for (const JobFinding& finding : result.findings) {
     if (finding.standing != PropertyStatus::violated) rows.push_back(&finding);
@@ -284,7 +286,7 @@ void verdict_rows(Column& column, const JobResult& result) {
     for (std::size_t i = first; i < rows.size(); ++i) {
       if (rows[i]->remark != rows[first]->remark) continue;
       is_drawn[i] = true;
-      const StatusSign sign = sign_of(rows[i]->standing, true, rows[i]->is_sampled);
+      const StatusSign sign = sign_of(rows[i]->standing, true, rows[i]->is_sampled, is_outdated);
       property_row(column, sign.icon, sign.ink, rows[i]->name.english(),
                    translated(rows[i]->verdict));
     }
@@ -292,6 +294,17 @@ void verdict_rows(Column& column, const JobResult& result) {
       column.paragraph(Type::caption, palette().muted, translated(rows[first]->remark));
     column.end_card();
   }
+}
+
+// Returns an empty text if the result is about the current code and setup.
+std::string_view why_outdated(const Workspace& workspace, JobKind kind) {
+  const CheckerTask& task = workspace.checker.task(kind);
+  if (task.of_found || is_of_this_run(workspace, kind)) return {};
+  if (task.request.scenario.setup.code != workspace.session().setup().code)
+    return t("This result is for an earlier version of the code.");
+  const bool shows_counterexample = workspace.found_from() >= 0 && kind != JobKind::verify;
+  if (shows_counterexample) return {};
+  return t("This result is for the run before you changed it.");
 }
 
 }  // namespace
@@ -332,15 +345,17 @@ void checker_results(Workspace& workspace, Column& column) {
                           std::any_of(result.findings.begin(), result.findings.end(),
                                       [](const JobFinding& one) { return one.is_sampled; });
   column.skip(4);
-  signed_text(column, sign_of(result.standing, expected, is_sampled), Type::title,
+  const std::string_view outdated = why_outdated(workspace, kind);
+  const bool is_outdated = !outdated.empty();
+  if (is_outdated) {
+    signed_text(column, {Icon::warning, p.orange}, Type::body, outdated);
+    column.skip(8);
+  }
+  signed_text(column, sign_of(result.standing, expected, is_sampled, is_outdated), Type::title,
               headline_text(result.headline));
   column.skip(10);
-  const bool shows_counterexample =
-      workspace.found_from() >= 0 && kind != JobKind::verify && !task.of_found;
-  if (!is_of_this_run(workspace, kind) && !shows_counterexample) {
-    column.paragraph(Type::caption, task.of_found ? p.muted : p.orange,
-                     task.of_found ? t("This result is for the run that a check found.")
-                                   : t("This result is for the run before you changed it."));
+  if (task.of_found && !is_of_this_run(workspace, kind)) {
+    column.paragraph(Type::caption, p.muted, t("This result is for the run that a check found."));
     column.skip(6);
   }
   if (result.offers_small_setup && small_setup_offer(workspace, column)) return;
@@ -349,13 +364,15 @@ void checker_results(Workspace& workspace, Column& column) {
     return one.standing == PropertyStatus::violated;
   };
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
-    if (comes_first(result.findings[i]) && finding_card(workspace, column, kind, task, i)) return;
+    if (!comes_first(result.findings[i])) continue;
+    if (finding_card(workspace, column, kind, task, i, is_outdated)) return;
   }
-  if (kind == JobKind::verify) verdict_rows(column, result);
+  if (kind == JobKind::verify) verdict_rows(column, result, is_outdated);
   coverage_card(column, result);
   if (kind == JobKind::verify) return;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
-    if (!comes_first(result.findings[i]) && finding_card(workspace, column, kind, task, i)) return;
+    if (comes_first(result.findings[i])) continue;
+    if (finding_card(workspace, column, kind, task, i, is_outdated)) return;
   }
 }
 

@@ -419,6 +419,21 @@ void verify_view(Workspace& workspace, Column& column) {
   advanced_switch(workspace, column);
 }
 
+// Takes the place of every result, because those are about the previous code.
+void code_error_card(Workspace& workspace, Column& column) {
+  const Palette& p = palette();
+  column.begin_card(with_alpha(p.vermilion, 0.55f));
+  column.paragraph(Type::strong, p.vermilion, t("The code has an error"));
+  column.skip(4);
+  column.paragraph(Type::body, p.text, t("Fix the error, then verify again."));
+  column.skip(8);
+  const bool pressed =
+      button(workspace.controls, "check.code", column.take(control_height(workspace)),
+             {.icon = Icon::code, .label = t("Show the code")});
+  column.end_card();
+  if (pressed) workspace.command("code", "");
+}
+
 }  // namespace
 
 void checks_link(Workspace& workspace, Column& column) {
@@ -438,6 +453,7 @@ void checker_panel(Workspace& workspace, Column& column) {
     if (button(workspace.controls, "check.close", r, {.icon = Icon::close, .plain = true}))
       toggle_checks(workspace);
   }
+  if (!workspace.code_error.empty()) return code_error_card(workspace, column);
   way_back(workspace, column);
   if (workspace.checker.shown == JobKind::verify) return verify_view(workspace, column);
   advanced_switch(workspace, column);

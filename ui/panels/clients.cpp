@@ -5,7 +5,7 @@
 #include <map>
 
 #include "core/scenario/meters.h"
-#include "ui/history/drawing.h"
+#include "ui/history_chart/drawing.h"
 #include "ui/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"

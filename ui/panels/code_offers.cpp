@@ -1,4 +1,4 @@
-// The ways to a protocol's code: one's own, a twin's, and the one that came with a link.
+// The ways to a protocol's code: the JavaScript twin, and the code that came with a share link.
 #include "core/library/library.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
@@ -8,13 +8,11 @@
 namespace netsplit::ui {
 namespace {
 
-void code_button(Workspace& workspace, Column& column, std::string_view what, Icon icon,
-                 std::string_view label) {
-  const ButtonLook look{.icon = icon, .label = label, .left = true, .type = Type::caption};
+void code_button(Workspace& workspace, Column& column, std::string_view label) {
+  const ButtonLook look{.icon = Icon::code, .label = label, .left = true, .type = Type::caption};
   const bool large = workspace.touch || workspace.places.form == Form::narrow;
   const Rect row = column.take(button_height(look, column.width(), px(large ? 44 : 30)));
-  const std::string name = "code." + std::string(what.empty() ? "open" : what);
-  if (button(workspace.controls, name, row, look)) workspace.command("code", what);
+  if (button(workspace.controls, "code.open", row, look)) workspace.command("code", {});
   column.skip(6);
 }
 
@@ -27,13 +25,6 @@ bool has_library_script(const Workspace& workspace) {
 
 }  // namespace
 
-void new_protocol_buttons(Workspace& workspace, Column& column) {
-  code_button(workspace, column, "new", Icon::plus, t("New protocol"));
-  if (workspace.host.edit_code)
-    code_button(workspace, column, "lesson", Icon::code, t("Write your first protocol"));
-  column.skip(8);
-}
-
 void carried_code_panel(Workspace& workspace, Column& column) {
   if (code_of(workspace) == nullptr || has_library_script(workspace)) return;
   column.heading(t("Code"));
@@ -44,7 +35,7 @@ void carried_code_panel(Workspace& workspace, Column& column) {
                           "no access to the network, your files or this page."))
           : t("This run includes its author's code."));
   column.skip(8);
-  code_button(workspace, column, {}, Icon::code,
+  code_button(workspace, column,
               workspace.host.edit_code ? t("Show the code") : t("Save the code"));
   column.skip(10);
 }
@@ -52,7 +43,7 @@ void carried_code_panel(Workspace& workspace, Column& column) {
 void twin_panel(Workspace& workspace, Column& column) {
   if (!has_twin(workspace) && !has_library_script(workspace)) return;
   column.heading(t("Code"));
-  code_button(workspace, column, {}, Icon::code, t("Open as code"));
+  code_button(workspace, column, t("Open as code"));
   column.skip(10);
 }
 

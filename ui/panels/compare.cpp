@@ -426,7 +426,7 @@ void Compare::hand_over(Workspace& workspace, Variant& variant) {
   std::vector<Input> made{session.setup().script[static_cast<std::size_t>(applied - 1)]};
   forget_numbers(made, session, variant.workspace.timeline->trace());
   made[0].after_step = -1;
-  if (variant.shares_script) workspace.push(made[0]);
+  if (variant.shares_script) workspace.apply(made[0]);
 }
 
 void Compare::frame(Workspace& workspace, const Rect& rect) {
@@ -437,7 +437,7 @@ void Compare::frame(Workspace& workspace, const Rect& rect) {
     const Rect where = pane(workspace, rect, i + 1);
     if (where.w < px(40)) continue;
     const std::size_t lines = variant.workspace.session().setup().script.size();
-    variant.workspace.controls.list.clear();
+    variant.workspace.controls.begin_frame();
     variant.canvas.frame(variant.workspace, where);
     const bool acted = variant.workspace.session().setup().script.size() != lines;
     if (acted && !pushed) hand_over(workspace, variant);

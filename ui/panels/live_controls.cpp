@@ -25,25 +25,25 @@ std::string generator_tip(Action generator) {
           : phrase("Random faults from the fault model are injected, one at a time."));
 }
 
-void generator_control(Lab& lab, Action generator, const Rect& head, const Rect& rest) {
+void generator_control(RunDocument& document, Action generator, const Rect& head, const Rect& rest) {
   const std::string name(enumerator_name_of(generator));
-  const Rate rate = rate_at_cursor(lab, generator);
-  const bool pressed = switch_control(lab.controls, name, head, rate.is_on(),
-                                      action_word(generator), can_generate(lab, generator));
-  if (can_generate(lab, generator)) tip(generator_tip(generator));
+  const Rate rate = rate_at_cursor(document, generator);
+  const bool pressed = switch_control(document.controls, name, head, rate.is_on(),
+                                      action_word(generator), can_generate(document, generator));
+  if (can_generate(document, generator)) tip(generator_tip(generator));
   if (pressed)
-    return set_rate(lab, generator, rate.is_on() ? Rate{} : default_rate(lab, generator));
-  if (!rate.is_on() || !can_generate(lab, generator)) return;
-  const std::vector<Rate> rates = offered_rates(lab, generator);
+    return set_rate(document, generator, rate.is_on() ? Rate{} : default_rate(document, generator));
+  if (!rate.is_on() || !can_generate(document, generator)) return;
+  const std::vector<Rate> rates = offered_rates(document, generator);
   const auto position =
       static_cast<std::size_t>(std::find(rates.begin(), rates.end(), rate) - rates.begin());
   const SliderResult slider =
-      notched_slider(lab.controls, name + ".rate", {rest.x, rest.y, rest.w - px(52), rest.h},
+      notched_slider(document.controls, name + ".rate", {rest.x, rest.y, rest.w - px(52), rest.h},
                      rates.size(), position);
-  lab.controls.describe(name + ".rate", action_word(generator), rate_text(rate));
+  document.controls.describe(name + ".rate", action_word(generator), rate_text(rate));
   draw::text(ImGui::GetWindowDrawList(), rest.right(), rest.center().y + face(Type::mono).cap / 2,
              Type::mono, palette().text, rate_text(rates[slider.shown]), Align::right);
-  if (slider.chosen) set_rate(lab, generator, rates[slider.shown]);
+  if (slider.chosen) set_rate(document, generator, rates[slider.shown]);
 }
 
 }  // namespace
@@ -53,12 +53,12 @@ float generators_height(const Scene& scene) {
   return control_row_height(scene) * generator_actions.size();
 }
 
-void generator_rows(Lab& lab, Column& column) {
-  if (lab.is_recording()) return;
+void generator_rows(RunDocument& document, Column& column) {
+  if (document.is_recording()) return;
   for (const Action generator : generator_actions) {
-    const Rect row = column.take(control_row_height(lab));
+    const Rect row = column.take(control_row_height(document));
     const float head_width = row.w * 0.42f;
-    generator_control(lab, generator, {row.x, row.y, head_width, row.h},
+    generator_control(document, generator, {row.x, row.y, head_width, row.h},
                       {row.x + head_width, row.y, row.w - head_width, row.h});
   }
 }
@@ -82,19 +82,19 @@ bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index
   return touch.pressed;
 }
 
-void suggestion_rows(Lab& lab, Column& column, std::size_t first, std::size_t last) {
-  const std::optional<Playground>& playground = lab.scenario.playground;
+void suggestion_rows(RunDocument& document, Column& column, std::size_t first, std::size_t last) {
+  const std::optional<Playground>& playground = document.scenario.playground;
   for (std::size_t i = first; playground && i < std::min(last, playground->suggestions.size());
        ++i) {
-    if (suggestion_button(lab, lab.controls, i, column.take(control_row_height(lab))))
-      take_suggestion(lab, i);
+    if (suggestion_button(document, document.controls, i, column.take(control_row_height(document))))
+      take_suggestion(document, i);
     column.skip(6);
   }
 }
 
-void suggestions_panel(Lab& lab, Column& column) {
-  if (!lab.scenario.playground) return;
-  suggestion_rows(lab, column, 0, SIZE_MAX);
+void suggestions_panel(RunDocument& document, Column& column) {
+  if (!document.scenario.playground) return;
+  suggestion_rows(document, column, 0, SIZE_MAX);
   column.skip(8);
 }
 

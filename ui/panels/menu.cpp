@@ -8,8 +8,10 @@ namespace {
 
 constexpr float width_css = 256;
 
-void entry(Workspace& workspace, std::string_view name, std::string_view argument = {},
-           bool enabled = true) {
+// A command that would leave the screen for the lab is not listed.
+void entry(Workspace& workspace, std::string& chosen, std::string_view name,
+           std::string_view argument = {}, bool enabled = true) {
+  if (!works_on(workspace.screen->kind(), name)) return;
   const Command& command = *find_command(name, argument);
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float h = px(workspace.touch ? 44 : 30);
@@ -29,7 +31,7 @@ void entry(Workspace& workspace, std::string_view name, std::string_view argumen
   ImGui::SetCursorScreenPos({at.x, at.y + h});
   if (!pressed) return;
   ImGui::CloseCurrentPopup();
-  workspace.command(name, argument);
+  chosen = call_of(command);
 }
 
 void rule() {
@@ -53,26 +55,27 @@ std::size_t choice(Workspace& workspace, const std::string& name, std::string_vi
   return result;
 }
 
-void contents(Workspace& workspace) {
-  entry(workspace, "start");
-  entry(workspace, "palette");
-  entry(workspace, "edit");
+std::string contents(Workspace& workspace) {
+  std::string chosen;
+  entry(workspace, chosen, "start");
+  entry(workspace, chosen, "library");
+  entry(workspace, chosen, "palette");
+  entry(workspace, chosen, "edit");
+  entry(workspace, chosen, "undo", {}, workspace.undo_stack.can_undo());
+  entry(workspace, chosen, "redo", {}, workspace.undo_stack.can_redo());
   rule();
-  entry(workspace, "undo", {}, workspace.undo_stack.can_undo());
-  entry(workspace, "redo", {}, workspace.undo_stack.can_redo());
-  rule();
-  entry(workspace, "open_file");
+  entry(workspace, chosen, "open_file");
   if (workspace.host.draw_slot) {
     const ImVec2 at = ImGui::GetCursorScreenPos();
     Column column(at.x, at.y, px(width_css));
     workspace.host.draw_slot(HostSlot::menu, workspace.controls, column);
     ImGui::SetCursorScreenPos({at.x, column.y()});
   }
-  entry(workspace, "save");
-  entry(workspace, "copy_scenario");
-  entry(workspace, "sequence");
-  entry(workspace, "save_picture", "svg");
-  entry(workspace, "save_picture", "png");
+  entry(workspace, chosen, "save");
+  entry(workspace, chosen, "copy_scenario");
+  entry(workspace, chosen, "sequence");
+  entry(workspace, chosen, "save_picture", "svg");
+  entry(workspace, chosen, "save_picture", "png");
   rule();
   const std::array<std::string, 3> themes{std::string(t("System")), std::string(t("Dark")),
                                           std::string(t("Light"))};
@@ -94,21 +97,23 @@ void contents(Workspace& workspace) {
   const std::size_t pace = choice(workspace, "reading", t("Reading speed"), paces, pace_now);
   if (pace != pace_now) workspace.command("reading", reading_pace_names[pace]);
   rule();
-  entry(workspace, "legend");
-  entry(workspace, "keys");
+  entry(workspace, chosen, "legend");
+  entry(workspace, chosen, "keys");
+  return chosen;
 }
 
 }  // namespace
 
-void main_menu(Workspace& workspace, const Rect& at) {
+std::string main_menu(Workspace& workspace, const Rect& at) {
   if (button(workspace.controls, "menu", at,
              {.icon = Icon::more, .tip = t("Menu: files, undo, theme, language"), .plain = true}))
     ImGui::OpenPopup("main menu");
   ImGui::SetNextWindowPos({at.right(), at.bottom() + px(6)}, ImGuiCond_Appearing, {1, 0});
-  if (!begin_popup("main menu")) return;
-  contents(workspace);
+  if (!begin_popup("main menu")) return {};
+  std::string chosen = contents(workspace);
   ImGui::Dummy({px(width_css), 0});
   ImGui::EndPopup();
+  return chosen;
 }
 
 }  // namespace netsplit::ui

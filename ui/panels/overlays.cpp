@@ -64,20 +64,17 @@ static bool backdrop(float width, float height) {
   return pressed;
 }
 
-void overlays(Workspace& workspace, Panels& panels, float width, float height) {
+void overlays(Workspace& workspace, OverlayState& state, float width, float height) {
   if (workspace.overlay == Overlay::none) return;
-  if (workspace.shows_home() && workspace.start_page == StartPage::ways) return;
   workspace.controls.layer = 1;
   const bool outside = backdrop(width, height);
   if (workspace.overlay == Overlay::palette)
-    palette_overlay(workspace, panels.palette, width, height);
+    palette_overlay(workspace, state.palette, width, height);
   else if (workspace.overlay == Overlay::keys)
     keys_overlay(workspace, width, height);
-  else if (workspace.overlay == Overlay::share)
-    share_overlay(workspace, panels.share, width, height);
   else
-    start_overlay(workspace, panels.start, width, height);
-  if (outside) workspace.close_overlay();
+    share_overlay(workspace, state.share, width, height);
+  if (outside) workspace.overlay = Overlay::none;
   if (workspace.overlay == Overlay::none) workspace.controls.focus.clear();
   workspace.controls.layer = 0;
 }
@@ -99,7 +96,7 @@ Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 
   if (button(workspace.controls, std::string(name) + ".close",
              {card.right() - side - px(14), title.y, side, side},
              {.icon = Icon::close, .tip = t("Close"), .plain = true}))
-    workspace.close_overlay();
+    workspace.overlay = Overlay::none;
   return {card, title, top, ImGui::IsWindowAppearing()};
 }
 

@@ -8,11 +8,9 @@
 #include "core/library/search.h"
 #include "core/scenario/meters.h"
 #include "ui/editor/editor.h"
-#include "ui/history/panel.h"
+#include "ui/history_chart/chart.h"
 #include "ui/network/canvas.h"
 #include "ui/panels/compare.h"
-#include "ui/panels/first_screen.h"
-#include "ui/panels/home.h"
 #include "ui/panels/share.h"
 #include "ui/sequence/sequence_view.h"
 #include "ui/space_time/space_time.h"
@@ -64,10 +62,10 @@ struct Panels {
   std::uint64_t opened = 0;  // likewise, the run
   float focus_height = 0;    // of the inspector and the panels that a lesson points at
   EditorState editor;
+};
+
+struct OverlayState {
   PaletteState palette;
-  HistoryPanel history;
-  StartState start;
-  Home home;
   ShareState share;
 };
 
@@ -86,7 +84,7 @@ bool tab(Workspace& workspace, bool back);
 // The nodes and messages as places where the keyboard can stop.
 void network_stops(Workspace& workspace);
 // Palette, keys and whatever else lies over the window.
-void overlays(Workspace& workspace, Panels& panels, float width, float height);
+void overlays(Workspace& workspace, OverlayState& state, float width, float height);
 // A card in the middle of the window, with a close button. Its contents scroll.
 struct Dialog {
   Rect card;
@@ -100,12 +98,11 @@ Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 
 float end_dialog(const Dialog& dialog, float bottom);
 void palette_overlay(Workspace& workspace, PaletteState& state, float width, float height);
 void keys_overlay(Workspace& workspace, float width, float height);
-// The window's menu, opened by a button of the top bar.
-void main_menu(Workspace& workspace, const Rect& button_rect);
+// The window's menu, opened by a button of the top bar. Returns the chosen command, or nothing.
+std::string main_menu(Workspace& workspace, const Rect& button_rect);
 
-// Returns the right end of the product's name.
-float draw_brand(ImDrawList* list, float x, float baseline);
-void top_bar(Workspace& workspace, Inputs& fields, const Rect& rect);
+// The lab's part of the top bar: playback, the seed and Verify. Returns where it begins.
+float run_controls(Workspace& workspace, Inputs& fields, const Rect& room);
 // The row of play buttons a phone has under the network.
 void play_row(Workspace& workspace, const Rect& rect);
 
@@ -114,14 +111,13 @@ void told_line(const Scene& scene, const Rect& rect);
 void short_play_row(Workspace& workspace, const Rect& rect);
 
 void lesson_panel(Workspace& workspace, Column& column);
-void new_protocol_buttons(Workspace& workspace, Column& column);
 void carried_code_panel(Workspace& workspace, Column& column);
 void twin_panel(Workspace& workspace, Column& column);
 // What the lesson's open questions keep the window from telling.
-void note_withheld(Lab& lab);
-void properties_panel(Lab& lab, Column& column);
+void note_withheld(RunDocument& document);
+void properties_panel(RunDocument& document, Column& column);
 // Only the properties that the lesson's step points at.
-void highlighted_properties(Lab& lab, Column& column);
+void highlighted_properties(RunDocument& document, Column& column);
 float status_height(const Scene& scene, float width);
 void status_line(Workspace& workspace, Column& column);
 
@@ -140,17 +136,17 @@ std::optional<std::uint64_t> feed_panel(Scene& scene, Controls& controls, Column
 
 float control_row_height(const Scene& scene);
 // Requires: each knob names a setting of the open run.
-void knob_rows(Lab& lab, Column& column, const std::vector<Knob>& knobs);
+void knob_rows(RunDocument& document, Column& column, const std::vector<Knob>& knobs);
 float generators_height(const Scene& scene);
-void generator_rows(Lab& lab, Column& column);
+void generator_rows(RunDocument& document, Column& column);
 bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect);
 // The suggestions from index `first` up to, but not including, `last`.
-void suggestion_rows(Lab& lab, Column& column, std::size_t first, std::size_t last);
-void suggestions_panel(Lab& lab, Column& column);
+void suggestion_rows(RunDocument& document, Column& column, std::size_t first, std::size_t last);
+void suggestions_panel(RunDocument& document, Column& column);
 
 void inspector_panel(Workspace& workspace, Column& column);
 void clients_panel(Playback& playback, ClientsState& state, Column& column);
-void parameters_panel(Lab& lab, Column& column);
+void parameters_panel(RunDocument& document, Column& column);
 void costs_panel(Workspace& workspace, CostsState& state, Column& column);
 float legend_width(const Legend& legend);
 // The legend over the network's left edge, or in place of what is below the network.

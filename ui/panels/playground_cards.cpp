@@ -60,7 +60,34 @@ const NetworkSketch& sketch_of_playground(std::size_t index) {
   return sketches[index];
 }
 
-void draw_sketch(const NetworkSketch& sketch, Surface surface, const Rect& rect) {
+bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) {
+  const Palette& p = palette();
+  const Scenario& scenario = playgrounds()[index];
+  const Touch touch = touch_area(workspace.controls, "start." + scenario.id, card);
+  const std::string_view summary = translated(scenario, scenario.summary);
+  workspace.controls.describe("start." + scenario.id, translated(scenario, scenario.title),
+                              summary);
+  if (!ImGui::IsRectVisible(card.min(), card.max())) return touch.pressed;
+  const Surface surface = ImGui::GetWindowDrawList();
+  draw::card(surface, card, touch.hovered ? p.sky : p.line, touch.hovered ? p.raised : p.panel,
+             px(10));
+  draw_playground_sketch(scenario, {card.x, card.y, card.w, px(104)});
+  Column text(card.x + px(14), card.y + px(110), card.w - px(24));
+  text.paragraph(card.w < px(200) ? Type::strong : Type::title, p.text,
+                 translated(scenario, scenario.title));
+  text.paragraph(card.w < px(200) ? Type::caption : Type::body, p.muted,
+                 summary.substr(0, summary.find(". ")));
+  if (touch.hovered) tip(summary);
+  return touch.pressed;
+}
+
+}  // namespace
+
+void draw_playground_sketch(const Scenario& playground, const Rect& rect) {
+  const NetworkSketch& sketch =
+      sketch_of_playground(static_cast<std::size_t>(&playground - playgrounds().data()));
+  const Surface surface = ImGui::GetWindowDrawList();
+  const Zoom to_fit(rect.h / px(104));
   const float radius = px(sketch.places.size() > 7 ? 6 : 10);
   const float width = std::min(rect.w - px(48), px(150));
   const auto at = [&](std::size_t node) {
@@ -78,30 +105,7 @@ void draw_sketch(const NetworkSketch& sketch, Surface surface, const Rect& rect)
   }
 }
 
-bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) {
-  const Palette& p = palette();
-  const Scenario& scenario = playgrounds()[index];
-  const Touch touch = touch_area(workspace.controls, "start." + scenario.id, card);
-  const std::string_view summary = translated(scenario, scenario.summary);
-  workspace.controls.describe("start." + scenario.id, translated(scenario, scenario.title),
-                              summary);
-  if (!ImGui::IsRectVisible(card.min(), card.max())) return touch.pressed;
-  const Surface surface = ImGui::GetWindowDrawList();
-  draw::card(surface, card, touch.hovered ? p.sky : p.line, touch.hovered ? p.raised : p.panel,
-             px(10));
-  draw_sketch(sketch_of_playground(index), surface, {card.x, card.y, card.w, px(104)});
-  Column text(card.x + px(14), card.y + px(110), card.w - px(24));
-  text.paragraph(card.w < px(200) ? Type::strong : Type::title, p.text,
-                 translated(scenario, scenario.title));
-  text.paragraph(card.w < px(200) ? Type::caption : Type::body, p.muted,
-                 summary.substr(0, summary.find(". ")));
-  if (touch.hovered) tip(summary);
-  return touch.pressed;
-}
-
-}  // namespace
-
-void playground_cards(Workspace& workspace, Column& column) {
+std::string playground_cards(Workspace& workspace, Column& column) {
   const std::string_view heading = t("Playgrounds");
   draw::text_in(ImGui::GetWindowDrawList(), column.take(px(36)), Type::title, palette().text,
                 heading);
@@ -111,18 +115,17 @@ void playground_cards(Workspace& workspace, Column& column) {
   const float width = std::floor((column.width() + gap) / across - gap);
   const auto in_row = static_cast<std::size_t>(across);
   const std::span<const Scenario> all = playgrounds();
+  std::string command;
   for (std::size_t first = 0; first < all.size(); first += in_row) {
     Rect card = column.take(px(width < px(200) ? 190 : 180));
     card.w = width;
     for (std::size_t i = first; i < std::min(all.size(), first + in_row);
          ++i, card.x += width + gap) {
-      if (!playground_card(workspace, i, card)) continue;
-      workspace.overlay = Overlay::none;
-      workspace.command("open", all[i].id);
-      workspace.tell_link();  // at once, so that Back returns to the first screen
+      if (playground_card(workspace, i, card)) command = "learn:" + all[i].id;
     }
     column.advance(gap);
   }
+  return command;
 }
 
 }  // namespace netsplit::ui

@@ -81,27 +81,27 @@ void head_line(Column& column, const Told& told, PropertyKind kind) {
   column.skip(2);
 }
 
-bool link_line(Lab& lab, Column& column, std::string_view name, std::string_view label) {
+bool link_line(RunDocument& document, Column& column, std::string_view name, std::string_view label) {
   column.skip(3);
-  const bool touch = lab.places.form == Form::narrow;
+  const bool touch = document.places.form == Form::narrow;
   const Rect foot = column.take(px(touch ? 44 : 18));
-  return text_link(lab.controls, name, foot.x, foot.y + px(touch ? 26 : 13), Type::caption, label);
+  return text_link(document.controls, name, foot.x, foot.y + px(touch ? 26 : 13), Type::caption, label);
 }
 
 // The nodes that the witness names; pressed, one is selected.
-void witness_nodes(Lab& lab, Column& column, const PropertyState& state) {
+void witness_nodes(RunDocument& document, Column& column, const PropertyState& state) {
   if (state.witness.nodes.empty()) return;
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   column.skip(5);
-  const float h = px(lab.places.form == Form::narrow ? 44 : 22);
+  const float h = px(document.places.form == Form::narrow ? 44 : 22);
   float x = column.x();
   Rect row = column.take(h);
   constexpr std::size_t named_most = 6;
   for (std::size_t i = 0; i < std::min(state.witness.nodes.size(), named_most); ++i) {
     const NodeId id = state.witness.nodes[i];
-    if (id.value < 0 || id.value >= lab.session().node_count()) continue;
-    const std::string name = lab.session().node_name(id);
+    if (id.value < 0 || id.value >= document.session().node_count()) continue;
+    const std::string name = document.session().node_name(id);
     const float w = draw::text_width(Type::caption, name) + px(18);
     if (x + w > row.right() && x > row.x) {
       row = column.take(h + px(4));
@@ -109,8 +109,8 @@ void witness_nodes(Lab& lab, Column& column, const PropertyState& state) {
     }
     const Rect chip{x, row.bottom() - h, w, h};
     const Touch touch =
-        touch_area(lab.controls, "witness." + std::string(state.name) + "." + name, chip);
-    const bool on = lab.selected_node == id;
+        touch_area(document.controls, "witness." + std::string(state.name) + "." + name, chip);
+    const bool on = document.selected_node == id;
     draw::card(list, chip,
                on              ? p.sky
                : touch.hovered ? p.strong_line
@@ -119,7 +119,7 @@ void witness_nodes(Lab& lab, Column& column, const PropertyState& state) {
     draw::text_in(list, chip, Type::caption,
                   on || touch.hovered ? p.text : mix(p.muted, p.text, 0.7f), name,
                   draw::Align::center);
-    if (touch.pressed) lab.selected_node = on ? nobody : id;
+    if (touch.pressed) document.selected_node = on ? nobody : id;
     x += w + px(6);
   }
   column.skip(2);
@@ -137,8 +137,8 @@ void causal_past(const Scene& scene, Column& column, const PropertyState& state)
 }
 
 // One change that breaks or saves it, as a link that makes it a branch. True when it was followed.
-bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::size_t index) {
-  const WhatIf& what_if = lab.what_if;
+bool finding_line(RunDocument& document, Column& column, const PropertyState& state, std::size_t index) {
+  const WhatIf& what_if = document.what_if;
   const WhatIf::Finding& finding = what_if.findings()[index];
   const WhatIf::Change& change = what_if.change(finding.change);
   const bool is_verified = change.kind == WhatIf::Change::Kind::parameter && !finding.why.empty();
@@ -149,8 +149,8 @@ bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::siz
   const std::string name = "try." + std::string(state.name) + "." + std::to_string(index);
   const float h = draw::paragraph(nullptr, 0, 0, column.width() - px(16), Type::caption, 0, label);
   column.skip(4);
-  Rect row = column.take(std::max(h, px(lab.places.form == Form::narrow ? 44 : 0)));
-  const Touch touch = touch_area(lab.controls, name, row.grown(px(1)));
+  Rect row = column.take(std::max(h, px(document.places.form == Form::narrow ? 44 : 0)));
+  const Touch touch = touch_area(document.controls, name, row.grown(px(1)));
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const ImU32 ink = touch.hovered ? p.text : p.sky;
@@ -160,7 +160,7 @@ bool finding_line(Lab& lab, Column& column, const PropertyState& state, std::siz
     tip(finding.why.empty() ? std::string(t("Run this change as a new branch"))
                             : translated(finding.why));
   if (!touch.pressed) return false;
-  lab.try_change(change, what_if.saves() ? what_if.unchanged().first_us : finding.at_us);
+  document.try_change(change, what_if.saves() ? what_if.unchanged().first_us : finding.at_us);
   return true;
 }
 
@@ -201,18 +201,18 @@ void answer_so_far(Column& column, const WhatIf& what_if, std::size_t shown) {
 }
 
 // True when something was opened, and the rest of the panel speaks of another run.
-bool what_if_lines(Lab& lab, Column& column, std::size_t index, const Told& told) {
+bool what_if_lines(RunDocument& document, Column& column, std::size_t index, const Told& told) {
   const PropertyState& state = *told.state;
-  const WhatIf& what_if = lab.what_if;
+  const WhatIf& what_if = document.what_if;
   if (!what_if.is_about(index)) {
     const bool bad = told.broken || told.will_break;
-    if (link_line(lab, column, "what_if." + std::string(state.name),
+    if (link_line(document, column, "what_if." + std::string(state.name),
                   bad ? t("What would fix it?") : t("What would break it?"))) {
-      lab.ask_what_if(index);
+      document.ask_what_if(index);
     }
     return false;
   }
-  if (lab.withheld.covers(index, what_if.unchanged())) {
+  if (document.withheld.covers(index, what_if.unchanged())) {
     column.skip(3);
     column.paragraph(Type::caption, palette().muted, t("Hidden because the lesson asks about it."));
     return false;
@@ -227,7 +227,7 @@ bool what_if_lines(Lab& lab, Column& column, std::size_t index, const Told& told
   constexpr std::size_t shown_most = 6;
   const std::size_t shown = std::min(what_if.findings().size(), shown_most);
   for (std::size_t i = 0; i < shown; ++i) {
-    if (finding_line(lab, column, state, i)) return true;
+    if (finding_line(document, column, state, i)) return true;
   }
   answer_so_far(column, what_if, shown);
   return false;
@@ -249,20 +249,20 @@ std::vector<std::size_t> order_told(const Scene& scene) {
 
 // Where there are many, those with nothing to tell take a line each, so that all are in sight. The
 // one that was pressed last is told in full below: false then.
-bool folded_line(Lab& lab, Column& column, std::size_t index, const Told& told) {
+bool folded_line(RunDocument& document, Column& column, std::size_t index, const Told& told) {
   constexpr std::size_t cards_most = 5;
   const std::string name = "unfold." + std::string(told.state->name);
   const auto id = static_cast<int>(ImGui::GetID(name.c_str()));
   ImGuiStorage& kept = *ImGui::GetStateStorage();
   const ImGuiID unfolded = ImGui::GetID("unfolded");
-  if (lab.session().properties().size() <= cards_most || told.broken || told.will_break ||
-      told.withheld || lab.what_if.is_about(index))
+  if (document.session().properties().size() <= cards_most || told.broken || told.will_break ||
+      told.withheld || document.what_if.is_about(index))
     return false;
   const bool open = kept.GetInt(unfolded) == id;
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
-  const Rect row = column.take(px(lab.places.form == Form::narrow ? 44 : 28));
-  const Touch touch = touch_area(lab.controls, name, row);
+  const Rect row = column.take(px(document.places.form == Form::narrow ? 44 : 28));
+  const Touch touch = touch_area(document.controls, name, row);
   draw::card(list, row, p.line, touch.hovered ? p.hover : p.raised, px(7));
   draw_icon(list, told.icon, {row.x + px(18), row.y + row.h / 2}, px(12), told.ink);
   draw::text_in(list, {row.x + px(31), row.y, row.w - px(60), row.h}, Type::body, p.text,
@@ -277,17 +277,17 @@ bool folded_line(Lab& lab, Column& column, std::size_t index, const Told& told) 
 }
 
 // One property; true when it led to another moment or run.
-bool property_card(Lab& lab, Column& column, std::size_t index) {
+bool property_card(RunDocument& document, Column& column, std::size_t index) {
   const Palette& p = palette();
-  const PropertyState now = lab.session().properties()[index];
-  const auto& there = lab.timeline->head().properties();
+  const PropertyState now = document.session().properties()[index];
+  const auto& there = document.timeline->head().properties();
   const PropertyState ahead = index < there.size() ? there[index] : now;
-  const Told how = how_told(lab, index, now, ahead);
+  const Told how = how_told(document, index, now, ahead);
   const PropertyState& state = *how.state;
   const std::string name(state.name);
   const float top = column.y();
-  const bool meant = points_at(lab, Highlight::Kind::property, now.name);
-  if (!meant && folded_line(lab, column, index, how)) return false;
+  const bool meant = points_at(document, Highlight::Kind::property, now.name);
+  if (!meant && folded_line(document, column, index, how)) return false;
   column.begin_card(meant ? p.orange : how.broken ? with_alpha(p.vermilion, 0.55f) : 0);
   head_line(column, how, now.kind);
   column.paragraph(Type::body, p.text, in_plain_words(translated(now.sentence)));
@@ -295,20 +295,20 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
   if (how.withheld) {
     column.skip(4);
     column.paragraph(Type::caption, p.muted, t("Hidden because the lesson asks about it."));
-    if (link_line(lab, column, "show." + name, t("show anyway"))) lab.withheld.show(index);
+    if (link_line(document, column, "show." + name, t("show anyway"))) document.withheld.show(index);
   } else {
     if (!state.witness.why.empty()) {
       column.skip(4);
       column.paragraph(Type::caption, p.muted, translated(state.witness.why_phrase()));
     }
     const bool bad = how.broken || how.will_break;
-    if (bad) witness_nodes(lab, column, state);
+    if (bad) witness_nodes(document, column, state);
     const bool seen =
         state.kind == PropertyKind::sometimes && state.standing == PropertyStatus::holds;
     const bool at_end = bad && judged_at_end(state) && state.witness.events.empty();
     if (at_end) {
       column.skip(3);
-      const bool at_rest = state.first_us < lab.session().setup().until_us;
+      const bool at_rest = state.first_us < document.session().setup().until_us;
       column.paragraph(Type::caption, p.muted,
                        t(at_rest ? "Evaluated when the system became idle, at {}."
                                  : "Evaluated at the end of the run, at {}.",
@@ -317,13 +317,13 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
       const bool first = bad && state.kind == PropertyKind::always;
       const std::string label = std::string(first ? t("first violation") : t("go to the event")) +
                                 ", " + t("at {}", {clock_text(state.first_us)});
-      if (link_line(lab, column, "bad." + name, label)) {
-        bad ? lab.show_bad_event(index) : lab.seek_event(state.first_event);
+      if (link_line(document, column, "bad." + name, label)) {
+        bad ? document.show_bad_event(index) : document.seek_event(state.first_event);
         left = true;
       }
-      if (!left && bad) causal_past(lab, column, state);
+      if (!left && bad) causal_past(document, column, state);
     }
-    if (!left && is_available(lab, "what_if")) left = what_if_lines(lab, column, index, how);
+    if (!left && is_available(document, "what_if")) left = what_if_lines(document, column, index, how);
   }
   column.end_card();
   if (meant) {
@@ -335,33 +335,33 @@ bool property_card(Lab& lab, Column& column, std::size_t index) {
 
 }  // namespace
 
-void note_withheld(Lab& lab) {
+void note_withheld(RunDocument& document) {
   std::set<std::size_t> answered;
-  for (const auto& [step, answer] : lab.lesson.picked) answered.insert(step);
+  for (const auto& [step, answer] : document.lesson.picked) answered.insert(step);
   // Before the lesson has looked at this run its place is that of another.
-  const bool looked = lab.lesson.generation == lab.generation;
-  const std::size_t told = lab.over() ? lab.scenario.lesson.size() : looked ? step_index(lab) : 0;
+  const bool looked = document.lesson.generation == document.generation;
+  const std::size_t told = document.over() ? document.scenario.lesson.size() : looked ? step_index(document) : 0;
   // A changed run is not the one that is asked about.
   static const std::vector<LessonStep> nothing;
   const std::vector<LessonStep>& lesson =
-      lab.lesson.left || shows_code(lab) ? nothing : lab.scenario.lesson;
-  const Time now_us = lab.timeline->cursor_us();
-  lab.withheld.take(lesson, answered, lab.lesson.begun_us, told, now_us);
-  lab.withheld.stand(lesson, answered, told, lab.timeline->branch(), now_us);
+      document.lesson.left || shows_code(document) ? nothing : document.scenario.lesson;
+  const Time now_us = document.timeline->cursor_us();
+  document.withheld.take(lesson, answered, document.lesson.begun_us, told, now_us);
+  document.withheld.stand(lesson, answered, told, document.timeline->branch(), now_us);
 }
 
-void highlighted_properties(Lab& lab, Column& column) {
-  for (std::size_t i = 0; i < lab.session().properties().size(); ++i) {
+void highlighted_properties(RunDocument& document, Column& column) {
+  for (std::size_t i = 0; i < document.session().properties().size(); ++i) {
     const bool is_meant =
-        points_at(lab, Highlight::Kind::property, lab.session().properties()[i].name);
-    if (is_meant && property_card(lab, column, i)) return;
+        points_at(document, Highlight::Kind::property, document.session().properties()[i].name);
+    if (is_meant && property_card(document, column, i)) return;
   }
 }
 
-void properties_panel(Lab& lab, Column& column) {
-  panel_heading(lab, column, "properties", t("Properties"));
-  for (const std::size_t i : order_told(lab)) {
-    if (property_card(lab, column, i)) return;
+void properties_panel(RunDocument& document, Column& column) {
+  panel_heading(document, column, "properties", t("Properties"));
+  for (const std::size_t i : order_told(document)) {
+    if (property_card(document, column, i)) return;
   }
   column.skip(6);
 }

@@ -157,16 +157,16 @@ void share_overlay(Workspace& workspace, ShareState& state, float width, float h
   Column column(dialog.title.x, dialog.title.bottom() + px(4), dialog.title.w);
   const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
   copied(workspace, column, "share.link", t("Share link to this point (copied)"),
-         page + workspace.last_link);
+         page + workspace.shared_link);
   if (workspace.host.draw_slot)
     workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
   if (!page.empty())
     copied(workspace, column, "share.embed", t("Embed code for your page"),
-           "<iframe src=\"" + page + "?embed" + workspace.last_link +
+           "<iframe src=\"" + page + "?embed" + workspace.shared_link +
                "\" width=\"800\" height=\"450\" title=\"Netsplit\"></iframe>");
   if (!page.empty() && !workspace.scenario.lesson.empty() && !workspace.lesson.left)
     copied(workspace, column, "share.lesson", t("Embed the lesson with its questions"),
-           "<iframe src=\"" + page + "?lesson" + workspace.last_link +
+           "<iframe src=\"" + page + "?lesson" + workspace.shared_link +
                "\" width=\"100%\" height=\"640\" title=\"Netsplit\"></iframe>");
   picture_part(workspace, state, column);
   recording_part(workspace, column);

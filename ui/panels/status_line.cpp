@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "ui/analysis/shown_violation.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/code_edit.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
@@ -20,8 +22,26 @@ struct RunStatus {
   std::optional<std::size_t> property;  // whose evidence the card leads to
 };
 
+// One run without a violation is no verdict about a design, so a script's status is not green.
+RunStatus status_without_violation(const Scene& scene, bool is_decided) {
+  std::string headline(is_decided ? t("No violation in this run") : t("No violation so far"));
+  if (code_of(scene) == nullptr) return {Icon::check, palette().green, std::move(headline), {}, {}};
+  return {Icon::tilde,
+          palette().muted,
+          std::move(headline),
+          std::string(t("This is only one run. Verify tries other timings and faults.")),
+          {}};
+}
+
 RunStatus run_status(const Scene& scene) {
   const Palette& p = palette();
+  if (!scene.code_error.empty()) {
+    return {Icon::warning,
+            p.orange,
+            std::string(t("The code has an error")),
+            std::string(t("The run still uses the last working version.")),
+            {}};
+  }
   const std::vector<PropertyState>& now = scene.session().properties();
   const std::vector<PropertyState>& ahead = scene.timeline->head().properties();
   std::optional<std::size_t> latest;
@@ -66,12 +86,7 @@ RunStatus run_status(const Scene& scene) {
             {}};
   }
   if (now.empty()) return {Icon::question, p.muted, std::string(t("No properties")), {}, {}};
-  const bool is_decided = scene.over() && !is_undecided;
-  return {Icon::check,
-          p.green,
-          translated(is_decided ? phrase("All properties hold") : phrase("No violation so far")),
-          {},
-          {}};
+  return status_without_violation(scene, scene.over() && !is_undecided);
 }
 
 float status_reason_height(const RunStatus& status, float width) {

@@ -58,10 +58,10 @@ void pair_of_lines(Column& column, std::string_view name_a, std::string_view a,
   }
 }
 
-void comparison_lines(Lab& lab, Column& column) {
+void comparison_lines(RunDocument& document, Column& column) {
   const Palette& p = palette();
-  const Timeline& timeline = *lab.timeline;
-  const BranchComparison& comparison = lab.comparison;
+  const Timeline& timeline = *document.timeline;
+  const BranchComparison& comparison = document.comparison;
   const std::string a = branch_name(timeline.find_branch(comparison.a())->name);
   const std::string b = branch_name(timeline.find_branch(comparison.b())->name);
   column.skip(8);
@@ -109,8 +109,8 @@ void comparison_lines(Lab& lab, Column& column) {
 
 }  // namespace
 
-void SpaceTime::draw_branches(Lab& lab) {
-  const Timeline& timeline = *lab.timeline;
+void SpaceTime::draw_branches(RunDocument& document) {
+  const Timeline& timeline = *document.timeline;
   const auto& infos = timeline.branches();
   if (infos.size() < 2) return;
   const Palette& p = palette();
@@ -125,7 +125,7 @@ void SpaceTime::draw_branches(Lab& lab) {
   for (const BranchId id : others) {
     const BranchInfo& info = *timeline.find_branch(id);
     const Parting parted = parting(timeline, timeline.branch(), id);
-    const float x = std::clamp(x_of(on_axis(lab, parted.step, parted.at_us)), track_.x,
+    const float x = std::clamp(x_of(on_axis(document, parted.step, parted.at_us)), track_.x,
                                track_.right() - px(30));
     const double until = view_->axis == Axis::real ? static_cast<double>(info.end_us) : view_->to;
     const float end = std::clamp(x_of(until), x + px(44), std::max(x + px(44), track_.right()));
@@ -135,7 +135,7 @@ void SpaceTime::draw_branches(Lab& lab) {
     const float label_x = std::clamp(x + px(40), track_.x, track_.right() - w);
     const Rect area{label_x - px(6), y - px(9), w + px(12), px(18)};
     if (area.x < last_right) continue;  // no room for its name: the list has it
-    const Touch touch = touch_area(lab.controls, "branch." + std::to_string(id), area);
+    const Touch touch = touch_area(document.controls, "branch." + std::to_string(id), area);
     const ImU32 color = touch.hovered ? p.text : p.pink;
     ImGui::GetWindowDrawList()->AddBezierCubic({x, track_.y + px(3)},
                                                {x + px(14), track_.y + px(3)}, {x + px(8), y},
@@ -149,22 +149,22 @@ void SpaceTime::draw_branches(Lab& lab) {
       tip(t("Branched off at {}. Click to switch to this branch.", {clock_text(parted.at_us)}));
     if (touch.right) ImGui::OpenPopup("branches");
     if (touch.pressed) {
-      lab.switch_branch(id);
+      document.switch_branch(id);
       return;
     }
   }
 }
 
-void SpaceTime::branches_menu(Lab& lab) {
+void SpaceTime::branches_menu(RunDocument& document) {
   const Palette& p = palette();
-  const float w = std::min(px(380), lab.places.canvas.w - px(24));
+  const float w = std::min(px(380), document.places.canvas.w - px(24));
   place_menu();
   if (begin_popup("branches", 8)) {
-    const Timeline& timeline = *lab.timeline;
+    const Timeline& timeline = *document.timeline;
     const ImVec2 at = ImGui::GetCursorScreenPos();
     Column column(at.x, at.y, w);
     column.heading(t("Branches"));
-    const float h = px(lab.touch ? 44 : 30);
+    const float h = px(document.touch ? 44 : 30);
     const std::vector<BranchInfo> infos = timeline.branches();
     for (const BranchInfo& info : infos) {
       const std::string number = std::to_string(info.id);
@@ -173,8 +173,8 @@ void SpaceTime::branches_menu(Lab& lab) {
       const bool here = info.id == timeline.branch();
       const Rect name{row.x, row.y, row.w - 3 * h, h};
       if (renaming_ == info.id) {
-        rename_field(lab, name, named);
-      } else if (button(lab.controls, "branch.switch." + number, name,
+        rename_field(document, name, named);
+      } else if (button(document.controls, "branch.switch." + number, name,
                         {.icon = here ? Icon::dot : Icon::branch,
                          .label = named,
                          .tip = here ? std::string_view{}
@@ -182,41 +182,41 @@ void SpaceTime::branches_menu(Lab& lab) {
                          .plain = true,
                          .on = here,
                          .left = true})) {
-        lab.switch_branch(info.id);
+        document.switch_branch(info.id);
       }
-      if (button(lab.controls, "branch.name." + number, {row.right() - 3 * h, row.y, h, h},
+      if (button(document.controls, "branch.name." + number, {row.right() - 3 * h, row.y, h, h},
                  {.icon = Icon::pen, .tip = t("Rename"), .plain = true})) {
         renaming_ = info.id;
         name_field_ = {};
         name_field_.asked = "branch.new_name";
       }
-      if (button(lab.controls, "branch.compare." + number, {row.right() - 2 * h, row.y, h, h},
+      if (button(document.controls, "branch.compare." + number, {row.right() - 2 * h, row.y, h, h},
                  {.icon = Icon::compare,
                   .tip = t("Compare with the current branch"),
                   .plain = true,
                   .enabled = !here})) {
-        lab.comparison.start(timeline.branch(), info.id);
+        document.comparison.start(timeline.branch(), info.id);
       }
-      if (button(lab.controls, "branch.delete." + number, {row.right() - h, row.y, h, h},
+      if (button(document.controls, "branch.delete." + number, {row.right() - h, row.y, h, h},
                  {.icon = Icon::close,
                   .tip = t("Delete this branch. Its child branches move to its parent"),
                   .plain = true,
                   .enabled = infos.size() > 1})) {
-        lab.delete_branch(info.id);
+        document.delete_branch(info.id);
       }
     }
-    const BranchComparison& comparison = lab.comparison;
+    const BranchComparison& comparison = document.comparison;
     const bool compared = (comparison.running() || comparison.done()) &&
                           timeline.find_branch(comparison.a()) != nullptr &&
                           timeline.find_branch(comparison.b()) != nullptr;
-    if (compared) comparison_lines(lab, column);
+    if (compared) comparison_lines(document, column);
     if (comparison.difference_of(timeline.branch()) &&
         comparison.result().event < timeline.trace().size()) {
       column.skip(6);
       const Rect foot = column.take(px(20));
-      if (text_link(lab.controls, "difference.go", foot.x, foot.y + px(13), Type::caption,
+      if (text_link(document.controls, "difference.go", foot.x, foot.y + px(13), Type::caption,
                     t("go to the first difference"))) {
-        lab.seek_event(comparison.result().event);
+        document.seek_event(comparison.result().event);
       }
     }
     if (infos.size() > 1 && !compared) {
@@ -234,11 +234,11 @@ void SpaceTime::branches_menu(Lab& lab) {
 }
 
 // The field closes when it loses the keyboard.
-void SpaceTime::rename_field(Lab& lab, const Rect& area, const std::string& name) {
+void SpaceTime::rename_field(RunDocument& document, const Rect& area, const std::string& name) {
   const bool was_active = !name_field_.active.empty();
   std::string entered;
-  if (text_field(lab.controls, name_field_, "branch.new_name", area, name, entered, Type::body))
-    lab.name_branch(renaming_, entered);
+  if (text_field(document.controls, name_field_, "branch.new_name", area, name, entered, Type::body))
+    document.name_branch(renaming_, entered);
   if (was_active && name_field_.active.empty()) renaming_ = -1;
 }
 

@@ -127,8 +127,9 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const bool narrow = scene.places.form == Form::narrow;
   // The first line's timestamps must not reach into the flags above it.
   const float stamps = scene.views.shown().own_logical_clocks ? 8 : 0;
-  const float head = px((scene.guide.open ? 14 : narrow ? 66 : 54) + stamps);
-  const float foot = px(scene.guide.open                 ? 16
+  const bool is_bare = scene.stage.follows_lesson();
+  const float head = px((is_bare ? 14 : narrow ? 66 : 54) + stamps);
+  const float foot = px(is_bare                          ? 16
                         : timeline.branches().size() > 1 ? 46
                         : narrow                         ? 36
                                                          : 28);
@@ -202,7 +203,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
   constexpr EventIndex events_searched = 256;
   const Trace& trace = scene.timeline->trace();
   constexpr double live_window_s = 10;  // of playback
-  const Time first_step_us = scene.on_closing_stage() ? 0 : scene.scenario.lesson.front().at_us;
+  const Time first_step_us = scene.is_live() ? 0 : scene.scenario.lesson.front().at_us;
   auto now_us =
       static_cast<double>(std::max({scene.timeline->cursor_us(), first_step_us, Time{100}}));
   double first_us = 0;
@@ -211,11 +212,11 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
     first_us = std::min(static_cast<double>(trace[i].at_us), now_us * 0.8);
     break;
   }
-  if (scene.on_closing_stage())
+  if (scene.is_live())
     first_us = std::max(0.0, now_us - live_window_s * 1e6 * scene.speed);
   const LessonStep* step = step_told(scene);
   if (const auto start_us = step != nullptr ? diagram_start_us(*step) : std::nullopt;
-      start_us && !scene.on_closing_stage()) {
+      start_us && !scene.is_live()) {
     first_us = static_cast<double>(*start_us);
     now_us = std::max({now_us, static_cast<double>(step->at_us), first_us + 100});
   }
@@ -228,7 +229,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
       x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
   surface_ = surface;
   constexpr double lesson_lock_budget_ms = 20;
-  if (!scene.on_closing_stage())
+  if (!scene.is_live())
     locks_.follow(*scene.timeline, index_, scene.generation, lesson_lock_budget_ms);
   find_emphasised(scene);
   draw_run(scene);

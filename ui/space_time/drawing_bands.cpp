@@ -43,7 +43,7 @@ void SpaceTimeDrawing::draw_fault_bands(const Scene& scene, bool of_nodes) {
 
 void SpaceTimeDrawing::draw_state_bands(const Scene& scene) {
   constexpr std::size_t state_names_max = 60;
-  if (view_->axis != Axis::real || scene.staged() || pitch_ < px(15)) return;
+  if (view_->axis != Axis::real || scene.stage.is_simplified || pitch_ < px(15)) return;
   const Palette& p = palette();
   const double known = std::max(known_at(scene), cursor_at(scene));
   const float height = std::clamp(pitch_ * 0.6f, px(8), px(16));

@@ -14,9 +14,9 @@
 
 namespace netsplit::ui {
 
-void SpaceTime::draw_header(Lab& lab) {
+void SpaceTime::draw_header(RunDocument& document) {
   const Palette& p = palette();
-  const bool narrow = lab.places.form == Form::narrow;
+  const bool narrow = document.places.form == Form::narrow;
   const float baseline = whole_.y + px(narrow ? 24 : 19);
   const float touch_h = px(narrow ? 44 : 26);
   const float touch_y = baseline - px(4) - touch_h / 2;
@@ -24,20 +24,20 @@ void SpaceTime::draw_header(Lab& lab) {
   const bool shading = cone_->chosen() != no_event;
   const auto tab = [&](std::string_view name, std::string_view label, Type type, bool on) {
     const float w = draw::text_width(type, label);
-    const Touch touch = touch_area(lab.controls, name, {x - px(7), touch_y, w + px(14), touch_h});
+    const Touch touch = touch_area(document.controls, name, {x - px(7), touch_y, w + px(14), touch_h});
     draw::text(surface_, x, baseline, type, on ? p.sky : touch.hovered ? p.text : p.muted, label);
     if (on) draw::fill(surface_, {x, baseline + px(5), w, px(2)}, p.sky, px(1));
     x += w + px(16);
     return touch;
   };
   // On a phone the diagram's two axes are its tabs.
-  if (lab.feed.has_clients() || shows_clients_) {
+  if (document.feed.has_clients() || shows_clients_) {
     if (tab("chart.clients", t("Clients"), Type::caption_strong, shows_clients_).pressed)
-      lab.chart = LowerChart::clients;
+      document.chart = LowerChart::clients;
   }
   if (!narrow) {
     if (tab("chart.space_time", t("Space-time"), Type::caption_strong, !shows_clients_).pressed)
-      lab.chart = LowerChart::space_time;
+      document.chart = LowerChart::space_time;
     x += px(10);
   }
   for (const Axis axis : {Axis::real, Axis::logical}) {
@@ -48,14 +48,14 @@ void SpaceTime::draw_header(Lab& lab) {
                                                   : t("logical");
     const Touch touch = tab(real ? "axis.real" : "axis.logical", label, Type::caption,
                             !shows_clients_ && view_->axis == axis);
-    const bool own_clocks = lab.views.shown().own_logical_clocks;
+    const bool own_clocks = document.views.shown().own_logical_clocks;
     if (touch.hovered)
       tip(real         ? t("Simulated time: a steeper arrow is a faster message")
           : own_clocks ? t("Causal order: every event is drawn to the right of its causes")
                        : t("Lamport timestamps: the axis shows only order, and a message arrives "
                            "at least one tick after it is sent"));
     if (!touch.pressed) continue;
-    lab.chart = LowerChart::space_time;
+    document.chart = LowerChart::space_time;
     view_->switch_axis(axis);
   }
   // From the right: fit, lines, branches.
@@ -70,19 +70,19 @@ void SpaceTime::draw_header(Lab& lab) {
                           .type = Type::caption};
     const float w = std::max(button_width(look), narrow ? px(44) : 0.f);
     right -= w;
-    const bool pressed = button(lab.controls, name, {right, touch_y, w, touch_h}, look);
+    const bool pressed = button(document.controls, name, {right, touch_y, w, touch_h}, look);
     right -= px(2);
     return pressed;
   };
-  if (lab.sequence.explanation && !lab.is_live() &&
+  if (document.sequence.explanation && !document.is_live() &&
       right_button("time.sequence", Icon::none, t("Sequence"), t("Sequence diagram"),
                    key_of("sequence"))) {
-    lab.sequence.is_open = true;
-    lab.playing = false;
+    document.sequence.is_open = true;
+    document.playing = false;
   }
-  if (lab.seeks_long() && right_button("time.cancel", Icon::none, t("Cancel"),
+  if (document.seeks_long() && right_button("time.cancel", Icon::none, t("Cancel"),
                                        t("Stop simulating and stay at the time shown.")))
-    lab.stop_seek();
+    document.stop_seek();
   if (!view_->whole() &&
       right_button("time.fit", Icon::none, t("Fit"), t("Show the whole run"), key_of("time_fit")))
     view_->fit();
@@ -93,29 +93,29 @@ void SpaceTime::draw_header(Lab& lab) {
     if (right_button("time.lines", Icon::list, label,
                      t("Choose which nodes the diagram shows, and in which order")))
       ImGui::OpenPopup("lines");
-    rows_menu(lab);
+    rows_menu(document);
   }
   if (!shows_clients_ && !narrow && index_.has_heartbeats()) {
     const std::string label =
         translated(hides_heartbeats_ ? phrase("Show heartbeats") : phrase("Hide heartbeats"));
     if (right_button("time.heartbeats", Icon::none, label, {}))
-      lab.heartbeats_shown = hides_heartbeats_;
+      document.heartbeats_shown = hides_heartbeats_;
   }
-  if (lab.timeline->branches().size() > 1) {
-    const std::string count = std::to_string(lab.timeline->branches().size());
+  if (document.timeline->branches().size() > 1) {
+    const std::string count = std::to_string(document.timeline->branches().size());
     if (right_button("time.branches", Icon::branch, narrow ? count : t("{} branches", {count}),
                      t("Name, switch, compare and delete branches"))) {
       ImGui::OpenPopup("branches");
     }
-    branches_menu(lab);
+    branches_menu(document);
   }
   const auto note = [&](ImU32 ink, std::string_view text) {
     if (x < right - px(60))
       draw::text_in(surface_, {x, baseline - px(13), right - x - px(8), px(18)}, Type::small, ink,
                     text);
   };
-  if (lab.pending_seek) {
-    note(p.orange, lab.seek_text());
+  if (document.pending_seek) {
+    note(p.orange, document.seek_text());
   } else if (shows_clients_) {
     const std::string_view brief =
         std::string_view(clients_summary_).substr(0, clients_summary_.find(" · "));
@@ -123,9 +123,9 @@ void SpaceTime::draw_header(Lab& lab) {
     note(p.text, fits ? clients_summary_ : brief);
   } else if (shading) {
     draw_shades(x + px(4), right, baseline);
-  } else if (lab.timeline->trace().truncated()) {
+  } else if (document.timeline->trace().truncated()) {
     note(p.orange,
-         t("The first {} events were discarded.", {std::to_string(lab.timeline->trace().first())}));
+         t("The first {} events were discarded.", {std::to_string(document.timeline->trace().first())}));
   } else if (stride_ > 1) {
     note(p.muted, t("showing 1 in {} messages", {stride_}));
   }
@@ -156,20 +156,20 @@ void SpaceTime::place_menu() const {
 }
 
 // Which nodes have a line, and in which order.
-void SpaceTime::rows_menu(Lab& lab) {
+void SpaceTime::rows_menu(RunDocument& document) {
   place_menu();
   if (!begin_popup("lines")) return;
-  const float h = px(lab.touch ? 44 : 30);
+  const float h = px(document.touch ? 44 : 30);
   const float w = px(250);
   ImDrawList* list = ImGui::GetWindowDrawList();
   const ImVec2 at = ImGui::GetCursorScreenPos();
   Column column(at.x, at.y, w);
   const auto line = [&](NodeId id, bool on) {
     const Rect row = column.take(h);
-    const NodeShown& node = lab.moment.nodes[static_cast<std::size_t>(id.value)];
+    const NodeShown& node = document.moment.nodes[static_cast<std::size_t>(id.value)];
     const auto place = std::find(view_->order.begin(), view_->order.end(), id);
     const auto line_number = static_cast<std::int32_t>(place - view_->order.begin());
-    if (button(lab.controls, "line.show." + node.name, {row.x, row.y, w - 2 * h, h},
+    if (button(document.controls, "line.show." + node.name, {row.x, row.y, w - 2 * h, h},
                {.icon = on ? Icon::check : Icon::none,
                 .label = node.name,
                 .plain = true,
@@ -178,10 +178,10 @@ void SpaceTime::rows_menu(Lab& lab) {
       on ? view_->hide(id) : view_->show(id);
     }
     if (!on) return;
-    if (button(lab.controls, "line.up." + node.name, {row.right() - 2 * h, row.y, h, h},
+    if (button(document.controls, "line.up." + node.name, {row.right() - 2 * h, row.y, h, h},
                {.icon = Icon::chevron_up, .plain = true, .enabled = line_number > 0}))
       view_->move(id, line_number - 1);
-    if (button(lab.controls, "line.down." + node.name, {row.right() - h, row.y, h, h},
+    if (button(document.controls, "line.down." + node.name, {row.right() - h, row.y, h, h},
                {.icon = Icon::chevron_down,
                 .plain = true,
                 .enabled = line_number + 1 < std::ssize(view_->order)}))
@@ -195,12 +195,12 @@ void SpaceTime::rows_menu(Lab& lab) {
   for (std::int32_t i = 0; i < view_->node_count; ++i) {
     if (std::find(order.begin(), order.end(), NodeId{i}) == order.end()) line({i}, false);
   }
-  if (index_.has_heartbeats() && button(lab.controls, "line.heartbeats", column.take(h),
+  if (index_.has_heartbeats() && button(document.controls, "line.heartbeats", column.take(h),
                                         {.icon = hides_heartbeats_ ? Icon::none : Icon::check,
                                          .label = t("Show heartbeats"),
                                          .plain = true,
                                          .left = true}))
-    lab.heartbeats_shown = hides_heartbeats_;
+    document.heartbeats_shown = hides_heartbeats_;
   if (view_->hides_some()) {
     column.advance(
         px(12) + draw::paragraph(list, at.x + px(11), column.y() + px(6), w - px(22), Type::small,

@@ -36,47 +36,47 @@ EventIndex with_vector(const Scene& scene, EventIndex event) {
 
 }  // namespace
 
-void SpaceTime::frame(Lab& lab, const Rect& rect) {
+void SpaceTime::frame(RunDocument& document, const Rect& rect) {
   begin_region("space-time", rect, mix(palette().ground, palette().panel, 0.5f));
   surface_ = ImGui::GetWindowDrawList();
   surface_.line({rect.x, rect.y + px(0.5f)}, {rect.right(), rect.y + px(0.5f)}, palette().line,
                 px(1));
   may_show_clients = true;
-  arrange(lab, rect);
-  act(lab);
-  EventPair& compared = lab.compared_events;
-  if (compared.first != lab.selected_event || !lab.views.can_compare(compared)) compared = {};
+  arrange(document, rect);
+  act(document);
+  EventPair& compared = document.compared_events;
+  if (compared.first != document.selected_event || !document.views.can_compare(compared)) compared = {};
   held_ = dragging_ != Drag::none;
   if (dragging_ != Drag::row) dragged_row_ = nobody;
-  const std::size_t above = lab.controls.list.size();
-  if (!shows_clients_) locks_.follow(*lab.timeline, index_, lab.generation, lock_budget_ms);
-  arrange(lab, rect);  // a gesture may have changed the branch, the axis or the lines
-  draw_run(lab);
-  const std::int64_t pressed_flag = touched_flag(lab);
-  draw_flags(lab);
-  draw_branches(lab);
-  const std::int64_t pressed_input = touched_input(lab);
-  draw_track(lab);
-  draw_scrubber(lab);
-  draw_header(lab);
-  explain(lab);
+  const std::size_t above = document.controls.list.size();
+  if (!shows_clients_) locks_.follow(*document.timeline, index_, document.generation, lock_budget_ms);
+  arrange(document, rect);  // a gesture may have changed the branch, the axis or the lines
+  draw_run(document);
+  const std::int64_t pressed_flag = touched_flag(document);
+  draw_flags(document);
+  draw_branches(document);
+  const std::int64_t pressed_input = touched_input(document);
+  draw_track(document);
+  draw_scrubber(document);
+  draw_header(document);
+  explain(document);
   over_.clear();
-  for (std::size_t i = above; i < lab.controls.list.size(); ++i)
-    over_.push_back(lab.controls.list[i].rect);
-  if (pressed_flag >= 0) go_to_flag(lab, static_cast<std::size_t>(pressed_flag));
+  for (std::size_t i = above; i < document.controls.list.size(); ++i)
+    over_.push_back(document.controls.list[i].rect);
+  if (pressed_flag >= 0) go_to_flag(document, static_cast<std::size_t>(pressed_flag));
   if (pressed_input >= 0) {
-    lab.playing = false;
-    lab.seek_time(lab.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
+    document.playing = false;
+    document.seek_time(document.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
   }
   end_region();
-  vector_comparison_card(lab, comparable_event(lab, hot_));
+  vector_comparison_card(document, comparable_event(document, hot_));
 }
 
 // Which flag was pressed; -1: none.
-std::int64_t SpaceTime::touched_flag(Lab& lab) {
+std::int64_t SpaceTime::touched_flag(RunDocument& document) {
   std::int64_t pressed = -1;
   hot_flag_ = -1;
-  const auto& properties = lab.timeline->head().properties();
+  const auto& properties = document.timeline->head().properties();
   for (std::size_t i = 0; i < flags_.size(); ++i) {
     const Flag& flag = flags_[i];
     std::string name;
@@ -92,14 +92,14 @@ std::int64_t SpaceTime::touched_flag(Lab& lab) {
       const LessonMoment& moment = moments_[flag.index];
       const bool lesson = flag.kind == Flag::Kind::lesson;
       name = (lesson ? "moment." : "staging.mark.") + std::to_string(moment.index);
-      std::string title = lesson ? lab.scenario.lesson[moment.index].title
-                                 : lab.scenario.stagings[moment.index].title;
-      if (lesson && follows_open_question(lab, moment.index))
+      std::string title = lesson ? document.scenario.lesson[moment.index].title
+                                 : document.scenario.stagings[moment.index].title;
+      if (lesson && follows_open_question(document, moment.index))
         title = t("Step {}", {moment.index + 1});
-      about = std::string(translated(lab.scenario, title)) + "\n" + clock_text(moment.at_us);
+      about = std::string(translated(document.scenario, title)) + "\n" + clock_text(moment.at_us);
     }
     const Touch touch =
-        touch_area(lab.controls, name, {flag.x - px(9), plot_.y - px(16), px(18), px(18)});
+        touch_area(document.controls, name, {flag.x - px(9), plot_.y - px(16), px(18), px(18)});
     if (touch.hovered) {
       hot_flag_ = static_cast<std::int64_t>(i);
       tip(about);
@@ -109,21 +109,21 @@ std::int64_t SpaceTime::touched_flag(Lab& lab) {
   return pressed;
 }
 
-void SpaceTime::go_to_flag(Lab& lab, std::size_t index) {
+void SpaceTime::go_to_flag(RunDocument& document, std::size_t index) {
   const Flag flag = flags_[index];
-  lab.playing = false;
-  if (flag.kind == Flag::Kind::violation) return lab.show_bad_event(flag.index);
-  if (flag.kind == Flag::Kind::difference) return lab.seek_event(lab.comparison.result().event);
+  document.playing = false;
+  if (flag.kind == Flag::Kind::violation) return document.show_bad_event(flag.index);
+  if (flag.kind == Flag::Kind::difference) return document.seek_event(document.comparison.result().event);
   const LessonMoment moment = moments_[flag.index];
-  return moment.step ? lab.seek_step(*moment.step) : lab.seek_time(moment.at_us);
+  return moment.step ? document.seek_step(*moment.step) : document.seek_time(moment.at_us);
 }
 
 // Which input on the track was pressed; -1: none. Those that lie on each other are one.
-std::int64_t SpaceTime::touched_input(Lab& lab) {
+std::int64_t SpaceTime::touched_input(RunDocument& document) {
   std::int64_t pressed = -1;
   hot_input_ = -1;
   if (view_->axis != Axis::real) return pressed;
-  const std::vector<Input>& script = lab.session().setup().script;
+  const std::vector<Input>& script = document.session().setup().script;
   float last_mark = -1e9f;
   for (std::size_t i = 0; i < script.size(); ++i) {
     const auto at = static_cast<double>(script[i].at_us);
@@ -133,65 +133,65 @@ std::int64_t SpaceTime::touched_input(Lab& lab) {
     if (apart < px(2)) continue;
     last_mark = c.x;
     if (apart < px(10)) continue;
-    const Touch touch = touch_area(lab.controls, "input." + std::to_string(i),
+    const Touch touch = touch_area(document.controls, "input." + std::to_string(i),
                                    {c.x - px(6), c.y - px(7), px(12), px(14)});
-    if (lab.controls.focus == "input." + std::to_string(i))
-      lab.controls.describe(lab.controls.focus, input_text(lab.session(), script[i]));
+    if (document.controls.focus == "input." + std::to_string(i))
+      document.controls.describe(document.controls.focus, input_text(document.session(), script[i]));
     if (touch.hovered) {
       hot_input_ = static_cast<std::int64_t>(i);
-      tip(input_text(lab.session(), script[i]) + "\n" + clock_text(script[i].at_us));
+      tip(input_text(document.session(), script[i]) + "\n" + clock_text(script[i].at_us));
     }
     if (touch.pressed) pressed = static_cast<std::int64_t>(i);
   }
   return pressed;
 }
 
-void SpaceTime::wheel(Lab& lab) {
+void SpaceTime::wheel(RunDocument& document) {
   const ImGuiIO& io = ImGui::GetIO();
   if (!hovered_ || (io.MouseWheel == 0 && io.MouseWheelH == 0)) return;
   view_->turn_wheel(io.MouseWheel, io.MouseWheelH, io.KeyShift,
                     (io.MousePos.x - plot_.x) / plot_.w);
-  lab.touched_s = lab.now_s;
+  document.touched_s = document.now_s;
 }
 
 // On the logical axis the scrubber stands after all that is within its number.
-void SpaceTime::scrub_to(Lab& lab, float x) const {
+void SpaceTime::scrub_to(RunDocument& document, float x) const {
   const double at = std::clamp(at_of(x), 0.0, view_->end);
-  lab.playing = false;
+  document.playing = false;
   if (view_->axis == Axis::real) {
-    if (static_cast<Time>(at) != lab.timeline->cursor_us()) lab.seek_time(static_cast<Time>(at));
+    if (static_cast<Time>(at) != document.timeline->cursor_us()) document.seek_time(static_cast<Time>(at));
     return;
   }
-  const Trace& trace = lab.timeline->trace();
+  const Trace& trace = document.timeline->trace();
   const EventIndex event =
       std::max(trace.first(), index_.last_within(static_cast<std::int32_t>(std::floor(at * 2))));
   if (event >= trace.size()) return;
-  if (trace[event].step != lab.timeline->cursor_step() ||
-      lab.timeline->cursor_us() != lab.session().now_us()) {
-    lab.seek_step(trace[event].step);
+  if (trace[event].step != document.timeline->cursor_step() ||
+      document.timeline->cursor_us() != document.session().now_us()) {
+    document.seek_step(trace[event].step);
   }
 }
 
-void SpaceTime::click(Lab& lab) {
-  const EventIndex at = comparable_event(lab, event_near(lab, ImGui::GetIO().MousePos));
-  const EventPair pair{lab.selected_event, at};
-  if (lab.views.can_compare(pair)) {
-    lab.compared_events = lab.compared_events.second == at ? EventPair{} : pair;
+void SpaceTime::click(RunDocument& document) {
+  const EventIndex at = comparable_event(document, event_near(document, ImGui::GetIO().MousePos));
+  const EventPair pair{document.selected_event, at};
+  if (document.views.can_compare(pair)) {
+    document.compared_events = document.compared_events.second == at ? EventPair{} : pair;
   } else if (at != no_event) {
-    lab.selected_event = lab.selected_event == at ? no_event : at;
-    const NodeId node = lab.timeline->trace()[at].node;
-    if (node != nobody) lab.selected_node = node;
-  } else if (lab.selected_event != no_event) {
-    lab.selected_event = no_event;
+    document.selected_event = document.selected_event == at ? no_event : at;
+    const NodeId node = document.timeline->trace()[at].node;
+    if (node != nobody) document.selected_node = node;
+  } else if (document.selected_event != no_event) {
+    document.selected_event = no_event;
   } else {
-    scrub_to(lab, ImGui::GetIO().MousePos.x);
+    scrub_to(document, ImGui::GetIO().MousePos.x);
   }
 }
 
-void SpaceTime::act(Lab& lab) {
+void SpaceTime::act(RunDocument& document) {
   const ImGuiIO& io = ImGui::GetIO();
-  press_rows(lab);
-  lab.controls.add("scrubber", track_);
+  press_rows(document);
+  document.controls.add("scrubber", track_);
   ImGui::SetCursorScreenPos({plot_.x - px(10), plot_.y - px(26)});
   // Flags and branches lie on it. Only there: such an item takes no press before it has been
   // hovered for a frame, and a finger, a pen or a pointer that jumped has never hovered.
@@ -202,29 +202,29 @@ void SpaceTime::act(Lab& lab) {
   ImGui::InvisibleButton("##space-time",
                          {plot_.w + px(20), track_.bottom() + px(10) - plot_.y + px(26)});
   hovered_ = ImGui::IsItemHovered();
-  hot_ = hovered_ && dragging_ == Drag::none ? event_near(lab, io.MousePos) : no_event;
+  hot_ = hovered_ && dragging_ == Drag::none ? event_near(document, io.MousePos) : no_event;
   hot_by_stamp_ = hot_ != no_event && stamp_at(io.MousePos) == hot_;
-  wheel(lab);
+  wheel(document);
   if (ImGui::IsItemActivated()) {
     pressed_at_ = io.MousePos;
     moved_ = false;
-    const float cursor = x_of(cursor_at(lab));
+    const float cursor = x_of(cursor_at(document));
     const bool on_track = io.MousePos.y > plot_.bottom() + px(6) || io.MousePos.y < plot_.y - px(4);
     const bool on_line =
-        hot_ == no_event && std::abs(io.MousePos.x - cursor) < px(lab.touch ? 16 : 6);
+        hot_ == no_event && std::abs(io.MousePos.x - cursor) < px(document.touch ? 16 : 6);
     dragging_ = on_track || on_line ? Drag::scrub : Drag::press;
-    if (dragging_ == Drag::scrub) lab.play(false);
+    if (dragging_ == Drag::scrub) document.play(false);
   }
   if (ImGui::IsItemActive() && dragging_ != Drag::none) {
     if (length(io.MousePos - pressed_at_) > px(4)) moved_ = true;
     if (dragging_ == Drag::press && moved_) dragging_ = view_->whole() ? Drag::scrub : Drag::pan;
-    if (dragging_ == Drag::scrub) scrub_to(lab, io.MousePos.x);
+    if (dragging_ == Drag::scrub) scrub_to(document, io.MousePos.x);
     if (dragging_ == Drag::pan)
       view_->pan(-static_cast<double>(io.MouseDelta.x / plot_.w) * view_->width());
   }
   if (ImGui::IsItemDeactivated()) {
-    if (dragging_ == Drag::press) click(lab);
-    if (dragging_ == Drag::scrub) lab.changed();
+    if (dragging_ == Drag::press) click(document);
+    if (dragging_ == Drag::scrub) document.changed();
     dragging_ = Drag::none;
   }
   if (hovered_ && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left) && hot_ == no_event)
@@ -232,14 +232,14 @@ void SpaceTime::act(Lab& lab) {
 }
 
 // A node's name is clicked to select it and dragged to another line.
-void SpaceTime::press_rows(Lab& lab) {
+void SpaceTime::press_rows(RunDocument& document) {
   if (shows_clients_ || pitch_ < px(13) || view_->node_count > detailed_nodes_max) return;
   const std::vector<NodeId> order = view_->order;
   const float h = std::min(pitch_, px(34));
   for (const NodeId id : order) {
-    const NodeShown& node = lab.moment.nodes[static_cast<std::size_t>(id.value)];
+    const NodeShown& node = document.moment.nodes[static_cast<std::size_t>(id.value)];
     const float y = y_of(id);
-    const Touch touch = touch_area(lab.controls, "line." + node.name,
+    const Touch touch = touch_area(document.controls, "line." + node.name,
                                    {whole_.x + px(6), y - h / 2, plot_.x - whole_.x - px(18), h});
     if (touch.hovered && dragging_ == Drag::none) tip(t("Click to inspect, drag to reorder"));
     if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, px(6))) {
@@ -247,9 +247,9 @@ void SpaceTime::press_rows(Lab& lab) {
       dragged_row_ = id;
       const float line = (ImGui::GetIO().MousePos.y - plot_.y) / pitch_;
       view_->move(id, static_cast<std::int32_t>(std::floor(line)));
-      lab.touched_s = lab.now_s;
+      document.touched_s = document.now_s;
     } else if (touch.pressed && dragging_ != Drag::row) {
-      lab.selected_node = lab.selected_node == id ? nobody : id;
+      document.selected_node = document.selected_node == id ? nobody : id;
     }
   }
   if (dragging_ == Drag::row && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) dragging_ = Drag::none;

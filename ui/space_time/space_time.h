@@ -8,40 +8,40 @@
 
 #include "ui/space_time/drawing.h"
 #include "ui/toolkit/inputs.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
 class SpaceTime : private SpaceTimeDrawing {
  public:
-  void frame(Lab& lab, const Rect& rect);
+  void frame(RunDocument& document, const Rect& rect);
   bool moving() const { return dragging_ != Drag::none || (!shows_clients_ && locks_.running()); }
 
  private:
   enum class Drag : std::uint8_t { none, scrub, pan, press, row };
   // space_time.cpp: what a person does
-  void act(Lab& lab);
-  void press_rows(Lab& lab);
-  std::int64_t touched_flag(Lab& lab);
-  void go_to_flag(Lab& lab, std::size_t index);
-  std::int64_t touched_input(Lab& lab);
-  void wheel(Lab& lab);
-  void scrub_to(Lab& lab, float x) const;
-  void click(Lab& lab);
+  void act(RunDocument& document);
+  void press_rows(RunDocument& document);
+  std::int64_t touched_flag(RunDocument& document);
+  void go_to_flag(RunDocument& document, std::size_t index);
+  std::int64_t touched_input(RunDocument& document);
+  void wheel(RunDocument& document);
+  void scrub_to(RunDocument& document, float x) const;
+  void click(RunDocument& document);
   EventIndex stamp_at(ImVec2 mouse) const;
   EventIndex event_near(const Scene& scene, ImVec2 mouse) const;
   void explain(const Scene& scene);
 
   // header.cpp
-  void draw_header(Lab& lab);
+  void draw_header(RunDocument& document);
   void draw_shades(float x, float right, float baseline) const;
-  void rows_menu(Lab& lab);
+  void rows_menu(RunDocument& document);
   void place_menu() const;
 
   // branches.cpp
-  void draw_branches(Lab& lab);
-  void branches_menu(Lab& lab);
-  void rename_field(Lab& lab, const Rect& area, const std::string& name);
+  void draw_branches(RunDocument& document);
+  void branches_menu(RunDocument& document);
+  void rename_field(RunDocument& document, const Rect& area, const std::string& name);
 
   Drag dragging_ = Drag::none;
   bool moved_ = false;

@@ -82,16 +82,16 @@ TimeRange time_range(const Scene& scene) {
   if (scene.is_live()) {
     constexpr Time stage_window_s = 30;  // of playback
     const Time window_us =
-        scene.on_closing_stage()
+        scene.stage.is_simplified
             ? std::min(live_plot_window_us, stage_window_s * scene.scenario.speed_ppm)
             : live_plot_window_us;
     const Time to_us = std::max(scene.timeline->cursor_us(), window_us);
     return {static_cast<double>(to_us - window_us), static_cast<double>(to_us)};
   }
-  if (scene.guide.open) return {0, static_cast<double>(lesson_length_us(scene))};
+  if (scene.stage.follows_lesson()) return {0, static_cast<double>(lesson_length_us(scene))};
   const TimeView& view = scene.time_view;
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
-  const bool follows = !scene.challenge.open && view.axis == Axis::real && view.end == until_us &&
+  const bool follows = !scene.stage.is_simplified && view.axis == Axis::real && view.end == until_us &&
                        view.node_count > 0;
   return follows ? TimeRange{view.from, view.to} : TimeRange{0, until_us};
 }
@@ -100,7 +100,7 @@ TimeRange time_range(const Scene& scene) {
 double rate_window_us(const Scene& scene) {
   const TimeRange range = time_range(scene);
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
-  return (scene.guide.open && !scene.is_live() ? until_us : range.to_us - range.from_us) /
+  return (scene.stage.follows_lesson() && !scene.is_live() ? until_us : range.to_us - range.from_us) /
          rate_windows;
 }
 

@@ -33,6 +33,8 @@ bool is_shown(const Workspace& workspace) {
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
   if (is_shown(workspace) && workspace.checker.shown == kind) return;
   if (!task.result) return workspace.say_toast(task.error, Tone::bad);
+  if (!task.of_found && !is_of_this_run(workspace, kind))
+    return workspace.say_toast(phrase("A check has finished, but its result is out of date."));
   const PropertyStatus standing = task.result->standing;
   workspace.say_toast(task.result->headline + ".", standing == PropertyStatus::violated ? Tone::bad
                                                    : standing == PropertyStatus::holds
@@ -66,12 +68,29 @@ void begin(Workspace& workspace, JobRequest request) {
   if (!workspace.host.jobs)
     return workspace.say_toast(
         phrase("Checks need Web Workers, which this browser does not support."), Tone::bad);
+  if (!workspace.code_error.empty()) {
+    if (!is_shown(workspace)) workspace.say_toast(phrase("The code has an error"), Tone::bad);
+    return;
+  }
   CheckerTask& task = workspace.checker.task(kind);
   task = {};
   task.asked_on = workspace.timeline->branch();
   task.job = JobHandle(*workspace.host.jobs, write_job(request));
   task.request = std::move(request);
   workspace.checker.shown = kind;
+}
+
+bool has_current_answer(const Workspace& workspace, JobKind kind) {
+  const CheckerTask& task = workspace.checker.task(kind);
+  return (task.job.is_running() || task.result) && is_of_this_run(workspace, kind);
+}
+
+// Whether the open panel lacks a verdict about the current code and setup.
+bool needs_verifying(const Workspace& workspace) {
+  if (!workspace.host.jobs || has_current_answer(workspace, workspace.checker.shown)) return false;
+  const bool was_cancelled = workspace.checker.task(JobKind::verify).cancelled &&
+                             is_of_this_run(workspace, JobKind::verify);
+  return !was_cancelled && !has_current_answer(workspace, JobKind::verify);
 }
 
 }  // namespace
@@ -112,12 +131,11 @@ void toggle_checks(Workspace& workspace) {
 }
 
 void toggle_verify(Workspace& workspace) {
+  if (is_shown(workspace) && !workspace.editing && needs_verifying(workspace))
+    return start_check(workspace, JobKind::verify);
   toggle_checks(workspace);
   if (!is_shown(workspace) || !workspace.host.jobs) return;
-  const CheckerTask& task = workspace.checker.task(JobKind::verify);
-  const bool is_current =
-      (task.job.is_running() || task.result) && is_of_this_run(workspace, JobKind::verify);
-  if (workspace.checker.shown == JobKind::verify && !is_current)
+  if (workspace.checker.shown == JobKind::verify && !has_current_answer(workspace, JobKind::verify))
     start_check(workspace, JobKind::verify);
 }
 
@@ -151,6 +169,7 @@ JobRequest request_for(const Workspace& workspace, JobKind kind) {
 }
 
 bool is_of_this_run(const Workspace& workspace, JobKind kind) {
+  if (!workspace.code_error.empty()) return false;
   return workspace.checker.task(kind).request.scenario.setup ==
          request_for(workspace, kind).scenario.setup;
 }

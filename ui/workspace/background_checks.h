@@ -64,7 +64,8 @@ void follow_checks(Workspace& workspace);
 // The run that a job of this kind is about: the one that is open or, where all runs are asked for
 // and that one goes by hand, the one it was made from.
 JobRequest request_for(const Workspace& workspace, JobKind kind);
-// Whether the last answer is of what would be asked now.
+// Whether the last job of this kind is about the current code and setup. No job is while the
+// editor's text has an error.
 bool is_of_this_run(const Workspace& workspace, JobKind kind);
 
 bool is_checking(const Workspace& workspace);
@@ -73,9 +74,10 @@ bool is_checking(const Workspace& workspace);
 void toggle_checks(Workspace& workspace);
 
 // Opens the panel and verifies the scenario, unless the panel already has that result. If the panel
-// is open, this closes it.
+// is open and up to date, this closes it.
 void toggle_verify(Workspace& workspace);
 
+// Starts nothing while the editor's text has an error, because the run has the previous code.
 void start_check(Workspace& workspace, JobKind kind);
 // Model-checks the small setup of the open scenario's protocol.
 void start_small_check(Workspace& workspace);

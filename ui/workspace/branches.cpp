@@ -3,11 +3,11 @@
 
 #include "core/scenario/registry.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
-void Lab::switch_branch(BranchId id) {
+void RunDocument::switch_branch(BranchId id) {
   if (id == timeline->branch()) return;
   if (timeline->find_branch(id) == nullptr) return;
   playing = false;
@@ -22,7 +22,7 @@ void Lab::switch_branch(BranchId id) {
   changed();
 }
 
-void Lab::name_branch(BranchId id, std::string name) {
+void RunDocument::name_branch(BranchId id, std::string name) {
   constexpr std::size_t letters_most = 60;
   const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\n'; };
   while (!name.empty() && blank(name.back())) name.pop_back();
@@ -36,7 +36,7 @@ void Lab::name_branch(BranchId id, std::string name) {
   touched_s = now_s;
 }
 
-void Lab::delete_branch(BranchId id) {
+void RunDocument::delete_branch(BranchId id) {
   const BranchInfo* found = timeline->find_branch(id);
   if (found == nullptr) return;
   const std::string name = found->name;
@@ -68,7 +68,7 @@ void Lab::delete_branch(BranchId id) {
   say_toast(phrase("Deleted: {}.", {branch_name(name)}));
 }
 
-void Lab::show_bad_event(std::size_t property) {
+void RunDocument::show_bad_event(std::size_t property) {
   const auto& properties = timeline->head().properties();
   if (property >= properties.size()) return;
   const PropertyState& state = properties[property];
@@ -84,11 +84,11 @@ void Lab::show_bad_event(std::size_t property) {
   seek_step(std::max(timeline->trace()[event].step, state.first_step));
 }
 
-void Lab::ask_what_if(std::size_t property) {
+void RunDocument::ask_what_if(std::size_t property) {
   what_if.start(timeline->head(), property, generation, timeline->branch());
 }
 
-void Lab::try_change(const WhatIf::Change& change, Time at_us) {
+void RunDocument::try_change(const WhatIf::Change& change, Time at_us) {
   const std::string name = change.words;
   const Setup setup = change.setup;  // what asks may be forgotten on the way
   const Status done = restart_with(setup);
@@ -98,7 +98,7 @@ void Lab::try_change(const WhatIf::Change& change, Time at_us) {
 }
 
 // Questions go on while nothing else needs the time.
-void Lab::continue_questions() {
+void RunDocument::continue_questions() {
   constexpr double budget_ms = 5;
   comparison.advance(*timeline, budget_ms);
   if (what_if.asked() && !what_if.fits(timeline->head(), generation, timeline->branch()))

@@ -8,7 +8,6 @@
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -59,6 +58,13 @@ void look_ahead(Timeline& timeline) {
   }
 }
 
+bool is_code_template(std::string_view name) {
+  const auto lists = [&](const auto& names) {
+    return std::find(names.begin(), names.end(), name) != names.end();
+  };
+  return name == "new" || name == "lesson" || lists(script::twins) || lists(script::designs);
+}
+
 }  // namespace
 
 const std::string* code_of(const Scene& scene) {
@@ -74,11 +80,13 @@ bool has_twin(const Scene& scene) {
 bool shows_code(const Scene& scene) { return scene.coding && code_of(scene) != nullptr; }
 
 Status change_code(Workspace& workspace, const std::string& source, CodeChange change) {
-  if (workspace.challenge.open && change == CodeChange::typed)
-    return change_attempt_code(workspace, source);
   bool lost = false;
   const Result<Scenario> scenario = changed_scenario(workspace, source, change, lost);
-  if (!scenario) return scenario.failure();
+  const auto refuse = [&](const Error& error) {
+    if (change == CodeChange::typed) workspace.code_error = error.text;
+    return error;
+  };
+  if (!scenario) return refuse(scenario.failure());
   const bool stays = change != CodeChange::begun;
   const Time looking_us = stays ? workspace.timeline->cursor_us() : 0;
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
@@ -87,8 +95,8 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   const bool plays_on = stays && workspace.playing && workspace.is_live();
   const Status done = stays && change == CodeChange::typed
                           ? workspace.replace_run(scenario.value(), lost)
-                          : workspace.start(scenario.value());
-  if (!done) return done;
+                          : workspace.start(scenario.value(), to::Design{});
+  if (!done) return refuse(done.failure());
   if (lost)
     workspace.say_toast(
         phrase("The scenario in the code has replaced this run. Undo brings it back."));
@@ -98,18 +106,17 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   else
     workspace.seek_time(heading ? heading->to_us : looking_us);
   workspace.playing = plays_on && workspace.is_live();
-  if (change != CodeChange::typed) {
-    workspace.coding = true;
-    workspace.sheet = Sheet::lesson;
-    workspace.hints.shown = false;
-  }
   workspace.touched_s = workspace.now_s;
   workspace.changed();
   return Done{};
 }
 
 Status write_code(Workspace& workspace, std::string_view what) {
-  if (what == "close") return workspace.coding = false, Done{};
+  if (what == "close") {
+    if (workspace.coding) workspace.screen->show_editor(workspace, false);
+    return Done{};
+  }
+  const bool is_template = !what.empty();
   const std::string* code = what.empty() ? code_of(workspace) : nullptr;
   if (what.empty() && code == nullptr) {
     if (!has_twin(workspace))
@@ -117,17 +124,14 @@ Status write_code(Workspace& workspace, std::string_view what) {
           phrase("This protocol exists only in C++. The lease lock, two-phase commit, Raft and "
                  "gossip have JavaScript versions.")};
     what = workspace.session().protocol().name;
-  } else if (!what.empty() && what != "new" && what != "lesson" && what != "checkout") {
+  } else if (is_template && !is_code_template(what)) {
     return Error{phrase("There is no code \"{}\"; expected new, checkout, lesson or close.",
                         {what.substr(0, 60)})};
   }
   workspace.overlay = Overlay::none;
   if (workspace.host.edit_code) {
-    if (code != nullptr) {
-      workspace.coding = true;
-      workspace.sheet = Sheet::lesson;
-    }
-    workspace.host.edit_code(std::string(what));
+    if (code != nullptr) workspace.screen->show_editor(workspace, true);
+    workspace.host.edit_code((is_template ? "begin:" : "") + std::string(what));
   } else if (what == "lesson" || !workspace.host.code_to_begin_with) {
     return Error{
         phrase("The code editor and its lesson are only in the web app. Run netsplit new "

@@ -31,7 +31,7 @@ enum class CodeChange : std::uint8_t {
 // Errors: what is wrong in the source, or does not fit the run; nothing changes then.
 Status change_code(Workspace& workspace, const std::string& source, CodeChange change);
 
-// Commands. `code` takes "new", "lesson", "close", or nothing for the protocol that is open.
+// Commands. `code` takes the name of a template, "close", or nothing for the open protocol.
 Status write_code(Workspace& workspace, std::string_view what);
 Status list_handler(Workspace& workspace, std::string_view handler);
 Status go_to_event(Workspace& workspace, std::string_view number);

@@ -4,7 +4,7 @@
 
 #include "core/base/names.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/closing_stage.h"
+#include "ui/workspace/challenge_progress.h"
 #include "ui/workspace/free_play.h"
 #include "ui/workspace/live.h"
 
@@ -64,10 +64,8 @@ Status set_parameter(Workspace& w, std::string_view argument) {
   if (info == nullptr) return Error{phrase("There is no parameter \"{}\".", {name.substr(0, 60)})};
   const auto value = parse_parameter(*info, text);
   if (!value) return value.failure();
-  if (!w.on_closing_stage()) return w.set_parameter(*info, value.value()), Done{};
-  Setup setup = w.timeline->setup();
-  set_setting(setup, *info, value.value());
-  return restart_closing_stage(w, std::move(setup));
+  w.set_parameter(*info, value.value());
+  return Done{};
 }
 
 // --- The space-time diagram, branches, properties ------------------------------------------------
@@ -233,7 +231,7 @@ Status fire_timer(Workspace& w, std::string_view argument) {
   if (!id) return id.failure();
   Input input = on_nodes(Action::fire, 0, {id.value()});
   input.name = timer;
-  return w.push(std::move(input)), Done{};
+  return w.apply(std::move(input)), Done{};
 }
 Status send_request(Workspace& w, std::string_view argument) {
   const auto [name, request] = parts_of(argument);
@@ -318,20 +316,25 @@ Status choose_text_size(Workspace& w, std::string_view argument) {
   return Done{};
 }
 
-static Status open_start_page(Workspace& w, StartPage page) {
-  w.playing = false;
-  w.home_behind = w.shows_home();
-  w.overlay = Overlay::start;
-  w.start_page = page;
+Status show_start(Workspace& w, std::string_view argument) {
+  if (argument.empty() || argument == "ways") {
+    if (w.screen->kind() != ScreenKind::home) w.go_to(to::Home{});
+    return Done{};
+  }
+  const Result<CatalogueSection> section = catalogue_section_named(argument);
+  if (!section) return section.failure();
+  w.go_to(to::Catalogue{section.value()});
   return Done{};
 }
 
-Status show_start(Workspace& w, std::string_view argument) {
-  const auto at = std::find(start_page_names.begin(), start_page_names.end(), argument);
-  if (argument.empty()) return open_start_page(w, StartPage::ways);
-  if (at == start_page_names.end())
-    return Error{phrase("There is no page \"{}\".", {argument.substr(0, 60)})};
-  return open_start_page(w, static_cast<StartPage>(at - start_page_names.begin()));
+Status open_lab(Workspace& w, std::string_view) {
+  return w.embeds_lesson ? Done{} : w.show_run_on(ScreenKind::lab);
+}
+
+Status return_to_challenge_or_export(Workspace& w, std::string_view argument) {
+  if (argument != "export") return w.show_run_on(ScreenKind::challenge);
+  export_progress(w);
+  return Done{};
 }
 
 Status play_freely(Workspace& w, std::string_view what) {
@@ -343,7 +346,6 @@ Status play_freely(Workspace& w, std::string_view what) {
   if (comma != what.npos) start_from_one_node(made.value(), what.substr(comma + 1));
   const Status started = w.start(made.value());
   if (!started) return started;
-  w.changed();
   // The next thing to do with a single node is to add the others.
   if (comma != what.npos) return edit(w, "nodes");
   begin_playground(w);
@@ -368,6 +370,7 @@ Status embed(Workspace& w, std::string_view argument) {
   w.embeds_lesson = argument == "lesson";
   w.hints.shown = false;
   w.embedded = true;
+  if (w.screen->kind() == ScreenKind::playground && !w.has_exercise()) w.go_to(to::Lab{});
   return Done{};
 }
 
@@ -376,11 +379,12 @@ Status set_motion(Workspace& w, std::string_view argument) {
   return w.reduced_motion = argument == "reduced", Done{};
 }
 
-Status toggle_library(Workspace& w, std::string_view) {
-  if (w.overlay != Overlay::start || w.start_page != StartPage::library)
-    return open_start_page(w, StartPage::library);
-  w.close_overlay();
-  return Done{};
+Status show_catalogue(Workspace& w, std::string_view) {
+  return w.screen->kind() == ScreenKind::catalogue ? return_to_run(w, {}) : show_start(w, "topics");
+}
+
+Status return_to_run(Workspace& w, std::string_view) {
+  return w.run_screen ? w.show_run_on(*w.run_screen) : show_start(w, {});
 }
 
 Status edit(Workspace& w, std::string_view argument) {

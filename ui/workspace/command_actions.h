@@ -59,14 +59,19 @@ Status choose_reading_pace(Workspace& w, std::string_view argument);
 // Plays from here on and films it.
 Status record(Workspace& w, std::string_view);
 Status choose_text_size(Workspace& w, std::string_view argument);
-// One of start_page_names; "" is the first.
+// The first screen, or with an argument that section of the catalogue.
 Status show_start(Workspace& w, std::string_view argument);
 Status play_freely(Workspace& w, std::string_view what);
 Status save_picture(Workspace& w, std::string_view argument);
 Status set_system_theme(Workspace& w, std::string_view argument);
 Status embed(Workspace& w, std::string_view argument);
 Status set_motion(Workspace& w, std::string_view argument);
-Status toggle_library(Workspace& w, std::string_view);
+// Opens the catalogue, or returns from it.
+Status show_catalogue(Workspace& w, std::string_view);
+// Shows the open run on the screen where it was left.
+Status return_to_run(Workspace& w, std::string_view);
+Status open_lab(Workspace& w, std::string_view);
+Status return_to_challenge_or_export(Workspace& w, std::string_view argument);
 Status edit(Workspace& w, std::string_view argument);
 Status edit_parameter(Workspace& w, std::string_view argument);
 Status select_tool(Workspace& w, std::string_view argument);
@@ -98,7 +103,7 @@ template <Action action>
 Status on_node(Workspace& w, std::string_view argument) {
   const auto id = node_called(w, argument);
   if (!id) return id.failure();
-  w.push(on_nodes(action, 0, {id.value()}));
+  w.apply(on_nodes(action, 0, {id.value()}));
   return Done{};
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "ui/text/translation.h"
-#include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -75,13 +74,20 @@ const Command* find_command(std::string_view name, std::string_view argument) {
     return each.act != nullptr && each.name == name && each.argument == argument;
   });
   if (exact != all.end()) return &*exact;
+  // A template of `code` opens a run of its own, so it does not depend on the open one.
+  if (name == "code" && !argument.empty()) return find_command(name, "new");
   const auto named = std::find_if(all.begin(), all.end(), [&](const Command& each) {
     return each.act != nullptr && each.name == name;
   });
   return named == all.end() ? nullptr : &*named;
 }
 
-bool works_in(CommandViews view, std::string_view name) {
+bool works_on(ScreenKind screen, std::string_view name) {
+  if (screen == ScreenKind::lab || screen == ScreenKind::design) return true;
+  std::uint8_t view = in_pages;
+  if (screen == ScreenKind::lesson) view = in_lesson;
+  if (screen == ScreenKind::playground) view = in_playground;
+  if (screen == ScreenKind::challenge) view = in_challenge;
   name = name.substr(0, name.find(':'));
   for (const Command& command : commands()) {
     if (command.name == name) return (command.views & view) != 0;
@@ -133,6 +139,7 @@ void press_keys(Workspace& workspace, bool control) {
     if (command.act == nullptr || !is_available(workspace, command)) continue;
     const auto pressed = [&](const Key& key) { return key.control == control && is_pressed(key); };
     if (!std::any_of(command.keys.begin(), command.keys.end(), pressed)) continue;
+    if (!works_on(workspace.screen->kind(), command.name)) continue;
     workspace.command(command.name, command.argument);
     return;
   }
@@ -141,14 +148,21 @@ void press_keys(Workspace& workspace, bool control) {
 void Workspace::command(std::string_view name, std::string_view argument) {
   split_call(name, argument);
   touched_s = now_s;
-  if (guide.open && !works_in(on_closing_stage() ? in_closing_stage : in_lesson_steps, name)) {
-    if (embeds_lesson) return;  // it has no lab
-    open_lab();
+  if (const std::optional<Status> done = screen->command(*this, name, argument)) {
+    if (!*done) say_toast(done->error_phrase(), Tone::bad);
+    return;
   }
-  if (challenge.open && intercept_command(*this, name, argument)) return;
   const Command* found = find_command(name, argument);
   if (found == nullptr)
     return say_toast(phrase("There is no command \"{}\".", {name.substr(0, 60)}), Tone::bad);
+  if (!works_on(screen->kind(), name)) {
+    if (embeds_lesson) return;  // it has no lab
+    const ScreenKind before = screen->kind();
+    const ScreenKind lab = ScreenKind::lab;
+    if (!show_run_on(is_page(before) ? run_screen.value_or(lab) : lab)) go_to(to::Lab{});
+    if (screen->kind() != before) command(name, argument);
+    return;
+  }
   if (!is_available(*this, *found))
     return say_toast(phrase("This is a recording of real programs. You can replay it, but you "
                             "cannot inject faults, change its setup or run checks."),

@@ -13,6 +13,7 @@
 #include "core/base/result.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/icons.h"
+#include "ui/workspace/screen.h"
 
 namespace netsplit::ui {
 
@@ -32,15 +33,14 @@ struct Key {
   explicit operator bool() const { return key != ImGuiKey_None || sign != 0; }
 };
 
-// The views besides the lab in which a command works. Any other view gives way to the lab first.
+// The screens besides the lab and the design screen on which a command works. Any other screen
+// gives way to the lab first.
 enum CommandViews : std::uint8_t {
-  in_lesson_steps = 1,
-  in_closing_stage = 2,
+  in_lesson = 1,
+  in_playground = 2,
   in_challenge = 4,
-  in_first_screen = 8,
-  in_lesson = in_lesson_steps | in_closing_stage,
-  in_staged_views = in_lesson | in_challenge,
-  in_all_views = in_staged_views | in_first_screen,
+  in_pages = 8,  // home, catalogue and history
+  in_all_views = in_lesson | in_playground | in_challenge | in_pages,
 };
 
 struct Command {
@@ -58,7 +58,6 @@ struct Command {
   Text key_does = nullptr;  // in the list of keys; commands that share it are one line
   bool in_palette = true;   // if it has a title
   std::uint8_t views = 0;   // CommandViews; the first row of a name decides for all its rows
-  std::string_view challenge_action = {};  // what the challenge view does instead
 };
 
 std::span<const Command> commands();
@@ -67,7 +66,7 @@ std::span<const Command> commands();
 const Command* find_command(std::string_view name, std::string_view argument = {});
 
 // Takes a name, or "name:argument". False for an unknown command.
-bool works_in(CommandViews view, std::string_view name);
+bool works_on(ScreenKind screen, std::string_view name);
 
 // Whether the command applies to the open run. Buttons, menus, the palette and the keys offer only
 // the commands that do.

@@ -4,21 +4,21 @@
 #include "core/library/library.h"
 #include "core/run/random_requests.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 #include "ui/workspace/lesson_edit.h"
 #include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
 
 namespace netsplit::ui {
 
-Scenario Lab::edited() const {
+Scenario RunDocument::edited() const {
   Scenario all = scenario;
   all.setup = timeline->setup();
   if (!writes_lesson()) remember_original(all, scenario);
   return all;
 }
 
-void Lab::add_lesson_step() {
+void RunDocument::add_lesson_step() {
   playing = false;
   Scenario changed = edited();
   if (lesson.left && &original_of(scenario) == find_scenario(scenario.id)) {
@@ -42,21 +42,21 @@ void Lab::add_lesson_step() {
   if (!done) say_toast(done.error_phrase(), Tone::bad);
 }
 
-UndoState Lab::work() const {
+UndoState RunDocument::work() const {
   const bool at_step = timeline->cursor_us() == session().now_us();
   return {edited(), opened, timeline->branch(), timeline->cursor_us(),
           at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1, document};
 }
 
 // The branch that was just made has a scenario of its own.
-void Lab::own_scenario(Scenario own) {
+void RunDocument::own_scenario(Scenario own) {
   keep_scenario();
   scenario_owner = timeline->branch();
   side_runs[scenario_owner] = {own, -1, 0, 1};
   scenario = std::move(own);
 }
 
-Status Lab::edit(Scenario changed) {
+Status RunDocument::edit(Scenario changed) {
   const Time looking_us = timeline->cursor_us();
   UndoState was = work();
   if (!writes_lesson()) remember_original(changed, scenario);
@@ -88,7 +88,7 @@ Status Lab::edit(Scenario changed) {
   return Done{};
 }
 
-Status Lab::restart_with(const Setup& setup) {
+Status RunDocument::restart_with(const Setup& setup) {
   UndoState was = work();
   const Status done = timeline->restart(setup);
   if (!done) return done;
@@ -102,7 +102,7 @@ Status Lab::restart_with(const Setup& setup) {
 }
 
 // A run that differs in one thing, looked at where one looked before; the lesson goes on with it.
-Status Lab::vary(const Setup& setup) {
+Status RunDocument::vary(const Setup& setup) {
   const Time looking_us = timeline->cursor_us();
   LessonState told = lesson;
   const BranchInfo before = *timeline->find_branch(timeline->branch());
@@ -127,7 +127,7 @@ Status Lab::vary(const Setup& setup) {
   return Done{};
 }
 
-void Lab::set_seed(std::uint64_t seed) {
+void RunDocument::set_seed(std::uint64_t seed) {
   Setup setup = timeline->setup();
   if (setup.seed == seed) return;
   netsplit::set_seed(setup, seed);
@@ -136,7 +136,7 @@ void Lab::set_seed(std::uint64_t seed) {
             done ? Tone::plain : Tone::bad);
 }
 
-void Lab::set_parameter(const ParameterInfo& info, std::int64_t value) {
+void RunDocument::set_parameter(const ParameterInfo& info, std::int64_t value) {
   Setup setup = timeline->setup();
   if (setting_value(setup, info) == value) return;
   set_setting(setup, info, value);

@@ -70,7 +70,7 @@ void open_on_violation(Workspace& workspace) {
       std::any_of(scenario.expect.begin(), scenario.expect.end(),
                   [](const Expectation& one) { return one.standing == PropertyStatus::violated; });
   const bool is_finding = scenario.id.empty() && !scenario.playground && expects_violation;
-  if (!scenario.lesson.empty() || workspace.embedded || workspace.staged()) return;
+  if (!scenario.lesson.empty() || workspace.embedded || workspace.stage.is_simplified) return;
   if (!is_finding && !workspace.is_recording()) return;
   open_sequence(workspace);
   workspace.sequence.needs_violation = true;
@@ -78,7 +78,7 @@ void open_on_violation(Workspace& workspace) {
 
 void follow_sequence(Workspace& workspace) {
   SequenceState& sequence = workspace.sequence;
-  if (workspace.playing || workspace.staged()) sequence.is_open = false;
+  if (workspace.playing || workspace.stage.is_simplified) sequence.is_open = false;
   if (!sequence.is_open || workspace.pending_seek) return;
   const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
                                   workspace.timeline->head().setup().script.size()};

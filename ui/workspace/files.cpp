@@ -7,7 +7,6 @@
 #include "core/library/share_link_check.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/challenge_commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -39,7 +38,7 @@ void Workspace::save_bytes(const std::string& name, const std::string& bytes) {
 }
 
 void Workspace::save_scenario() {
-  save_bytes(file_stem() + ".json", write_scenario(shared_scenario()));
+  save_bytes(file_stem() + ".json", write_scenario(screen->link(*this).scenario));
 }
 
 static Result<std::string> png_of(const picture::Picture& drawn) {
@@ -74,52 +73,42 @@ void Workspace::keep() {
   if (!host.keep || embedded) return;
   note_finished_lesson();
   merge_progress_of_other_tabs();
-  if (const std::string address = lesson_address(); !address.empty()) {
-    saved.work = address;
-  } else {  // A run that no link holds is saved as the file that opens it.
-    const Result<std::string> link = encode_share_link(link_of_run());
-    saved.work = link ? link.value() : write_scenario(shared_scenario());
+  if (!is_page(screen->kind())) {
+    saved.work = screen->address(*this);
+    // A run that no link holds is saved as the file that opens it.
+    const ParsedAddress parsed = parse_address(saved.work).value();
+    if (parsed.screen && parsed.rest.empty())
+      saved.work = write_scenario(screen->link(*this).scenario);
   }
   host.keep(write_saved_session(saved));
 }
 
 void Workspace::copy_scenario() {
   if (!host.copy_text) return;
-  host.copy_text(write_scenario(shared_scenario()));
+  host.copy_text(write_scenario(screen->link(*this).scenario));
   say_toast(phrase("Copied the scenario as JSON."), Tone::good);
 }
 
-Scenario Workspace::shared_scenario() const {
-  return challenge.open ? shared_attempt(*this) : edited();
-}
-
-ShareLink Workspace::link_of_run() const {
-  ShareLink link;
-  link.scenario = shared_scenario();
-  if (challenge.open && challenge.shown != ChallengePlay::Shown::attempt) {
-    link.cursor_step = 0;
-    return link;
-  }
-  link.compared = compared;
-  link.cursor_us = timeline->cursor_us();
-  const bool at_step = timeline->cursor_us() == session().now_us();
-  link.cursor_step = at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1;
-  return link;
+void Workspace::copy_address() {
+  if (!host.copy_text) return say_toast(phrase("The share link is in the address bar."));
+  host.copy_text((host.page_address ? host.page_address() : "") + screen->address(*this));
+  say_toast(phrase("The address was copied."), Tone::good);
 }
 
 Result<std::string> Workspace::share_link() {
-  if (challenge.open) return encode_share_link(link_of_run());
+  if (ShareLink attempt = screen->link(*this); attempt.scenario.challenge)
+    return encode_share_link(attempt);
   // Not further than who opens the link compares, however often it is shared.
   const std::uint64_t steps = timeline->head().steps();
   if (!is_live()) timeline->run_ahead(compared_steps_max - std::min(steps, compared_steps_max));
-  ShareLink link = link_of_run();
+  ShareLink link = screen->link(*this);
   add_run_hash(link, timeline->head());
   return encode_share_link(link);
 }
 
 void Workspace::share() {
   if (is_live()) {  // the link covers the run as far as it was played
-    share_is_ready_ = true;
+    share_is_ready = true;
     return hand_out_link();
   }
   PendingSeek goal = pending_seek.value_or(PendingSeek{});
@@ -133,13 +122,14 @@ void Workspace::share() {
 }
 
 void Workspace::hand_out_link() {
-  if (!std::exchange(share_is_ready_, false)) return;
+  if (!std::exchange(share_is_ready, false)) return;
   const Result<std::string> link = share_link();
   if (!link) return say_toast(link.error_phrase(), Tone::bad);
-  last_link = link.value();
+  shared_link = link.value();
+  last_link = address_of_link(screen->kind(), screen_of_link(screen->link(*this)), shared_link);
   keep();
   link_due_s = 1e18;  // the address must keep the hash that this link carries
-  if (host.link_changed) host.link_changed(link.value());
+  if (host.link_changed) host.link_changed(last_link);
   if (host.copy_text) host.copy_text(link.value());
   say_toast(host.copy_text ? phrase("Share link copied. It reproduces this exact run.")
                            : phrase("The share link is in the address bar."),

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.h"
 #include "ui/analysis/job_handle.h"
@@ -18,12 +19,26 @@ struct Controls;
 // The places where a host can draw controls of its own.
 enum class HostSlot : std::uint8_t { first_screen, menu, share };
 
+struct SavedDesign {
+  std::string id;
+  std::string name;
+  std::string saved_at;  // in the user's language and time zone; may be empty
+};
+
 struct Host {
   std::function<void(const std::string&)> copy_text;
   std::function<void(const std::string& png)> copy_picture;
   std::function<void(const std::string&)> link_changed;  // the page writes it into its fragment
-  std::function<void()> other_run;            // the next such link is of another experiment
+  std::function<void()> other_run;            // the next such link gets a new entry in the history
   std::function<std::string()> page_address;  // before a link's "#"; may return ""
+  std::function<void()> go_back;
+  // Set by a host without a browser's Back button, which then gets one in the top bar.
+  std::function<bool()> can_go_back;
+  // The designs that the host's editor has saved, the latest first. `open_design` takes an id.
+  std::function<std::vector<SavedDesign>()> designs;
+  std::function<void(const std::string& id)> open_design;
+  std::function<void(const std::string& id)> download_design;
+  std::function<void(const std::string& id)> delete_design;
   std::function<void(bool)> record;           // films the window; false: saves what was filmed
   std::function<void(const std::string&)> open_url;  // in another tab, or in the browser
   std::function<void()> open_in_full;  // of a page in a frame: the same run in a page of its own
@@ -37,7 +52,7 @@ struct Host {
   // A page fetches what experiments and protocols say in German, and hands it to
   // App::take_translations; other programs carry it.
   std::function<void()> fetch_translations;
-  // A page opens its editor: on "new", "lesson", the twin of a protocol, or ("") the open script.
+  // A page opens its editor: on a template ("begin:NAME"), a protocol's twin, or ("") the open script.
   // What is written there goes to App::change_code. A desktop has the text to save as a file.
   std::function<void(const std::string& what)> edit_code;
   std::function<std::string(std::string_view what)> code_to_begin_with;

@@ -1,4 +1,4 @@
-// The lesson's commands. Each works in the lesson view and in the lab.
+// The lesson's commands in the lab. The lesson's own screen carries them out in its own way.
 #pragma once
 
 #include <cstddef>

@@ -140,11 +140,11 @@ void head_for(Scene& scene, std::size_t page, bool animated) {
 }  // namespace
 
 bool is_arriving(const Scene& scene) {
-  return scene.guide.open && scene.guide.reached != scene.lesson.page;
+  return scene.stage.subject == StageSubject::lesson_page && scene.guide.reached != scene.lesson.page;
 }
 
 bool is_guide_moving(const Scene& scene) {
-  return is_arriving(scene) || (scene.guide.open && scene.guide.goal.has_value());
+  return is_arriving(scene) || (scene.stage.subject == StageSubject::lesson_page && scene.guide.goal.has_value());
 }
 
 Time lesson_length_us(const Scene& scene) {
@@ -156,7 +156,7 @@ Time lesson_length_us(const Scene& scene) {
 
 void open_guide(Scene& scene, std::size_t page) {
   const LessonGuide before = std::exchange(scene.guide, {});
-  scene.guide.open = true;
+  scene.stage = {.is_simplified = true, .subject = StageSubject::lesson_page};
   const Timeline& timeline = *scene.timeline;
   if (before.closed_in == scene.opened) scene.guide.moves = before.moves;
   if (before.closed_in == scene.opened && before.branches_at_close == named_setups(timeline))
@@ -180,7 +180,8 @@ void close_guide(Scene& scene) {
   reset_for_new_run(scene);
   scene.lesson.page = page;
   scene.lesson.passed = page > scene.scenario.lesson.size() ? page - 1 : step_index(scene);
-  scene.guide.open = scene.playing = false;
+  scene.stage = {};
+  scene.playing = false;
   scene.guide.closed_in = scene.opened;
   scene.guide.branches_at_close = named_setups(*scene.timeline);
   std::erase_if(scene.lesson.truths,  // the lab would show them as soon as it asks

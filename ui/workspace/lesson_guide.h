@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -25,7 +24,6 @@ struct LessonGuide {
 
   using Branches = std::vector<std::pair<std::string, Setup>>;  // name and setup of each
 
-  bool open = false;
   std::size_t reached = 0;     // the last page whose moment the run has reached
   bool animated = false;       // the run plays to the lesson's page, and does not jump
   Moment shown;                // where the run freezes on the page `reached`
@@ -42,10 +40,6 @@ struct LessonGuide {
   Branches branches_at_close;
   std::uint64_t closed_in = 0;
   std::string term;            // the glossary entry that is open
-
-  // On a closing stage (closing_stage.h).
-  bool shows_answer = false;
-  std::set<std::int64_t> violated_with;  // values of the parameter
 };
 
 // Whether the run is on its way to the page's moment for the first time.

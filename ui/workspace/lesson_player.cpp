@@ -287,7 +287,7 @@ void show_task(Workspace& workspace) {
   // The lab shows the first step before its moment, and an earlier move would not be the task.
   if (workspace.timeline->cursor_us() < step->at_us) workspace.timeline->seek_time(step->at_us);
   if (task.input) {
-    workspace.push(*task.input);
+    workspace.apply(*task.input);
     return;
   }
   if (const ParameterInfo* info = find_setting(workspace.session().protocol(), task.parameter))
@@ -325,7 +325,7 @@ void stage(Workspace& workspace, std::size_t index) {
   if (!staging.when) workspace.timeline->seek_time(staging.at_us);
   workspace.pending_seek.reset();
   for (const Input& input : staging.then) {
-    if (!workspace.push(input)) return;
+    if (!workspace.apply(input)) return;
   }
 }
 

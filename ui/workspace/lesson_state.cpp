@@ -13,14 +13,14 @@ namespace netsplit::ui {
 LessonPage page_kind(const Scene& scene) {
   const std::size_t page = scene.lesson.page;
   const std::size_t steps = scene.scenario.lesson.size();
-  if (scene.on_closing_stage()) return LessonPage::closing_stage;
+  if (scene.stage.subject == StageSubject::exercise) return LessonPage::closing_stage;
   if (page == 0) return LessonPage::introduction;
   if (page <= steps) return LessonPage::step;
   return page == steps + 1 ? LessonPage::takeaway : LessonPage::recap;
 }
 
 std::size_t last_page(const Scene& scene) {
-  if (scene.on_closing_stage()) return 0;
+  if (scene.stage.subject == StageSubject::exercise) return 0;
   const bool ends_course = scene.scenario.id == course().back().scenario && !scene.embedded;
   return scene.scenario.lesson.size() + (ends_course ? 2 : 1);
 }
@@ -30,10 +30,10 @@ std::size_t step_index(const Scene& scene) {
 }
 
 const LessonStep* step_told(const Scene& scene) {
-  if (scene.on_closing_stage()) return &scene.scenario.playground->exercise->prompt;
+  if (scene.stage.subject == StageSubject::exercise) return &scene.scenario.playground->exercise->prompt;
   if (scene.scenario.lesson.empty() || scene.lesson.left) return nullptr;
   // The lab has no other pages than the steps.
-  if (scene.guide.open && page_kind(scene) != LessonPage::step) return nullptr;
+  if (scene.stage.follows_lesson() && page_kind(scene) != LessonPage::step) return nullptr;
   if (scene.lesson.varied == step_index(scene)) return &scene.lesson.varied_step;
   return &scene.scenario.lesson[step_index(scene)];
 }

@@ -88,16 +88,16 @@ NodeId awaited_node(const OpenRun& run, const Suggestion& suggestion) {
   return nobody;
 }
 
-void inject_suggestion_if_due(Lab& lab) {
-  const Suggestion* suggestion = waiting_suggestion(lab);
+void inject_suggestion_if_due(RunDocument& document) {
+  const Suggestion* suggestion = waiting_suggestion(document);
   if (suggestion == nullptr) return;
-  const NodeId node = awaited_node(lab, *suggestion);
+  const NodeId node = awaited_node(document, *suggestion);
   if (!suggestion->when.empty() && node == nobody) return;
-  lab.live.waiting.reset();
+  document.live.waiting.reset();
   std::vector<Input> faults = suggestion->then;
   if (suggestion->strike) faults.push_back(on_nodes(*suggestion->strike, 0, {node}));
   const Time for_us = suggestion->for_us;
-  for (Input& fault : faults) lab.push(std::move(fault), for_us);
+  for (Input& fault : faults) document.apply(std::move(fault), for_us);
 }
 
 bool has_violation_after(const OpenRun& run, std::uint64_t step) {
@@ -116,10 +116,10 @@ Result<Timeline> open_timeline(const Scenario& scenario) {
   return Timeline::open(scenario.setup, make_session, limits);
 }
 
-void begin_playground(Lab& lab) {
-  if (!lab.scenario.playground) return;
-  lab.seek_time(lab.scenario.playground->start_us);
-  lab.playing = !lab.reduced_motion;
+void begin_playground(RunDocument& document) {
+  if (!document.scenario.playground) return;
+  document.seek_time(document.scenario.playground->start_us);
+  document.playing = !document.reduced_motion;
 }
 
 bool can_generate(const OpenRun& run, Action generator) {
@@ -155,14 +155,14 @@ std::vector<Rate> offered_rates(const OpenRun& run, Action generator) {
   return rates;
 }
 
-void set_rate(Lab& lab, Action generator, Rate rate) {
-  const Rate before = rate_at_cursor(lab, generator);
+void set_rate(RunDocument& document, Action generator, Rate rate) {
+  const Rate before = rate_at_cursor(document, generator);
   if (rate == before) return;
-  const bool is_first = switches_so_far(lab, generator).empty();
+  const bool is_first = switches_so_far(document, generator).empty();
   const SharedGeneratorSpec spec =
-      is_first && generator == Action::chaos ? chaos_spec_of(lab.scenario) : SharedGeneratorSpec{};
-  if (lab.push(switch_input(generator, rate, spec)) && !before.is_on() && !lab.reduced_motion)
-    lab.play(true);
+      is_first && generator == Action::chaos ? chaos_spec_of(document.scenario) : SharedGeneratorSpec{};
+  if (document.apply(switch_input(generator, rate, spec)) && !before.is_on() && !document.reduced_motion)
+    document.play(true);
 }
 
 std::string suggestion_label(const OpenRun& run, std::size_t index) {
@@ -170,13 +170,13 @@ std::string suggestion_label(const OpenRun& run, std::size_t index) {
   return std::string(translated(run.scenario, run.scenario.playground->suggestions[index].title));
 }
 
-void take_suggestion(Lab& lab, std::size_t index) {
-  if (lab.live.waiting == index) return lab.live.waiting.reset();
-  lab.live.waiting = index;
-  const std::uint64_t from_step = lab.timeline->cursor_step();
-  inject_suggestion_if_due(lab);
-  lab.play(true);
-  follow_live(lab, from_step);  // the suggestion's own steps can violate a property
+void take_suggestion(RunDocument& document, std::size_t index) {
+  if (document.live.waiting == index) return document.live.waiting.reset();
+  document.live.waiting = index;
+  const std::uint64_t from_step = document.timeline->cursor_step();
+  inject_suggestion_if_due(document);
+  document.play(true);
+  follow_live(document, from_step);  // the suggestion's own steps can violate a property
 }
 
 bool stops_live_run(const OpenRun& run) {
@@ -185,12 +185,12 @@ bool stops_live_run(const OpenRun& run) {
   return run.is_live() && has_violation_after(run, run.timeline->cursor_step() - 1);
 }
 
-void follow_live(Lab& lab, std::uint64_t from_step) {
-  inject_suggestion_if_due(lab);
-  if (!lab.is_live() || !has_violation_after(lab, from_step)) return;
-  lab.play(false);
-  lab.live.stopped_step = lab.timeline->cursor_step();
-  if (lab.scenario.lesson.empty() && !lab.coding) lab.sheet = Sheet::lesson;
+void follow_live(RunDocument& document, std::uint64_t from_step) {
+  inject_suggestion_if_due(document);
+  if (!document.is_live() || !has_violation_after(document, from_step)) return;
+  document.play(false);
+  document.live.stopped_step = document.timeline->cursor_step();
+  if (document.scenario.lesson.empty() && !document.coding) document.sheet = Sheet::lesson;
 }
 
 bool is_paused_at_violation(const OpenRun& run) {
@@ -198,20 +198,20 @@ bool is_paused_at_violation(const OpenRun& run) {
          has_violation_after(run, 0);
 }
 
-void rewind_before_fault(Lab& lab) {
-  const Time second_us = lab.scenario.speed_ppm;
-  Time fault_us = lab.timeline->cursor_us() - 4 * second_us;
-  for (const AppliedInput& applied : lab.timeline->journal().inputs()) {
+void rewind_before_fault(RunDocument& document) {
+  const Time second_us = document.scenario.speed_ppm;
+  Time fault_us = document.timeline->cursor_us() - 4 * second_us;
+  for (const AppliedInput& applied : document.timeline->journal().inputs()) {
     const Action action = applied.input.action;
     const bool is_repair =
         action == Action::resume || action == Action::restart || action == Action::heal;
-    if (applied.step <= lab.timeline->cursor_step() && !is_repair && !is_switch(applied.input))
+    if (applied.step <= document.timeline->cursor_step() && !is_repair && !is_switch(applied.input))
       fault_us = applied.input.at_us;
   }
-  lab.playing = false;
-  lab.live.waiting.reset();
-  lab.seek_time(fault_us - second_us);
-  lab.changed();
+  document.playing = false;
+  document.live.waiting.reset();
+  document.seek_time(fault_us - second_us);
+  document.changed();
 }
 
 }  // namespace netsplit::ui

@@ -8,14 +8,14 @@
 #include <vector>
 
 #include "core/run/generator_switch.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
 // Opens a timeline that is open-ended if the scenario is a playground.
 Result<Timeline> open_timeline(const Scenario& scenario);
 // Skips the start-up of the open playground, and plays unless motion is reduced.
-void begin_playground(Lab& lab);
+void begin_playground(RunDocument& document);
 
 // `generator` is Action::traffic or Action::chaos.
 bool can_generate(const OpenRun& run, Action generator);
@@ -24,21 +24,21 @@ Rate rate_at_cursor(const OpenRun& run, Action generator);
 Rate default_rate(const OpenRun& run, Action generator);
 // The rates to choose from, in ascending order. They include the rate at the cursor.
 std::vector<Rate> offered_rates(const OpenRun& run, Action generator);
-void set_rate(Lab& lab, Action generator, Rate rate);
+void set_rate(RunDocument& document, Action generator, Rate rate);
 
 // The suggestion's title, or a notice that it is waiting.
 std::string suggestion_label(const OpenRun& run, std::size_t index);
 // Injects the suggestion's faults now, or as soon as a node has the state that it waits for. A
 // second call while it waits cancels it. Requires: the playground has this suggestion.
-void take_suggestion(Lab& lab, std::size_t index);
+void take_suggestion(RunDocument& document, std::size_t index);
 
 // For playback: whether the last step needs the attention of follow_live().
 bool stops_live_run(const OpenRun& run);
 // Acts on what playback has reached since `from_step`.
-void follow_live(Lab& lab, std::uint64_t from_step);
+void follow_live(RunDocument& document, std::uint64_t from_step);
 
 bool is_paused_at_violation(const OpenRun& run);
 // Goes back to just before the last fault that preceded the cursor.
-void rewind_before_fault(Lab& lab);
+void rewind_before_fault(RunDocument& document);
 
 }  // namespace netsplit::ui

@@ -6,7 +6,7 @@
 #include "core/base/time.h"
 #include "ui/analysis/message_label.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 namespace {
@@ -23,7 +23,7 @@ std::vector<NodeId> all_but(const Session& session, const std::vector<NodeId>& i
 
 }  // namespace
 
-bool Lab::push(Input input, Time for_us) {
+bool RunDocument::apply(Input input, Time for_us) {
   pending_seek.reset();
   input.at_us = timeline->cursor_us();
   input.by_hand = true;
@@ -46,90 +46,90 @@ bool Lab::push(Input input, Time for_us) {
   return true;
 }
 
-void Lab::cut_link(NodeId a, NodeId b, bool cut) {
+void RunDocument::cut_link(NodeId a, NodeId b, bool cut) {
   hints.cut = true;
-  push(on_link(cut ? Action::cut : Action::heal, 0, a, b));
+  apply(on_link(cut ? Action::cut : Action::heal, 0, a, b));
 }
 
-void Lab::heal_all() {
+void RunDocument::heal_all() {
   Input input;
   input.action = Action::heal;
-  push(input);
+  apply(input);
 }
 
-void Lab::toggle_pause(NodeId id) {
+void RunDocument::toggle_pause(NodeId id) {
   const bool paused = session().node_condition(id) == Condition::paused;
-  push(on_nodes(paused ? Action::resume : Action::pause, 0, {id}));
+  apply(on_nodes(paused ? Action::resume : Action::pause, 0, {id}));
 }
 
-void Lab::toggle_crash(NodeId id) {
+void RunDocument::toggle_crash(NodeId id) {
   const bool down = session().node_condition(id) == Condition::down;
-  push(on_nodes(down ? Action::restart : Action::crash, 0, {id}));
+  apply(on_nodes(down ? Action::restart : Action::crash, 0, {id}));
 }
 
-void Lab::isolate(NodeId id) { push(on_nodes(Action::isolate, 0, {id})); }
+void RunDocument::isolate(NodeId id) { apply(on_nodes(Action::isolate, 0, {id})); }
 
-void Lab::partition(const std::vector<NodeId>& inside, Apart apart) {
+void RunDocument::partition(const std::vector<NodeId>& inside, Apart apart) {
   const std::vector<NodeId> others = all_but(session(), inside);
   if (inside.empty() || others.empty())
     return say_toast(phrase("A partition needs nodes on both sides."));
   hints.cut = true;
   if (apart == Apart::each_alone) {
-    push(on_nodes(Action::isolate, 0, inside));
+    apply(on_nodes(Action::isolate, 0, inside));
     return;
   }
   Input input = on_nodes(Action::partition, 0, apart == Apart::deaf ? others : inside);
   input.one_way = apart != Apart::both_ways;
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::heal_around(const std::vector<NodeId>& inside) {
+void RunDocument::heal_around(const std::vector<NodeId>& inside) {
   const std::vector<NodeId> others = all_but(session(), inside);
   if (inside.empty() || others.empty()) return heal_all();
   Input input = on_nodes(Action::heal, 0, inside);
   input.groups.push_back(others);
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::step_clock(NodeId id, Time by_us) {
+void RunDocument::step_clock(NodeId id, Time by_us) {
   Input input = on_nodes(Action::clock_step, 0, {id});
   input.duration_us = by_us;
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::set_drift(NodeId id, std::int64_t ppm) {
+void RunDocument::set_drift(NodeId id, std::int64_t ppm) {
   Input input = on_nodes(Action::clock_drift, 0, {id});
   input.ppm = ppm;
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::set_ntp(NodeId id, bool on) {
+void RunDocument::set_ntp(NodeId id, bool on) {
   Input input = on_nodes(Action::clock_ntp, 0, {id});
   input.ppm = on ? 1 : 0;
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::on_message(Action action, MessageId id) {
+void RunDocument::on_message(Action action, MessageId id) {
   if (action == Action::delay) return delay_message(id, usual_delay_us());
-  push(::netsplit::on_message(action, 0, id));
+  apply(::netsplit::on_message(action, 0, id));
   selected_message = 0;
 }
 
-void Lab::delay_message(MessageId id, Time by_us) {
+void RunDocument::delay_message(MessageId id, Time by_us) {
   Input input = ::netsplit::on_message(Action::delay, 0, id);
   input.duration_us = by_us;
-  push(std::move(input));
+  apply(std::move(input));
   selected_message = 0;
 }
 
-bool Lab::alter_message(MessageId id, const std::string& field, const std::string& text) {
+bool RunDocument::alter_message(MessageId id, const std::string& field, const std::string& text) {
   Input input = ::netsplit::on_message(Action::alter, 0, id);
   input.name = field;
   input.arguments = {{field, text}};
-  return push(std::move(input));
+  return apply(std::move(input));
 }
 
-void Lab::fire_timer(NodeId id, std::size_t at) {
+void RunDocument::fire_timer(NodeId id, std::size_t at) {
   std::vector<TimerView> own = session().timers();
   std::erase_if(own, [&](const TimerView& timer) { return timer.node != id; });
   const std::vector<Row> contents = session().timer_contents(id);
@@ -140,16 +140,16 @@ void Lab::fire_timer(NodeId id, std::size_t at) {
   for (const Row& field : contents[at].children) {
     if (field.children.empty()) input.arguments.emplace_back(field.name, text_to_assign(field));
   }
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::ask(NodeId id, const std::string& request) {
+void RunDocument::ask(NodeId id, const std::string& request) {
   Input input = on_nodes(Action::request, 0, {id});
   input.name = request;
-  push(std::move(input));
+  apply(std::move(input));
 }
 
-void Lab::set_manual(bool on) {
+void RunDocument::set_manual(bool on) {
   if (manual() == on) return;
   Setup setup = timeline->setup();
   setup.manual = on;
@@ -159,7 +159,7 @@ void Lab::set_manual(bool on) {
                : phrase("Restarted with automatic message delivery."));
 }
 
-void Lab::move_node(NodeId id, ImVec2 place) {
+void RunDocument::move_node(NodeId id, ImVec2 place) {
   const auto at =
       std::find_if(scenario.positions.begin(), scenario.positions.end(),
                    [&](const Position& p) { return session().find_node(p.node) == id; });

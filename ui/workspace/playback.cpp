@@ -194,7 +194,7 @@ bool Playback::pass_link() {
     goal.compared.reset();
   } else {
     goal.shares = false;
-    share_is_ready_ = true;
+    share_is_ready = true;
   }
   if (goal.of_link() || !goal.stays) return false;
   pending_seek.reset();
@@ -282,7 +282,7 @@ void Playback::note_effects(std::uint64_t from_step) {
 
 void Playback::refresh() {
   read_run();
-  if (staged()) return;
+  if (stage.is_simplified) return;
   follow_lesson(*this);
   if (timeline->divergence()) {
     say_toast(phrase("The replay diverged from the original run: {}", {*timeline->divergence()}),

@@ -15,7 +15,6 @@ inline constexpr std::chrono::milliseconds frame_budget{12};
 struct Playback : Scene {
   Controls controls;
 
-  double carry_us = 0;       // the part of a microsecond not yet played
   bool skips_idle = false;   // a long stretch without events is being played faster
   double link_due_s = 1e18;  // when the host learns of the changed link
 
@@ -43,14 +42,13 @@ struct Playback : Scene {
   void let_go();
   void select_next_node(bool back);
   void select_next_message(bool back);
+  // Flashes the nodes that have received a message since that step.
+  void note_effects(std::uint64_t from_step);
 
  protected:
   void play_on(double dt_s);
-  void note_effects(std::uint64_t from_step);
   void start_seek(PendingSeek goal);
   void continue_seek();
-
-  bool share_is_ready_ = false;  // the run was simulated as far as its share link needs
 
  private:
   double pace();

@@ -19,12 +19,14 @@ void Scene::judge_final_properties() {
 }
 
 void Scene::read_run() {
+  std::erase_if(effects,
+                [&](const Effect& effect) { return now_s - effect.born_s > flash_life_s; });
   judge_final_properties();
   if (selected_node.value >= session().node_count()) selected_node = nobody;
   static const LessonDetail everything;
-  moment.set_detail(staged() ? scenario.lesson_view : everything);
+  moment.set_detail(stage.is_simplified ? scenario.lesson_view : everything);
   moment.observes_links = views.makes_state_tables =
-      scenario.id.empty() && !staged() && session().setup().code.text != nullptr;
+      scenario.id.empty() && !stage.is_simplified && session().setup().code.text != nullptr;
   moment.refresh(*timeline, generation, selected_node, playing, now_s);
   refresh_views();
   feed.follow(*timeline, generation, scenario.speed_ppm);
@@ -41,13 +43,6 @@ void Scene::leave_run() {
   selected_message = 0;
   selected_event = no_event;
   effects.clear();
-}
-
-void Scene::close_overlay() {
-  if (shows_home() && start_page != StartPage::ways)
-    start_page = StartPage::ways;
-  else
-    overlay = Overlay::none;
 }
 
 // Error messages start in lower case to follow a prefix. A toast has none, so it is capitalised.

@@ -19,13 +19,7 @@ struct Scene : OpenRun, ViewState {
 
   bool shows_clients_chart() const;
   bool shows_heartbeats() const { return heartbeats_shown.value_or(!scenario.lesson.empty()); }
-  // The first screen fills the window, perhaps behind one of its pages.
-  bool shows_home() const {
-    return overlay == Overlay::start && (start_page == StartPage::ways || home_behind);
-  }
 
-  // A page that was opened from the first screen closes to that screen.
-  void close_overlay();
   // Drops the seek, the selection and the effects that refer to the run that was shown before.
   void leave_run();
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
@@ -20,12 +20,12 @@ BranchId OpenRun::scenario_branch(BranchId id) const {
 }
 
 // What the reader changed in it (where nodes stand) stays with it.
-void Lab::keep_scenario() {
+void RunDocument::keep_scenario() {
   if (const auto own = side_runs.find(scenario_owner); own != side_runs.end())
     own->second.scenario = scenario;
 }
 
-void Lab::take_scenario() {
+void RunDocument::take_scenario() {
   const BranchId owner = scenario_branch(timeline->branch());
   if (owner == scenario_owner) return;
   keep_scenario();
@@ -41,7 +41,7 @@ BranchId OpenRun::found_from() const {
   return side_runs.at(scenario_branch(timeline->branch())).from;
 }
 
-void Lab::leave_found() {
+void RunDocument::leave_found() {
   const SideRun& here = side_runs.at(scenario_branch(timeline->branch()));
   const auto [from, at_us, was_speed] = std::tuple(here.from, here.from_us, here.from_speed);
   if (timeline->find_branch(from) == nullptr) return;

@@ -1,35 +1,27 @@
-// How the run is looked at: what is chosen, where things stand in the window, and what lies over
-// it.
+// The user's settings, the layout of the window, and what lies over it. All of this outlives a run.
 #pragma once
 
 #include <array>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
-#include "core/explain/explanation.h"
 #include "core/run/timeline.h"
-#include "core/scenario/challenge.h"
-#include "ui/analysis/causal_cone.h"
-#include "ui/analysis/run_views.h"
 #include "ui/analysis/time_view.h"
 #include "ui/toolkit/draw.h"
 #include "ui/toolkit/icons.h"
 #include "ui/workspace/legend_content.h"
 #include "ui/workspace/reading_pace.h"
+#include "ui/workspace/run_state.h"
 
 namespace netsplit::ui {
 
 enum class Tool : std::uint8_t { select, cut, partition, pause, crash, clock };
 inline constexpr std::array<std::string_view, 6> tool_names{"select", "cut",   "partition",
                                                             "pause",  "crash", "clock"};
-
-enum class Tone : std::uint8_t { plain, good, bad };
 
 inline constexpr double toast_life_s = 4.5;
 struct Toast {
@@ -43,21 +35,10 @@ struct Toast {
   }
 };
 
-// A receiver's flash, which fades.
-struct Effect {
-  double born_s = 0;
-  NodeId node;
-  std::uint16_t label = 0;
-};
-inline constexpr double flash_life_s = 0.35;
-
 // Wide: four regions. Medium: the right column is a drawer. Narrow: a sheet with tabs, below the
 // network or beside it. Embedded: the network and its time alone.
 enum class Form : std::uint8_t { wide, medium, narrow, embedded };
 enum class Sheet : std::uint8_t { time, lesson, inspect, check, data };
-
-// What is drawn below the network. Unless the user chooses, a live run with clients shows those.
-enum class LowerChart : std::uint8_t { automatic, clients, space_time };
 
 struct Places {
   Form form = Form::wide;
@@ -74,34 +55,13 @@ struct Places {
 enum class TextSize : std::uint8_t { usual, large };
 
 // What lies over the window and takes the keyboard.
-enum class Overlay : std::uint8_t { none, palette, keys, start, share };
-// The library has its own command, and opens experiments in the lab.
-enum class StartPage : std::uint8_t { ways, course, topics, free_play, challenges, library };
-inline constexpr std::array<std::string_view, 5> start_page_names{"ways", "course", "topics",
-                                                                  "free_play", "challenges"};
+enum class Overlay : std::uint8_t { none, palette, keys, share };
 enum class Section : std::uint8_t { parameters, network, nodes, script, lesson, run };
 inline constexpr std::array<std::string_view, 6> section_names{"parameters", "network", "nodes",
                                                                "script",     "lesson",  "run"};
 // The theme that was asked for; the system's may change meanwhile.
 enum class ThemeChoice : std::uint8_t { system, dark, light };
 inline constexpr std::array<std::string_view, 3> theme_names{"system", "dark", "light"};
-
-// Variants beside the run, as text ready to be shown; ui/panels/compare.h makes it.
-struct ComparedShown {
-  struct Cell {
-    std::string text;
-    Tone tone = Tone::plain;
-    Icon icon{};
-  };
-  struct Row {
-    std::string name, sentence;
-    std::vector<Cell> cells;  // of each run
-    bool differs = false;
-    bool verdict = false;
-  };
-  std::vector<std::string> names;  // of the runs; the first is the model's own
-  std::vector<Row> rows;
-};
 
 struct Hints {
   bool shown = false;
@@ -129,36 +89,12 @@ struct NetworkWish {
   bool press = false;  // what is selected, as a click would
 };
 
-// The sequence diagram, which takes the place of the network and the chart below it.
-struct SequenceState {
-  using RunKey = std::tuple<std::uint64_t, BranchId, std::size_t>;
-  bool is_open = false;
-  bool needs_violation = false;                    // it closes if the run turns out to have none
-  bool is_of_finding = false;  // the run is one that a search has opened beside the user's
-  std::string property;                            // that the user asked about; may be empty
-  std::shared_ptr<const Explanation> explanation;  // null until the run has been simulated
-  RunKey run;                                      // what the explanation was derived from
-  std::size_t row = 0;                             // the selected one
-};
-
 struct ViewState {
   Tool tool = Tool::select;
-  NodeId selected_node = nobody;
-  MessageId selected_message = 0;
-  std::vector<NodeId> marked;  // by keyboard, for the knife and the lasso
-  EventIndex selected_event = no_event;
-  EventPair compared_events;  // valid while its first is the selected event
   TimeView time_view;
-  CausalCone cone;  // of the selected event
-
-  std::vector<Effect> effects;
   Toast toast;
   Hints hints;
   Legend legend;
-
-  std::vector<std::string> compared;  // ids of scenarios, or "parameter=value"
-  ComparedShown compared_shown;
-  std::size_t pane = 0;  // narrow: which of the runs is shown
 
   Places places;
   NetworkPlaces network;
@@ -168,8 +104,6 @@ struct ViewState {
   bool embeds_lesson = false;  // … which shows the lesson view
   TextSize text_size = TextSize::usual;
   Overlay overlay = Overlay::none;
-  StartPage start_page = StartPage::ways;
-  bool home_behind = false;    // the page was opened from the first screen, and closes to it
   bool editing = false;        // the editor is open
   bool coding = false;         // the host's editor of code stands in place of the lesson
   std::string listed_handler;  // whose calls it lists
@@ -180,8 +114,6 @@ struct ViewState {
   ThemeChoice theme_choice = ThemeChoice::system;
   ReadingPace reading_pace = ReadingPace::usual;
 
-  SequenceState sequence;
-  LowerChart chart = LowerChart::automatic;
   std::optional<bool> heartbeats_shown;  // unless the user chooses, only a lesson shows them
   bool details_open = false;    // the right column lists all properties, parameters and costs
   bool drawer_open = false;     // medium: the right column, beside a left one

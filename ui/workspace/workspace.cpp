@@ -7,32 +7,37 @@
 #include <utility>
 
 #include "core/base/error_text.h"
+#include "core/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
+#include "core/recording/recording.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/challenge_commands.h"
-#include "ui/workspace/challenge_drafts.h"
+#include "ui/workspace/challenge_progress.h"
 #include "ui/workspace/commands.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 
+namespace {
+
+Destination destination_of(ScreenKind kind, const Scenario& scenario, const Host& host) {
+  if (kind == ScreenKind::playground && scenario.playground) return to::Playground{};
+  if (kind == ScreenKind::lesson && !scenario.lesson.empty()) return to::Lesson{0};
+  const bool has_code = scenario.setup.code.text != nullptr && !is_recording(scenario.setup);
+  if (kind == ScreenKind::design && has_code && host.edit_code) return to::Design{};
+  return to::Lab{};
+}
+
+}  // namespace
+
 void Workspace::show_run(const Scenario& what, Timeline run) {
-  if (guide.open) close_guide(*this);
-  leave_challenge(*this);
-  scenario = what;
-  side_runs.clear();
-  side_runs[0] = {what, -1, 0, 1};
-  scenario_owner = 0;
+  load(what, std::move(run));
+  left_challenge.reset();
   forget_checks(*this);
-  timeline.emplace(std::move(run));
-  live = {};
-  ++opened;
-  ++generation;
   close_unavailable();
 }
 
@@ -51,41 +56,37 @@ void Workspace::close_unavailable() {
   if (!is_available(*this, "compare")) (void)compare_with("off");
 }
 
-void Workspace::leave_address() {
-  last_link.clear();
-  if (host.other_run) host.other_run();
-}
-
 bool Workspace::defers_opening(std::function<Status()> again) {
   return host.defers_opening && host.defers_opening([this, again = std::move(again)] {
     if (const Status done = again(); !done) say_toast(done.error_phrase(), Tone::bad);
   });
 }
 
-Status Workspace::start(const Scenario& what) {
-  return what.challenge ? start_challenge(*this, what) : start(what, open_timeline(what));
+Status Workspace::start(const Scenario& what, const Destination& where) {
+  return what.challenge ? start_challenge({what}) : start(what, open_timeline(what), where);
 }
 
-Status Workspace::start(const Scenario& what, Result<Timeline> started) {
+Status Workspace::start_challenge(const to::Challenge& attempt) {
+  Scenario staged = challenge::reference_of(attempt.attempt);
+  if (Status valid = challenge::validate(staged); !valid) return valid;
+  staged.challenge = {};
+  staged.lesson.clear();
+  staged.stagings.clear();
+  staged.original.clear();
+  return start(staged, open_timeline(staged), attempt);
+}
+
+Status Workspace::start(const Scenario& what, Result<Timeline> started, const Destination& where) {
   if (!started) return started.failure();
-  note_finished_lesson();
-  tell_link();
+  leave_screen();
   toast = {};
   if (open()) undo_stack.push(work());
   show_run(what, std::move(started).value());
   document = opened;
-  challenge = {};
-  leave_address();
-  coding = false;
+  addresses_of_run_.clear();
   set_speed(static_cast<double>(what.speed_ppm) / 1e6);
-  selected_node = nobody;
-  views.set_plotted({});
-  compared.clear();
-  compared_shown = {};
-  pane = 0;
-  chart = LowerChart::automatic;
-  sequence = {};
-  forget_run();
+  seek_time(0);
+  enter_screen(where);
   return Done{};
 }
 
@@ -94,13 +95,15 @@ Status Workspace::replace_run(const Scenario& what, bool lost) {
   if (!started) return started.failure();
   if (what.speed_ppm != scenario.speed_ppm) set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   undo_stack.push_typed(work(), lost);
+  const RunState before = std::move(static_cast<RunState&>(*this));
   show_run(what, std::move(started).value());
-  // Variants stay beside it, as far as the protocol still has them.
-  const std::vector<std::string> variants = std::exchange(compared, {});
-  compared_shown = {};
-  pane = 0;
-  forget_run();
-  for (const std::string& variant : variants) (void)compare_with(variant);
+  selected_node = before.selected_node;
+  chart = before.chart;
+  sequence = before.sequence;
+  views.set_plotted(before.views.plotted());
+  seek_time(0);
+  // Variants stay beside the run, as far as the protocol still has them.
+  for (const std::string& variant : before.compared) (void)compare_with(variant);
   return Done{};
 }
 
@@ -120,22 +123,15 @@ Status Workspace::open_side_run(Scenario other, std::string name) {
   return Done{};
 }
 
-// What was read off the run before, or chosen in it.
-void Workspace::forget_run() {
-  playing = false;
-  leave_run();
-  share_is_ready_ = false;
-  carry_us = 0;
-  marked.clear();
-  comparison.clear();
-  what_if.clear();
-  withheld.clear();
-  seek_time(0);
-}
+Status Workspace::open_scenario(std::string_view id) { return open_listed(id, false); }
 
-Status Workspace::open_scenario(std::string_view id) {
+Status Workspace::open_lesson(std::string_view address) { return open_listed(address, true); }
+
+Status Workspace::open_listed(std::string_view address, bool as_lesson) {
+  const std::string id(as_lesson ? address.substr(0, address.find('/')) : address);
   const bool waits = awaits_script(id);
-  host.after_scripts(waits ? "open" : nullptr, id);
+  const char* later = as_lesson ? "learn" : "open";
+  host.after_scripts(waits ? later : nullptr, address);
   if (waits) return Done{};
   const Scenario* found = find_scenario(id);
   if (found == nullptr) {
@@ -144,44 +140,56 @@ Status Workspace::open_scenario(std::string_view id) {
     for (const Scenario& each : playgrounds()) known.push_back(each.id);
     return Error{unknown_name(phrase("scenario"), id, known)};
   }
-  if (defers_opening([this, found] { return open_scenario(found->id); })) return Done{};
-  if (found->challenge && open_draft(*this, found->id)) return Done{};
-  const Status started = start(*found);
-  if (!started) return started;
-  begin_playground(*this);
-  changed();
-  return Done{};
+  const auto again = [this, copy = std::string(address), as_lesson] {
+    return open_listed(copy, as_lesson);
+  };
+  if (defers_opening(again)) return Done{};
+  if (const auto draft = found->challenge ? find_draft(*this, id) : std::nullopt;
+      draft && start_challenge({draft->scenario, draft->cursor_us})) {
+    if (toast.message.empty()) say_toast(phrase("Restored your last attempt."));
+    return Done{};
+  }
+  if (as_lesson && !found->lesson.empty()) {
+    const Result<std::int64_t> page =
+        parse_integer(address.substr(std::min(address.size(), id.size() + 1)), 0, INT32_MAX);
+    return start(*found, to::Lesson{page ? static_cast<std::size_t>(page.value()) : 0});
+  }
+  const bool is_played = found->playground && (as_lesson || !found->playground->exercise);
+  const Status started = is_played ? start(*found, to::Playground{}) : start(*found);
+  if (started) begin_playground(*this);
+  return started;
 }
 
 Status Workspace::open_file(std::string_view text, std::string_view name) {
-  if (challenge.open && is_javascript(text) && text.find("// BEGIN your code") != text.npos)
-    return change_attempt_code(*this, std::string(text));
+  if (screen->kind() == ScreenKind::challenge && is_javascript(text) &&
+      text.find("// BEGIN your code") != text.npos)
+    return screen->change_code(*this, std::string(text), CodeChange::typed);
   const Result<Scenario> parsed = parse_scenario(text, name);
   if (!parsed) return parsed.failure();
   const Status started = start(parsed.value());
-  if (!started) return started;
+  if (!started || parsed.value().challenge) return started;
   begin_playground(*this);
   open_on_violation(*this);
-  changed();
   return Done{};
 }
 
-Status Workspace::open_link(std::string_view text) {
+Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on) {
   const Result<ShareLink> decoded = decode_share_link(text);
   if (!decoded) return decoded.failure();
   const ShareLink& link = decoded.value();
   if (link.scenario.challenge) {
     const bool has_cursor = link.cursor_us > 0 || link.cursor_step >= 0;
-    return start_challenge(*this, link.scenario,
-                           has_cursor ? std::optional(link.cursor_us) : std::nullopt);
+    return start_challenge(
+        {link.scenario, has_cursor ? std::optional(link.cursor_us) : std::nullopt});
   }
   // A link to a finished run, as the command line prints, shows that run with its end.
   const bool is_finished = link.hash && !link.unfinished && has_switch(link.scenario.setup);
-  const Status started =
-      is_finished ? start(link.scenario, Timeline::open(link.scenario.setup, make_session,
-                                                        {.open_end = OpenEnd::never}))
-                  : start(link.scenario);
-  if (!started) return started;
+  const Status started = start(
+      link.scenario,
+      is_finished ? Timeline::open(link.scenario.setup, make_session, {.open_end = OpenEnd::never})
+                  : open_timeline(link.scenario),
+      destination_of(on.value_or(screen_of_link(link)), link.scenario, host));
+  if (!started || screen->kind() == ScreenKind::lesson) return started;
   for (const std::string& variant : link.compared) {
     if (const Status added = compare_with(variant); !added)
       say_toast(added.error_phrase(), Tone::bad);
@@ -202,19 +210,11 @@ Status Workspace::open_link(std::string_view text) {
 
 void Workspace::advance(double dt_s) {
   now_s += dt_s;
+  replaced_screens_.clear();
+  if (!is_page(screen->kind())) run_screen = screen->kind();
   take_scenario();
   follow_checks(*this);
-  std::erase_if(effects,
-                [&](const Effect& effect) { return now_s - effect.born_s > flash_life_s; });
-  if (guide.open) {
-    follow_guide(dt_s);
-  } else if (pending_seek) {
-    continue_seek();
-  } else if (challenge.open) {
-    play_challenge(dt_s);
-  } else {
-    play_or_refresh(dt_s);
-  }
+  screen->advance(*this, dt_s);
   follow_sequence(*this);
   hand_out_link();
   note_finished_lesson();
@@ -227,37 +227,24 @@ void Workspace::advance(double dt_s) {
   if (now_s >= link_due_s && !pending_seek) tell_link();
 }
 
-void Workspace::play_or_refresh(double dt_s) {
-  if (playing) {
-    const std::uint64_t from_step = timeline->cursor_step();
-    play_on(dt_s);
-    follow_live(*this, from_step);
-  }
-  refresh();
-}
-
-void Workspace::play_challenge(double dt_s) {
-  const std::uint64_t from = timeline->cursor_step();
-  advance_hop(*this, dt_s);
-  note_effects(from);
-  follow_challenge(*this);
-  playing = challenge.hop.has_value();
-  withheld.hide_after(timeline->cursor_us());
-  read_run();
+// A library lesson that was read to its end, on its screen or in the lab, is marked as done.
+void Workspace::note_finished_lesson() {
+  const std::size_t steps = scenario.lesson.size();
+  const bool turns_pages = stage.subject == StageSubject::lesson_page;
+  if (steps == 0 || (!turns_pages && lesson.generation != generation)) return;
+  const bool finished = turns_pages ? lesson.page > steps
+                                    : lesson.page >= steps && !lesson.left &&
+                                          !holds_up(*this, steps - 1) && timeline->cursor_us() > 0;
+  if (!finished || saved.has_read(scenario.id) || find_scenario(scenario.id) == nullptr) return;
+  saved.done.push_back(scenario.id);
+  changed();
 }
 
 void Workspace::tell_link() {
   if (std::exchange(link_due_s, 1e18) > 1e17 || !open()) return;
-  if (host.link_changed) {
-    const std::string address = lesson_address();
-    const Result<std::string> text =
-        address.empty() ? encode_share_link(link_of_run()) : Result<std::string>(address);
-    // Of a run that no link holds the address says nothing: a reload then finds what was kept.
-    if (const std::string link = text ? text.value() : std::string();
-        link != last_link || link.empty()) {
-      last_link = link;
-      host.link_changed(last_link);
-    }
+  if (std::string address = screen->address(*this); address != last_link) {
+    last_link = std::move(address);
+    if (host.link_changed) host.link_changed(last_link);
   }
   keep();
 }

@@ -1,21 +1,27 @@
-// The window's state and its dealings with the host: opening runs, files, links, saved work and
-// commands. It is the last of four layers, and a panel takes the first that has what it needs:
-// Scene (what is shown; enough for the lesson view), Playback, Lab, Workspace.
+// The window's state and its dealings with the host: the current screen, opening runs, files, links,
+// saved work and commands. A panel takes the first of Scene, Playback, RunDocument and Workspace
+// that has what it needs.
 #pragma once
 
 #include <functional>
+#include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/scenario/registry.h"
+#include "ui/workspace/address.h"
 #include "ui/workspace/background_checks.h"
 #include "ui/workspace/host.h"
-#include "ui/workspace/lab.h"
+#include "ui/workspace/run_document.h"
 #include "ui/workspace/saved_session.h"
+#include "ui/workspace/screen.h"
 
 namespace netsplit::ui {
 
-struct Workspace : Lab {
+struct Workspace : RunDocument {
   Host host;
   Checker checker;
 
@@ -23,24 +29,41 @@ struct Workspace : Lab {
 
   SavedSession saved;      // for the next visit
   bool recording = false;  // until playing stops
-  std::string last_link;
+  std::string last_link;    // the address, as the host last learned it
+  std::string shared_link;  // that the user has copied last
 
+  // Never null. Without `make_screen`, as for a compared variant, the screen stays the default.
+  std::unique_ptr<Screen> screen = std::make_unique<Screen>(ScreenKind::lab);
+  std::function<std::unique_ptr<Screen>(const Destination&)> make_screen;
+  // The screen that last showed the open run. It is empty until the user has opened a run.
+  std::optional<ScreenKind> run_screen;
+  // The challenge that the open run came from, as the player left it.
+  std::optional<to::Challenge> left_challenge;
+
+  // Shows another screen, and keeps the run. The host gets a new entry in its history.
+  void go_to(const Destination& where);
+  // Shows the open run on this screen. Errors: the run has no lesson or challenge to return to.
+  Status show_run_on(ScreenKind kind);
+  // Opens any address of address.h, and shows the screen that it names.
+  Status open_address(std::string_view address);
+  bool replaces_run(std::string_view address) const;
+  // An experiment in the lab, or on the screen of its playground or challenge.
   Status open_scenario(std::string_view id);
-  Status open_link(std::string_view text);
+  // The same, but an experiment opens as a lesson. `address` is "ID" or "ID/PAGE".
+  Status open_lesson(std::string_view address);
+  // Without `on`, the link chooses the screen.
+  Status open_link(std::string_view text, std::optional<ScreenKind> on = {});
   Status open_file(std::string_view text, std::string_view name);
-  Status start(const Scenario& what);
+  // Opens the scenario on this screen. A challenge always opens on its own screen.
+  Status start(const Scenario& what, const Destination& where = to::Lab{});
+  // Errors: the challenge is invalid; nothing changes then.
+  Status start_challenge(const to::Challenge& attempt);
   // Whatever calls start() for the user asks this first, and returns if it is true.
   bool defers_opening(std::function<Status()> again);
   // In place of the open one, and looked at in the same way. Undone as UndoStack::push_typed says.
   Status replace_run(const Scenario& what, bool lost);
-  // From here on this run is the one that is open; where a reader stands in it is left alone.
+  // As load(), and discards the checks of the previous run. The screen stays.
   void show_run(const Scenario& what, Timeline run);
-
-  // The lesson view on an experiment of the library: "ID", or "ID/PAGE".
-  Status open_lesson(std::string_view address);
-  // The lesson view on the open experiment, at the step that the lab shows.
-  Status return_to_lesson();
-  void open_lab();
 
   void advance(double dt_s);
 
@@ -56,6 +79,8 @@ struct Workspace : Lab {
   // Hands what outlasts this visit to the host, with the work as it stands.
   void keep();
   void merge_progress_of_other_tabs();
+  // Tells the host the address at once, because the user is about to leave it.
+  void flush_address();
   void tell_link();  // to the host, if it is due to learn of a change
   // The run that the lesson is about, in place of the changed one.
   void show_original();
@@ -74,6 +99,8 @@ struct Workspace : Lab {
   // Simulates as much as the link needs at once; share() takes as many frames as that takes.
   Result<std::string> share_link();
   void share();
+  // Copies the address of the current screen.
+  void copy_address();
 
   // Experiments are then told and found in that language too; a page may have to fetch their texts.
   void speak(Language language);
@@ -82,22 +109,23 @@ struct Workspace : Lab {
   void command(std::string_view name, std::string_view argument);
 
  private:
-  Status start(const Scenario& what, Result<Timeline> started);
-  void forget_run();
-  void close_unavailable();
-  void follow_guide(double dt_s);
-  void play_or_refresh(double dt_s);
-  void play_challenge(double dt_s);
-  std::string lesson_address() const;
-  // What a link or a file holds: the open scenario, or the attempt at the open challenge.
-  Scenario shared_scenario() const;
-  void leave_address();
-  void bring_back(const UndoState& what);
+  Status start(const Scenario& what, Result<Timeline> started, const Destination& where);
+  Status open_listed(std::string_view address, bool as_lesson);
+  void leave_screen();
+  void enter_screen(const Destination& where);
+  Status return_to_lesson();
+  Status return_to_challenge();
+  Status open_screen_address(ScreenKind kind, std::string_view rest);
   void note_finished_lesson();
+  void close_unavailable();
+  void bring_back(const UndoState& what);
   void hand_out_link();
-  ShareLink link_of_run() const;
 
-  std::size_t announced_page_ = 0;  // of the lesson view, as the host last learned it
+  // A replaced screen may still be on the call stack, so it lives until the next frame.
+  std::vector<std::unique_ptr<Screen>> replaced_screens_;
+  // The addresses under which the open run was left. Back returns to them without reloading it.
+  std::map<std::string, ScreenKind, std::less<>> addresses_of_run_;
+  std::optional<to::History> last_history_;  // for Forward, because no address can hold the file
 };
 
 }  // namespace netsplit::ui

@@ -4,14 +4,16 @@ import { setDiagnostics } from '@codemirror/lint';
 import { EditorSelection } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { code_state, fault_in, rewrite } from './code_view.js';
-import { keep_draft, keep_visit, kept_drafts, last_visit } from './draft.js';
 import { button, element, fill, words } from './elements.js';
 import { beginning } from './first_protocol.js';
 import { find_handler, mark_handler, methods_in } from './handlers.js';
+import { current_entry, record_of, save_record } from './history_entries.js';
 import { LessonPanel } from './lesson_panel.js';
-import { Offers } from './offers.js';
 
-/** @typedef {import('./draft.js').KeptDraft} KeptDraft */
+/** @type {DesignStore} */
+const designs = netsplit.designs;
+/** @type {Record<string, string>} */
+const templates = { ...BUNDLED.sources, lesson: beginning };
 
 const change = { typed: 0, forked: 1, begun: 2 };  // CodeChange in ui/workspace/code_edit.h
 const rest_ms = 600;  // half a word is no fault yet
@@ -23,9 +25,7 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(BUNDLED.style);
 root.adoptedStyleSheets = [sheet];
 
-const offers = new Offers((what) => open(what, change.begun));
-const actions = element('div', { className: 'row' });
-const bar = element('div', { id: 'bar', className: 'row' }, offers.opener, actions);
+const bar = element('div', { id: 'bar', className: 'row' });
 const status = element('div', { id: 'status', role: 'status' });
 const output = element('pre', { id: 'output', lang: 'en' });
 const calls = element('div', { id: 'calls' });
@@ -34,13 +34,16 @@ const lesson = new LessonPanel((source) => {
   rewrite(view, source);
   run();
 });
-root.append(bar, offers.list, lesson.element, view.dom, status, output, calls);
+root.append(bar, lesson.element, view.dom, status, output, calls);
 
 let running = '';       // the source that the window has
 let refusal = '';       // why it does not have the text
 let edited = false;     // since this source came into the editor
-/** @type {KeptDraft | undefined} */
-let draft;              // as it was kept last
+let design = designs.create();  // as it was last saved
+/** @type {string | undefined} The last history entry whose address the window was seen to show. */
+let seen_entry;
+/** @type {string | undefined} The history entry that shows this design, once it is known. */
+let own_entry;
 let run_took_ms = 0;
 let run_timer = 0;
 let rest_timer = 0;     // runs while somebody types
@@ -51,10 +54,14 @@ let challenge;          // as the window showed it last
 
 const text = () => view.state.doc.toString();
 
-function keep() {
-  const title = running.match(/\btitle = (["'`])(.{1,60}?)\1/)?.[2] ?? 'protocol.js';
-  if (edited) draft = keep_draft({ text: text(), running, address: location.hash, title }, draft);
-  keep_visit({ lesson: lesson.step, open: shown.open });
+function record_entry() {
+  if (own_entry) save_record(own_entry, { id: design.id, lesson_step: lesson.step });
+}
+
+function keep(source = text()) {
+  if (edited && source.trim()) design = designs.save(design, source, running);
+  designs.save_visit({ lesson: lesson.step, open: shown.open });
+  record_entry();
 }
 
 /** @type {(source: string, how: number) => string} Why not, or nothing. */
@@ -67,8 +74,8 @@ function run(how = change.typed) {
   clearTimeout(run_timer);
   const source = text();
   const begun_ms = performance.now();
-  // A challenge remembers a refusal, and has to learn that the error is gone.
-  const is_known = source === running && how === change.typed && !(challenge && refusal);
+  // The window remembers a refusal, and has to learn that the error is gone.
+  const is_known = source === running && how === change.typed && !refusal;
   refusal = is_known ? '' : hand_over(source, how);
   run_took_ms = performance.now() - begun_ms;
   if (!refusal) running = source;
@@ -81,7 +88,23 @@ function run_typed() {
   else keep();
 }
 
-function typed() {
+/** @param {import('@codemirror/view').ViewUpdate} update Whether one edit has replaced most of the text, and its title too. */
+function replaces_design({ changes, startState }) {
+  let removed = 0;
+  changes.iterChangedRanges((from, to) => { removed += to - from; });
+  if (removed <= startState.doc.length / 2) return false;
+  const title = designs.title_of(text());
+  return !title || title !== designs.title_of(startState.doc.toString());
+}
+
+/** @param {import('@codemirror/view').ViewUpdate} update */
+function typed(update) {
+  const source = text();
+  if (source !== design.text && replaces_design(update)) {
+    keep(update.startState.doc.toString());
+    // Undoing the replacement returns to the earlier design, and does not copy it.
+    design = designs.all().find((one) => one.text === source) ?? designs.create();
+  }
   edited = true;
   clearTimeout(run_timer);
   clearTimeout(rest_timer);
@@ -125,7 +148,7 @@ function verify() {
 }
 
 function download() {
-  netsplit.save('protocol.js', text());
+  designs.download(text());
   return true;
 }
 
@@ -135,58 +158,98 @@ function close() {
 }
 
 /** @param {string} source */
-const draft_of = (source) => kept_drafts().find((one) => one.running === source);
+const design_running = (source) => designs.all().find((one) => one.running === source);
 
-/** @type {(source: string, kept?: KeptDraft) => void} Another protocol, which the window has, and what was typed in it since. */
-function take(source, kept) {
+/** @type {(source: string, saved?: Design) => void} Shows the source that the window has, or else the saved design's text. */
+function take(source, saved = designs.create()) {
   clearTimeout(run_timer);
-  if (edited && draft?.text !== text()) keep();
-  draft = kept;
+  if (edited) keep();
+  design = saved;
+  own_entry = undefined;
   running = source;
   refusal = shown.ran = shown.fault = '';
   edited = false;
   lesson.go_to(-1);
   view.setState(code_state(source, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download }]),
     EditorView.updateListener.of((update) => {
-      if (update.docChanged) typed();
+      if (update.docChanged) typed(update);
       if (update.selectionSet) list_calls();
     })));
-  if (kept && kept.text !== source) rewrite(view, kept.text);
+  if (saved.text !== undefined && saved.text !== source) {
+    // The window may have an older version. It gets the last working one first, because it may refuse the text.
+    const { running: working = source } = saved;
+    if (working !== source && working !== saved.text && !hand_over(working, change.typed)) running = working;
+    rewrite(view, saved.text);
+    run();
+  }
   const editable = text().indexOf('// BEGIN your code');
   if (editable >= 0) view.dispatch({ selection: { anchor: editable }, effects: EditorView.scrollIntoView(editable, { y: 'start', yMargin: 40 }) });
 }
 
-/** @param {string | KeptDraft} what "lesson", a draft, or one of the bundled sources; with nothing the script that is open. */
-function open(what, how = what === 'new' || what === 'lesson' || what === 'checkout' ? change.begun : change.forked) {
-  if (what) {
-    const source = typeof what === 'string' ? { ...BUNDLED.sources, lesson: beginning }[what] ?? '' : what.running;
-    const why_not = hand_over(source, how);
-    if (why_not) return netsplit.say(why_not);
-    take(source, typeof what === 'string' ? undefined : what);
-  }
+function show_opened(takes_focus = true) {
+  seen_entry = current_entry();
   follow(netsplit.mirror());
-  if (what === 'lesson') lesson.go_to(0);
   // A phone's keyboard would cover what there is to read.
-  wants_focus = what !== 'lesson' && !matchMedia('(pointer: coarse)').matches;
+  wants_focus = takes_focus && !matchMedia('(pointer: coarse)').matches;
   list_calls();
 }
 
-/** @param {string} address Goes on where the last visit ended, if this is its run. */
-function resume(address) {
-  const step = last_visit().lesson ?? -1;
+// Shows the window's script. After Back, Forward or a reload, that is the design which this history entry showed.
+function open_current() {
   const source = Module.ccall('page_code', 'string');
-  const kept = kept_drafts().find((one) => one.running === source || (address && one.address === address));
-  if (!source || !(kept || source === beginning || Object.values(BUNDLED.sources).includes(source))) return;
-  take(source, kept);
+  const record = current_entry() === seen_entry ? undefined : record_of(current_entry());
+  if (source && record && (record.id !== design.id || source !== running)) {
+    if (edited) keep();
+    take(source, designs.find(record.id) ?? { id: record.id });
+    lesson.go_to(record.lesson_step);
+  } else if (source && source === running && refusal) {
+    run();  // the window may have reloaded the run, and forgotten the error
+  }
+  show_opened();
+}
+
+/** @param {string} what The argument of netsplit.edit_code in web/code.js. */
+function open(what) {
+  if (!what) return open_current();
+  const name = what.replace(/^begin:/, '');
+  const source = templates[name] ?? '';
+  const why_not = hand_over(source, name === what ? change.forked : change.begun);
+  if (why_not) return netsplit.say(why_not);
+  take(source);
+  if (name === 'lesson') lesson.go_to(0);
+  show_opened(name !== 'lesson');
+}
+
+/** @param {string} id */
+function open_design(id) {
+  if (edited) keep();
+  const saved = designs.find(id);
+  if (!saved) return netsplit.say(words('This design has been deleted.'));
+  // The editor needs a run beside it, even if the window accepts no version of the design.
+  const source = [saved.text, saved.running, templates.new].find((one) => !hand_over(one, change.begun));
+  if (source === undefined) return designs.download(saved.text);
+  take(source, saved);
+  show_opened();
+}
+
+/** @param {string} address Reopens the editor if the last visit ended in it, with this run. */
+function resume(address) {
+  const step = designs.last_visit().lesson ?? -1;
+  const source = Module.ccall('page_code', 'string');
+  const saved = design_running(source) ?? designs.all().find((one) => address && one.address === address);
+  if (!source || !(saved || Object.values(templates).includes(source))) return;
+  take(source, saved);
   lesson.go_to(step);
+  seen_entry = current_entry();
   netsplit.command('code');
 }
 
 function show_bar() {
-  fill(offers.opener, element('span', {}, words('Start from …')));
+  const list = button('designs', words('My designs'), () => netsplit.command('start', 'designs'), 'plain');
   const reference = running.includes('netsplit/parts')
     ? [button('reference', words('Reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
-  fill(actions, ...reference, button('download', words('Download'), download, 'plain'), button('close', words('Close'), close, 'plain'));
+  fill(bar, ...challenge ? [] : [list], ...reference,
+    button('download', words('Download'), download, 'plain'), button('close', words('Close'), close, 'plain'));
 }
 
 /** @type {(sentence: string, name: string) => HTMLElement} The sentence, with a link to the place that it names. */
@@ -247,15 +310,19 @@ function show_calls(marks) {
 /** @param {Mirror} state */
 function follow(state) {
   const marks = state.code;
-  if (shown.open !== Boolean(marks?.shown)) keep_visit({ open: shown.open = !shown.open });
+  if (shown.open !== Boolean(marks?.shown)) designs.save_visit({ open: shown.open = !shown.open });
   if (state.challenge && challenge && state.challenge.resets > challenge.resets) take(Module.ccall('page_code', 'string'));
   challenge = state.challenge;
-  offers.opener.style.visibility = challenge ? 'hidden' : '';
+  // The address lags behind the window for a moment after another screen or design has opened.
+  const entry = state.link && state.link === location.hash ? current_entry() : undefined;
+  seen_entry = entry ?? seen_entry;
   if (!marks?.shown) return;
   if (shown.run !== marks.run) {
     const source = Module.ccall('page_code', 'string');
-    if (source !== running) take(source, draft_of(source));
+    if (source !== running) take(source, design_running(source));
   }
+  own_entry = entry ?? own_entry;
+  record_entry();
   const ran = [marks.ran, ...marks.waiting].join();
   if (shown.run !== marks.run || shown.ran !== ran) {
     // The lines at which async handlers wait say more than the whole handler.
@@ -285,5 +352,5 @@ function place(x, y, width, height, zoom) {
   view.focus();
 }
 
-addEventListener('pagehide', keep);
-netsplit.editor = { open, resume, follow, place, text };
+addEventListener('pagehide', () => keep());
+netsplit.editor = { open, open_design, resume, follow, place, text };

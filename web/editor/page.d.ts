@@ -6,6 +6,7 @@ declare const BUNDLED: { sources: Record<string, string>; declarations: string; 
 /** The part of the window's mirror that the editor reads (ui/accessibility.cpp). */
 interface Mirror {
   language: string;
+  link: string;
   nodes: { name: string; caption: string }[];
   properties: { name: string; standing: string }[];
   checker: { tasks: { kind: string; running: boolean; stale: boolean; findings: { name: string; standing: string }[] }[] };
@@ -25,4 +26,41 @@ interface CodeMarks {
   listed: string;
   count: number;
   calls: { event: number; at: string; node: string; now: boolean }[];
+}
+
+/** A design in the editor. It has no text until it is saved for the first time. */
+interface Design {
+  id: string;
+  /** As it was last typed. */
+  text?: string;
+  /** The last version of the text that the window accepted. */
+  running?: string;
+}
+
+interface SavedDesign extends Required<Design> {
+  at_ms: number;
+  /** Only earlier releases saved the page's address. */
+  address?: string;
+}
+
+interface Visit {
+  /** The step of the lesson "Write your first protocol", or -1. */
+  lesson?: number;
+  /** Whether the editor was open. */
+  open?: boolean;
+}
+
+/** `netsplit.designs`, from web/designs.js. */
+interface DesignStore {
+  /** The latest first. */
+  all(): SavedDesign[];
+  find(id: string): SavedDesign | undefined;
+  create(): Design;
+  /** Replaces `before`. If another tab has changed that design meanwhile, the text is saved under a new id. */
+  save(before: Design, text: string, running: string): Design;
+  /** The exported title, or "". The source need not parse. */
+  title_of(source: string): string;
+  download(source: string): void;
+  last_visit(): Visit;
+  save_visit(changes: Visit): void;
 }

@@ -1,0 +1,318 @@
+// Addresses, Back, Forward and reload, and a seeded random walk through all screens.
+#include <doctest/doctest.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <random>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/script/embedded_texts.h"
+#include "tests/ui/harness.h"
+#include "tests/ui/jobs_at_once.h"
+#include "ui/workspace/address_history.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+// A browser tab: the window, its history, its storage, and an editor that hands over templates.
+class BrowserTab {
+ public:
+  BrowserTab(float width, float height) : width_(width), height_(height) { load("#/"); }
+
+  Harness& window() { return *window_; }
+  Workspace& workspace() { return window_->app->workspace(); }
+  std::string screen() { return window_->seen()["screen"]; }
+  std::string address() {
+    window_->app->leave();
+    return workspace().last_link;
+  }
+
+  void command(const std::string& text) {
+    window_->app->command(text);
+    settle();
+  }
+  void back() {
+    history_->back();
+    settle();
+  }
+  void forward() {
+    history_->forward();
+    settle();
+  }
+  void reload() {
+    const std::string shown = address();
+    window_->app->keep();
+    load(shown);
+  }
+  void load(const std::string& address) {
+    history_.reset();
+    window_.reset();
+    window_ = std::make_unique<Harness>(width_, height_, [this](Host& host) {
+      host.kept = storage_;
+      host.keep = [this](const std::string& text) { storage_ = text; };
+      host.jobs = std::make_shared<JobsAtOnce>();
+      host.edit_code = [this](const std::string& what) { editor_request_ = what; };
+    });
+    history_ = std::make_unique<AddressHistory>(workspace());
+    REQUIRE(window_->app->open_address(address).ok());
+    workspace().last_link.clear();  // a browser knows its address, but this history has to be told
+    workspace().changed();
+    settle();
+  }
+  void settle() {
+    if (editor_request_.starts_with("begin:")) {
+      const std::string source = script::text_to_begin_with(editor_request_.substr(6), "mine.js");
+      REQUIRE(window_->app->change_code(source, CodeChange::begun).ok());
+    }
+    editor_request_.clear();
+    window_->frames(2);
+    while (window_->app->seeking()) window_->frames();
+  }
+
+ private:
+  float width_;
+  float height_;
+  std::string storage_;
+  std::string editor_request_;
+  std::unique_ptr<Harness> window_;
+  std::unique_ptr<AddressHistory> history_;
+};
+
+// What the user would lose: the code, the faults, the parameters, and the lesson's page.
+std::string work_in(BrowserTab& tab) {
+  const Workspace& workspace = tab.workspace();
+  if (is_page(workspace.screen->kind())) return tab.address();
+  Scenario work = workspace.screen->link(workspace).scenario;
+  if (workspace.is_live()) work.setup.until_us = seconds(1);  // it grows while the run plays
+  const bool has_pages = workspace.screen->kind() == ScreenKind::lesson;
+  return write_scenario(work) + (has_pages ? std::to_string(workspace.lesson.page) : "");
+}
+
+class RandomWalk {
+ public:
+  RandomWalk(std::uint64_t seed, float width, float height) : random_(seed), tab_(width, height) {}
+
+  void step() {
+    const std::size_t choice = below(16);
+    if (choice < 4) open_something();
+    if (choice >= 4 && choice < 9) edit();
+    if (choice == 9) tab_.command(below(2) == 0 ? "undo" : "redo");
+    if (choice == 10 || choice == 11) go_back_and_forward();
+    if (choice == 12) tab_.back();
+    if (choice == 13) reload();
+    if (choice >= 14) leave_and_return();
+    tab_.window().frames(1 + static_cast<int>(below(4)), 0.1);
+    screens.insert(tab_.screen());
+    check_verdict();
+  }
+
+  std::set<std::string> screens;
+  int stale_verdicts_seen = 0;
+
+ private:
+  std::size_t below(std::size_t count) { return random_() % count; }
+  template <class List>
+  auto one_of(const List& list) {
+    return list[below(list.size())];
+  }
+
+  void open_something() {
+    constexpr std::array commands{"start",
+                                  "start:course",
+                                  "start:designs",
+                                  "lab",
+                                  "learn:lock-fenced/2",
+                                  "learn:play-fencing",
+                                  "learn:try-lock-fenced",
+                                  "learn:break-deposed-leader",
+                                  "learn:fix-lock",
+                                  "code:checkout",
+                                  "code:checkout",
+                                  "history"};
+    const std::string command = one_of(commands);
+    if (command != "history") return tab_.command(command);
+    const char* history =
+        "{:process 0, :type :invoke, :f :write, :value 1}\n"
+        "{:process 0, :type :ok, :f :write, :value 1}\n";
+    REQUIRE(tab_.window().app->open_file(history, "history.edn").ok());
+    tab_.settle();
+  }
+
+  void edit() {
+    const std::string screen = tab_.screen();
+    Workspace& workspace = tab_.workspace();
+    if (screen == "design") return edit_design();
+    if (screen == "lesson") return tab_.command("lesson_next");
+    if (screen == "challenge") {
+      tab_.command("challenge:step");
+      return tab_.command(below(2) == 0 ? "challenge:move=0" : "parameter:fencing=token");
+    }
+    if (is_page(workspace.screen->kind())) return;
+    const auto nodes = static_cast<std::size_t>(workspace.session().node_count());
+    const std::string node =
+        workspace.session().node_name(NodeId{static_cast<std::int32_t>(below(nodes))});
+    tab_.command(one_of(std::array{"crash_node:", "restart_node:", "isolate:"}) + node);
+  }
+
+  void edit_design() {
+    App& app = *tab_.window().app;
+    if (below(3) == 0 && !verified_code_) {
+      tab_.workspace().checker.verify_ms_max = 20;
+      tab_.command("check:verify");
+      verified_code_ = std::make_unique<std::string>(*app.code());
+      return;
+    }
+    const std::string changed = *app.code() + "// edit " + std::to_string(below(1000)) + "\n";
+    const bool is_broken = below(3) == 0;
+    CHECK(app.change_code(changed + (is_broken ? "oops ( (" : ""), CodeChange::typed).ok() ==
+          !is_broken);
+    tab_.settle();
+    if (is_broken && verified_code_) {
+      CHECK_FALSE(shows_current_verdict());
+      ++stale_verdicts_seen;
+    }
+  }
+
+  bool shows_current_verdict() {
+    for (const auto& task : tab_.window().seen().value("checker", nlohmann::json())["tasks"]) {
+      if (task["kind"] == "verify") return task["headline"] != "" && task["stale"] == false;
+    }
+    return false;
+  }
+
+  void check_verdict() {
+    const std::string* code = tab_.window().app->code();
+    if (!verified_code_ || (code != nullptr && *code == *verified_code_)) return;
+    CHECK_FALSE(shows_current_verdict());
+    ++stale_verdicts_seen;
+    verified_code_.reset();
+  }
+
+  template <class Travel>
+  void expect_same_place_after(const char* what, Travel travel) {
+    if (tab_.workspace().playing && tab_.screen() != "lesson") tab_.command("pause");
+    const std::string screen = tab_.screen();
+    const std::string work = work_in(tab_);
+    const std::string address = tab_.address();
+    travel();
+    INFO(what, " at ", address);
+    CHECK(tab_.screen() == screen);
+    CHECK(work_in(tab_) == work);
+  }
+
+  void go_back_and_forward() {
+    if (!tab_.workspace().host.can_go_back()) return;
+    expect_same_place_after("Back and Forward", [&] {
+      tab_.back();
+      tab_.forward();
+    });
+  }
+
+  void leave_and_return() {
+    if (is_page(tab_.workspace().screen->kind())) return;
+    expect_same_place_after("Back from elsewhere", [&] {
+      tab_.command(one_of(std::array{"start", "library", "learn:lost-response/1"}));
+      tab_.back();
+    });
+  }
+
+  void reload() {
+    if (tab_.screen() == "history") return;  // no address holds its file
+    expect_same_place_after("reload", [&] { tab_.reload(); });
+    verified_code_.reset();
+  }
+
+  std::mt19937_64 random_;
+  BrowserTab tab_;
+  std::unique_ptr<std::string> verified_code_;
+};
+
+TEST_CASE("navigation: each address opens its screen, and the screen keeps that address") {
+  BrowserTab tab(1366, 768);
+  for (const auto& [address, screen] :
+       {std::pair("#/", "home"), std::pair("#/catalogue", "catalogue"),
+        std::pair("#/catalogue/designs", "catalogue"), std::pair("#play-raft", "playground"),
+        std::pair("#lock-fenced/2", "lesson"), std::pair("#fix-lock", "challenge")}) {
+    tab.load(address);
+    CHECK(tab.screen() == screen);
+    CHECK(tab.address() == address);
+  }
+  for (const char* address : {"#/nowhere", "#/catalogue/nothing", "#/lab/v1.AAAA"}) {
+    CHECK_FALSE(tab.window().app->open_address(address).ok());
+    CHECK(tab.screen() == "challenge");
+  }
+}
+
+TEST_CASE("navigation: the lab keeps a playground's run, and Back returns to the playground") {
+  BrowserTab tab(1366, 768);
+  tab.command("open:play-fencing");
+  tab.command("crash_node:alice");
+  const std::uint64_t run = tab.workspace().opened;
+  REQUIRE(tab.window().press("guide.lab"));
+  CHECK(tab.screen() == "lab");
+  CHECK(tab.address().starts_with("#/lab/v1."));
+  CHECK(tab.window().node("alice")["condition"] == "down");
+  REQUIRE(tab.window().press("back"));
+  CHECK(tab.screen() == "playground");
+  CHECK(tab.workspace().opened == run);
+  tab.back();
+  CHECK(tab.screen() == "home");
+}
+
+TEST_CASE("navigation: every screen has the logo, the theme and the language") {
+  for (const float width : {1366.f, 390.f}) {
+    BrowserTab tab(width, width > 400 ? 768 : 844);
+    for (const char* command :
+         {"start", "library", "learn:lost-response", "learn:play-raft", "learn:fix-lock",
+          "code:checkout", "open:lock-fenced"}) {
+      CAPTURE(command);
+      tab.command(command);
+      const std::string screen = tab.screen();
+      CHECK_FALSE(Harness::named(tab.window().seen()["controls"], "home").is_null());
+      CHECK_FALSE(Harness::named(tab.window().seen()["controls"], "share").is_null());
+      REQUIRE(tab.window().press("menu"));
+      tab.window().frames(2);
+      CHECK_FALSE(Harness::named(tab.window().seen()["controls"], "language.1").is_null());
+      CHECK(tab.window().press("theme.2"));
+      CHECK(tab.window().seen()["theme"] == "light");
+      tab.window().key(ImGuiKey_Escape);
+      tab.command("theme:dark");
+      CHECK(tab.screen() == screen);
+    }
+  }
+}
+
+TEST_CASE("navigation: sharing a playground leaves its chart as it was") {
+  BrowserTab tab(1366, 768);
+  tab.command("open:play-raft");
+  tab.command("seek:20000000");
+  const nlohmann::json before = tab.window().seen()["diagram"];
+  REQUIRE(tab.window().press("share"));
+  CHECK(tab.window().copied.starts_with("#v1."));
+  tab.window().key(ImGuiKey_Escape);
+  CHECK(tab.window().seen()["diagram"] == before);
+}
+
+TEST_CASE("navigation: a random walk loses no work and shows no stale verdict") {
+  std::set<std::string> screens;
+  int stale_verdicts_seen = 0;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    RandomWalk walk(seed, seed % 2 == 0 ? 390 : 1366, seed % 2 == 0 ? 844 : 768);
+    for (int step = 0; step < 150; ++step) {
+      INFO("seed ", seed, ", step ", step);
+      walk.step();
+    }
+    screens.merge(walk.screens);
+    stale_verdicts_seen += walk.stale_verdicts_seen;
+  }
+  CHECK(screens.size() == std::variant_size_v<Destination>);
+  CHECK(stale_verdicts_seen > 0);
+}
+
+}  // namespace
+}  // namespace netsplit::ui

@@ -1,0 +1,89 @@
+#include "ui/catalogue/catalogue_search.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "core/base/spelling.h"
+#include "ui/catalogue/catalogue_topics.h"
+#include "ui/catalogue/library_sections.h"
+#include "ui/catalogue/own_sections.h"
+#include "ui/panels/fuzzy_match.h"
+#include "ui/text/translation.h"
+
+namespace netsplit::ui {
+namespace {
+
+// The two ways of matching have different scales, so both are reduced to these grades.
+enum class MatchGrade : std::uint8_t { none, weak, related, good, whole_title };
+
+MatchGrade grade_of_text(std::string_view query, std::string_view title, std::string_view others) {
+  const int rank = match_rank(query, title, others);
+  if (rank == 0) return MatchGrade::none;
+  return rank >= 4 ? MatchGrade::good : MatchGrade::weak;
+}
+
+MatchGrade grade_of_hit(const SearchHit& hit) {
+  if (hit.rank >= 20) return MatchGrade::good;
+  return hit.rank >= 12 ? MatchGrade::related : MatchGrade::weak;
+}
+
+}  // namespace
+
+std::vector<CatalogueTile> search_catalogue(const Workspace& workspace, LiveSearch& experiments,
+                                            std::span<const SavedDesign> designs,
+                                            std::string_view query) {
+  constexpr std::size_t hits_max = 60;
+  // Hits of equal grade stay in the order in which they are added.
+  std::multimap<MatchGrade, CatalogueTile, std::greater<>> ranked;
+  const auto add = [&](MatchGrade grade, std::string_view kind, const std::string& id,
+                       CatalogueTile tile) {
+    if (grade == MatchGrade::none) return;
+    if (lower_case(tile.title) == lower_case(query)) grade = MatchGrade::whole_title;
+    tile.control = "start.found." + id;
+    tile.about = std::string(kind) + (tile.about.empty() ? "" : " · " + tile.about);
+    tile.is_suggested = false;
+    ranked.emplace(grade, std::move(tile));
+  };
+  const auto add_if_matching = [&](std::string_view kind, const CatalogueTopic& topic,
+                                   const Scenario& scenario, const CatalogueTile& tile) {
+    const std::string other_words = std::string(kind) + " " + std::string(t(topic.title)) + " " +
+                                    scenario.id + " " + scenario.title + " " +
+                                    std::string(tile.hint);
+    MatchGrade grade = grade_of_text(query, tile.title, other_words);
+    // A playground is the best introduction to its topic.
+    if (grade == MatchGrade::weak && tile.playground != nullptr) grade = MatchGrade::related;
+    add(grade, kind, scenario.id, tile);
+  };
+
+  for (const SavedDesign& design : designs) {
+    add(grade_of_text(query, design.name, t("My designs")), t("My designs"), "design." + design.id,
+        design_tile(design));
+  }
+  for (const CatalogueTopic& topic : catalogue_topics()) {
+    for (const Scenario* playground : topic.playgrounds)
+      add_if_matching(t("Playground"), topic, *playground, playground_tile(*playground));
+  }
+  for (const SearchHit& hit : experiments.find(query)) {
+    CatalogueTile tile = experiment_tile(workspace.saved, *hit.scenario);
+    tile.about = std::exchange(tile.hint, {});
+    add(grade_of_hit(hit), tile.number > 0 ? t("Lesson") : t("Experiment"), hit.scenario->id, tile);
+  }
+  for (const CatalogueTopic& topic : catalogue_topics()) {
+    for (const Scenario* listed : topic.challenges)
+      add_if_matching(t("Challenge"), topic, *listed, challenge_tile(workspace.saved, *listed));
+  }
+  for (const CatalogueTile& tile : template_tiles(workspace.host))
+    add(grade_of_text(query, tile.title, t("Template")), t("Template"), tile.control, tile);
+
+  std::vector<CatalogueTile> hits;
+  for (auto& [grade, tile] : ranked) {
+    if (hits.size() < hits_max) hits.push_back(std::move(tile));
+  }
+  return hits;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,19 @@
+// The design screen: the user's code in the host's editor, beside its run.
+#pragma once
+
+#include "ui/lab/lab_screen.h"
+
+namespace netsplit::ui {
+
+// Requires: the open run's protocol is a script.
+class DesignScreen : public LabScreen {
+ public:
+  DesignScreen() : LabScreen(ScreenKind::design) {}
+
+  void enter(Workspace& workspace) override;
+
+ private:
+  TopBar location(const Workspace& workspace) const override;
+};
+
+}  // namespace netsplit::ui

@@ -1,0 +1,180 @@
+#include "ui/lesson/lesson_screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/library/course.h"
+#include "core/library/library.h"
+#include "ui/lesson/lesson_frame.h"
+#include "ui/lesson/lesson_mirror.h"
+#include "ui/lesson/lesson_text.h"
+#include "ui/panels/top_bar.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
+  begin_region("lesson time line", rect, palette().ground);
+  const bool can_replay = scene.guide.replay_from_us < scene.guide.shown.time_us;
+  if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
+             {.icon = Icon::restart,
+              .tip = t("Play this step again"),
+              .plain = true,
+              .enabled = can_replay}))
+    guide_replay(scene);
+  const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
+  if (const auto time_us = draw_time_track(scene, controls, track, scene.guide.shown.time_us,
+                                           lesson_length_us(scene)))
+    guide_rewind(scene, *time_us);
+  end_region();
+}
+
+}  // namespace
+
+void LessonScreen::enter(Workspace& workspace) {
+  std::size_t page = first_page_.value_or(0);
+  if (!first_page_) {
+    const Time now_us = workspace.timeline->cursor_us();
+    const bool is_unmoved =
+        workspace.lesson.opened == workspace.opened && workspace.guide.shown.time_us == now_us;
+    if (now_us > 0) page = workspace.lesson.page;
+    if (is_unmoved) page = workspace.guide.reached;
+    if (workspace.embedded) page = 0;
+    back_to_lesson(workspace);
+  }
+  open_guide(workspace, page);
+}
+
+void LessonScreen::leave(Workspace& workspace) { close_guide(workspace); }
+
+void LessonScreen::advance(Workspace& workspace, double dt_s) {
+  advance_guide(workspace, dt_s);
+  if (std::exchange(page_in_address_, workspace.lesson.page) != workspace.lesson.page)
+    workspace.changed();
+}
+
+std::optional<Status> LessonScreen::command(Workspace& workspace, std::string_view name,
+                                            std::string_view argument) {
+  if (name == "lesson" || name == "answer") {
+    const Result<std::int64_t> number = parse_integer(argument, 0, INT64_MAX);
+    if (!number) return number.failure();
+    const auto index = static_cast<std::size_t>(number.value());
+    if (name == "answer")
+      guide_answer(workspace, index);
+    else
+      guide_jump(workspace, std::min(index, last_page(workspace)) + 1);
+  } else if (name == "lesson_next") {
+    guide_next(workspace);
+  } else if (name == "lesson_previous") {
+    guide_jump(workspace, std::max<std::size_t>(workspace.lesson.page, 1) - 1);
+  } else if (name == "lesson_restart") {
+    workspace.lesson.picked.clear();
+    workspace.guide.moves.clear();
+    guide_jump(workspace, 0);
+  } else if (name == "lesson_show") {
+    const LessonStep* step = step_told(workspace);
+    if (step != nullptr && step->wait) guide_next(workspace);
+  } else {
+    return std::nullopt;
+  }
+  return Done{};
+}
+
+std::string LessonScreen::address(const Workspace& workspace) const {
+  const Scenario* listed = find_scenario(workspace.scenario.id);
+  if (listed == nullptr || !(*listed == workspace.scenario)) return Screen::address(workspace);
+  const std::size_t page = workspace.lesson.page;
+  return "#" + listed->id + (page == 0 ? "" : "/" + std::to_string(page));
+}
+
+// The tasks that the reader has done are not part of the lesson.
+ShareLink LessonScreen::link(const Workspace& workspace) const {
+  ShareLink link;
+  link.scenario = workspace.scenario;
+  return link;
+}
+
+void LessonScreen::share(Workspace& workspace) { workspace.copy_address(); }
+
+bool LessonScreen::is_moving(const Workspace& workspace) const {
+  return is_guide_moving(workspace);
+}
+
+bool LessonScreen::is_seeking(const Workspace& workspace) const {
+  return is_guide_moving(workspace) && !workspace.guide.animated;
+}
+
+void LessonScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
+  out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
+  out.key("moving").flag(is_guide_moving(workspace));
+  write_lesson(out, workspace, [&] { write_lesson_page(out, workspace, next_action(workspace)); });
+}
+
+std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect& rect,
+                                    bool compact) {
+  begin_region("lesson text", rect, palette().panel, Region::scrolls);
+  if (std::exchange(scrolled_for_page_, scene.lesson.page) != scene.lesson.page)
+    ImGui::SetScrollY(0);
+  const float margin = px(compact ? 16 : 32);
+  const float top = rect.y - ImGui::GetScrollY();
+  const bool centred = page_kind(scene) == LessonPage::takeaway && !compact;
+  float above_css = compact ? 10 : 24;
+  if (centred) above_css = 72;
+  const float width = std::min(rect.w - 2 * margin, centred ? px(680) : rect.w);
+  Column column(rect.x + std::round((rect.w - width) / 2), top + px(above_css), width);
+  std::string command = draw_lesson_page(scene, controls, column, compact);
+  text_height_ = column.y() + px(4) - top;
+  ImGui::SetCursorScreenPos({rect.x, column.y()});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return command;
+}
+
+// A lesson offers only the action that its task asks for.
+std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rect& rect) {
+  const LessonStep* step = step_told(scene);
+  std::vector<Input> task;
+  if (step != nullptr && step->wait && step->wait->input && !is_guide_moving(scene))
+    task.push_back(*step->wait->input);
+  Offers offers = listed_offers(scene, std::move(task));
+  offers.are_ringed = true;
+  const LessonStage::Drawn drawn = stage_.draw(scene, controls, rect, offers);
+  draw_time_line(scene, controls, drawn.time_line);
+  if (drawn.chosen.empty()) return {};
+  scene.guide.moves[scene.lesson.page] = drawn.chosen.front();
+  return "lesson_show";
+}
+
+void LessonScreen::draw(Workspace& workspace, const Rect& window) {
+  Controls& controls = workspace.controls;
+  const LessonPage kind = page_kind(workspace);
+  const LessonPlaces at = lesson_places(window, text_height_,
+                                        kind == LessonPage::takeaway || kind == LessonPage::recap);
+  const bool has_stage = at.stage.w > 0 && at.stage.h > 0;
+  workspace.places = {};
+  workspace.places.form = at.compact ? Form::narrow : Form::wide;
+  workspace.places.canvas = has_stage ? at.stage : window;
+  const NextAction next = next_action(workspace);
+  std::string command = page_keys(workspace, controls, next);
+  const auto take = [&](std::string wanted) {
+    if (!wanted.empty()) command = std::move(wanted);
+  };
+  take(draw_text(workspace, controls, at.text, at.compact));
+  take(draw_page_buttons(controls, at, workspace.lesson.page > 0, next));
+  if (has_stage) take(draw_stage(workspace, controls, at.stage));
+  const bool is_in_course = find_in_course(workspace.scenario.id) != nullptr;
+  take(top_bar(workspace, at.header,
+               {.section = is_in_course ? t("Course") : t("Catalogue"),
+                .section_command = is_in_course ? "start:course" : "library",
+                .title = translated(workspace.scenario, workspace.scenario.title),
+                .detail = course_position(workspace, at.compact),
+                .offers_lab = true}));
+  if (!command.empty()) workspace.command(command, {});
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,177 @@
+#include "ui/network/offer_row.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+#include <vector>
+
+#include "ui/network/targets.h"
+
+namespace netsplit::ui {
+namespace {
+
+// The buttons' rectangles, relative to the row. They continue in a new line at `width_max`.
+std::vector<Rect> lay_out_offer_buttons(std::span<const OfferButton> buttons, float height,
+                                        float width_max) {
+  const float gap = px(4);
+  std::vector<Rect> rects;
+  ImVec2 at{0, 0};
+  for (const OfferButton& offer : buttons) {
+    const float width = std::min(std::max(button_width({.label = offer.label}), height), width_max);
+    if (at.x > 0 && at.x + width > width_max) at = {0, at.y + height + gap};
+    rects.push_back({at.x, at.y, width, height});
+    at.x += width + gap;
+  }
+  return rects;
+}
+
+}  // namespace
+
+void OfferRow::aim_at_pointer(Scene& scene, const NetworkDrawing& network, const Offers& offers) {
+  const ImVec2 pointer = ImGui::GetIO().MousePos;
+  // A click that closes the row must not pick a message that happens to be near.
+  const auto target = phase_ == Phase::open ? target_at(scene, network, offers, pointer)
+                                            : pressed_target(scene, network, offers, pointer);
+  close(scene);
+  if (target) aim(scene, *target);
+}
+
+void OfferRow::aim(Scene& scene, const NetworkTarget& target) {
+  close(scene);
+  phase_ = Phase::aimed;
+  target_ = target;
+  control_ = target_control(scene, target);
+  run_ = scene.opened;
+  was_playing_ = scene.playing;
+  if (target.kind == ToolTarget::link)
+    along_link_ = ImGui::GetIO().MousePos - scene.network.links[target.index];
+  if (target.kind != ToolTarget::message) return;
+  message_ = scene.moment.messages[target.index].id;
+  scene.is_held = true;
+}
+
+void OfferRow::open(Scene& scene) {
+  scene.selected_message = message_;
+  const bool is_aimed = phase_ == Phase::aimed;
+  scene.selected_node = is_aimed && target_.kind == ToolTarget::node ? target_.node() : nobody;
+  if (is_aimed) phase_ = Phase::open;
+}
+
+void OfferRow::open_by_key(Scene& scene, const NetworkTarget& target) {
+  aim(scene, target);
+  open(scene);
+  along_link_ = {0, 0};
+  takes_focus_ = true;
+}
+
+void OfferRow::close(Scene& scene) {
+  if (message_ != 0) scene.is_held = false;
+  *this = {};
+}
+
+std::optional<NetworkTarget> OfferRow::find_target(const Scene& scene) const {
+  if (scene.opened != run_) return {};
+  if (target_.kind == ToolTarget::message) {
+    const auto& placed = scene.network.messages;
+    for (std::size_t i = 0; i < std::min(placed.size(), scene.moment.messages.size()); ++i) {
+      if (placed[i].id == message_) return NetworkTarget{ToolTarget::message, i};
+    }
+    return {};
+  }
+  const std::size_t count =
+      target_.kind == ToolTarget::node ? scene.network.nodes.size() : scene.network.links.size();
+  if (target_.index >= count || target_control(scene, target_) != control_) return {};
+  return target_;
+}
+
+std::optional<NetworkTarget> OfferRow::follow(Scene& scene, Controls& controls) {
+  if (phase_ == Phase::aimed && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) close(scene);
+  if (phase_ != Phase::open) return {};
+  const bool is_escaped = ImGui::IsKeyPressed(ImGuiKey_Escape, false);
+  const bool is_clicked_away = (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
+                                ImGui::IsMouseClicked(ImGuiMouseButton_Right)) &&
+                               !rect_.contains(ImGui::GetIO().MousePos);
+  const bool has_resumed = !std::exchange(was_playing_, scene.playing) && scene.playing;
+  const bool is_deselected =
+      scene.selected_message != message_ ||
+      (target_.kind == ToolTarget::node && scene.selected_node != target_.node());
+  const std::optional<NetworkTarget> target = find_target(scene);
+  if (!target || is_escaped || is_clicked_away || has_resumed || is_deselected) {
+    if (is_escaped && has_focus_) controls.focus_on(control_);
+    close(scene);
+    return {};
+  }
+  anchor_ = target_square(scene, *target).center() + along_link_;
+  if (message_ != 0) scene.is_held = true;
+  return target;
+}
+
+// The row stands on the side of its target where it hides least.
+Rect OfferRow::place(const Scene& scene, ImVec2 size, float clearance, const Rect& bounds) {
+  const auto rect_at = [&](ImVec2 side) {
+    const float x = anchor_.x + side.x * (clearance + size.x / 2) - size.x / 2;
+    const float y = anchor_.y + side.y * (clearance + size.y / 2) - size.y / 2;
+    return Rect{std::round(std::max(bounds.x, std::min(x, bounds.right() - size.x))),
+                std::round(std::max(bounds.y, std::min(y, bounds.bottom() - size.y))), size.x,
+                size.y};
+  };
+  if (side_) return rect_at(*side_);
+  ImVec2 best{0, -1};
+  float least = std::numeric_limits<float>::max();
+  for (const ImVec2 side : {ImVec2(0, -1), {0, 1}, {1, 0}, {-1, 0}}) {
+    const Rect rect = rect_at(side);
+    // The bounds may have pushed the row back towards its target.
+    float cost = std::max(0.f, clearance - px(1) - length(rect.nearest(anchor_) - anchor_)) / px(4);
+    for (const ImVec2 node : scene.network.nodes)
+      cost += rect.grown(scene.network.node_radius).contains(node) ? 3.f : 0.f;
+    for (const Rect& words : scene.network.words)
+      cost += words.w > 0 && words.overlaps(rect) ? 1.f : 0.f;
+    if (cost >= least) continue;
+    least = cost;
+    best = side;
+  }
+  side_ = best;
+  return rect_at(best);
+}
+
+std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
+                                          const NetworkTarget& target,
+                                          std::span<const OfferButton> buttons,
+                                          const Rect& bounds) {
+  if (buttons.empty()) {
+    close(scene);
+    return {};
+  }
+  const float height = px(scene.touch || scene.places.form == Form::narrow ? 44 : 32);
+  const Rect inside = bounds.grown(-px(4));
+  const std::vector<Rect> rects = lay_out_offer_buttons(buttons, height, inside.w);
+  ImVec2 size{0, rects.back().bottom()};
+  for (const Rect& rect : rects) size.x = std::max(size.x, rect.right());
+  const float radius = target.kind == ToolTarget::link ? 0 : target_square(scene, target).w / 2;
+  rect_ = place(scene, size, radius + px(22), inside);
+
+  const Surface surface = ImGui::GetWindowDrawList();
+  const ImVec2 edge = rect_.nearest(anchor_);
+  if (length(edge - anchor_) > radius + px(4)) {
+    draw::dashed(surface, anchor_ + unit(edge - anchor_) * (radius + px(3)), edge, palette().muted,
+                 px(1.2f), px(4), px(3));
+  }
+  draw::fill(surface, rect_.grown(px(3)), with_alpha(palette().ground, 0.9f), px(10));
+  if (std::exchange(takes_focus_, false)) controls.focus_on(buttons.front().name);
+  has_focus_ = false;
+  std::optional<std::size_t> pressed;
+  for (std::size_t i = 0; i < buttons.size(); ++i) {
+    const OfferButton& offer = buttons[i];
+    const Rect rect{rect_.x + rects[i].x, rect_.y + rects[i].y, rects[i].w, height};
+    if (button(controls, offer.name, rect, {.label = offer.label, .on = true})) pressed = i;
+    controls.describe(offer.name, offer.label, target_title(scene, target));
+    has_focus_ = has_focus_ || controls.focus == offer.name;
+  }
+  if (!pressed) return {};
+  if (has_focus_) controls.focus_on(control_);
+  close(scene);
+  return pressed;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,33 @@
+// The gestures that every screen shares. A click on a node, a link or a message offers its actions
+// beside it, and a drag across links cuts or heals them. A screen only chooses what is offered.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "ui/network/drawing.h"
+#include "ui/network/offer_row.h"
+#include "ui/network/offers.h"
+#include "ui/toolkit/widgets.h"
+
+namespace netsplit::ui {
+
+class NetworkPicker {
+ public:
+  // Returns the inputs that the user has chosen in this frame; a drag can choose several.
+  // Requires: `network` has just drawn the scene into `rect` of the current region.
+  std::vector<Input> frame(Scene& scene, Controls& controls, const NetworkDrawing& network,
+                           const Rect& rect, const Offers& offers);
+
+ private:
+  enum class Press : std::uint8_t { none, click, stroke };
+
+  std::vector<Input> follow_pointer(Scene& scene, const NetworkDrawing& network, const Rect& rect,
+                                    const Offers& offers);
+
+  OfferRow row_;
+  Press press_ = Press::none;
+  ImVec2 pressed_at_{0, 0};
+};
+
+}  // namespace netsplit::ui

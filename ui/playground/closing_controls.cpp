@@ -1,0 +1,119 @@
+#include "ui/playground/closing_controls.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+#include "ui/lesson/lesson_frame.h"
+#include "ui/toolkit/sliders.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::string_view slider_name = "guide.slider";
+
+ButtonLook reveal_look(const StageAction& reveal) {
+  return {.icon = Icon::question, .label = reveal.label, .plain = true, .left = true};
+}
+
+class ClosingControls {
+ public:
+  ClosingControls(Controls& controls, Column& column)
+      : controls_(controls), column_(column), row_height_(px(44)), gap_(px(6)) {}
+
+  std::string draw(const ClosingStagePage& page, bool compact) {
+    const StageAction& reveal = page.reveal;
+    const Zoom zoom(large_type);
+    if (page.has_slider) {
+      slider(page);
+    } else if (!page.values.empty()) {
+      column_.paragraph(Type::strong, palette().text, page.setting);
+      column_.advance(gap_ / 2);
+      wrapped_buttons(page.values, palette().line);
+    }
+    if (!page.violations.empty()) {
+      column_.paragraph(Type::caption, palette().vermilion, page.violations);
+      column_.advance(gap_);
+    }
+    // A repair can be urgent, so it must not be the button that a phone scrolls away.
+    if (compact) wrapped_buttons(page.repairs, palette().green);
+    wrapped_buttons(page.suggestions, palette().orange);
+    if (!compact) wrapped_buttons(page.repairs, palette().green);
+    if (compact) return command_;
+    if (button(controls_, reveal.name, column_.take(row_height_), reveal_look(reveal)))
+      command_ = reveal.command;
+    column_.advance(gap_);
+    return command_;
+  }
+
+ private:
+  void slider(const ClosingStagePage& page) {
+    const std::vector<StageAction>& values = page.values;
+    const auto chosen =
+        std::find_if(values.begin(), values.end(), [](const StageAction& one) { return one.on; });
+    const auto position = static_cast<std::size_t>(chosen - values.begin());
+    const Rect head = column_.take(face(Type::strong).line);
+    const SliderResult result =
+        notched_slider(controls_, slider_name, column_.take(row_height_), values.size(), position);
+    controls_.describe(slider_name, page.setting, values[result.shown].label);
+    const Surface surface = ImGui::GetWindowDrawList();
+    draw::text_in(surface, head, Type::strong, palette().text, page.setting);
+    draw::text_in(surface, head, Type::strong, palette().sky, values[result.shown].label,
+                  draw::Align::right);
+    if (result.chosen) command_ = values[result.shown].command;
+    if (!is_slider_focused(controls_)) return;
+    if (ImGui::IsKeyPressed(ImGuiKey_LeftArrow) && position > 0)
+      command_ = values[position - 1].command;
+    if (ImGui::IsKeyPressed(ImGuiKey_RightArrow) && position + 1 < values.size())
+      command_ = values[position + 1].command;
+  }
+
+  static ButtonLook look_of(const StageAction& action) {
+    return {.label = action.label, .loud = action.on, .on = true};
+  }
+
+  // Each row holds as many buttons as fit, and they share its spare width.
+  void wrapped_buttons(const std::vector<StageAction>& actions, ImU32 border) {
+    const auto width_of = [](const StageAction& action) {
+      return draw::text_width(Type::strong, action.label) + px(14);
+    };
+    for (std::size_t first = 0, end = 0; first < actions.size(); first = end) {
+      float used = width_of(actions[first]);
+      for (end = first + 1; end < actions.size(); ++end) {
+        if (used + gap_ + width_of(actions[end]) > column_.width()) break;
+        used += gap_ + width_of(actions[end]);
+      }
+      const float spare = (column_.width() - used) / static_cast<float>(end - first);
+      ButtonLook wide = look_of(actions[first]);
+      wide.left = spare < 0;  // only such a label can wrap
+      const Rect row =
+          column_.take(wide.left ? button_height(wide, column_.width(), row_height_) : row_height_);
+      float x = row.x;
+      for (std::size_t i = first; i < end; ++i) {
+        const Rect rect{std::round(x), row.y, std::round(width_of(actions[i]) + spare), row.h};
+        if (button(controls_, actions[i].name, rect, i == first ? wide : look_of(actions[i])))
+          command_ = actions[i].command;
+        if (!actions[i].on) draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.2f));
+        x += rect.w + gap_;
+      }
+      column_.advance(gap_);
+    }
+  }
+
+  Controls& controls_;
+  Column& column_;
+  float row_height_, gap_;
+  std::string command_;
+};
+
+}  // namespace
+
+bool is_slider_focused(const Controls& controls) { return controls.focus == slider_name; }
+
+std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
+                                  bool compact) {
+  return ClosingControls(controls, column).draw(page, compact);
+}
+
+}  // namespace netsplit::ui

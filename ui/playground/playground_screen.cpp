@@ -1,0 +1,300 @@
+#include "ui/playground/playground_screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <utility>
+
+#include "core/library/course.h"
+#include "core/library/library.h"
+#include "ui/lesson/lesson_mirror.h"
+#include "ui/lesson/lesson_text.h"
+#include "ui/panels/panels.h"
+#include "ui/panels/top_bar.h"
+#include "ui/playground/closing_controls.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/knobs.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+NextAction action_after_exercise(const Scene& scene, const ExerciseState& state) {
+  if (address_after_closing_stage(scene).empty()) return {std::string(t("Next")), {}, false};
+  const bool is_last = next_in_course(scene.scenario.id) == nullptr;
+  return {std::string(is_last ? t("Course recap") : t("Next lesson")), "lesson_next",
+          state.shows_answer};
+}
+
+std::string exercise_keys(Scene& scene, const Controls& controls, const NextAction& next) {
+  if (is_slider_focused(controls)) return {};
+  const std::string command = page_keys(scene, controls, next);
+  const bool is_space = ImGui::IsKeyPressed(ImGuiKey_Space, false) && controls.focus.empty();
+  return is_space && scene.overlay == Overlay::none ? "toggle_play" : command;
+}
+
+std::string draw_challenge_offer(const Scene& scene, Controls& controls, Column& column) {
+  const Scenario* listed = find_listed(challenge_after(scene.scenario.id));
+  if (listed == nullptr || scene.embedded) return {};
+  const float least = px(44);
+  const Zoom zoom(large_type);
+  const std::string label = t("Challenge: {}", {translated(*listed, listed->title)});
+  const ButtonLook look{.icon = Icon::hand, .label = label, .on = true, .left = true};
+  const Rect rect = column.take(button_height(look, column.width(), least));
+  const bool pressed = button(controls, "guide.challenge", rect, look);
+  draw::frame(ImGui::GetWindowDrawList(), rect, palette().sky, px(7), px(1.6f));
+  column.skip(12);
+  return pressed ? "learn:" + listed->id : std::string();
+}
+
+// The answer takes the place of the instructions, so that the controls stay in sight.
+std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Column& column,
+                          bool compact) {
+  const Scenario& scenario = workspace.scenario;
+  const LessonStep& prompt = *step_told(workspace);
+  const ClosingStagePage page = closing_stage_page(workspace, state);
+  {
+    const Zoom zoom(compact ? 1.1f : 1.4f);
+    column.paragraph(Type::title, palette().text, translated(scenario, prompt.title));
+    column.skip(compact ? 3 : 8);
+  }
+  if (state.shows_answer) {
+    draw_lesson_card(column, Icon::none, palette().sky, t("Answer"),
+                     translated(scenario, scenario.playground->exercise->answer));
+  } else {
+    const std::string hint = page.tools_hint.empty() ? "" : " " + page.tools_hint;
+    draw_linked_text(workspace, workspace.controls, column,
+                     std::string(translated(scenario, prompt.text)) + hint, prompt.terms,
+                     large_type, compact);
+  }
+  const std::string command = draw_closing_controls(workspace.controls, page, column, compact);
+  const std::string challenge = draw_challenge_offer(workspace, workspace.controls, column);
+  return challenge.empty() ? command : challenge;
+}
+
+// A phone shows the status and the first suggestion before any text, so that they need no scrolling.
+void draw_free_controls(Workspace& workspace, Column& column, bool compact) {
+  const Zoom zoom(compact ? 1 : 1.1f);
+  const auto summary = [&] {
+    if (workspace.scenario.summary.empty()) return;
+    column.paragraph(Type::body, palette().text,
+                     translated(workspace.scenario, workspace.scenario.summary));
+    column.skip(10);
+  };
+  if (!compact) summary();
+  status_line(workspace, column);
+  column.skip(8);
+  const std::size_t leading = compact ? 1 : SIZE_MAX;
+  suggestion_rows(workspace, column, 0, leading);
+  if (compact) latest_feed_line(workspace, column.take(px(28)));
+  knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
+  generator_rows(workspace, column);
+  suggestion_rows(workspace, column, leading, SIZE_MAX);
+  column.skip(8);
+  if (compact) summary();
+  if (const auto step = feed_panel(workspace, workspace.controls, column, 5))
+    workspace.seek_step(*step);
+  carried_code_panel(workspace, column);
+}
+
+void write_exercise(JsonBuilder& out, const Scene& scene, const ExerciseState& state) {
+  const ClosingStagePage page = closing_stage_page(scene, state);
+  const std::string& answer = scene.scenario.playground->exercise->answer;
+  out.key("closing_stage").open('{').key("violations").text(page.violations);
+  out.key("answer").text(state.shows_answer ? translated(scene.scenario, answer) : "");
+  out.key("buttons").open('[');
+  const auto add = [&](const StageAction& action, const std::string& prefix) {
+    out.open('{').key("name").text(action.name).key("label").text(prefix + action.label);
+    out.key("command").text(action.command).key("on").flag(action.on).close('}');
+  };
+  for (const StageAction& value : page.values) add(value, page.setting + ": ");
+  for (const StageAction& suggestion : page.suggestions) add(suggestion, "");
+  for (const StageAction& repair : page.repairs) add(repair, "");
+  add(page.reveal, "");
+  out.close(']').close('}');
+}
+
+Status restart_with_parameter(Workspace& workspace, std::string_view assignment) {
+  const std::string_view name = assignment.substr(0, assignment.find('='));
+  const ParameterInfo* info = find_setting(workspace.session().protocol(), name);
+  if (info == nullptr) return Error{phrase("There is no parameter \"{}\".", {name.substr(0, 60)})};
+  const Result<std::int64_t> value =
+      parse_parameter(*info, assignment.substr(std::min(assignment.size(), name.size() + 1)));
+  if (!value) return value.failure();
+  Setup setup = workspace.timeline->setup();
+  set_setting(setup, *info, value.value());
+  return restart_closing_stage(workspace, std::move(setup));
+}
+
+}  // namespace
+
+void PlaygroundScreen::enter(Workspace& workspace) {
+  workspace.selected_node = nobody;
+  workspace.selected_message = 0;
+  workspace.selected_event = no_event;
+  workspace.sequence = {};
+  workspace.editing = workspace.legend.open = false;
+  workspace.tool = Tool::select;
+  (void)workspace.compare_with("off");
+  if (!workspace.has_exercise()) return workspace.refresh();
+  exercise_.emplace();
+  workspace.stage = {.is_simplified = true, .subject = StageSubject::exercise};
+  workspace.guide = {};
+  reset_for_new_run(workspace);
+  if (workspace.timeline->cursor_us() == 0) begin_playground(workspace);
+  workspace.refresh();
+}
+
+void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
+  Screen::advance(workspace, dt_s);
+  if (exercise_) follow_closing_stage(workspace, *exercise_);
+}
+
+std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::string_view name,
+                                                std::string_view argument) {
+  if (name == "lesson_restart") return restart_closing_stage(workspace, workspace.timeline->setup());
+  if (!exercise_) return std::nullopt;
+  if (name == "parameter") return restart_with_parameter(workspace, argument);
+  if (name == "lesson_next" || name == "lesson_previous") {
+    const std::string neighbour = name == "lesson_next" ? address_after_closing_stage(workspace)
+                                                        : address_before_closing_stage(workspace);
+    return neighbour.empty() ? Done{} : workspace.open_lesson(neighbour);
+  }
+  if (name == "lesson_show") {
+    exercise_->shows_answer = !exercise_->shows_answer;
+    scrolls_to_top_ = true;
+  } else if (name != "answer") {
+    return std::nullopt;
+  }
+  return Done{};
+}
+
+std::string PlaygroundScreen::address(const Workspace& workspace) const {
+  const Scenario* listed = find_scenario(workspace.scenario.id);
+  if (listed == nullptr) return Screen::address(workspace);
+  Scenario played = workspace.edited();
+  played.setup.until_us = listed->setup.until_us;
+  return played == *listed ? "#" + listed->id : Screen::address(workspace);
+}
+
+void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  if (!exercise_) return;
+  out.key("page").number(0).key("last_page").number(0).key("moving").flag(false);
+  write_lesson(out, workspace, [&] {
+    write_lesson_page(out, workspace, action_after_exercise(workspace, *exercise_));
+    write_exercise(out, workspace, *exercise_);
+  });
+}
+
+std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, bool compact) {
+  begin_region("lesson text", rect, palette().panel, Region::scrolls);
+  if (std::exchange(scrolls_to_top_, false)) ImGui::SetScrollY(0);
+  const float margin = px(compact ? 16 : 24);
+  Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + px(compact ? 10 : 20),
+                rect.w - 2 * margin);
+  std::string command;
+  if (exercise_)
+    command = draw_exercise(workspace, *exercise_, column, compact);
+  else
+    draw_free_controls(workspace, column, compact);
+  ImGui::SetCursorScreenPos({rect.x, column.y()});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return command;
+}
+
+std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& rect,
+                                             bool has_track) const {
+  begin_region("playground transport", rect, palette().ground);
+  const bool compact = workspace.places.form == Form::narrow;
+  Rect place{rect.x + px(8), rect.y, 0, rect.h - px(workspace.touch || compact ? 0 : 8)};
+  std::string command;
+  const auto add = [&](std::string_view name, const ButtonLook& look, std::string_view pressed) {
+    const Zoom zoom(large_type);
+    place.w = std::max(place.h, button_width(look));
+    if (button(workspace.controls, name, place, look)) command = pressed;
+    place.x += place.w + px(6);
+  };
+  const bool is_stopped = exercise_ && is_paused_at_violation(workspace);
+  const std::string_view resume = is_stopped ? t("Continue") : t("Play");
+  // The label "Pause" belongs to the fault, so stopping playback has only an icon.
+  add(exercise_ ? "guide.play" : "play",
+      {.icon = workspace.playing ? Icon::pause : Icon::play,
+       .label = workspace.playing ? "" : resume,
+       .tip = workspace.playing ? t("Stop playback") : "",
+       .loud = !workspace.playing},
+      "toggle_play");
+  add("guide.restart",
+      {.icon = Icon::restart,
+       .label = compact ? "" : t("Start again"),
+       .tip = compact ? t("Start again") : "",
+       .plain = true},
+      "lesson_restart");
+  const Rect rest = Rect::between({place.x + px(8), place.y}, {rect.right(), place.bottom()});
+  if (exercise_ && compact) {
+    const StageAction reveal = closing_stage_page(workspace, *exercise_).reveal;
+    const ButtonLook look{.icon = Icon::question, .label = reveal.label, .plain = true};
+    place.x = rect.right() - px(4) - button_width(look) * large_type;
+    add(reveal.name, look, reveal.command);
+  } else if (has_track) {
+    const Time known_us =
+        std::max({workspace.timeline->head().now_us(), workspace.timeline->cursor_us(), Time{1}});
+    if (const auto to_us = draw_time_track(workspace, workspace.controls, rest, known_us, known_us))
+      command = "seek:" + std::to_string(std::clamp<Time>(*to_us, 0, known_us));
+  }
+  end_region();
+  return command;
+}
+
+std::string PlaygroundScreen::draw_stage(Workspace& workspace, Rect rect) {
+  const bool has_chart = !exercise_ && rect.h >= px(600);
+  Rect chart;
+  if (has_chart) {
+    chart = {rect.x, 0, rect.w, std::round(std::clamp(rect.h * 0.27f, px(190), px(300)))};
+    rect.h -= chart.h;
+  }
+  const std::span<const Action> allowed =
+      exercise_ ? std::span<const Action>(workspace.scenario.playground->exercise->tools)
+                : common_faults();
+  LessonStage::Drawn drawn =
+      stage_.draw(workspace, workspace.controls, rect, fault_offers(workspace, allowed));
+  if (has_chart) {
+    chart.y = drawn.time_line.y;
+    drawn.time_line.y += chart.h + px(4);
+    chart_.frame(workspace, chart);
+  }
+  for (Input& input : drawn.chosen) workspace.apply(std::move(input));
+  return draw_transport(workspace, drawn.time_line, !has_chart);
+}
+
+void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
+  // Buttons come and go beside the stage, and the stage must not move under the pointer.
+  LessonPlaces at = lesson_places(window, window.h * (exercise_ ? 0.40f : 0.30f), false);
+  workspace.places = {};
+  workspace.places.form = at.compact ? Form::narrow : Form::wide;
+  workspace.places.canvas = at.stage;
+  std::string command;
+  const auto take = [&](std::string wanted) {
+    if (!wanted.empty()) command = std::move(wanted);
+  };
+  if (!exercise_) at.text.h += at.buttons.h;
+  take(draw_side(workspace, at.text, at.compact));
+  if (exercise_) {
+    const NextAction next = action_after_exercise(workspace, *exercise_);
+    take(exercise_keys(workspace, workspace.controls, next));
+    take(draw_page_buttons(workspace.controls, at, !address_before_closing_stage(workspace).empty(),
+                           next));
+  }
+  take(draw_stage(workspace, at.stage));
+  const bool is_in_course = find_in_course(workspace.scenario.id) != nullptr;
+  take(top_bar(workspace, at.header,
+               {.section = is_in_course ? t("Course") : t("Catalogue"),
+                .section_command = is_in_course ? "start:course" : "library",
+                .title = translated(workspace.scenario, workspace.scenario.title),
+                .detail = course_position(workspace, at.compact),
+                .offers_lab = true}));
+  if (!command.empty()) workspace.command(command, {});
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,42 @@
+// The playground screen: a live system to break by hand, with few controls. A playground that has an
+// exercise, as the closing stage of a lesson does, shows its question in place of the status.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "ui/lesson/lesson_frame.h"
+#include "ui/lesson/lesson_stage.h"
+#include "ui/playground/closing_stage.h"
+#include "ui/space_time/space_time.h"
+#include "ui/workspace/screen.h"
+
+namespace netsplit::ui {
+
+// Requires: the open scenario is a playground.
+class PlaygroundScreen : public Screen {
+ public:
+  PlaygroundScreen() : Screen(ScreenKind::playground) {}
+
+  void enter(Workspace& workspace) override;
+  void advance(Workspace& workspace, double dt_s) override;
+  void draw(Workspace& workspace, const Rect& window) override;
+  std::optional<Status> command(Workspace& workspace, std::string_view name,
+                                std::string_view argument) override;
+  void write_mirror(JsonBuilder& out, Workspace& workspace) override;
+  std::string address(const Workspace& workspace) const override;
+  bool is_moving(const Workspace& /*workspace*/) const override { return chart_.moving(); }
+  bool has_own_keys() const override { return exercise_.has_value(); }
+
+ private:
+  std::string draw_side(Workspace& workspace, const Rect& rect, bool compact);
+  std::string draw_stage(Workspace& workspace, Rect rect);
+  std::string draw_transport(Workspace& workspace, const Rect& rect, bool has_track) const;
+
+  LessonStage stage_;
+  SpaceTime chart_;
+  std::optional<ExerciseState> exercise_;
+  bool scrolls_to_top_ = true;
+};
+
+}  // namespace netsplit::ui

@@ -1,0 +1,74 @@
+#include "ui/workspace/address.h"
+
+#include <algorithm>
+#include <cstddef>
+
+#include "core/base/names.h"
+
+namespace netsplit::ui {
+namespace {
+
+template <class Enum>
+std::optional<Enum> enumerator_called(std::string_view name) {
+  const auto names = enumerator_names<Enum>();
+  const auto found = std::find(names.begin(), names.end(), name);
+  if (found == names.end()) return std::nullopt;
+  return static_cast<Enum>(found - names.begin());
+}
+
+bool names_experiment(std::string_view text) {
+  const std::string_view id = text.substr(0, text.find('/'));
+  const std::string_view page = text.substr(std::min(text.size(), id.size() + 1));
+  const bool starts_like_link = id.size() > 1 && id[0] == 'v' && id[1] >= '0' && id[1] <= '9';
+  return !id.empty() && !starts_like_link &&
+         id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == id.npos &&
+         page.find_first_not_of("0123456789") == page.npos;
+}
+
+}  // namespace
+
+std::string address_of_catalogue(CatalogueSection section) {
+  const std::string address = "#/catalogue";
+  if (section == CatalogueSection::topics) return address;
+  return address + "/" + std::string(enumerator_name_of(section));
+}
+
+ScreenKind screen_of_link(const ShareLink& link) {
+  const Scenario& scenario = link.scenario;
+  if (scenario.challenge) return ScreenKind::challenge;
+  const bool is_finished = link.hash && !link.unfinished;
+  const bool is_playground = scenario.playground && !scenario.playground->exercise &&
+                             scenario.lesson.empty() && link.compared.empty() &&
+                             !scenario.setup.manual && !is_finished;
+  return is_playground ? ScreenKind::playground : ScreenKind::lab;
+}
+
+std::string address_of_link(ScreenKind screen, ScreenKind of_link, std::string_view link) {
+  if (screen == of_link && !link.empty()) return std::string(link);
+  const std::string prefix = "#/" + std::string(enumerator_name_of(screen));
+  return link.empty() ? prefix : prefix + "/" + std::string(link.substr(1));
+}
+
+std::string address_of_run(ScreenKind screen, const ShareLink& link) {
+  const Result<std::string> text = encode_share_link(link);
+  return address_of_link(screen, screen_of_link(link), text ? text.value() : std::string());
+}
+
+Result<ParsedAddress> parse_address(std::string_view address) {
+  if (address.starts_with('#')) address.remove_prefix(1);
+  if (address.empty() || address == "/") return ParsedAddress{ScreenKind::home, {}};
+  if (!address.starts_with('/')) return ParsedAddress{{}, address, names_experiment(address)};
+  address.remove_prefix(1);
+  const std::string_view name = address.substr(0, address.find('/'));
+  const std::optional<ScreenKind> screen = enumerator_called<ScreenKind>(name);
+  if (!screen) return Error{phrase("There is no page \"{}\".", {name.substr(0, 60)})};
+  return ParsedAddress{screen, address.substr(std::min(address.size(), name.size() + 1))};
+}
+
+Result<CatalogueSection> catalogue_section_named(std::string_view name) {
+  if (name.empty()) return CatalogueSection::topics;
+  if (const auto section = enumerator_called<CatalogueSection>(name)) return *section;
+  return Error{phrase("There is no page \"{}\".", {name.substr(0, 60)})};
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,18 @@
+// What is saved of the challenges, as far as other screens need it.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/library/share_link.h"
+
+namespace netsplit::ui {
+
+struct Workspace;
+
+// The player's latest attempt at this built-in challenge, from any tab.
+std::optional<ShareLink> find_draft(Workspace& workspace, const std::string& id);
+// Saves the scores and the solution links as CSV.
+void export_progress(Workspace& workspace);
+
+}  // namespace netsplit::ui

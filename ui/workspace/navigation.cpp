@@ -1,0 +1,137 @@
+// Moving between screens. Every change of screen passes through leave_screen() and enter_screen().
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "core/base/assert.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+
+void Workspace::flush_address() {
+  if (playing) changed();  // playing does not update the address
+  tell_link();
+}
+
+void Workspace::leave_screen() {
+  if (!open()) return;
+  note_finished_lesson();
+  const auto remember_address = [&] {
+    if (!is_page(screen->kind()) && !last_link.empty())
+      addresses_of_run_.insert_or_assign(last_link, screen->kind());
+  };
+  remember_address();
+  flush_address();
+  remember_address();
+  screen->leave(*this);
+  stage = {};
+  withheld.clear();
+  coding = is_held = false;
+  overlay = Overlay::none;
+}
+
+void Workspace::enter_screen(const Destination& where) {
+  // A frame in another page shows a playground without its controls.
+  const bool is_framed_playground = std::holds_alternative<to::Playground>(where) && embedded &&
+                                    !(embeds_lesson && has_exercise());
+  if (make_screen) {
+    replaced_screens_.push_back(std::move(screen));
+    screen = is_framed_playground ? make_screen(to::Lab{}) : make_screen(where);
+    NETSPLIT_ASSERT(is_framed_playground ||
+                    static_cast<std::size_t>(screen->kind()) == where.index());
+  }
+  if (!is_page(screen->kind())) run_screen = screen->kind();
+  if (const auto* history = std::get_if<to::History>(&where)) last_history_ = *history;
+  last_link.clear();
+  if (host.other_run) host.other_run();
+  screen->enter(*this);
+  touched_s = link_due_s = now_s;
+}
+
+void Workspace::go_to(const Destination& where) {
+  leave_screen();
+  enter_screen(where);
+}
+
+Status Workspace::show_run_on(ScreenKind kind) {
+  NETSPLIT_ASSERT(!is_page(kind));
+  if (kind == screen->kind()) return Done{};
+  if (kind == ScreenKind::lesson) return return_to_lesson();
+  if (kind == ScreenKind::challenge) return return_to_challenge();
+  if (kind == ScreenKind::playground && scenario.playground)
+    go_to(to::Playground{});
+  else if (kind == ScreenKind::design && code_of(*this) != nullptr && host.edit_code)
+    return write_code(*this, {});
+  else if (screen->kind() != ScreenKind::lab)
+    go_to(to::Lab{});
+  return Done{};
+}
+
+Status Workspace::return_to_lesson() {
+  if (scenario.lesson.empty() && scenario.playground) return show_run_on(ScreenKind::playground);
+  if (scenario.lesson.empty()) return Error{phrase("This experiment has no lesson.")};
+  go_to(to::Lesson{});
+  return Done{};
+}
+
+Status Workspace::return_to_challenge() {
+  if (!left_challenge) return Error{phrase("No challenge is open.")};
+  if (defers_opening([this] { return return_to_challenge(); })) return Done{};
+  const std::uint64_t same_document = document;  // a desktop keeps following its file
+  const to::Challenge attempt = *left_challenge;
+  Status started = start_challenge(attempt);
+  document = same_document;
+  return started;
+}
+
+// The address has the form "#/KIND/REST".
+Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
+  if (kind == ScreenKind::catalogue) {
+    const Result<CatalogueSection> listed = catalogue_section_named(rest);
+    if (!listed) return listed.failure();
+    go_to(to::Catalogue{listed.value()});
+  } else if (kind == ScreenKind::history && last_history_) {
+    go_to(*last_history_);
+  } else if (is_page(kind)) {
+    go_to(to::Home{});
+    if (kind == ScreenKind::history)
+      say_toast(phrase("An address cannot hold a recorded history. Open its file again."));
+  } else if (!rest.empty()) {
+    if (Status done = open_link("#" + std::string(rest), kind); !done) return done;
+    if (screen->kind() == ScreenKind::design) host.edit_code("");
+  } else if (!run_screen && saved.work.starts_with('{')) {  // the run was too long for a link
+    if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
+    return show_run_on(kind);
+  } else {
+    return show_run_on(kind);
+  }
+  return Done{};
+}
+
+bool Workspace::replaces_run(std::string_view address) const {
+  const Result<ParsedAddress> parsed = parse_address(address);
+  if (!parsed || addresses_of_run_.contains(address)) return false;
+  const std::optional<ScreenKind> kind = parsed.value().screen;
+  return !kind || (!is_page(*kind) && !parsed.value().rest.empty());
+}
+
+Status Workspace::open_address(std::string_view address) {
+  const std::string text(address);
+  const auto known = addresses_of_run_.find(text);
+  if (known != addresses_of_run_.end() && known->second != screen->kind())
+    return show_run_on(known->second);
+  const Result<ParsedAddress> parsed = parse_address(text);
+  if (!parsed) return parsed.failure();
+  const auto& [kind, rest, is_experiment] = parsed.value();
+  if (is_experiment) return open_listed(rest, !embedded || embeds_lesson);
+  Status done = kind ? open_screen_address(*kind, rest) : open_link(text);
+  // The address must keep a link's trace hash, so it is not written again until the run changes.
+  if (done && !kind) {
+    last_link = text;
+    link_due_s = 1e18;
+  }
+  return done;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,85 @@
+// A run as a document: its scenario, its timeline with all branches, and undo.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "ui/workspace/playback.h"
+#include "ui/workspace/undo.h"
+
+namespace netsplit::ui {
+
+// What a partition keeps apart: both ways, what those inside say, what they are told, or each of
+// them from everyone.
+enum class Apart : std::uint8_t { both_ways, not_heard, deaf, each_alone };
+
+struct RunDocument : Playback {
+  UndoStack undo_stack;
+  // Identifies what the user has opened. Editing its code keeps the number, and undo restores it.
+  std::uint64_t document = 0;
+
+  // Replaces the run, and everything that was derived from it or selected in it.
+  void load(const Scenario& what, Timeline run);
+  // One frame of seeking or playing. The caller advances the window's clock.
+  void advance_run(double dt_s);
+
+  void switch_branch(BranchId id);
+  void name_branch(BranchId id, std::string name);
+  void delete_branch(BranchId id);
+  // To the event that decided a violated property, with its causal past shaded.
+  void show_bad_event(std::size_t property);
+  void ask_what_if(std::size_t property);
+  // The changed run as a branch, at the time given.
+  void try_change(const WhatIf::Change& change, Time at_us);
+  // Back to the run from which a counterexample was opened.
+  void leave_found();
+
+  // Adds the user's input at the cursor; the functions below only build such inputs. A fault ends
+  // after `for_us`, unless that is 0. Returns false if the input is refused; a toast says why.
+  bool apply(Input input, Time for_us = 0);
+  void cut_link(NodeId a, NodeId b, bool cut);
+  void heal_all();
+  void toggle_pause(NodeId id);
+  void toggle_crash(NodeId id);
+  void isolate(NodeId id);
+  void partition(const std::vector<NodeId>& inside, Apart apart);
+  void heal_around(const std::vector<NodeId>& inside);  // every link that leads in or out
+  void step_clock(NodeId id, Time by_us);
+  void set_drift(NodeId id, std::int64_t ppm);
+  void set_ntp(NodeId id, bool on);
+  void on_message(Action action, MessageId id);
+  void delay_message(MessageId id, Time by_us);
+  bool alter_message(MessageId id, const std::string& field, const std::string& text);
+  void fire_timer(NodeId id, std::size_t at);  // of the node's timers, in the session's order
+  void ask(NodeId id, const std::string& request);
+
+  // Restarts in manual mode, where the reader delivers each message and fires each timer.
+  void set_manual(bool on);
+  // Where a node stands, in thousandths of the network's width and height; kept in the scenario.
+  void move_node(NodeId id, ImVec2 place);
+
+  // Replaces the run by a run of this setup, and shows the same time in it.
+  Status vary(const Setup& setup);
+  void set_seed(std::uint64_t seed);
+  // Requires: `info` is one of the open protocol's parameters, or comes from find_setting().
+  void set_parameter(const ParameterInfo& info, std::int64_t value);
+
+  // What is open, with the setup of the branch that is shown: what an edit starts from.
+  Scenario edited() const;
+  // A run of the changed scenario, as a branch of its own, looked at where one looked before.
+  // Errors: what does not fit; nothing changes then.
+  Status edit(Scenario changed);
+  // A step of the lesson at the present moment, about the selected node; its title is asked for.
+  void add_lesson_step();
+
+ protected:
+  void continue_questions();
+  Status restart_with(const Setup& setup);
+  void keep_scenario();
+  void take_scenario();
+  UndoState work() const;
+  void own_scenario(Scenario own);
+};
+
+}  // namespace netsplit::ui

@@ -1,0 +1,136 @@
+// The window shows exactly one screen. Each screen is a subclass in the folder that bears its name,
+// and owns its state. The open run belongs to the workspace, so it outlives a change of screen.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/result.h"
+#include "core/library/share_link.h"
+#include "ui/toolkit/draw.h"
+#include "ui/toolkit/json_builder.h"
+#include "ui/workspace/code_edit.h"
+
+namespace netsplit::ui {
+
+struct Workspace;
+
+enum class ScreenKind : std::uint8_t {
+  home,
+  catalogue,
+  playground,
+  lesson,
+  challenge,
+  design,
+  lab,
+  history
+};
+
+// These screens do not show the open run.
+constexpr bool is_page(ScreenKind kind) {
+  return kind == ScreenKind::home || kind == ScreenKind::catalogue || kind == ScreenKind::history;
+}
+
+enum class CatalogueSection : std::uint8_t { topics, course, challenges, designs, free_play };
+
+// A screen to open, and what it needs besides the open run.
+namespace to {
+struct Home {};
+struct Catalogue {
+  CatalogueSection section = CatalogueSection::topics;
+};
+struct Playground {};
+struct Lesson {
+  std::optional<std::size_t> page = {};  // without one, the lesson continues where the run is
+};
+struct Challenge {
+  Scenario attempt;
+  // An attempt without a cursor is taken for a solution, and is verified at once.
+  std::optional<Time> cursor_us = {};
+  // Set when the player returns from another screen.
+  struct Progress {
+    std::size_t hints_shown = 0;
+    bool earns_credit = false;
+    bool has_penalty = false;
+  };
+  std::optional<Progress> progress = {};
+};
+struct Design {};
+struct Lab {};
+struct History {
+  std::string text;
+  std::string name;
+};
+}  // namespace to
+
+// The alternatives are in the order of ScreenKind.
+using Destination = std::variant<to::Home, to::Catalogue, to::Playground, to::Lesson, to::Challenge,
+                                 to::Design, to::Lab, to::History>;
+
+// The defaults suit a screen that plays the open run. This class itself draws nothing.
+class Screen {
+ public:
+  explicit Screen(ScreenKind kind) : kind_(kind) {}
+  virtual ~Screen() = default;
+  Screen(const Screen&) = delete;
+  Screen& operator=(const Screen&) = delete;
+
+  ScreenKind kind() const { return kind_; }
+
+  virtual void enter(Workspace& /*workspace*/) {}
+  virtual void leave(Workspace& /*workspace*/) {}
+  virtual void advance(Workspace& workspace, double dt_s);
+  // Draws the whole window, and sets the workspace's `places`. A command may replace this screen
+  // and its run meanwhile. The object then lives until the frame ends, but must draw no more.
+  virtual void draw(Workspace& /*workspace*/, const Rect& /*window*/) {}
+  // Returns nothing if the command is left to the table in commands.h.
+  virtual std::optional<Status> command(Workspace& workspace, std::string_view name,
+                                        std::string_view argument);
+  // Adds this screen's own keys to the window's JSON mirror.
+  virtual void write_mirror(JsonBuilder& /*out*/, Workspace& /*workspace*/) {}
+
+  // Workspace::open_address leads from this address back to the screen as it is now.
+  virtual std::string address(const Workspace& workspace) const;
+  // What a share link or a saved file holds.
+  virtual ShareLink link(const Workspace& workspace) const;
+  // The top bar's Share button.
+  virtual void share(Workspace& workspace);
+  // Takes the text of the host's code editor. Errors: the code is invalid; nothing changes then.
+  virtual Status change_code(Workspace& workspace, const std::string& source, CodeChange change);
+  // Shows or hides the host's code editor.
+  virtual void show_editor(Workspace& workspace, bool is_shown);
+
+  // The variants that are drawn beside the run, for a saved picture.
+  virtual std::vector<Scene*> compared_scenes() const { return {}; }
+
+  // The window needs further frames, although there is no input.
+  virtual bool is_moving(const Workspace& /*workspace*/) const { return false; }
+  // The screen is simulating towards a moment, and does not show it yet.
+  virtual bool is_seeking(const Workspace& /*workspace*/) const { return false; }
+  // A background job of this screen is running.
+  virtual bool is_working() const { return false; }
+  // The screen reads plain keys itself, so the shortcuts of commands.h do not apply.
+  virtual bool has_own_keys() const { return false; }
+
+ private:
+  ScreenKind kind_;
+};
+
+// A screen that does not show the open run, which waits meanwhile.
+class PageScreen : public Screen {
+ public:
+  using Screen::Screen;
+
+  void enter(Workspace& workspace) override;
+  void advance(Workspace& /*workspace*/, double /*dt_s*/) override {}
+  // Copies the address.
+  void share(Workspace& workspace) override;
+  bool has_own_keys() const override { return true; }
+};
+
+}  // namespace netsplit::ui

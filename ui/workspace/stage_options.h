@@ -1,0 +1,38 @@
+// How a screen wants the run to be drawn. Drawing code reads these options, and never asks which
+// screen is open. Each screen starts from the defaults, which show everything.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/run/input.h"
+
+namespace netsplit::ui {
+
+// The drawing highlights its subject, and dims the rest.
+enum class StageSubject : std::uint8_t { whole_run, lesson_page, exercise };
+
+struct StageOptions {
+  // Omits unused links, clocks, and whatever the scenario's `lesson_view` hides.
+  bool is_simplified = false;
+  StageSubject subject = StageSubject::whole_run;
+  // If set, only these properties get a violation mark.
+  std::optional<std::vector<std::string>> marked_properties = {};
+  // A simplified stage draws these links even if they carry no message.
+  bool draws_all_links = false;
+  std::vector<std::pair<NodeId, NodeId>> drawn_links = {};
+
+  bool follows_lesson() const { return subject != StageSubject::whole_run; }
+  bool draws_unused_link(NodeId a, NodeId b) const {
+    const auto is_link = [&](const std::pair<NodeId, NodeId>& link) {
+      return link == std::pair(a, b) || link == std::pair(b, a);
+    };
+    return draws_all_links || std::any_of(drawn_links.begin(), drawn_links.end(), is_link);
+  }
+};
+
+}  // namespace netsplit::ui

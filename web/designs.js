@@ -1,0 +1,134 @@
+// The user's designs, which this browser saves as they are typed. A design may be text that does not parse yet, which no
+// share link can hold. Each design has its own entry in localStorage, and only the user deletes it.
+'use strict';
+
+(function () {
+  // This entry describes the last visit. The key of a design is this key, a space and the design's id.
+  const visit_key = 'netsplit code ' + new URL('.', location.href).pathname;
+  // Early releases saved their only draft in the visit's entry.
+  const id_in_visit = 'visit';
+
+  /** @type {Map<string, object>} Entries that the browser refused to store. They last until the page is closed. */
+  const unstored = new Map();
+  let has_warned = false;
+  /** @type {{language: string, text: string} | undefined} */
+  let listing;
+
+  /** @param {string} id */
+  const key_of = (id) => id === id_in_visit ? visit_key : `${visit_key} ${id}`;
+  /** @param {string} key */
+  const is_own_key = (key) => `${key} `.startsWith(`${visit_key} `);
+  const new_id = () => `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`;
+
+  /** @param {string} key */
+  function read(key) {
+    try {
+      return unstored.get(key) ?? JSON.parse(localStorage.getItem(key) ?? '{}') ?? {};
+    } catch {
+      return {};
+    }
+  }
+
+  /** @type {(key: string, changes: object) => boolean} Returns false if the browser refuses the write. */
+  function update(key, changes) {
+    const value = { ...read(key), ...changes };
+    listing = undefined;
+    try {
+      localStorage.setItem(key, JSON.stringify(value));
+    } catch {
+      unstored.set(key, value);
+      return false;
+    }
+    unstored.delete(key);
+    return true;
+  }
+
+  function stored_keys() {
+    try {
+      return Object.keys(localStorage).filter(is_own_key);
+    } catch {
+      return [];
+    }
+  }
+
+  /** @type {(id: string) => SavedDesign | undefined} */
+  function find(id) {
+    const { text, running, address, at_ms } = read(key_of(id));
+    if (typeof text !== 'string' || typeof running !== 'string') return undefined;
+    return { id, text, running, address, at_ms: Number.isNaN(new Date(at_ms).getTime()) ? 0 : Number(at_ms) || 0 };
+  }
+
+  /** @returns {SavedDesign[]} The latest first. */
+  function all() {
+    return [...new Set([...stored_keys(), ...unstored.keys()])]
+      .flatMap((key) => find(key.slice(visit_key.length + 1) || id_in_visit) ?? [])
+      .sort((one, other) => other.at_ms - one.at_ms);
+  }
+
+  /** @type {DesignStore['save']} */
+  function save(before, text, running) {
+    if (before.text === text && before.running === running) return before;
+    const stored = find(before.id);
+    const was_changed_elsewhere = stored && stored.text !== before.text;
+    const id = was_changed_elsewhere ? new_id() : before.id;
+    if (!update(key_of(id), { text, running, address: undefined, at_ms: Date.now() }) && !has_warned) {
+      has_warned = true;
+      netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
+        'Use Download to keep a copy.'));
+    }
+    return { id, text, running };
+  }
+
+  /** @type {DesignStore['title_of']} */
+  function title_of(source) {
+    const literal = source.match(/(?:^|;)[ \t]*export\s+(?:const|let|var)\s+title\s*=\s*(["'`])((?:\\.|[^\\\n])*?)\1/m)?.[2] ?? '';
+    return literal.replace(/\\[nt]/g, ' ').replace(/\\(["'`\\])/g, '$1').replace(/\s+/g, ' ').trim();
+  }
+
+  /** @param {string} source */
+  const name_of = (source) => [...title_of(source)].slice(0, 80).join('') || netsplit.words('Untitled design');
+
+  /** @type {DesignStore['download']} */
+  function download(source) {
+    const stem = name_of(source).toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu)?.join('-') ?? 'design';
+    netsplit.save(`${stem}.js`, source);
+  }
+
+  /** @type {DesignStore} */
+  const store = {
+    all, find, save, title_of, download,
+    create: () => ({ id: new_id() }),
+    last_visit: () => read(visit_key),
+    save_visit: (changes) => void update(visit_key, changes),
+  };
+  netsplit.designs = store;
+
+  // Returns a line "id\tname\tsaved_at" for each design, the latest first. The window calls this in every frame.
+  netsplit.designs_text = function () {
+    if (listing && listing.language === netsplit.language) return listing.text;
+    const time = new Intl.DateTimeFormat(netsplit.language, { dateStyle: 'medium', timeStyle: 'short' });
+    // Some browsers put a narrow space before "PM", which the window's font lacks.
+    const lines = all().map(({ id, text, at_ms }) => [id, name_of(text), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
+    listing = { language: netsplit.language, text: lines.join('\n') };
+    return listing.text;
+  };
+
+  /** @param {string} id */
+  netsplit.download_design = function (id) {
+    const design = find(id);
+    if (design) download(design.text);
+  };
+
+  /** @param {string} id */
+  netsplit.delete_design = function (id) {
+    listing = undefined;
+    unstored.delete(key_of(id));
+    try { localStorage.removeItem(key_of(id)); } catch { /* the browser stores nothing */ }
+  };
+
+  addEventListener('storage', ({ key }) => {
+    if (key !== null && !is_own_key(key)) return;
+    listing = undefined;
+    if (netsplit.running) Module._page_wake();
+  });
+})();
