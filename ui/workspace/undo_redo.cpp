@@ -29,6 +29,7 @@ void Workspace::bring_back(const UndoState& what) {
     show_run(what.scenario, std::move(again).value());
     document = what.document;
     if (!is_same_document) {
+      left_challenge.reset();
       addresses_of_run_.clear();
       enter_screen(keeps_editor ? Destination(to::Design{}) : Destination(to::Lab{}));
     }

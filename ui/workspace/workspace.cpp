@@ -36,7 +36,6 @@ Destination destination_of(ScreenKind kind, const Scenario& scenario, const Host
 
 void Workspace::show_run(const Scenario& what, Timeline run) {
   load(what, std::move(run));
-  left_challenge.reset();
   forget_checks(*this);
   close_unavailable();
 }
@@ -83,6 +82,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started, const De
   if (open()) undo_stack.push(work());
   show_run(what, std::move(started).value());
   document = opened;
+  left_challenge.reset();
   addresses_of_run_.clear();
   set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   seek_time(0);
