@@ -123,7 +123,8 @@ TEST_CASE("challenge screen: undo returns a move, and the solution earns nothing
   player.step_until(milliseconds(850));
   const auto time_us = player.seen()["time_us"];
   player.choose("Pause × 1");
-  REQUIRE(player.press("stage." + player.offered("Pause bob")));
+  REQUIRE(player.press("node.bob"));
+  REQUIRE(player.press("action.pause"));
   CHECK(player.node("bob")["condition"] == "paused");
   CHECK(player.offered("Pause × 1").empty());
   player.act("seek=12s");
@@ -142,6 +143,41 @@ TEST_CASE("challenge screen: undo returns a move, and the solution earns nothing
   CHECK(player.solved_count() == 0);
   player.choose("Back to my attempt");
   CHECK(player.state()["solved"] == false);
+}
+
+TEST_CASE("challenge screen: a click offers only the allowed moves, and a drag cuts a link") {
+  Player player;
+  player.open("break-two-leaders");
+  REQUIRE(player.press("node.s2"));
+  CHECK(!player.press("action.pause"));
+  REQUIRE(player.press("action.crash"));
+  CHECK(player.has_note("Crash s2"));
+  REQUIRE(player.press("node.s1"));
+  CHECK(!player.press("action.crash"));  // the only crash is used up
+  player.key(ImGuiKey_Escape);
+  player.choose("Cut × 1");
+  const nlohmann::json s1 = player.node("s1"), s3 = player.node("s3");
+  const double x1 = s1["x"], y1 = s1["y"], x3 = s3["x"], y3 = s3["y"];
+  const double x = (x1 + x3) / 2, y = (y1 + y3) / 2, dx = (y1 - y3) / 8, dy = (x3 - x1) / 8;
+  player.drag(x - dx, y - dy, x + dx, y + dy);
+  CHECK(player.has_note("Cut "));
+  CHECK(player.offered("Cut × 1").empty());
+  player.choose("Undo");
+  CHECK(!player.offered("Cut × 1").empty());
+}
+
+TEST_CASE("challenge screen: the offers beside a message hold playback until the next action") {
+  Player player;
+  player.open("break-lock");
+  player.step_until(milliseconds(700));
+  const Workspace& workspace = player.app->workspace();
+  REQUIRE(!workspace.moment.messages.empty());
+  REQUIRE(player.press("message." + std::to_string(workspace.moment.messages.front().id)));
+  CHECK(workspace.is_held);
+  const auto time_us = player.seen()["time_us"];
+  player.act("show=messages");
+  player.act("step");
+  CHECK(player.seen()["time_us"] > time_us);
 }
 
 TEST_CASE("challenge screen: a link with a changed parameter is rejected") {
@@ -503,7 +539,7 @@ TEST_CASE("challenge map: every challenge is listed once, and a lesson's is in t
 TEST_CASE("challenge map: it opens at the unit of the current challenge") {
   Player player;
   player.open("break-two-leaders");
-  REQUIRE(player.press("guide.home"));
+  REQUIRE(player.press("library"));
   player.frames(3);
   REQUIRE(player.press("start.challenge.break-deposed-leader"));
   player.frames(2);

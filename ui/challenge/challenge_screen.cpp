@@ -383,6 +383,8 @@ std::optional<Status> ChallengeScreen::command(Workspace& workspace, std::string
                                                std::string_view argument) {
   const std::optional<std::string> action = challenge_action_for(play_, name, argument);
   if (!action) return std::nullopt;
+  // The offers beside a message hold playback, so any other action closes them.
+  if (std::exchange(workspace.is_held, false)) workspace.selected_message = 0;
   return act_in_challenge(workspace, play_, *action);
 }
 
