@@ -47,6 +47,7 @@ struct Checks {
   explicit Checks(float width = 1440, float height = 900)
       : window(width, height, [this](Host& host) {
           host.jobs = jobs_in_threads([this] { bell.ring(); });
+          host.edit_code = [](const std::string&) {};
         }) {}
 
   nlohmann::json task(std::string_view kind) const {
@@ -301,6 +302,7 @@ TEST_CASE("checks: at every width there is a way in, and what is shown stays ins
     REQUIRE(window.press(size.entry));
     window.frames(2);
     CHECK(window.seen()["checker"]["open"] == true);
+    if (size.width < 700) window.app->command("check", "verify");  // the tab only opens the panel
     window.app->command("check_cancel", "verify");
     window.frames(2);
     // On a phone, the switch lies below the rows of the properties.

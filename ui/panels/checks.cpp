@@ -426,6 +426,7 @@ void code_error_card(Workspace& workspace, Column& column) {
   column.paragraph(Type::strong, p.vermilion, t("The code has an error"));
   column.skip(4);
   column.paragraph(Type::body, p.text, t("Fix the error, then verify again."));
+  if (!workspace.host.edit_code) return column.end_card();
   column.skip(8);
   const bool pressed =
       button(workspace.controls, "check.code", column.take(control_height(workspace)),
