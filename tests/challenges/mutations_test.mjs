@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { code_fixes } from './code_fixes.mjs';
 
@@ -14,6 +14,11 @@ const library = join(root, 'scenarios/challenges');
 const program = process.env.NETSPLIT ?? join(root, 'build/dev/netsplit');
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-fixes-'));
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+
+// A correct fix uses the grader's whole budget, so only ./dev test --matrix grades more than one for each challenge.
+const grades_all = Boolean(process.env.NETSPLIT_REPETITIONS);
+let left_out = 0;
+after(() => left_out > 0 && console.log(`SKIPPED: further correct fixes (${left_out}), which ./dev test --matrix fixes grades`));
 
 const correct_parameters = {
   'fix-commit-wait': ({ commit_wait }) => ['800ms', '1s'].includes(commit_wait),
@@ -67,7 +72,10 @@ function code_attempts({ id, code, challenge }) {
     text: script.replace(/(?<=BEGIN your code\n).*(?=\n *\/\/ END)/s, () => region_of(fix, solution)),
   }));
   const { wrong, costly = {}, correct } = code_fixes[id];
-  return [...attempts(wrong, violates), ...attempts(costly, too_costly), ...attempts(correct, solved)];
+  const accepted = attempts(correct, solved);
+  const graded = grades_all ? accepted : accepted.slice(0, 1);
+  left_out += accepted.length - graded.length;
+  return [...attempts(wrong, violates), ...attempts(costly, too_costly), ...graded];
 }
 
 function parameter_attempts(scenario) {

@@ -1,7 +1,7 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(current clang node fetch sources browsers screens sanitizers packages)
+matrix_entries=(current clang node fetch sources wasm fixes browsers screens sanitizers packages)
 toolchains=$PWD/.cache/toolchains
 current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
 
@@ -83,6 +83,16 @@ matrix_sources() {
   configure dev
   configure web-quick
   check_sources --all
+}
+
+matrix_wasm() {
+  build web --target doctests-slow
+  run_ctest web -LE '^(web|npm)$'
+}
+
+matrix_fixes() {
+  build dev --target netsplit
+  NETSPLIT_REPETITIONS=1 run_ctest dev -R '^challenges/mutations_test$'
 }
 
 matrix_browsers() {

@@ -15,6 +15,7 @@ import { read_build } from './build_commands.mjs';
 
 const recent_s = 6 * 3600;
 const unchanged_files_max = 20;  // a central header reaches nearly every file
+const files_max = 60;            // a file takes seconds, and a large change must not exhaust the time of CI
 
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8' }).split('\n').filter(Boolean);
 const includes_all = (list, items) => items.every((item) => list.includes(item));
@@ -71,7 +72,7 @@ const is_checkable = (file) => ours.has(file) && /\.(cpp|h)$/.test(file) && comm
 if (![...ours].some(is_checkable)) throw new Error('The builds compile no file of this repository.');
 const changed = all ? [...ours] : [...git('diff', '--name-only', base_commit()), ...untracked];
 const candidates = [...reached_by(changed, builds)].filter(is_checkable);
-const files = candidates.slice(0, changed.filter(is_checkable).length + unchanged_files_max);
+const files = all ? candidates : candidates.slice(0, Math.min(changed.filter(is_checkable).length + unchanged_files_max, files_max));
 const targets = builds.flatMap((build) => build.targets)
   .filter((target, index, list) => !list.slice(0, index).some((earlier) => includes_all(earlier.sources, target.sources)))
   .filter(({ sources }) => sources.length > 1 && (all || sources.some((source) => changed.includes(source))));
@@ -88,7 +89,7 @@ await Promise.all(Array.from({ length: availableParallelism() }, async () => {
 
 console.log(`Files compiled by themselves: ${files.length}. Targets compiled as one batch: ${targets.length}. Failures: ${failures}.`);
 if (files.length < candidates.length) {
-  console.log(`SKIPPED: compiling ${candidates.length - files.length} unchanged files that include a changed header ` +
+  console.log(`SKIPPED: compiling ${candidates.length - files.length} more files that have changed or include a changed header ` +
     '(./dev test --matrix sources)');
 }
 process.exitCode = failures ? 1 : 0;
