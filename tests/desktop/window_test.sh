@@ -28,7 +28,7 @@ keys() { xdotool key --delay 200 "$@"; }
 control() { xdotool keydown ctrl key "$1" keyup ctrl sleep 0.2; }
 protocol() { printf 'export const title = "%s";\nexport class Node {}\n' "$1"; }
 has_shared_title() {
-  xdotool mousemove --window "$window" 665 24 sleep 0.3 click 1 sleep 0.5 key Escape  # Share
+  xdotool mousemove --window "$window" 610 24 sleep 0.3 click 1 sleep 0.5 key Escape  # Share
   xclip -selection clipboard -o >link.txt 2>/dev/null
   grep -q '^https://example.org/lab/#v1\.' link.txt &&
     "$netsplit" "$(cat link.txt)" --size 300x300 --mirror | grep -q "\"$1\""
