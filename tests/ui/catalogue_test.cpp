@@ -11,9 +11,9 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
-#include "ui/workspace/workspace.h"
 #include "ui/catalogue/catalogue_topics.h"
 #include "ui/workspace/saved_session.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::catalogue_test {
 namespace {
@@ -102,12 +102,12 @@ TEST_CASE("catalogue: each section has an address, and a tile opens its own kind
     window.frames(60);
     CHECK(window.fragment == "#/catalogue/" + section);
   }
-  for (const auto& [tile, view] : {std::pair{"start.play-raft", "playground"},
-                                   {"start.lesson.2", "lesson"},
-                                   {"start.challenge.break-lock", "challenge"}}) {
+  for (const auto& [tile, screen] : {std::pair{"start.play-raft", "playground"},
+                                     {"start.lesson.2", "lesson"},
+                                     {"start.challenge.break-lock", "challenge"}}) {
     give(window, "start:topics");
     activate(window, tile);
-    CHECK(window.seen()["view"] == view);
+    CHECK(window.seen()["screen"] == screen);
   }
 }
 
@@ -128,7 +128,7 @@ TEST_CASE("catalogue: the user can type at once, and Enter opens the best match 
     give(window, "start:topics");
   }
   REQUIRE(window.enter("start.query", "xylophone"));
-  CHECK(window.seen()["view"] == "catalogue");
+  CHECK(window.seen()["screen"] == "catalogue");
   REQUIRE(window.enter("start.query", "parcel"));
   CHECK(designs.calls == std::vector<std::string>{"open a"});
 }
@@ -136,7 +136,7 @@ TEST_CASE("catalogue: the user can type at once, and Enter opens the best match 
 TEST_CASE("catalogue: Back finds the unfolded topics, the scroll position and the query again") {
   Harness window(1366, 768);
   const auto go_back = [&] {
-    REQUIRE(window.seen()["view"] != "catalogue");
+    REQUIRE(window.seen()["screen"] != "catalogue");
     REQUIRE(window.app->workspace().open_address("#/catalogue"));
     window.frames(3);
   };
@@ -149,11 +149,22 @@ TEST_CASE("catalogue: Back finds the unfolded topics, the scroll position and th
   go_back();
   CHECK(control(window, "scenario.lock-epoch") == before);
 
-  REQUIRE(window.enter("start.query", "redlock"));
+  REQUIRE(window.enter("start.query", "fencing"));
   go_back();
-  CHECK(window.seen()["catalogue"]["query"] == "redlock");
+  CHECK(window.seen()["catalogue"]["query"] == "fencing");
   REQUIRE(window.press("catalogue.topics"));
   CHECK(window.seen()["catalogue"]["query"] == "");
+}
+
+TEST_CASE("catalogue: the course opens at the lesson that the reader comes from") {
+  for (const bool is_reading : {false, true}) {
+    Harness window(1366, 768);
+    give(window, is_reading ? "learn:raft-election" : "open:raft-election");
+    give(window, "start:course");
+    const auto index = find_in_course("raft-election") - course().data();
+    const double y = control(window, "start.lesson." + std::to_string(index))["y"].get<double>();
+    CHECK((y < 768) == is_reading);
+  }
 }
 
 TEST_CASE("catalogue: a design is opened, downloaded, and deleted only after a confirmation") {
@@ -182,7 +193,7 @@ TEST_CASE("catalogue: every template opens, and a host without an editor offers 
       designs.calls.clear();
       give(window, "start:designs");
       activate(window, "code." + name);
-      CHECK(designs.calls == std::vector<std::string>{"edit " + name});
+      CHECK(designs.calls == std::vector<std::string>{"edit begin:" + name});
     }
   }
   Harness desktop(1366, 768);

@@ -29,12 +29,20 @@ nlohmann::json press_and_wait(Harness& window, const std::string& control) {
   return window.seen();
 }
 
+// A press on a task's target offers the task's action beside it.
+std::string offered_action(const nlohmann::json& seen) {
+  for (const nlohmann::json& control : seen["controls"]) {
+    if (control["name"].get<std::string>().starts_with("action.")) return control["name"];
+  }
+  return {};
+}
+
 void complete_course(Harness& window) {
   window.app->start();
   window.frames(3);
   std::set<std::string> visited, acted_in, played;
   nlohmann::json seen = press_and_wait(window, "start.course");
-  while (seen["view"] != "catalogue") {
+  while (seen["screen"] != "catalogue") {
     const std::string id = seen["scenario"]["id"];
     const int page = seen["page"];
     const std::string control = control_to_press(seen);
@@ -45,7 +53,8 @@ void complete_course(Harness& window) {
       visited.insert(id);
     if (control == "guide.target" || control == "guide.task") acted_in.insert(id);
     seen = press_and_wait(window, control);
-    REQUIRE((seen["view"] == "catalogue" || seen["page"] > page || seen["scenario"]["id"] != id));
+    if (control == "guide.target") seen = press_and_wait(window, offered_action(seen));
+    REQUIRE((seen["screen"] == "catalogue" || seen["page"] > page || seen["scenario"]["id"] != id));
     CHECK(seen["toast"] == "");
     if (control != "guide.answer.0") continue;
     const std::string note = seen["lesson"]["note"];

@@ -18,6 +18,11 @@ nlohmann::json control(const Harness& window, std::string_view name) {
   return Harness::named(window.seen()["controls"], name);
 }
 
+void click_node(Harness& window, std::string_view name) {
+  const nlohmann::json node = window.node(name);
+  window.click(node["x"].get<double>(), node["y"].get<double>());
+}
+
 }  // namespace
 
 TEST_CASE("first screen: one press begins the course, and what is read stays read") {
@@ -26,10 +31,10 @@ TEST_CASE("first screen: one press begins the course, and what is read stays rea
                  [&](Host& host) { host.keep = [&](const std::string& text) { kept = text; }; });
   window.app->start();
   window.frames(3);
-  CHECK(window.seen()["view"] == "home");
+  CHECK(window.seen()["screen"] == "home");
   REQUIRE(window.press("start.course"));
   window.frames(2);
-  CHECK(window.seen()["view"] == "lesson");
+  CHECK(window.seen()["screen"] == "lesson");
   CHECK(window.seen()["scenario"]["id"] == std::string(course()[0].scenario));
 
   for (std::size_t i = 0; i < 20 && !kept.ends_with("done"); ++i) {
@@ -78,7 +83,7 @@ TEST_CASE("first screen: who opens a link sees the link's run and none of it") {
   window.app->start();
   REQUIRE(window.app->open_scenario("lock-fenced"));
   window.frames(2);
-  CHECK(window.seen()["view"] == "lab");
+  CHECK(window.seen()["screen"] == "lab");
 }
 
 TEST_CASE("reading: playing waits until a step can have been read, and goes on when told to") {
@@ -141,7 +146,7 @@ TEST_CASE("layout: a phone on its side has the network beside the text, and both
     CHECK(node["x"].get<double>() < lesson["x"].get<double>());
     CHECK(node["y"].get<double>() < 390 - 56);
   }
-  for (const char* name : {"play", "step", "tab.time", "tool.cut", "share"}) {
+  for (const char* name : {"play", "step", "tab.time", "tool.select", "share"}) {
     CAPTURE(name);
     CHECK(control(window, name)["h"].get<double>() >= 44);
   }
@@ -156,7 +161,7 @@ TEST_CASE("layout: embedded, the page is the network, a line, and the time; noth
     window.frames(3);
     const auto seen = window.seen();
     CHECK(seen["form"] == "embedded");
-    CHECK(seen["view"] == "lab");
+    CHECK(seen["screen"] == "lab");
     CHECK(control(window, "share").is_null());
     CHECK_FALSE(control(window, "time_rail").is_null());
     for (const auto& node : seen["nodes"]) CHECK(node["y"].get<double>() < height - 74);
@@ -191,29 +196,35 @@ TEST_CASE("free play: nodes are added and given requests on the canvas, without 
   window.frames(2);
   CHECK(window.seen()["nodes"].size() == nodes + 1);
 
-  const nlohmann::json alice = window.node("alice");
-  window.click(alice["x"].get<double>(), alice["y"].get<double>());
+  click_node(window, "alice");
   REQUIRE(window.press("action.request.lock_and_write"));
   window.frames(2);
   CHECK(window.seen()["operations"][0]["client"] == "alice");
+  click_node(window, "alice");
   REQUIRE(window.press("action.crash"));
   window.frames(2);
   CHECK(window.node("alice")["condition"] == "down");
+  click_node(window, "alice");
   CHECK_FALSE(Harness::named(window.seen()["controls"], "action.restart").is_null());
 }
 
 TEST_CASE("free play: on a phone a node's actions cover no node, and its requests are a menu") {
   Harness window(390, 844, false, false, {}, true);
   REQUIRE(window.app->open_scenario("raft-partition"));
-  window.app->command("select:s2");
+  window.frames(3);
+  click_node(window, "s2");
   window.frames(3);
   const nlohmann::json seen = window.seen();
   for (const char* name : {"action.requests", "action.pause", "action.crash"}) {
     const nlohmann::json control = Harness::named(seen["controls"], name);
     REQUIRE_MESSAGE(!control.is_null(), name);
     CHECK(control["w"].get<double>() >= 44);
-    for (const nlohmann::json& node : seen["nodes"])
-      CHECK(node["y"].get<double>() + 30 < control["y"].get<double>());
+    const Rect button{control["x"].get<float>(), control["y"].get<float>(),
+                      control["w"].get<float>(), control["h"].get<float>()};
+    for (const nlohmann::json& node : seen["nodes"]) {
+      const ImVec2 center{node["x"].get<float>(), node["y"].get<float>()};
+      CHECK_MESSAGE(length(button.nearest(center) - center) > 20, name, " covers ", node["name"]);
+    }
   }
   REQUIRE(window.press("action.requests"));
   window.frames(3);

@@ -8,19 +8,23 @@ const has = (state, name) => state.controls.some((control) => control.name === n
 // What a reader presses on this page: the thing that a task acts on, an answer, or Next.
 const control_to_press = (state) => ['guide.target', 'guide.task', 'guide.answer.0', 'guide.next'].find((name) => has(state, name));
 
+// A press on a task's target offers the task's action beside it.
+const offered_action = (state) => state.controls.find(({ name }) => name.startsWith('action.'))?.name;
+
 async function complete_course(at, press) {
   await at.page.goto(at.url);
   await at.started({ first_screen: true });
   await press(await at.control('start.course'));
   const acted = new Set(), visited = new Set(), closing_stages = new Set();
   let state = await at.shows((seen) => seen.view === 'lesson', 'the first lesson');
-  while (state.view !== 'catalogue') {
+  while (state.screen !== 'catalogue') {
     const { page, scenario: { id } } = state;
     const name = control_to_press(await at.shows((seen) => has(seen, 'guide.next'), 'the page is drawn'));
     (state.lesson.page_kind === 'closing_stage' ? closing_stages : visited).add(id);
     if (name === 'guide.target' || name === 'guide.task') acted.add(id);
     await press(await at.control(name));
-    state = await at.shows((seen) => seen.view === 'catalogue' || (!seen.moving && (seen.page !== page || seen.scenario.id !== id)),
+    if (name === 'guide.target') await press(await at.control(offered_action(await at.shows(offered_action, 'the action is offered'))));
+    state = await at.shows((seen) => seen.screen === 'catalogue' || (!seen.moving && (seen.page !== page || seen.scenario.id !== id)),
       `${name} leads on from ${id}/${page}`);
     if (name === 'guide.answer.0') assert.match(state.lesson.note, /^(Correct|Not quite)\. \S/, `${id}/${page}`);
     assert.equal(state.toast, '');
@@ -61,5 +65,5 @@ lab.test('the embed that Share offers shows the lesson', async (at) => {
   await at.started({ first_screen: true });
   const state = await at.shows((seen) => seen.view === 'lesson' && has(seen, 'guide.next'), 'the lesson view');
   assert.equal(state.scenario.id, 'lock-gc-pause');
-  assert.ok(!has(state, 'guide.home'));
+  assert.ok(!has(state, 'home'));
 }, { alone: true, permissions: ['clipboard-read', 'clipboard-write'] });

@@ -12,13 +12,13 @@ const clipboard = { permissions: ['clipboard-read', 'clipboard-write'] };
 lab.test('the plain address says what this is, and one press begins the first lesson', async (at) => {
   await at.page.goto(at.url);
   await at.started({ first_screen: true });
-  await at.shows((state) => state.view === 'home', 'the first screen');
+  await at.shows((state) => state.screen === 'home', 'the first screen');
   await at.press('start.course');
-  await at.shows((state) => state.scenario.id === 'lost-response' && state.view === 'lesson', 'the first lesson');
+  await at.shows((state) => state.scenario.id === 'lost-response' && state.screen === 'lesson', 'the first lesson');
   await at.until(() => at.page.evaluate(() => location.hash === '#lost-response'), 'it has an address');
 
   await at.page.goBack();
-  await at.shows((state) => state.view === 'home', 'Back leaves the lesson, not the page');
+  await at.shows((state) => state.screen === 'home', 'Back leaves the lesson, not the page');
 }, { closed: true });
 
 lab.test('what a lecturer types is found', async (at) => {

@@ -29,8 +29,8 @@ float tile_text(ImDrawList* list, const CatalogueTile& tile, const Rect& rect) {
 }
 
 float tile_height(const CatalogueTile& tile, float width) {
-  return std::max(px(tile.playground != nullptr ? 76 : 44),
-                  tile_text(nullptr, tile, {0, 0, width, 0}) + px(16));
+  return std::max(px(tile.playground != nullptr ? 84 : 44),
+                  tile_text(nullptr, tile, {0, 0, width, 0}) + px(20));
 }
 
 void tile_badge(ImDrawList* list, const CatalogueTile& tile, const Rect& rect) {

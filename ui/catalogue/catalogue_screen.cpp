@@ -36,7 +36,7 @@ std::string section_button(Controls& controls, CatalogueSection section, const R
 
 // The tile of the lesson or the challenge that the user comes from, or "".
 std::string control_of_open_run(const Workspace& workspace) {
-  if (!workspace.run_screen) return {};
+  if (!workspace.run_screen || workspace.run_screen == ScreenKind::lab) return {};
   const CourseStep* step = find_in_course(workspace.scenario.id);
   if (step == nullptr) return "start.challenge." + workspace.scenario.id;
   // A reader who has finished the course should see the next suggestion, which is at the top.

@@ -74,6 +74,11 @@ bool topic_heading(CataloguePage& page, const CatalogueTopic& topic, const std::
   std::string progress = reading_progress(saved, topic.lessons);
   if (!progress.empty() && !topic.challenges.empty()) progress += " · ";
   progress += solving_progress(saved, topic);
+  if (progress.empty()) {
+    const auto is_read = [&](const Scenario* one) { return saved.has_read(one->id); };
+    const auto read = std::count_if(topic.experiments.begin(), topic.experiments.end(), is_read);
+    progress = t("{} of {} read", {read, topic.experiments.size()});
+  }
   const bool folds = page.workspace.places.form == Form::narrow;
   const Rect row = page.heading(t(topic.title), progress, folds ? px(26) : 0);
   if (!folds) return true;
