@@ -39,7 +39,7 @@ TEST_CASE("history: a dropped file is judged and its misfit chosen; Back leads t
     CHECK(seen["chosen"] == "read 1");
     CHECK(seen["answer"].get<std::string>().find("could only be 2") != std::string::npos);
     CHECK(Harness::named(window.seen()["controls"], "play").is_null());
-    CHECK(window.press("history.back"));
+    window.app->command("back");
     window.frames(2);
     CHECK(window.seen()["history"].is_null());
     CHECK(!Harness::named(window.seen()["controls"], "play").is_null());

@@ -61,7 +61,8 @@ TEST_CASE("first screen: Raft is running, and a click on its leader leads to ano
   window.frames(3);
   CHECK(window.seen()["home"]["playing"] == true);
   const std::string leader = leader_at_home(window.seen());
-  REQUIRE(window.press("home.node." + leader));
+  REQUIRE(window.press("node." + leader));
+  REQUIRE(window.press("action.crash"));
   CHECK(leader_at_home(window.seen()).empty());
   CHECK(within(window, 12, [](const json& state) { return !leader_at_home(state).empty(); }));
 
@@ -367,6 +368,7 @@ TEST_CASE("phone: a second tap resumes a paused node, however full its inbox is"
   for (const char* name : {"s1", "s2", "s3", "s4", "s5"}) {
     open(window, "play-raft");
     window.app->command("select_tool:pause");
+    window.frames(2);
     for (const char* condition : {"paused", "up"}) {
       window.click(window.node(name)["x"], window.node(name)["y"]);
       CHECK_MESSAGE(window.node(name)["condition"] == condition, std::string(name));
@@ -379,6 +381,8 @@ TEST_CASE("lab: the network and its data get half of a laptop's window, beside t
   Harness window(1366, 768);
   for (const char* id : {"play-raft", "lock-fenced", "2pc-blocking"}) {
     open(window, id);
+    window.app->command("lab");
+    window.frames(2);
     const json controls = window.seen()["controls"];
     const json below = Harness::named(controls, "split time");
     const double height = below["y"].get<double>() + below["h"].get<double>() / 2 - 48;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/script/embedded_texts.h"
+#include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/jobs_at_once.h"
 #include "ui/workspace/address_history.h"
@@ -22,7 +23,10 @@ namespace {
 // A browser tab: the window, its history, its storage, and an editor that hands over templates.
 class BrowserTab {
  public:
-  BrowserTab(float width, float height) : width_(width), height_(height) { load("#/"); }
+  BrowserTab(float width, float height) : width_(width), height_(height) {
+    script::run_scripts();
+    load("#/");
+  }
 
   Harness& window() { return *window_; }
   Workspace& workspace() { return window_->app->workspace(); }
@@ -194,7 +198,7 @@ class RandomWalk {
   }
 
   template <class Travel>
-  void expect_same_place_after(const char* what, Travel travel) {
+  void expect_same_place_after(const std::string& what, Travel travel) {
     if (tab_.workspace().playing && tab_.screen() != "lesson") tab_.command("pause");
     const std::string screen = tab_.screen();
     const std::string work = work_in(tab_);
@@ -267,10 +271,9 @@ TEST_CASE("navigation: the lab keeps a playground's run, and Back returns to the
 TEST_CASE("navigation: every screen has the logo, the theme and the language") {
   for (const float width : {1366.f, 390.f}) {
     BrowserTab tab(width, width > 400 ? 768 : 844);
-    for (const char* command :
-         {"start", "library", "learn:lost-response", "learn:play-raft", "learn:fix-lock",
-          "code:checkout", "open:lock-fenced"}) {
-      CAPTURE(command);
+    for (const char* command : {"start", "library", "learn:lost-response", "learn:play-raft",
+                                "learn:fix-lock", "code:checkout", "open:lock-fenced"}) {
+      CAPTURE(std::string(command));
       tab.command(command);
       const std::string screen = tab.screen();
       CHECK_FALSE(Harness::named(tab.window().seen()["controls"], "home").is_null());

@@ -60,7 +60,7 @@ lab.test('a lesson stays read when an older tab keeps its work', async (at) => {
 lab.test('Back leaves a recorded history for the run, and a saved address opens', async (at) => {
   const drop = (name, text) => at.page.locator('#mirror-file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
   await drop('h.csv', 'process,type,f,value\n0,invoke,write,1\n0,ok,write,1\n');
-  await at.until(() => at.page.evaluate(() => history.state?.judged), 'it has an entry');
+  await at.until(() => at.page.url().endsWith('#/history'), 'it has an entry');
   await at.page.goBack();
   await at.shows((state) => !state.history, 'the run is back');
   await drop('run.url', `[InternetShortcut]\r\nURL=${at.url}#2pc-commit\r\n`);

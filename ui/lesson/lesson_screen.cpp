@@ -44,8 +44,8 @@ void LessonScreen::enter(Workspace& workspace) {
     if (now_us > 0) page = workspace.lesson.page;
     if (is_unmoved) page = workspace.guide.reached;
     if (workspace.embedded) page = 0;
-    back_to_lesson(workspace);
   }
+  if (workspace.lesson.opened == workspace.opened) back_to_lesson(workspace);
   open_guide(workspace, page);
 }
 
@@ -138,10 +138,10 @@ std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect
 // A lesson offers only the action that its task asks for.
 std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rect& rect) {
   const LessonStep* step = step_told(scene);
-  std::vector<Input> task;
-  if (step != nullptr && step->wait && step->wait->input && !is_guide_moving(scene))
-    task.push_back(*step->wait->input);
-  Offers offers = listed_offers(scene, std::move(task));
+  const bool has_task = step != nullptr && step->wait && !is_guide_moving(scene);
+  Offers offers;
+  if (has_task && step->wait->input) offers = listed_offers(scene, {*step->wait->input});
+  if (has_task) offers.hint = phrase("Your task: {}", {task_words(scene, *step)});
   offers.are_ringed = true;
   const LessonStage::Drawn drawn = stage_.draw(scene, controls, rect, offers);
   draw_time_line(scene, controls, drawn.time_line);

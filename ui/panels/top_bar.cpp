@@ -75,7 +75,7 @@ class TopBarDrawing {
 
   void back_button() {
     if (!workspace_.host.can_go_back) return;
-    const ButtonLook look{.icon = Icon::step_back,
+    const ButtonLook look{.icon = Icon::chevron_left,
                           .tip = t("Back"),
                           .tip_key = "Alt \u2190",
                           .plain = true,
@@ -146,7 +146,7 @@ class TopBarDrawing {
 
 }  // namespace
 
-float top_bar_height() { return std::round(px(52)); }
+float top_bar_height() { return std::round(px(48)); }
 
 std::string top_bar(Workspace& workspace, const Rect& rect, const TopBar& bar) {
   begin_region("top", rect, palette().panel);

@@ -134,7 +134,7 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   workspace.selected_message = 0;
   workspace.selected_event = no_event;
   workspace.sequence = {};
-  workspace.editing = workspace.legend.open = false;
+  workspace.editing = workspace.details_open = workspace.legend.open = false;
   workspace.tool = Tool::select;
   (void)workspace.compare_with("off");
   if (!workspace.has_exercise()) return workspace.refresh();

@@ -242,6 +242,9 @@ void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 colo
       g.box(-7, -5.5f, 7, 5.5f);
       g.line(2, -5.5f, 2, 5.5f);
       break;
+    case Icon::chevron_left:
+      g.path({{2, -5}, {-3, 0}, {2, 5}}, false);
+      break;
     case Icon::chevron_right:
       g.path({{-2, -4}, {2, 0}, {-2, 4}}, false);
       break;

@@ -28,6 +28,7 @@ enum class Icon : std::uint8_t {
   warning,
   panel,
   link,
+  chevron_left,
   chevron_right,
   chevron_down,
   chevron_up,

@@ -65,6 +65,13 @@ Result<ParsedAddress> parse_address(std::string_view address) {
   return ParsedAddress{screen, address.substr(std::min(address.size(), name.size() + 1))};
 }
 
+std::size_t page_in_address(std::string_view address) {
+  const std::size_t slash = address.find('/');
+  if (slash == address.npos) return 0;
+  const Result<std::int64_t> page = parse_integer(address.substr(slash + 1), 0, INT32_MAX);
+  return page ? static_cast<std::size_t>(page.value()) : 0;
+}
+
 Result<CatalogueSection> catalogue_section_named(std::string_view name) {
   if (name.empty()) return CatalogueSection::topics;
   if (const auto section = enumerator_called<CatalogueSection>(name)) return *section;

@@ -1,6 +1,7 @@
 // The addresses of the screens, which docs/window-commands.md lists. An address starts with "#".
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,6 +30,8 @@ struct ParsedAddress {
 };
 // Errors: the address starts with "#/", but names no screen.
 Result<ParsedAddress> parse_address(std::string_view address);
+// The page in "ID/PAGE"; 0 if there is none.
+std::size_t page_in_address(std::string_view address);
 // The empty name is the first section. Errors: there is no such section.
 Result<CatalogueSection> catalogue_section_named(std::string_view name);
 

@@ -551,6 +551,7 @@ const Command table[] = {
     {.name = "sequence_step", .act = go_to_sequence_step},
     {.name = "library",
      .act = show_catalogue,
+     .icon = Icon::list,
      .title = translatable("Catalogue"),
      .views = in_all_views},
     {.name = "checks",

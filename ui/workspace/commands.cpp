@@ -139,7 +139,10 @@ void press_keys(Workspace& workspace, bool control) {
     if (command.act == nullptr || !is_available(workspace, command)) continue;
     const auto pressed = [&](const Key& key) { return key.control == control && is_pressed(key); };
     if (!std::any_of(command.keys.begin(), command.keys.end(), pressed)) continue;
-    if (!works_on(workspace.screen->kind(), command.name)) continue;
+    // A playground opens the lab for a feature that has a name, but not for a stray key.
+    const ScreenKind screen = workspace.screen->kind();
+    const bool opens_lab = screen == ScreenKind::playground && command.title != nullptr;
+    if (!works_on(screen, command.name) && !opens_lab) continue;
     workspace.command(command.name, command.argument);
     return;
   }

@@ -118,12 +118,15 @@ bool Workspace::replaces_run(std::string_view address) const {
 
 Status Workspace::open_address(std::string_view address) {
   const std::string text(address);
-  const auto known = addresses_of_run_.find(text);
-  if (known != addresses_of_run_.end() && known->second != screen->kind())
-    return show_run_on(known->second);
   const Result<ParsedAddress> parsed = parse_address(text);
   if (!parsed) return parsed.failure();
   const auto& [kind, rest, is_experiment] = parsed.value();
+  const auto known = addresses_of_run_.find(text);
+  if (known != addresses_of_run_.end() && known->second != screen->kind()) {
+    if (known->second != ScreenKind::lesson || !is_experiment) return show_run_on(known->second);
+    go_to(to::Lesson{page_in_address(rest)});
+    return Done{};
+  }
   if (is_experiment) return open_listed(rest, !embedded || embeds_lesson);
   Status done = kind ? open_screen_address(*kind, rest) : open_link(text);
   // The address must keep a link's trace hash, so it is not written again until the run changes.

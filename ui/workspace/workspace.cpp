@@ -149,11 +149,8 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
     if (toast.message.empty()) say_toast(phrase("Restored your last attempt."));
     return Done{};
   }
-  if (as_lesson && !found->lesson.empty()) {
-    const Result<std::int64_t> page =
-        parse_integer(address.substr(std::min(address.size(), id.size() + 1)), 0, INT32_MAX);
-    return start(*found, to::Lesson{page ? static_cast<std::size_t>(page.value()) : 0});
-  }
+  if (as_lesson && !found->lesson.empty())
+    return start(*found, to::Lesson{page_in_address(address)});
   const bool is_played = found->playground && (as_lesson || !found->playground->exercise);
   const Status started = is_played ? start(*found, to::Playground{}) : start(*found);
   if (started) begin_playground(*this);
