@@ -86,6 +86,4 @@ void keyboard(Workspace& workspace) {
   if (!menu_open() && !workspace.screen->has_own_keys()) press_keys(workspace, false);
 }
 
-void network_stops(Workspace& /*workspace*/) {}
-
 }  // namespace netsplit::ui

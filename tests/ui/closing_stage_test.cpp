@@ -4,7 +4,7 @@
 // parameter, followed by steps:
 //
 //   "press NAME"       clicks a control
-//   "click TYPE"       clicks the next message of this type
+//   "click TYPE"       clicks the next message of this type, and then the action that it offers
 //   "wait S"           plays for S seconds
 //   "sees S PATTERN"   the stage shows a match of the regular expression within S seconds
 //   "never S PATTERN"  the stage keeps playing for S seconds, and never shows a match
@@ -104,11 +104,11 @@ void choose_value(Harness& window, const std::string& value) {
 }
 
 bool clicks_message(Harness& window, const json& state, const std::string& type) {
-  for (const json& button : state["lesson"]["closing_stage"]["buttons"]) {
-    const std::string name = button["name"];
-    const std::string label = button["label"];
-    if (name.starts_with("stage.message.") && label.find(type) != std::string::npos)
-      return window.press(name);
+  for (const json& message : state["messages"]) {
+    if (!message["label"].get<std::string>().starts_with(type)) continue;
+    window.click(message["x"], message["y"]);
+    return window.press("action.drop") || window.press("action.duplicate") ||
+           window.press("action.delay");
   }
   return false;
 }

@@ -193,7 +193,7 @@ TEST_CASE("keyboard: Tab goes through the controls, Enter presses the one with t
     if (!seen.empty() && focus == seen.front()) break;
     seen.push_back(focus);
   }
-  for (const char* wanted : {"play", "step", "share", "menu", "tool.cut", "node.alice",
+  for (const char* wanted : {"play", "step", "share", "menu", "tool.partition", "node.alice",
                              "scenario.lamport", "parameter.fencing"}) {
     CAPTURE(wanted);
     // A chapter that is shut hides its experiments.
@@ -205,10 +205,10 @@ TEST_CASE("keyboard: Tab goes through the controls, Enter presses the one with t
   window.key(ImGuiKey_Enter);
   CHECK(window.node("alice")["selected"] == true);
   window.frames(2);
-  CHECK(!Harness::named(window.seen()["controls"], "menu.pause").is_null());
+  CHECK(!Harness::named(window.seen()["controls"], "action.pause").is_null());
   window.key(ImGuiKey_Escape);
   window.frames(2);
-  CHECK(Harness::named(window.seen()["controls"], "menu.pause").is_null());
+  CHECK(Harness::named(window.seen()["controls"], "action.pause").is_null());
   while (window.seen()["focus"] != "node.alice") window.key(ImGuiKey_Tab);
   ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
   window.key(ImGuiKey_Tab);

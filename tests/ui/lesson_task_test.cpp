@@ -84,6 +84,8 @@ TEST_CASE("lesson task: the reader chooses among the messages that achieve it") 
     CHECK(window.seen()["toast"].get<std::string>().starts_with("Your task: Drop"));
 
     click_on(window, message_from(window, dropped));
+    REQUIRE(window.press("action.drop"));
+    window.frames(2);
     REQUIRE(window.seen()["page"] == 2);
     const std::string other = dropped == "alice" ? "bob" : "alice";
     CHECK(message_from(window, "lock")["to"] == other);
@@ -115,6 +117,8 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   open_in_lesson_view(window, with_exercise());
   CHECK(window.seen()["playing"] == true);
   click_on(window, window.node("storage"));
+  CHECK(Harness::named(window.seen()["controls"], "action.crash").is_null());
+  REQUIRE(window.press("action.pause"));
   CHECK(window.node("storage")["condition"] == "paused");
   REQUIRE(window.press("repair.storage"));
   CHECK(window.node("storage")["condition"] == "up");
@@ -123,6 +127,7 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   window.frames(150, 0.1);
   REQUIRE_FALSE(paused_client(window).empty());
   click_on(window, window.node(paused_client(window)));
+  REQUIRE(window.press("action.resume"));
   window.frames(40, 0.1);
   json seen = window.seen();
   CHECK(seen["view"] == "lesson");
@@ -145,13 +150,14 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   CHECK(window.seen()["lesson"]["closing_stage"]["answer"] == "No.");
 }
 
-TEST_CASE("closing stage: a click near a moving message drops it") {
+TEST_CASE("closing stage: a click near a moving message offers to drop it") {
   Harness window(1366, 768);
   open_in_lesson_view(window, with_exercise());
   while (window.seen()["messages"].empty()) window.frames();
   window.frames(12);
   const json message = window.seen()["messages"][0];
   window.click(message["x"].get<double>() + 45, message["y"]);
+  REQUIRE(window.press("action.drop"));
   const json events = window.seen()["events"];
   CHECK(events.back()["text"].get<std::string>().find("drop") != std::string::npos);
 }
@@ -160,6 +166,7 @@ TEST_CASE("closing stage: the lab shows the same run, and its link keeps the exe
   Harness window(1366, 768);
   open_in_lesson_view(window, with_exercise());
   click_on(window, window.node("storage"));
+  REQUIRE(window.press("action.pause"));
   REQUIRE(window.press("guide.lab"));
   CHECK(window.seen()["view"] == "lab");
   REQUIRE(window.app->open_link(window.app->share_link().value()));

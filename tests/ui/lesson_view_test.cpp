@@ -78,7 +78,7 @@ TEST_CASE("lesson view: Start here opens it, and Next plays to the step's moment
   CHECK(window.fragment == "#" + first.id + "/1");
 }
 
-TEST_CASE("lesson view: pressing the message drops it, and Back undoes that") {
+TEST_CASE("lesson view: the button beside the message drops it, and Back undoes that") {
   Harness window(390, 844, false, false, {}, true);
   const std::size_t page = page_with("lost-response", has_task);
   open_page(window, "lost-response", page);
@@ -86,7 +86,7 @@ TEST_CASE("lesson view: pressing the message drops it, and Back undoes that") {
   CHECK_FALSE(has_lost_a_message(window.seen()));
   const nlohmann::json message = window.seen()["messages"][0];
   window.click(message["x"], message["y"]);
-  settle(window);
+  press_and_settle(window, "action.drop");
   CHECK(window.seen()["page"] == page + 1);
   CHECK(has_lost_a_message(window.seen()));
   press_and_settle(window, "guide.back");

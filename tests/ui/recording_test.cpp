@@ -47,20 +47,19 @@ void click_on(Harness& window, const nlohmann::json& thing, int button = 0) {
 }  // namespace
 
 TEST_CASE("recording: the controls that need a simulation disappear, and return afterwards") {
-  const Names on_laptop{"tool.cut",   "view.by_hand", "compare",     "check",
+  const Names on_laptop{"tool.clock", "view.by_hand", "compare",     "check",
                         "check.link", "seed",         "action.crash"};
-  const Names on_phone{"tool.cut", "view.by_hand", "compare", "tab.check", "action.crash"};
+  const Names on_phone{"tool.clock", "view.by_hand", "compare", "tab.check", "action.crash"};
   for (const bool phone : {false, true}) {
     Harness window(phone ? 390 : 1440, phone ? 844 : 1400);
     window.app->command("details:on");
     open_recording(window);
-    window.app->command("select", "n0");
-    window.frames(3);
+    click_on(window, window.node("n0"));
     const Names recorded = offered(window);
     CHECK(offered(window, "what_if.").empty());
     window.app->command("open", "lock-gc-pause");
-    window.app->command("select", "alice");
     window.frames(4);
+    click_on(window, window.node("alice"));
     const Names simulated = offered(window);
     for (const std::string& name : phone ? on_phone : on_laptop) {
       CAPTURE(name);

@@ -156,6 +156,7 @@ TEST_CASE("room: on a phone the message's card lies in the window, with all it c
   const auto messages = window.seen()["messages"];
   REQUIRE(messages.size() == 1);
   window.click(messages[0]["x"], messages[0]["y"]);
+  REQUIRE(window.press("action.more"));
   window.frames(3);
   for (const char* name : {"menu.drop", "menu.deliver", "menu.delay_less", "menu.delay_more"}) {
     CAPTURE(name);

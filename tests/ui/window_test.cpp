@@ -72,7 +72,7 @@ TEST_CASE("window: three sizes and two themes draw, and keep their controls insi
       const auto seen = window.seen();
       CHECK(seen["form"] == size.form);
       CHECK(seen["theme"] == (light ? "light" : "dark"));
-      for (const char* name : {"play", "step", "step_back", "share", "tool.cut"}) {
+      for (const char* name : {"play", "step", "step_back", "share", "tool.partition"}) {
         CAPTURE(name);
         const auto control = Harness::named(seen["controls"], name);
         REQUIRE(!control.is_null());
@@ -109,43 +109,19 @@ TEST_CASE("window: the drawer opens at medium width, where the lesson takes the 
   CHECK(!Harness::named(window.seen()["controls"], "parameter.fencing").is_null());
 }
 
-TEST_CASE("library: it opens at the current chapter, and opens an experiment in the lab") {
+TEST_CASE("lab: the lesson's first step is in view, and the top bar leads to the catalogue") {
   for (const ImVec2 size : {ImVec2{1440, 900}, ImVec2{1280, 800}, ImVec2{1024, 768}}) {
-    const float width = size.x;
-    const float height = size.y;
-    CAPTURE(width);
-    Harness window(width, height);
-    const auto control = [&](std::string_view name) {
-      return Harness::named(window.seen()["controls"], name);
-    };
-    const auto step_in_view = [&] {
-      const auto step = control("lesson.0");
-      return !step.is_null() && step["y"].get<double>() + step["h"].get<double>() < height * 0.7;
-    };
-    CHECK(step_in_view());
-    CHECK(control("scenario.lock-fenced").is_null());
-    REQUIRE(window.press("library"));
-    window.frames(2);
-    CHECK(!control("scenario.lock-fenced").is_null());
-    REQUIRE(window.press("chapter.5 Fencing"));
-    window.frames(2);
-    CHECK(control("scenario.lock-fenced").is_null());
-    REQUIRE(window.press("chapter.5 Fencing"));
-    window.frames(2);
-    CHECK(window.press("scenario.lock-fenced"));
-    window.frames(3);
-    CHECK(window.seen()["scenario"]["id"] == "lock-fenced");
-    CHECK(window.seen()["view"] == "lab");
-    CHECK(control("scenario.lock-gc-pause").is_null());
-    CHECK(step_in_view());
-    window.app->command("library");
-    window.frames(2);
-    CHECK(!control("scenario.lock-gc-pause").is_null());
-    window.key(ImGuiKey_Escape);
-    CHECK(control("scenario.lock-gc-pause").is_null());
-    for (const char* overlay : {"start", "none"}) {
-      window.app->command("library");
-      CHECK(window.seen()["overlay"] == overlay);
+    CAPTURE(size.x);
+    Harness window(size.x, size.y);
+    for (const char* id : {"lock-gc-pause", "lock-fenced"}) {
+      REQUIRE(window.app->open_scenario(id));
+      window.frames(3);
+      CHECK(window.seen()["screen"] == "lab");
+      const auto step = Harness::named(window.seen()["controls"], "lesson.0");
+      REQUIRE(!step.is_null());
+      CHECK(step["y"].get<double>() + step["h"].get<double>() < size.y * 0.7);
+      REQUIRE(window.press("library"));
+      CHECK(window.seen()["screen"] == "catalogue");
     }
   }
 }

@@ -64,7 +64,6 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   }
   network(workspace, panels, at.canvas);
   network_overlays(workspace, panels, at.canvas);
-  network_stops(workspace);
   play_row(workspace, at.play);
 
   const Rect& tabs = at.tabs;
@@ -113,7 +112,6 @@ void embedded_frame(Workspace& workspace, Panels& panels) {
   panels.canvas.head = 0;
   panels.canvas.corner = {};
   panels.canvas.frame(workspace, at.canvas);
-  network_stops(workspace);
   told_line(workspace, at.time);
   short_play_row(workspace, at.play);
 }
@@ -134,7 +132,6 @@ void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
     panels.space_time.frame(workspace, at.time);
   if (beside) legend_beside(workspace, at.legend);
   network_overlays(workspace, panels, at.canvas);
-  network_stops(workspace);
 }
 
 void wide_frame(Workspace& workspace, Panels& panels) {

@@ -59,14 +59,12 @@ void Canvas::draw_offer_row(Workspace& workspace) {
   if (requests.size() > 1) {
     buttons.push_back({"action.requests", std::string(t("Request"))});
   } else if (!requests.empty()) {
-    const bool is_narrow = workspace.places.form == Form::narrow;
-    buttons.push_back(
-        {"action.request." + requests[0],
-         is_narrow ? std::string(t("Request")) : t("Request: {}", {translated_name(requests[0])})});
+    buttons.push_back({"action.request." + requests[0], std::string(t("Request")),
+                       t("Request: {}", {translated_name(requests[0])})});
   }
   if (!workspace.is_recording()) buttons.push_back({"action.more", std::string(t("More"))});
 
-  const auto pressed = row_.draw(workspace, workspace.controls, *target, buttons, open_);
+  const auto pressed = row_.draw(workspace, workspace.controls, *this, *target, buttons, open_);
   if (!pressed) return;
   if (*pressed < faults.size()) return inject(workspace, faults[*pressed]);
   const bool is_more = *pressed + 1 == buttons.size();

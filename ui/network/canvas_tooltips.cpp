@@ -23,6 +23,7 @@ std::string log_text(const LogShown& log) {
 void Canvas::explain(Workspace& workspace) {
   if (!hovered_ || dragging_ != Drag::none || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopupId))
     return;
+  if (row_.is_open()) return;  // a tooltip would hide its buttons
   if (hot_.row >= 0 && hot_.message < 0) return;
   if (hot_.message >= 0) return message_tip(workspace, static_cast<std::size_t>(hot_.message));
   if (hot_.node != nobody) return node_tip(workspace, hot_.node);

@@ -56,6 +56,8 @@ class NetworkDrawing {
   // With `lane`, the route of messages, which keep to the right of their link.
   Route route_between(const Scene& scene, NodeId from, NodeId to, bool lane = false) const;
   const std::vector<InboxRow>& inbox_rows() const { return rows_; }
+  // The area of the nodes and labels that have been drawn inside `rect`.
+  float covered(const Rect& rect) const;
 
  protected:
   // What lies under the pointer, by index where it has no number.
@@ -114,7 +116,6 @@ class NetworkDrawing {
   float message_part(const Scene& scene, const MessageView& message, const Route& route) const;
   ImVec2 message_place(const Scene& scene, const MessageView& message, std::int32_t in_queue) const;
   bool room_for(const Rect& rect) const;
-  float covered(const Rect& rect) const;
 
   // drawing.cpp: ground, links, nodes
   // The surface for one node, and for what belongs to it.

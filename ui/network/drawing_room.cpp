@@ -352,7 +352,6 @@ bool NetworkDrawing::room_for(const Rect& rect) const {
                       [&](const Rect& r) { return r.overlaps(rect); });
 }
 
-// How much a caption there would hide of what is already drawn.
 float NetworkDrawing::covered(const Rect& rect) const {
   float area = 0;
   for (const Rect& r : taken_) {

@@ -108,7 +108,8 @@ std::optional<NetworkTarget> OfferRow::follow(Scene& scene, Controls& controls) 
 }
 
 // The row stands on the side of its target where it hides least.
-Rect OfferRow::place(const Scene& scene, ImVec2 size, float clearance, const Rect& bounds) {
+Rect OfferRow::place(const Scene& scene, const NetworkDrawing& network, ImVec2 size,
+                     float clearance, const Rect& bounds) {
   const auto rect_at = [&](ImVec2 side) {
     const float x = anchor_.x + side.x * (clearance + size.x / 2) - size.x / 2;
     const float y = anchor_.y + side.y * (clearance + size.y / 2) - size.y / 2;
@@ -121,12 +122,14 @@ Rect OfferRow::place(const Scene& scene, ImVec2 size, float clearance, const Rec
   float least = std::numeric_limits<float>::max();
   for (const ImVec2 side : {ImVec2(0, -1), {0, 1}, {1, 0}, {-1, 0}}) {
     const Rect rect = rect_at(side);
-    // The bounds may have pushed the row back towards its target.
-    float cost = std::max(0.f, clearance - px(1) - length(rect.nearest(anchor_) - anchor_)) / px(4);
+    // Hiding a node, or the target itself, is much worse than hiding a label.
+    const auto intrusion = [&](ImVec2 center, float radius) {
+      const float depth = std::max(0.f, radius - length(rect.nearest(center) - center));
+      return 8 * depth * depth;
+    };
+    float cost = network.covered(rect) + intrusion(anchor_, clearance);
     for (const ImVec2 node : scene.network.nodes)
-      cost += rect.grown(scene.network.node_radius).contains(node) ? 3.f : 0.f;
-    for (const Rect& words : scene.network.words)
-      cost += words.w > 0 && words.overlaps(rect) ? 1.f : 0.f;
+      cost += 2 * intrusion(node, scene.network.node_radius);
     if (cost >= least) continue;
     least = cost;
     best = side;
@@ -136,6 +139,7 @@ Rect OfferRow::place(const Scene& scene, ImVec2 size, float clearance, const Rec
 }
 
 std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
+                                          const NetworkDrawing& network,
                                           const NetworkTarget& target,
                                           std::span<const OfferButton> buttons,
                                           const Rect& bounds) {
@@ -144,12 +148,12 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
     return {};
   }
   const float height = px(scene.touch || scene.places.form == Form::narrow ? 44 : 32);
-  const Rect inside = bounds.grown(-px(4));
+  const Rect inside = bounds.grown(-px(6));
   const std::vector<Rect> rects = lay_out_offer_buttons(buttons, height, inside.w);
   ImVec2 size{0, rects.back().bottom()};
   for (const Rect& rect : rects) size.x = std::max(size.x, rect.right());
   const float radius = target.kind == ToolTarget::link ? 0 : target_square(scene, target).w / 2;
-  rect_ = place(scene, size, radius + px(22), inside);
+  rect_ = place(scene, network, size, radius + px(24), inside);
 
   const Surface surface = ImGui::GetWindowDrawList();
   const ImVec2 edge = rect_.nearest(anchor_);
@@ -157,15 +161,17 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
     draw::dashed(surface, anchor_ + unit(edge - anchor_) * (radius + px(3)), edge, palette().muted,
                  px(1.2f), px(4), px(3));
   }
-  draw::fill(surface, rect_.grown(px(3)), with_alpha(palette().ground, 0.9f), px(10));
+  draw::card(surface, rect_.grown(px(4)), palette().sky, palette().panel, px(10));
   if (std::exchange(takes_focus_, false)) controls.focus_on(buttons.front().name);
   has_focus_ = false;
   std::optional<std::size_t> pressed;
   for (std::size_t i = 0; i < buttons.size(); ++i) {
     const OfferButton& offer = buttons[i];
     const Rect rect{rect_.x + rects[i].x, rect_.y + rects[i].y, rects[i].w, height};
-    if (button(controls, offer.name, rect, {.label = offer.label, .on = true})) pressed = i;
-    controls.describe(offer.name, offer.label, target_title(scene, target));
+    if (button(controls, offer.name, rect, {.label = offer.label, .tip = offer.tip, .on = true}))
+      pressed = i;
+    controls.describe(offer.name, offer.tip.empty() ? offer.label : offer.tip,
+                      target_title(scene, target));
     has_focus_ = has_focus_ || controls.focus == offer.name;
   }
   if (!pressed) return {};

@@ -24,8 +24,9 @@ class OfferRow {
   void open_by_key(Scene& scene, const NetworkTarget& target);
   void close(Scene& scene);
 
+  bool is_open() const { return phase_ == Phase::open; }
   bool takes_focus() const { return takes_focus_; }
-  bool covers(ImVec2 point) const { return phase_ == Phase::open && rect_.contains(point); }
+  bool covers(ImVec2 point) const { return is_open() && rect_.contains(point); }
   // The point of the target that the row belongs to.
   ImVec2 anchor() const { return anchor_; }
 
@@ -35,15 +36,17 @@ class OfferRow {
   std::optional<NetworkTarget> follow(Scene& scene, Controls& controls);
   // Draws the buttons inside `bounds`, and returns the index of the pressed one. The row closes
   // after a press, or if there are no buttons. Requires: follow() has just returned `target`.
-  std::optional<std::size_t> draw(Scene& scene, Controls& controls, const NetworkTarget& target,
-                                  std::span<const OfferButton> buttons, const Rect& bounds);
+  std::optional<std::size_t> draw(Scene& scene, Controls& controls, const NetworkDrawing& network,
+                                  const NetworkTarget& target, std::span<const OfferButton> buttons,
+                                  const Rect& bounds);
 
  private:
   enum class Phase : std::uint8_t { closed, aimed, open };
 
   void aim(Scene& scene, const NetworkTarget& target);
   std::optional<NetworkTarget> find_target(const Scene& scene) const;
-  Rect place(const Scene& scene, ImVec2 size, float clearance, const Rect& bounds);
+  Rect place(const Scene& scene, const NetworkDrawing& network, ImVec2 size, float clearance,
+             const Rect& bounds);
 
   Phase phase_ = Phase::closed;
   NetworkTarget target_;

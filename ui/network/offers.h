@@ -23,6 +23,7 @@ struct Offers {
   // The inputs that the user may apply to this target now. Empty means that nothing is offered.
   std::function<std::vector<Input>(const NetworkTarget&)> of;
   bool are_ringed = false;  // every target that has an offer gets a ring
+  Phrase hint = {};         // shown after a click on a target that has no offer
 
   std::vector<Input> on(const NetworkTarget& target) const {
     return of ? of(target) : std::vector<Input>();
@@ -41,6 +42,7 @@ Offers listed_offers(const Scene& scene, std::vector<Input> inputs);
 struct OfferButton {
   std::string name;  // among the window's controls
   std::string label;
+  std::string tip = {};
 };
 
 // One button for each of the target's inputs, in the same order.

@@ -63,8 +63,9 @@ std::vector<Input> NetworkPicker::frame(Scene& scene, Controls& controls,
     row_.open_by_key(scene, *pressed);
   if (const auto target = row_.follow(scene, controls)) {
     std::vector<Input> inputs = offers.on(*target);
+    if (inputs.empty() && !offers.hint.empty()) scene.say_toast(offers.hint);
     const std::vector<OfferButton> buttons = offer_buttons(scene, *target, inputs);
-    if (const auto index = row_.draw(scene, controls, *target, buttons, rect))
+    if (const auto index = row_.draw(scene, controls, network, *target, buttons, rect))
       chosen.push_back(std::move(inputs[*index]));
   }
   return chosen;

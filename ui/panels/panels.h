@@ -81,8 +81,6 @@ float plot_toggle_width(const Controls& controls);
 void keyboard(Workspace& workspace);
 // Tab from a host that has its own; false when there is no further control.
 bool tab(Workspace& workspace, bool back);
-// The nodes and messages as places where the keyboard can stop.
-void network_stops(Workspace& workspace);
 // Palette, keys and whatever else lies over the window.
 void overlays(Workspace& workspace, OverlayState& state, float width, float height);
 // A card in the middle of the window, with a close button. Its contents scroll.
