@@ -58,6 +58,10 @@ Told how_told(const Scene& scene, std::size_t index, const PropertyState& now,
   if (told.will_break) told.state = &ahead;
   told.word = seen ? t("reached") : t("holds");
   told.ink = p.green;
+  if (!seen && code_of(scene) != nullptr) {  // one run is no verdict about a design
+    told.word = t("holds in this run");
+    told.ink = p.muted;
+  }
   if (told.broken || told.will_break) {
     told.word = told.broken ? t("violated") : t("violated later");
     told.icon = Icon::cross;
