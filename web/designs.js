@@ -126,7 +126,7 @@
     try { localStorage.removeItem(key_of(id)); } catch { /* the browser stores nothing */ }
   };
 
-  addEventListener('storage', ({ key }) => {
+  window.addEventListener('storage', ({ key }) => {
     if (key !== null && !is_own_key(key)) return;
     listing = undefined;
     if (netsplit.running) Module._page_wake();

@@ -110,6 +110,15 @@ lab.test('while the code has an error, Verify says so and does not report on the
   await verify_ends_with(at, /charged.once is violated/i);
 }, options);
 
+lab.test('on a phone, Verify leads back to code that has an error', async (at) => {
+  await begin(at, 'checkout', 'Checkout');
+  const source = await append(at, 'oops ( (');
+  await at.command('verify');
+  await at.page.locator('.cm-content').waitFor({ state: 'hidden' });
+  await at.press('check.code');
+  await editor_shows(at, source);
+}, { ...options, viewport: { width: 390, height: 844 } });
+
 lab.test('pasting another design keeps the earlier one, and renaming a design does not copy it', async (at) => {
   const starter = await begin(at, 'new', 'My protocol');
   await begin(at, 'checkout', 'Checkout');
