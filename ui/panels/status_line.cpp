@@ -140,7 +140,7 @@ void status_line(Workspace& workspace, Column& column) {
   workspace.controls.add("status", card);
   const Rect head{card.x, card.y, card.w, status_head_height(workspace)};
   const bool is_open = workspace.places.form != Form::narrow && workspace.details_open;
-  const std::string_view label = t("Details");
+  const std::string_view label = is_open ? t("Close") : t("Details");
   const ButtonLook look{.label = label, .plain = true, .on = is_open, .type = Type::caption};
   const float inset = px(workspace.controls.touch || workspace.places.form == Form::narrow ? 0 : 4);
   const float width = button_width(look);

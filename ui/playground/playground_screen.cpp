@@ -178,6 +178,14 @@ std::string PlaygroundScreen::address(const Workspace& workspace) const {
   return played == *listed ? "#" + listed->id : Screen::address(workspace);
 }
 
+// A plain share link would open an exercise in the lab.
+void PlaygroundScreen::share(Workspace& workspace) {
+  if (exercise_)
+    workspace.copy_address();
+  else
+    Screen::share(workspace);
+}
+
 void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   if (!exercise_) return;
   out.key("page").number(0).key("last_page").number(0).key("moving").flag(false);

@@ -25,6 +25,7 @@ class PlaygroundScreen : public Screen {
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
   std::string address(const Workspace& workspace) const override;
+  void share(Workspace& workspace) override;
   bool is_moving(const Workspace& /*workspace*/) const override { return chart_.moving(); }
   bool has_own_keys() const override { return exercise_.has_value(); }
 

@@ -474,7 +474,7 @@ const Command table[] = {
     {.name = "continue", .act = return_to_run, .views = in_all_views},
     {.name = "back",
      .act = [](Workspace& w, std::string_view) -> Status {
-       if (!w.host.go_back) return return_to_run(w, {});
+       if (!w.host.go_back || w.embedded) return return_to_run(w, {});
        w.host.go_back();
        return Done{};
      },

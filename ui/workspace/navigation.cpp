@@ -104,6 +104,8 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
     if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
     return show_run_on(kind);
   } else {
+    if (run_screen && !addresses_of_run_.contains(address_of_link(kind, kind, {})))
+      say_toast(phrase("No address could hold that run. Undo returns to earlier runs."));
     return show_run_on(kind);
   }
   return Done{};
