@@ -18,6 +18,19 @@ lab.test('a first visit lists them without their scripts, and a command waits fo
   await at.shows((state) => standing(state, 'somebody_on_call') === 'violated', 'both have left');
 }, { alone: true });
 
+lab.test('the catalogue opens one by a search, and Back returns to that search', async (at) => {
+  await at.page.goto(`${at.url}#/catalogue`);
+  await at.started({ first_screen: true });
+  await at.control('start.query');
+  await at.page.keyboard.type('redlock', { delay: 50 });
+  await at.control('start.found.redlock');
+  await at.page.keyboard.press('Enter');
+  await at.shows((state) => state.screen === 'lesson' && state.scenario.id === 'redlock', 'its lesson');
+  await at.until(() => at.page.evaluate(() => location.hash === '#redlock'), 'it has an address');
+  await at.page.goBack();
+  await at.shows((state) => state.catalogue?.query === 'redlock', 'the same search');
+}, { closed: true });
+
 lab.test('a short link waits for them too, and reproduces the run of the command line', async (at) => {
   await at.page.goto(at.url + four_generals);
   await at.started();
