@@ -54,7 +54,8 @@ async function five_tasks(at, touch) {
   const violation = (name) => at.shows((state) => state.live.at_violation && status_of(state, name) === 'violated', name);
   const leader_of = ({ home }) => home?.nodes.find((node) => node.leader && node.condition === 'up')?.name;
   const leader = leader_of(await at.shows(leader_of, 'Raft has a leader'));
-  await visitor.press(`home.node.${leader}`);
+  await visitor.press(`node.${leader}`);
+  await visitor.press('action.crash');
   await at.shows((state) => leader_of(state) && leader_of(state) !== leader, 'another server leads');
   await at.shows(({ home }) => /^ada's request/.test(home.feed[0]), 'writes recover');
 
@@ -84,6 +85,28 @@ async function five_tasks(at, touch) {
 
 lab.test('five things to break take at most five clicks each', (at) => five_tasks(at, false), laptop);
 lab.test('five things to break take at most five taps each', (at) => five_tasks(at, true), phone);
+
+lab.test('on the first screen, a sideways swipe cuts a link, and an upward swipe only scrolls', async (at) => {
+  await at.page.goto(at.url);
+  await at.started({ first_screen: true });
+  const client = await at.context.newCDPSession(at.page);
+  const send = (type, touchPoints) => client.send('Input.dispatchTouchEvent', { type, touchPoints });
+  async function swipe_across(link, dx, dy) {
+    const { x, y } = await at.control(link);
+    for (let step = -3; step <= 3; ++step) {
+      await send(step === -3 ? 'touchStart' : 'touchMove', [{ x: x + dx * step, y: y + dy * step }]);
+      await at.page.evaluate(() => new Promise(requestAnimationFrame));
+    }
+    await send('touchEnd', []);
+  }
+  const cut_links = ({ outline }) => outline.filter(({ detail }) => detail === 'cut').map(({ name }) => name);
+  await swipe_across('link.s2,s3', 6, 0);
+  const cut = cut_links(await at.shows((state) => cut_links(state).includes('link.s2,s3'), 'the link is cut'));
+  const { y } = await at.area('node.s1');
+  await swipe_across('link.s3,s4', 0, -12);
+  await at.shows(({ controls }) => controls.find(({ name }) => name === 'node.s1').y < y - 30, 'the page scrolls');
+  assert.deepEqual(cut_links(await at.mirror()), cut);
+}, { ...phone, reducedMotion: 'reduce' });
 
 lab.test('a playground has an address, and can be broken from the keyboard', async (at) => {
   await at.page.goto(`${at.url}#play-idempotency`);

@@ -67,7 +67,8 @@ async function complete_lesson(at, press) {
   const lease = ({ parameters }) => parameters.find(({ name }) => name === 'lease').value;
   await press(/^Lease length(, \d|: \d\d)/);  // the canvas has a slider, and the tree has a button for each value
   await at.shows((seen) => lease(seen) !== lease(state), 'the lease changes');
-  await press(/^Pause alice$/);
+  await press(/^alice(,|$)/);
+  await press(/^Pause(, alice)?$/);
   await tree_says(at, /alice, client, paused/);
   await press(/^Resume alice$/);
   await tree_says(at, /alice, client, up/);
@@ -76,7 +77,7 @@ async function complete_lesson(at, press) {
   await tree_says(at, lesson.closing_stage.answer.slice(0, 20));
   await press(/^Next lesson$/);
   await at.shows(({ scenario }) => scenario.id === 'lock-fenced', 'the next lesson opens');
-  await press(/^All lessons$/);
+  await press(/^Course$/);
   await tree_says(at, /button "\d+\. A paused client breaks[^"]* \(done\)"/);
 }
 
@@ -102,7 +103,7 @@ async function break_it(at, press) {
   await at.shows(({ view }) => view === 'challenge', 'the challenge opens');
   await step_until(({ messages }) => messages.some(({ label }) => label.startsWith('Done')));
   await press(/^Drop/);
-  await press(/Done/);
+  await press(/Done[^,]* from /);
   await step_until(({ challenge }) => challenge.solved);
   await tree_says_solved(at);
 }
@@ -168,7 +169,7 @@ const has_focus = (locator) => locator.evaluate((element) => element === documen
 lab.test('a playing run keeps the focus where it is, and announces its feed only after an action', async (at) => {
   await at.page.goto(`${at.url}#try-lock-gc-pause`);
   await at.started({ first_screen: true });
-  const pause = at.page.getByRole('button', { name: 'Pause', exact: true });
+  const pause = at.page.getByRole('button', { name: /^(Pause|Stop playback)$/ });
   await pause.focus();
   assert.deepEqual(await announced_during(at, 1_500_000), []);
   assert.ok(await has_focus(pause));

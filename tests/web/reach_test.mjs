@@ -149,12 +149,11 @@ lab.test('what has not changed is not said again', async (at) => {
   assert.equal(changes, 0);
 });
 
-lab.test('on a phone, a finger chooses the tool and cuts', async (at) => {
+lab.test('on a phone, a finger taps a link and cuts it', async (at) => {
   assert.equal((await at.mirror()).form, 'narrow');
   const tap = async ({ x, y }) => at.page.touchscreen.tap(x, y);
-  await tap(await at.control('tool.cut'));
-  await at.shows((state) => state.tool === 'cut', 'the knife is chosen');
   await tap(await at.link('alice', 'lock'));
+  await tap(await at.control('action.cut'));
   await at.until(async () => (await at.link('alice', 'lock')).state === 'cut', 'the link is cut');
   await tap(await at.control('play'));
   await at.shows((state) => state.playing, 'it plays');

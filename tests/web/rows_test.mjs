@@ -53,10 +53,11 @@ const has = (name) => (state) => state.controls.some((one) => one.name === name)
 
 const rows = {
   async 'cut a link: by a click, or across several; again to heal'(at, by) {
-    await by.press('tool.cut');
     await by.tap(await at.link('alice', 'lock'));
+    await by.press('action.cut');
     await state_of(at, 'alice', 'lock', 'cut');
     await by.tap(await at.link('alice', 'lock'));
+    await by.press('action.heal');
     await state_of(at, 'alice', 'lock', 'open');
     const one = await at.link('alice', 'lock'), other = await at.link('bob', 'lock');
     const reach = (other.x - one.x) * 0.2;
@@ -68,18 +69,16 @@ const rows = {
     await by.press('tool.partition');
     const alice = await at.node('alice');
     await by.draw(round(alice, Math.min(60, alice.x - 4)));
-    await by.press('menu.apart');
     await at.shows((state) => /^alice cannot reach/.test(state.islands[0] ?? ''), 'a region is cut off');
   },
 
-  async 'pause, crash, restart: by the tool or by the node’s menu'(at, by) {
-    await by.press('tool.pause');
+  async 'pause, crash, restart: by the buttons beside the node or by its menu'(at, by) {
     await by.tap(await at.node('alice'));
+    await by.press('action.pause');
     await is(at, 'alice', 'paused');
-    await by.press('tool.crash');
     await by.tap(await at.node('bob'));
+    await by.press('action.crash');
     await is(at, 'bob', 'down');
-    await by.press('tool.select');
     const menu = () => at.shows(has('menu.restart'), 'its menu is open');
     await by.ask(await at.node('bob'), menu);
     await menu();
@@ -107,10 +106,11 @@ const rows = {
     };
     await at.command('seek', 7_600_000);
     assert.equal((await message()).label, 'Write(value=alice, token=1)');
-    await acted('menu.duplicate', (state) => state.messages.length === 2, 'there are two');
-    await acted('menu.delay', (state) => state.messages.length === 1 && state.branches.length > 1, 'it comes later');
-    await acted('menu.drop', (state) => state.messages.length === 0, 'it is lost');
+    await acted('action.duplicate', (state) => state.messages.length === 2, 'there are two');
+    await acted('action.delay', (state) => state.messages.length === 1 && state.branches.length > 1, 'it comes later');
+    await acted('action.drop', (state) => state.messages.length === 0, 'it is lost');
     await by.tap(await message());
+    await by.press('action.more');
     await by.press('menu.deliver');
     await at.rests();
     await at.command('step');
@@ -118,6 +118,7 @@ const rows = {
     await at.command('undo');
     await at.command('seek', 7_600_000);
     await by.tap(await message());
+    await by.press('action.more');
     await by.press('field.token');
     await at.type('7');
     await at.page.keyboard.press('Enter');

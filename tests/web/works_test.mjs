@@ -16,7 +16,7 @@ lab.test('play advances the time, and pressing again stops it', async (at) => {
 });
 
 lab.test('the cut tool cuts a link by a click, heals it by another, and the address follows', async (at) => {
-  await at.press('tool.cut');
+  await at.command('select_tool', 'cut');
   await at.shows((state) => state.tool === 'cut', 'the tool is chosen');
   await at.click(await at.link('alice', 'lock'));
   await at.until(async () => (await at.link('alice', 'lock')).state === 'cut', 'the link is cut');
@@ -28,8 +28,7 @@ lab.test('the cut tool cuts a link by a click, heals it by another, and the addr
   await at.until(() => at.page.evaluate((before) => location.hash !== before, cut), 'the address changes again');
 });
 
-lab.test('the knife drawn across two links cuts both', async (at) => {
-  await at.press('tool.cut');
+lab.test('a drag across two links cuts both', async (at) => {
   const one = await at.link('alice', 'lock');
   const other = await at.link('bob', 'lock');
   const reach = (other.x - one.x) * 0.2;
@@ -38,7 +37,7 @@ lab.test('the knife drawn across two links cuts both', async (at) => {
 });
 
 lab.test('the pause tool stops a process and lets it run again', async (at) => {
-  await at.press('tool.pause');
+  await at.command('select_tool', 'pause');
   await at.click(await at.node('alice'));
   await at.until(async () => (await at.node('alice')).condition === 'paused', 'alice is paused');
   await at.click(await at.node('alice'));
@@ -54,7 +53,6 @@ lab.test('a lasso round a node parts it from the rest, and a click on the region
     await at.page.mouse.move(alice.x + 60 * Math.cos(turn), alice.y + 60 * Math.sin(turn));
   }
   await at.page.mouse.up();
-  await at.press('menu.apart');
   const state = await at.shows((seen) => seen.islands.length === 1, 'a region is cut off');
   assert.match(state.islands[0], /^alice cannot reach/);
   await at.click({ x: alice.x - (await at.area('node.alice')).w / 2 - 12, y: alice.y - 10 });
@@ -77,6 +75,7 @@ lab.test('a message is opened by a click, altered by typing, and dropped', async
   const message = await at.still(({ messages }) => messages.length === 1 && messages[0], 'one message is on its way');
   assert.equal(message.label, 'Write(value=alice, token=1)');
   await at.click(message);
+  await at.press('action.more');
   await at.press('field.token');
   await at.type('7');
   await at.page.keyboard.press('Enter');
