@@ -6,8 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/activity/activity.h"
 #include "core/activity/recovery.h"
 #include "core/base/assert.h"
+#include "core/run/faulty_property.h"
 
 namespace netsplit::fuzz {
 namespace {
@@ -70,18 +72,9 @@ Setup with_short_fault_phase(const Setup& own, const Finding& finding,
   return is_stuck ? shorter : finding.setup;
 }
 
-}  // namespace
-
-bool is_confirmed(const Finding& finding, const check::MakeSession& make_session,
-                  const SearchControl& control) {
-  const Result<std::unique_ptr<Session>> run = make_session(finding.setup);
-  return run && finish_run(*run.value(), control) &&
-         stays_violated(*run.value(), finding.property, check::Patience::verdict, control);
-}
-
-Setup with_early_end(const Finding& finding, const check::MakeSession& make_session,
-                     const SearchControl& control) {
-  if (finding.kind != PropertyKind::finally) return finding.setup;
+// Requires: the finding is about a liveness property.
+Setup with_few_rounds(const Finding& finding, const check::MakeSession& make_session,
+                      const SearchControl& control) {
   const std::unique_ptr<Session> run = make_session(finding.setup).value();
   const std::size_t place = place_of(*run, finding.property);
   Setup early = finding.setup;
@@ -100,6 +93,65 @@ Setup with_early_end(const Finding& finding, const check::MakeSession& make_sess
     if (!finish_run(*run, control)) return finding.setup;
   }
   return run->properties()[place].standing == PropertyStatus::violated ? early : finding.setup;
+}
+
+}  // namespace
+
+bool is_confirmed(const Finding& finding, const check::MakeSession& make_session,
+                  const SearchControl& control) {
+  const Result<std::unique_ptr<Session>> run = make_session(finding.setup);
+  return run && finish_run(*run.value(), control) &&
+         stays_violated(*run.value(), finding.property, check::Patience::verdict, control);
+}
+
+Setup with_lasting_result(Setup setup, const std::string& property,
+                          const check::MakeSession& make_session, const SearchControl& control) {
+  constexpr std::uint64_t further_steps_max = 3'000;
+  constexpr int lasting_doublings = 2;
+  const std::unique_ptr<Session> run = make_session(setup).value();
+  const std::size_t place = place_of(*run, property);
+  if (!finish_run(*run, control)) return setup;
+  const std::uint64_t last_step = run->steps() + further_steps_max;
+  const auto reason = [&] { return run->properties()[place].witness.why; };
+  const auto is_violated = [&] {
+    return run->properties()[place].standing == PropertyStatus::violated;
+  };
+  std::string latest = reason();
+  Time changed_by_us = setup.until_us;
+  int unchanged = 0;
+  for (Time end_us = 2 * setup.until_us;
+       is_violated() && run->ending() == Ending::end_of_time && end_us < check::search_end_max_us;
+       end_us *= 2) {
+    run->set_until(end_us);
+    while (run->steps() < last_step && run->step_unrecorded()) {
+    }
+    if (run->ending() == Ending::running || handler_error(run->properties()) != nullptr) {
+      // A reason that keeps changing, as one with a counter does, needs no longer run.
+      if (unchanged >= lasting_doublings) setup.until_us = changed_by_us;
+      return setup;
+    }
+    ++unchanged;
+    if (is_violated() && reason() == latest) continue;
+    latest = reason();
+    changed_by_us = end_us;
+    unchanged = 0;
+  }
+  setup.until_us = changed_by_us;
+  return setup;
+}
+
+Setup with_early_end(const Finding& finding, const check::MakeSession& make_session,
+                     const SearchControl& control) {
+  if (finding.kind != PropertyKind::finally) return finding.setup;
+  Setup early = with_few_rounds(finding, make_session, control);
+  // The early end may fall into a passing state, which a correct design goes through as well.
+  Setup lasting = with_lasting_result(early, finding.property, make_session, control);
+  if (lasting == early) return early;
+  const std::unique_ptr<Session> run = make_session(lasting).value();
+  const std::size_t place = place_of(*run, finding.property);
+  const bool is_violated =
+      finish_run(*run, control) && run->properties()[place].standing == PropertyStatus::violated;
+  return is_violated ? lasting : early;
 }
 
 Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,

@@ -27,4 +27,9 @@ bool is_confirmed(const Finding& finding, const check::MakeSession& make_session
 Setup with_early_end(const Finding& finding, const check::MakeSession& make_session,
                      const SearchControl& control = {});
 
+// Extends a busy run that ends with this liveness property violated, until the property holds or
+// the reason for its violation no longer changes. Requires: the setup is valid.
+Setup with_lasting_result(Setup setup, const std::string& property,
+                          const check::MakeSession& make_session, const SearchControl& control);
+
 }  // namespace netsplit::fuzz

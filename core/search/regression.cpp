@@ -182,6 +182,9 @@ Result<RegressionResult> run_regression_test(const RegressionTest& test,
   // The test judges no other property, and a replay that passes may end before it has recovered.
   const bool may_be_slow =
       kind == PropertyKind::finally && result.value().failed_in == RegressionResult::Stage::none;
+  Setup& shown = result.value().shown.setup;
+  if (may_be_slow && !shown.manual)
+    shown = fuzz::with_lasting_result(std::move(shown), test.property, make_session, control);
   std::vector<Expectation>& expect = result.value().shown.expect;
   expect.clear();
   for (const std::string& name : names) {

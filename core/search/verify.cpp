@@ -8,7 +8,9 @@
 #include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/faults/fault_entries.h"
+#include "core/fuzz/long_run.h"
 #include "core/recording/recording.h"
+#include "core/run/design_info.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/verify_findings.h"
@@ -111,6 +113,7 @@ class Verifier {
     UntimedChecks untimed(findings_, control_, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) exclude_decided();
+    while (follow_long_run() && is_running()) exclude_decided();
     single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
                            random_->judge(), control_);
     exclude_decided();
@@ -252,6 +255,27 @@ class Verifier {
     VerifiedProperty& property = *findings_.find(finding->property);
     if (!findings_.offer(property, std::move(finding->setup), source))
       property.obstacle = phrase("a run violated it, but did not do so again");
+  }
+
+  // Returns whether the run without faults violates a further property long after the scenario.
+  bool follow_long_run() {
+    const DesignInfo* design = random_->initial().protocol().design;
+    if (design == nullptr || design->parts.empty() || random_->activity().goes_idle) return false;
+    exclude_decided();
+    std::optional<fuzz::LateViolation> late =
+        fuzz::find_late_violation(random_->initial(), random_->judge(), control_);
+    // This run belongs to no search, so no search is charged for its time.
+    if (control_.deadline_ms) switched_ms_ = control_.elapsed_ms();
+    if (!late) return false;
+    if (late->is_forecast) {
+      findings_.find(late->finding.property)->obstacle = phrase(
+          "without any fault, it is violated within {} if the polling is skipped, which is too "
+          "long to replay; shorten the long ttl or timer to see the run",
+          {format_duration((late->finding.setup.until_us / hours(1) + 1) * hours(1))});
+    } else {
+      record_runs(std::move(late->finding), Counterexample::Source::random_run);
+    }
+    return true;
   }
 
   void take_single_fault_turn() {

@@ -110,6 +110,19 @@ prints "a crash of the caller"
 verifies 1 outbox-cursor.js --json
 json_has 'report.properties[0].injected.join() === "reorder"'
 verifies 1 poller-and-ttl.js
+# A property that holds at first is violated long after the scenario's end, without any fault.
+verifies 1 late-janitor.js
+prints "The run needs no injected fault"
+after_edit 0 late-janitor.js 's/{ at: { below/{ paid: false, at: { below/' --property kept
+verifies 3 late-ttl.js
+prints "violated within 25h if the polling is skipped"
+after_edit 0 late-ttl.js 's/, { ttl: "24h" }//'
+# The report shows the lasting violation, and the regression test shows the recovery.
+verifies 1 late-sweeper.js --out sweeper.json --regression
+prints "Why: A paid seat is free."
+sed -i 's/completes = false/completes = true/' late-sweeper.js
+expect 0 run sweeper.json --quiet
+omits "violated"
 expect 1 verify watchdog.js --runs 20
 sed 's/Beat(ctx) .*/Beat() {}/' watchdog.js >deadline.js
 expect 0 verify deadline.js --runs 20
