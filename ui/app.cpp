@@ -223,8 +223,7 @@ void App::frame(double dt_seconds) {
 
 bool App::seeking() const {
   if (is_page(workspace_->screen->kind())) return false;
-  return workspace_->pending_seek.has_value() ||
-         workspace_->screen->is_seeking(*workspace_) ||
+  return workspace_->pending_seek.has_value() || workspace_->screen->is_seeking(*workspace_) ||
          (workspace_->sequence.is_open && !workspace_->sequence.explanation) ||
          workspace_->views.catching_up();
 }
@@ -243,9 +242,7 @@ bool App::animating() const {
       [&](const NodeShown& node) { return workspace.now_s - node.changed_s < 0.35; });
 }
 
-bool App::checking() const {
-  return is_checking(*workspace_) || workspace_->screen->is_working();
-}
+bool App::checking() const { return is_checking(*workspace_) || workspace_->screen->is_working(); }
 
 void App::keep() { workspace_->keep(); }
 

@@ -65,7 +65,7 @@ TEST_CASE("catalogue: every playground, experiment and challenge is under exactl
     std::multiset<std::string> listed;
     const nlohmann::json seen = window.seen();
     for (const nlohmann::json& item : seen["outline"]) {
-      if (item["label"] != "") listed.insert(item["name"].get<std::string>());
+      if (!item["label"].get<std::string>().empty()) listed.insert(item["name"].get<std::string>());
     }
     const auto expect = [&](const std::string& name) {
       CHECK_MESSAGE(listed.count(name) == 1, name);

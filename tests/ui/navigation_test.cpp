@@ -183,8 +183,10 @@ class RandomWalk {
   }
 
   bool shows_current_verdict() {
-    for (const auto& task : tab_.window().seen().value("checker", nlohmann::json())["tasks"]) {
-      if (task["kind"] == "verify") return task["headline"] != "" && task["stale"] == false;
+    const nlohmann::json seen = tab_.window().seen();
+    for (const auto& task : seen["checker"]["tasks"]) {
+      if (task["kind"] != "verify") continue;
+      return !task["headline"].get<std::string>().empty() && task["stale"] == false;
     }
     return false;
   }

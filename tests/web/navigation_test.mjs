@@ -1,4 +1,5 @@
 // The browser's Back, Forward and reload, on every screen.
+/* global netsplit */
 import assert from 'node:assert/strict';
 import { laboratory } from './browser.mjs';
 

@@ -9,8 +9,8 @@
 #include "ui/desktop/options.h"
 #include "ui/desktop/prompts.h"
 #include "ui/desktop/settings.h"
-#include "ui/workspace/saved_session.h"
 #include "ui/workspace/address_history.h"
+#include "ui/workspace/saved_session.h"
 
 namespace netsplit::ui {
 

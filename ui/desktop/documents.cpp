@@ -55,7 +55,8 @@ Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings&
 Documents::Document& Documents::document() {
   const auto [entry, is_new] = documents_.try_emplace(workspace_.document);
   Document& open = entry->second;
-  const std::tuple now{workspace_.generation, workspace_.link_due_s, workspace_.stage.is_simplified};
+  const std::tuple now{workspace_.generation, workspace_.link_due_s,
+                       workspace_.stage.is_simplified};
   if (std::exchange(compared_at_, now) == now && current_ == workspace_.document && !is_new)
     return open;
   if (std::exchange(current_, workspace_.document) != current_) {
@@ -137,7 +138,8 @@ void Documents::update() {
       asks_for_consent(workspace_.toast.text(), last_opening_))
     return;
   const auto draft = workspace_.saved.drafts.find(workspace_.scenario.id);
-  if (!has_switched || !shows(ScreenKind::challenge) || draft == workspace_.saved.drafts.end()) return;
+  if (!has_switched || !shows(ScreenKind::challenge) || draft == workspace_.saved.drafts.end())
+    return;
   if (const Result<ShareLink> link = decode_share_link(draft->second.link); !link)
     asks_for_consent(link.error(), last_opening_);
 }
@@ -209,8 +211,7 @@ void Documents::open_argument(const std::string& argument) {
   const bool names_file = argument.ends_with(".js") || argument.ends_with(".json");
   if (names_file || (platform::exists(argument) && !platform::is_folder(argument)))
     return open_path(argument);
-  if (!address.empty())
-    return open_guarded([this, address] { return app_.open_address(address); });
+  if (!address.empty()) return open_guarded([this, address] { return app_.open_address(address); });
   if (has_share_link(argument) || argument.find('#') != argument.npos)
     return open_guarded([this, argument] { return app_.open_link(argument); });
   if (argument.find('.') != argument.npos) return open_path(argument);

@@ -82,7 +82,8 @@ class Documents {
   Prompts& prompts_;
   FileChooser& chooser_;
   Settings& settings_;
-  std::map<std::uint64_t, Document> documents_;  // by RunDocument::document, since undo can return to each
+  std::map<std::uint64_t, Document>
+      documents_;  // by RunDocument::document, since undo can return to each
   std::uint64_t current_ = 0;
   std::tuple<std::uint64_t, double, bool> compared_at_;  // changes whenever the work may have
   FollowedFile history_file_;

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "ui/history_chart/drawing.h"
 #include "ui/history/open_history.h"
+#include "ui/history_chart/drawing.h"
 #include "ui/toolkit/json_builder.h"
 #include "ui/workspace/workspace.h"
 

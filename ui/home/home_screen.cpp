@@ -102,7 +102,8 @@ float HomeScreen::navigation(Workspace& workspace, const Rect& room) {
   Rect rect{left, std::round(room.center().y - px(22)), 0, px(44)};
   for (std::size_t i = 0; i < count; ++i) {
     rect.w = width_of(links[i]);
-    if (button(workspace.controls, links[i].control, rect, {.label = links[i].label, .plain = true}))
+    if (button(workspace.controls, links[i].control, rect,
+               {.label = links[i].label, .plain = true}))
       command_ = links[i].command;
     rect.x += rect.w;
   }
@@ -152,8 +153,9 @@ void HomeScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.form = narrow || is_low ? Form::narrow : Form::wide;
   workspace.places.canvas = window;
   const Rect bar{window.x, window.y, window.w, top_bar_height()};
-  const std::string from_bar = top_bar(
-      workspace, bar, {.own_controls = [&](const Rect& room) { return navigation(workspace, room); }});
+  const std::string from_bar =
+      top_bar(workspace, bar,
+              {.own_controls = [&](const Rect& room) { return navigation(workspace, room); }});
 
   const Rect page{window.x, bar.bottom(), window.w, window.h - bar.h};
   begin_region("home", page, palette().ground, Region::scrolls);

@@ -1,5 +1,5 @@
-// Where the regions of the lab stand, for every size of the window: a large screen, a laptop, a phone
-// held upright or on its side, and a small frame in another page.
+// Where the regions of the lab stand, for every size of the window: a large screen, a laptop, a
+// phone held upright or on its side, and a small frame in another page.
 #pragma once
 
 #include "ui/workspace/scene.h"

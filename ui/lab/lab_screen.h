@@ -1,5 +1,5 @@
-// The lab: the open run with every tool, diagram and panel. In a frame of another page, it shows only
-// the network and its time.
+// The lab: the open run with every tool, diagram and panel. In a frame of another page, it shows
+// only the network and its time.
 #pragma once
 
 #include "ui/panels/panels.h"

@@ -56,8 +56,7 @@ std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) cons
   };
   const std::vector<Card> named = named_views(scene);
   for (const Card card : named) add(card);
-  if (scene.is_live() && std::any_of(evidence_.begin(), evidence_.end(), is_news))
-    add(nullptr);
+  if (scene.is_live() && std::any_of(evidence_.begin(), evidence_.end(), is_news)) add(nullptr);
   if (named.empty() && !all.empty()) {
     const auto finding = std::find_if(all.rbegin(), all.rend(), has_finding);
     add(finding != all.rend() ? &*finding : &all.front());
@@ -141,8 +140,7 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
   }
   if (fold != cards.end()) {
     // In a live run the next card begins in sight, so that the reader knows to scroll.
-    if (!scene.is_live())
-      column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
+    if (!scene.is_live()) column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
     draw_group(fold, cards.end(), below_, std::max(room, needed));
   }
   ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});

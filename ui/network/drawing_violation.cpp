@@ -16,8 +16,7 @@ const PropertyState* recent_violation(const Scene& scene) {
     const std::vector<std::string>& judged = *scene.stage.marked_properties;
     const bool has_ended = scene.timeline->cursor_us() >= scene.session().setup().until_us;
     for (const PropertyState& state : scene.session().properties()) {
-      if (state.standing == PropertyStatus::violated &&
-          (!judged_at_end(state) || has_ended) &&
+      if (state.standing == PropertyStatus::violated && (!judged_at_end(state) || has_ended) &&
           std::find(judged.begin(), judged.end(), state.name) != judged.end())
         return &state;
     }

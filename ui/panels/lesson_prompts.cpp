@@ -37,7 +37,8 @@ std::string draw_answers(const Scene& scene, Controls& controls, Column& column,
   const std::size_t index = step_index(scene);
   const LessonStep& step = scene.scenario.lesson[index];
   const auto picked = scene.lesson.picked.find(index);
-  const bool shows_keys = !scene.touch && !scene.stage.follows_lesson() && picked == scene.lesson.picked.end();
+  const bool shows_keys =
+      !scene.touch && !scene.stage.follows_lesson() && picked == scene.lesson.picked.end();
   const float gap = px(scene.places.form == Form::narrow ? 4 : 6);
   const float pitch = (column.width() + gap) / static_cast<float>(step.answers.size());
   const bool shares_row = answers_share_row(scene, step, pitch);

@@ -25,7 +25,8 @@ std::string generator_tip(Action generator) {
           : phrase("Random faults from the fault model are injected, one at a time."));
 }
 
-void generator_control(RunDocument& document, Action generator, const Rect& head, const Rect& rest) {
+void generator_control(RunDocument& document, Action generator, const Rect& head,
+                       const Rect& rest) {
   const std::string name(enumerator_name_of(generator));
   const Rate rate = rate_at_cursor(document, generator);
   const bool pressed = switch_control(document.controls, name, head, rate.is_on(),
@@ -86,7 +87,8 @@ void suggestion_rows(RunDocument& document, Column& column, std::size_t first, s
   const std::optional<Playground>& playground = document.scenario.playground;
   for (std::size_t i = first; playground && i < std::min(last, playground->suggestions.size());
        ++i) {
-    if (suggestion_button(document, document.controls, i, column.take(control_row_height(document))))
+    if (suggestion_button(document, document.controls, i,
+                          column.take(control_row_height(document))))
       take_suggestion(document, i);
     column.skip(6);
   }

@@ -23,7 +23,8 @@ bool is_on_off(const ParameterInfo& info, const std::vector<std::int64_t>& value
   return first == "off" || first == "none";
 }
 
-void knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& info, const Rect& rect) {
+void knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& info,
+                const Rect& rect) {
   const std::string label = knob_title(document.scenario, knob);
   const Touch touch = touch_area(document.controls, "parameter." + knob.name, rect);
   const Surface surface = ImGui::GetWindowDrawList();
@@ -38,7 +39,8 @@ void knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& in
 }
 
 // Returns the value that the user has chosen in this frame, or else the current value.
-std::int64_t knob_row(RunDocument& document, const Knob& knob, const ParameterInfo& info, const Rect& row) {
+std::int64_t knob_row(RunDocument& document, const Knob& knob, const ParameterInfo& info,
+                      const Rect& row) {
   const std::int64_t current = setting_value(document.session().setup(), info);
   const std::vector<std::int64_t> values =
       knob_values(knob, info, setting_value(document.scenario.setup, info), current);
@@ -64,13 +66,15 @@ std::int64_t knob_row(RunDocument& document, const Knob& knob, const ParameterIn
     choices.reserve(values.size());
     for (const std::int64_t value : values) choices.push_back(knob_value_text(info, value));
     const float inset = px(document.controls.touch ? 0 : 2);
-    return values[dropdown(document.controls, name, {rest.x, rest.y + inset, rest.w, rest.h - 2 * inset},
-                           choices, position)];
+    return values[dropdown(document.controls, name,
+                           {rest.x, rest.y + inset, rest.w, rest.h - 2 * inset}, choices,
+                           position)];
   }
   const float text_width =
       std::max(px(52), draw::text_width(Type::mono, knob_value_text(info, current)) + px(4));
-  const SliderResult slider = notched_slider(
-      document.controls, name, {rest.x, rest.y, rest.w - text_width, rest.h}, values.size(), position);
+  const SliderResult slider =
+      notched_slider(document.controls, name, {rest.x, rest.y, rest.w - text_width, rest.h},
+                     values.size(), position);
   draw::text(ImGui::GetWindowDrawList(), rest.right(), rest.center().y + face(Type::mono).cap / 2,
              Type::mono, palette().text, knob_value_text(info, values[slider.shown]), Align::right);
   return slider.chosen ? values[slider.shown] : current;
@@ -87,9 +91,10 @@ void knob_rows(RunDocument& document, Column& column, const std::vector<Knob>& k
     const ParameterInfo* info = find_setting(document.session().protocol(), knob.name);
     if (info == nullptr) continue;  // a button has opened another protocol earlier in this frame
     const std::int64_t current = setting_value(document.session().setup(), *info);
-    const std::int64_t chosen = knob_row(document, knob, *info, column.take(control_row_height(document)));
+    const std::int64_t chosen =
+        knob_row(document, knob, *info, column.take(control_row_height(document)));
     document.controls.describe("set." + knob.name, knob_title(document.scenario, knob),
-                          knob_value_text(*info, current));
+                               knob_value_text(*info, current));
     if (chosen != current) document.set_parameter(*info, chosen);
   }
 }

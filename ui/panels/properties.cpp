@@ -85,11 +85,13 @@ void head_line(Column& column, const Told& told, PropertyKind kind) {
   column.skip(2);
 }
 
-bool link_line(RunDocument& document, Column& column, std::string_view name, std::string_view label) {
+bool link_line(RunDocument& document, Column& column, std::string_view name,
+               std::string_view label) {
   column.skip(3);
   const bool touch = document.places.form == Form::narrow;
   const Rect foot = column.take(px(touch ? 44 : 18));
-  return text_link(document.controls, name, foot.x, foot.y + px(touch ? 26 : 13), Type::caption, label);
+  return text_link(document.controls, name, foot.x, foot.y + px(touch ? 26 : 13), Type::caption,
+                   label);
 }
 
 // The nodes that the witness names; pressed, one is selected.
@@ -141,7 +143,8 @@ void causal_past(const Scene& scene, Column& column, const PropertyState& state)
 }
 
 // One change that breaks or saves it, as a link that makes it a branch. True when it was followed.
-bool finding_line(RunDocument& document, Column& column, const PropertyState& state, std::size_t index) {
+bool finding_line(RunDocument& document, Column& column, const PropertyState& state,
+                  std::size_t index) {
   const WhatIf& what_if = document.what_if;
   const WhatIf::Finding& finding = what_if.findings()[index];
   const WhatIf::Change& change = what_if.change(finding.change);
@@ -299,7 +302,8 @@ bool property_card(RunDocument& document, Column& column, std::size_t index) {
   if (how.withheld) {
     column.skip(4);
     column.paragraph(Type::caption, p.muted, t("Hidden because the lesson asks about it."));
-    if (link_line(document, column, "show." + name, t("show anyway"))) document.withheld.show(index);
+    if (link_line(document, column, "show." + name, t("show anyway")))
+      document.withheld.show(index);
   } else {
     if (!state.witness.why.empty()) {
       column.skip(4);
@@ -327,7 +331,8 @@ bool property_card(RunDocument& document, Column& column, std::size_t index) {
       }
       if (!left && bad) causal_past(document, column, state);
     }
-    if (!left && is_available(document, "what_if")) left = what_if_lines(document, column, index, how);
+    if (!left && is_available(document, "what_if"))
+      left = what_if_lines(document, column, index, how);
   }
   column.end_card();
   if (meant) {
@@ -344,7 +349,9 @@ void note_withheld(RunDocument& document) {
   for (const auto& [step, answer] : document.lesson.picked) answered.insert(step);
   // Before the lesson has looked at this run its place is that of another.
   const bool looked = document.lesson.generation == document.generation;
-  const std::size_t told = document.over() ? document.scenario.lesson.size() : looked ? step_index(document) : 0;
+  const std::size_t told = document.over() ? document.scenario.lesson.size()
+                           : looked        ? step_index(document)
+                                           : 0;
   // A changed run is not the one that is asked about.
   static const std::vector<LessonStep> nothing;
   const std::vector<LessonStep>& lesson =

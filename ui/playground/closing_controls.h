@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "ui/toolkit/widgets.h"
 #include "ui/playground/closing_stage.h"
+#include "ui/toolkit/widgets.h"
 
 namespace netsplit::ui {
 

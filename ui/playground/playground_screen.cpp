@@ -73,7 +73,8 @@ std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Colu
   return challenge.empty() ? command : challenge;
 }
 
-// A phone shows the status and the first suggestion before any text, so that they need no scrolling.
+// A phone shows the status and the first suggestion before any text, so that they need no
+// scrolling.
 void draw_free_controls(Workspace& workspace, Column& column, bool compact) {
   const Zoom zoom(compact ? 1 : 1.1f);
   const auto summary = [&] {
@@ -153,7 +154,8 @@ void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
 
 std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::string_view name,
                                                 std::string_view argument) {
-  if (name == "lesson_restart") return restart_closing_stage(workspace, workspace.timeline->setup());
+  if (name == "lesson_restart")
+    return restart_closing_stage(workspace, workspace.timeline->setup());
   if (!exercise_) return std::nullopt;
   if (name == "parameter") return restart_with_parameter(workspace, argument);
   if (name == "lesson_next" || name == "lesson_previous") {

@@ -1,5 +1,5 @@
-// The playground screen: a live system to break by hand, with few controls. A playground that has an
-// exercise, as the closing stage of a lesson does, shows its question in place of the status.
+// The playground screen: a live system to break by hand, with few controls. A playground that has
+// an exercise, as the closing stage of a lesson does, shows its question in place of the status.
 #pragma once
 
 #include <optional>

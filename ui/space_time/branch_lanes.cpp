@@ -237,7 +237,8 @@ void SpaceTime::branches_menu(RunDocument& document) {
 void SpaceTime::rename_field(RunDocument& document, const Rect& area, const std::string& name) {
   const bool was_active = !name_field_.active.empty();
   std::string entered;
-  if (text_field(document.controls, name_field_, "branch.new_name", area, name, entered, Type::body))
+  if (text_field(document.controls, name_field_, "branch.new_name", area, name, entered,
+                 Type::body))
     document.name_branch(renaming_, entered);
   if (was_active && name_field_.active.empty()) renaming_ = -1;
 }

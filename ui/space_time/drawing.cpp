@@ -129,10 +129,7 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const float stamps = scene.views.shown().own_logical_clocks ? 8 : 0;
   const bool is_bare = scene.stage.follows_lesson();
   const float head = px((is_bare ? 14 : narrow ? 66 : 54) + stamps);
-  const float foot = px(is_bare                          ? 16
-                        : timeline.branches().size() > 1 ? 46
-                        : narrow                         ? 36
-                                                         : 28);
+  const float foot = px(is_bare ? 16 : timeline.branches().size() > 1 ? 46 : narrow ? 36 : 28);
   plot_ = {rect.x + names, rect.y + head, rect.w - names - px(22),
            std::max(px(20), rect.h - head - foot - px(14))};
   track_ = {plot_.x, plot_.bottom() + px(26), plot_.w, px(6)};
@@ -212,8 +209,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
     first_us = std::min(static_cast<double>(trace[i].at_us), now_us * 0.8);
     break;
   }
-  if (scene.is_live())
-    first_us = std::max(0.0, now_us - live_window_s * 1e6 * scene.speed);
+  if (scene.is_live()) first_us = std::max(0.0, now_us - live_window_s * 1e6 * scene.speed);
   const LessonStep* step = step_told(scene);
   if (const auto start_us = step != nullptr ? diagram_start_us(*step) : std::nullopt;
       start_us && !scene.is_live()) {

@@ -225,7 +225,8 @@ void SpaceTimeDrawing::draw_scrubber(const Scene& scene) const {
 // Before anything has happened, what to do, between two lines.
 void SpaceTimeDrawing::draw_empty(const Scene& scene) {
   const Session& head = scene.timeline->head();
-  if (head.now_us() > 0 || scene.stage.follows_lesson() || scene.playing || scene.pending_seek) return;
+  if (head.now_us() > 0 || scene.stage.follows_lesson() || scene.playing || scene.pending_seek)
+    return;
   const bool scripted =
       head.script_applied() < static_cast<std::int64_t>(head.setup().script.size());
   const float margin = px(28);

@@ -24,7 +24,8 @@ void SpaceTime::draw_header(RunDocument& document) {
   const bool shading = cone_->chosen() != no_event;
   const auto tab = [&](std::string_view name, std::string_view label, Type type, bool on) {
     const float w = draw::text_width(type, label);
-    const Touch touch = touch_area(document.controls, name, {x - px(7), touch_y, w + px(14), touch_h});
+    const Touch touch =
+        touch_area(document.controls, name, {x - px(7), touch_y, w + px(14), touch_h});
     draw::text(surface_, x, baseline, type, on ? p.sky : touch.hovered ? p.text : p.muted, label);
     if (on) draw::fill(surface_, {x, baseline + px(5), w, px(2)}, p.sky, px(1));
     x += w + px(16);
@@ -81,7 +82,7 @@ void SpaceTime::draw_header(RunDocument& document) {
     document.playing = false;
   }
   if (document.seeks_long() && right_button("time.cancel", Icon::none, t("Cancel"),
-                                       t("Stop simulating and stay at the time shown.")))
+                                            t("Stop simulating and stay at the time shown.")))
     document.stop_seek();
   if (!view_->whole() &&
       right_button("time.fit", Icon::none, t("Fit"), t("Show the whole run"), key_of("time_fit")))
@@ -124,8 +125,8 @@ void SpaceTime::draw_header(RunDocument& document) {
   } else if (shading) {
     draw_shades(x + px(4), right, baseline);
   } else if (document.timeline->trace().truncated()) {
-    note(p.orange,
-         t("The first {} events were discarded.", {std::to_string(document.timeline->trace().first())}));
+    note(p.orange, t("The first {} events were discarded.",
+                     {std::to_string(document.timeline->trace().first())}));
   } else if (stride_ > 1) {
     note(p.muted, t("showing 1 in {} messages", {stride_}));
   }

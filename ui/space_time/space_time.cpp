@@ -45,11 +45,13 @@ void SpaceTime::frame(RunDocument& document, const Rect& rect) {
   arrange(document, rect);
   act(document);
   EventPair& compared = document.compared_events;
-  if (compared.first != document.selected_event || !document.views.can_compare(compared)) compared = {};
+  if (compared.first != document.selected_event || !document.views.can_compare(compared))
+    compared = {};
   held_ = dragging_ != Drag::none;
   if (dragging_ != Drag::row) dragged_row_ = nobody;
   const std::size_t above = document.controls.list.size();
-  if (!shows_clients_) locks_.follow(*document.timeline, index_, document.generation, lock_budget_ms);
+  if (!shows_clients_)
+    locks_.follow(*document.timeline, index_, document.generation, lock_budget_ms);
   arrange(document, rect);  // a gesture may have changed the branch, the axis or the lines
   draw_run(document);
   const std::int64_t pressed_flag = touched_flag(document);
@@ -66,7 +68,8 @@ void SpaceTime::frame(RunDocument& document, const Rect& rect) {
   if (pressed_flag >= 0) go_to_flag(document, static_cast<std::size_t>(pressed_flag));
   if (pressed_input >= 0) {
     document.playing = false;
-    document.seek_time(document.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
+    document.seek_time(
+        document.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
   }
   end_region();
   vector_comparison_card(document, comparable_event(document, hot_));
@@ -113,7 +116,8 @@ void SpaceTime::go_to_flag(RunDocument& document, std::size_t index) {
   const Flag flag = flags_[index];
   document.playing = false;
   if (flag.kind == Flag::Kind::violation) return document.show_bad_event(flag.index);
-  if (flag.kind == Flag::Kind::difference) return document.seek_event(document.comparison.result().event);
+  if (flag.kind == Flag::Kind::difference)
+    return document.seek_event(document.comparison.result().event);
   const LessonMoment moment = moments_[flag.index];
   return moment.step ? document.seek_step(*moment.step) : document.seek_time(moment.at_us);
 }
@@ -136,7 +140,8 @@ std::int64_t SpaceTime::touched_input(RunDocument& document) {
     const Touch touch = touch_area(document.controls, "input." + std::to_string(i),
                                    {c.x - px(6), c.y - px(7), px(12), px(14)});
     if (document.controls.focus == "input." + std::to_string(i))
-      document.controls.describe(document.controls.focus, input_text(document.session(), script[i]));
+      document.controls.describe(document.controls.focus,
+                                 input_text(document.session(), script[i]));
     if (touch.hovered) {
       hot_input_ = static_cast<std::int64_t>(i);
       tip(input_text(document.session(), script[i]) + "\n" + clock_text(script[i].at_us));
@@ -159,7 +164,8 @@ void SpaceTime::scrub_to(RunDocument& document, float x) const {
   const double at = std::clamp(at_of(x), 0.0, view_->end);
   document.playing = false;
   if (view_->axis == Axis::real) {
-    if (static_cast<Time>(at) != document.timeline->cursor_us()) document.seek_time(static_cast<Time>(at));
+    if (static_cast<Time>(at) != document.timeline->cursor_us())
+      document.seek_time(static_cast<Time>(at));
     return;
   }
   const Trace& trace = document.timeline->trace();

@@ -91,8 +91,8 @@ TimeRange time_range(const Scene& scene) {
   if (scene.stage.follows_lesson()) return {0, static_cast<double>(lesson_length_us(scene))};
   const TimeView& view = scene.time_view;
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
-  const bool follows = !scene.stage.is_simplified && view.axis == Axis::real && view.end == until_us &&
-                       view.node_count > 0;
+  const bool follows = !scene.stage.is_simplified && view.axis == Axis::real &&
+                       view.end == until_us && view.node_count > 0;
   return follows ? TimeRange{view.from, view.to} : TimeRange{0, until_us};
 }
 
@@ -100,7 +100,8 @@ TimeRange time_range(const Scene& scene) {
 double rate_window_us(const Scene& scene) {
   const TimeRange range = time_range(scene);
   const auto until_us = static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000));
-  return (scene.stage.follows_lesson() && !scene.is_live() ? until_us : range.to_us - range.from_us) /
+  return (scene.stage.follows_lesson() && !scene.is_live() ? until_us
+                                                           : range.to_us - range.from_us) /
          rate_windows;
 }
 

@@ -4,10 +4,10 @@
 #include "core/library/library.h"
 #include "core/run/random_requests.h"
 #include "ui/text/strings.h"
-#include "ui/workspace/run_document.h"
 #include "ui/workspace/lesson_edit.h"
 #include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
+#include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 

@@ -52,8 +52,9 @@ struct Host {
   // A page fetches what experiments and protocols say in German, and hands it to
   // App::take_translations; other programs carry it.
   std::function<void()> fetch_translations;
-  // A page opens its editor: on a template ("begin:NAME"), a protocol's twin, or ("") the open script.
-  // What is written there goes to App::change_code. A desktop has the text to save as a file.
+  // A page opens its editor: on a template ("begin:NAME"), a protocol's twin, or ("") the open
+  // script. What is written there goes to App::change_code. A desktop has the text to save as a
+  // file.
   std::function<void(const std::string& what)> edit_code;
   std::function<std::string(std::string_view what)> code_to_begin_with;
   // A page fetches the library's scripts, and then gives this command for the experiment. Without a

@@ -140,11 +140,13 @@ void head_for(Scene& scene, std::size_t page, bool animated) {
 }  // namespace
 
 bool is_arriving(const Scene& scene) {
-  return scene.stage.subject == StageSubject::lesson_page && scene.guide.reached != scene.lesson.page;
+  return scene.stage.subject == StageSubject::lesson_page &&
+         scene.guide.reached != scene.lesson.page;
 }
 
 bool is_guide_moving(const Scene& scene) {
-  return is_arriving(scene) || (scene.stage.subject == StageSubject::lesson_page && scene.guide.goal.has_value());
+  return is_arriving(scene) ||
+         (scene.stage.subject == StageSubject::lesson_page && scene.guide.goal.has_value());
 }
 
 Time lesson_length_us(const Scene& scene) {

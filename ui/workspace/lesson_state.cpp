@@ -30,7 +30,8 @@ std::size_t step_index(const Scene& scene) {
 }
 
 const LessonStep* step_told(const Scene& scene) {
-  if (scene.stage.subject == StageSubject::exercise) return &scene.scenario.playground->exercise->prompt;
+  if (scene.stage.subject == StageSubject::exercise)
+    return &scene.scenario.playground->exercise->prompt;
   if (scene.scenario.lesson.empty() || scene.lesson.left) return nullptr;
   // The lab has no other pages than the steps.
   if (scene.stage.follows_lesson() && page_kind(scene) != LessonPage::step) return nullptr;

@@ -159,9 +159,11 @@ void set_rate(RunDocument& document, Action generator, Rate rate) {
   const Rate before = rate_at_cursor(document, generator);
   if (rate == before) return;
   const bool is_first = switches_so_far(document, generator).empty();
-  const SharedGeneratorSpec spec =
-      is_first && generator == Action::chaos ? chaos_spec_of(document.scenario) : SharedGeneratorSpec{};
-  if (document.apply(switch_input(generator, rate, spec)) && !before.is_on() && !document.reduced_motion)
+  const SharedGeneratorSpec spec = is_first && generator == Action::chaos
+                                       ? chaos_spec_of(document.scenario)
+                                       : SharedGeneratorSpec{};
+  if (document.apply(switch_input(generator, rate, spec)) && !before.is_on() &&
+      !document.reduced_motion)
     document.play(true);
 }
 

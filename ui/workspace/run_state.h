@@ -81,9 +81,9 @@ struct ComparedShown {
 struct SequenceState {
   using RunKey = std::tuple<std::uint64_t, BranchId, std::size_t>;
   bool is_open = false;
-  bool needs_violation = false;                    // it closes if the run turns out to have none
-  bool is_of_finding = false;  // the run is one that a search has opened beside the user's
-  std::string property;                            // that the user asked about; may be empty
+  bool needs_violation = false;  // it closes if the run turns out to have none
+  bool is_of_finding = false;    // the run is one that a search has opened beside the user's
+  std::string property;          // that the user asked about; may be empty
   std::shared_ptr<const Explanation> explanation;  // null until the run has been simulated
   RunKey run;                                      // what the explanation was derived from
   std::size_t row = 0;                             // the selected one

@@ -1,6 +1,6 @@
-// The window's state and its dealings with the host: the current screen, opening runs, files, links,
-// saved work and commands. A panel takes the first of Scene, Playback, RunDocument and Workspace
-// that has what it needs.
+// The window's state and its dealings with the host: the current screen, opening runs, files,
+// links, saved work and commands. A panel takes the first of Scene, Playback, RunDocument and
+// Workspace that has what it needs.
 #pragma once
 
 #include <functional>
@@ -29,7 +29,7 @@ struct Workspace : RunDocument {
 
   SavedSession saved;      // for the next visit
   bool recording = false;  // until playing stops
-  std::string last_link;    // the address, as the host last learned it
+  std::string last_link;   // the address, as the host last learned it
   std::string shared_link;  // that the user has copied last
 
   // Never null. Without `make_screen`, as for a compared variant, the screen stays the default.
