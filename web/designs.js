@@ -53,9 +53,9 @@
 
   /** @type {(id: string) => SavedDesign | undefined} */
   function find(id) {
-    const { text, running, address, at_ms } = read(key_of(id));
+    const { text, running, address, at_ms, is_attempt = false } = read(key_of(id));
     if (typeof text !== 'string' || typeof running !== 'string') return undefined;
-    return { id, text, running, address, at_ms: Number.isNaN(new Date(at_ms).getTime()) ? 0 : Number(at_ms) || 0 };
+    return { id, text, running, address, is_attempt, at_ms: Number.isNaN(new Date(at_ms).getTime()) ? 0 : Number(at_ms) || 0 };
   }
 
   /** @returns {SavedDesign[]} The latest first. */
@@ -71,12 +71,13 @@
     const stored = find(before.id);
     const was_changed_elsewhere = stored && stored.text !== before.text;
     const id = was_changed_elsewhere ? new_id() : before.id;
-    if (!update(key_of(id), { text, running, address: undefined, at_ms: Date.now() }) && !has_warned) {
+    const { is_attempt } = before;
+    if (!update(key_of(id), { text, running, is_attempt, address: undefined, at_ms: Date.now() }) && !has_warned) {
       has_warned = true;
       netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
         'Use Download to keep a copy.'));
     }
-    return { id, text, running };
+    return { id, text, running, is_attempt };
   }
 
   /** @type {DesignStore['title_of']} */
@@ -108,7 +109,8 @@
     if (listing && listing.language === netsplit.language) return listing.text;
     const time = new Intl.DateTimeFormat(netsplit.language, { dateStyle: 'medium', timeStyle: 'short' });
     // Some browsers put a narrow space before "PM", which the window's font lacks.
-    const lines = all().map(({ id, text, at_ms }) => [id, name_of(text), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
+    const lines = all().filter(({ is_attempt }) => !is_attempt)
+      .map(({ id, text, at_ms }) => [id, name_of(text), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
     listing = { language: netsplit.language, text: lines.join('\n') };
     return listing.text;
   };

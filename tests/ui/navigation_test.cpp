@@ -94,7 +94,8 @@ std::string work_in(BrowserTab& tab) {
   Scenario work = workspace.screen->link(workspace).scenario;
   if (workspace.is_live()) work.setup.until_us = seconds(1);  // it grows while the run plays
   const bool has_pages = workspace.screen->kind() == ScreenKind::lesson;
-  return write_scenario(work) + (has_pages ? std::to_string(workspace.lesson.page) : "");
+  return write_scenario(work) + (has_pages ? std::to_string(workspace.lesson.page) : "") +
+         std::to_string(workspace.compared.size());
 }
 
 class RandomWalk {
@@ -157,6 +158,7 @@ class RandomWalk {
       return tab_.command(below(2) == 0 ? "challenge:move=0" : "parameter:fencing=token");
     }
     if (is_page(workspace.screen->kind())) return;
+    if (screen == "lab" && below(4) == 0) return tab_.command("compare");
     const auto nodes = static_cast<std::size_t>(workspace.session().node_count());
     const std::string node =
         workspace.session().node_name(NodeId{static_cast<std::int32_t>(below(nodes))});
@@ -208,7 +210,7 @@ class RandomWalk {
     travel();
     INFO(what, " at ", address);
     CHECK(tab_.screen() == screen);
-    CHECK(work_in(tab_) == work);
+    CHECK((work_in(tab_) == work));
   }
 
   void go_back_and_forward() {
@@ -268,6 +270,35 @@ TEST_CASE("navigation: the lab keeps a playground's run, and Back returns to the
   CHECK(tab.workspace().opened == run);
   tab.back();
   CHECK(tab.screen() == "home");
+}
+
+TEST_CASE("navigation: Back and Forward restore what the lab has changed") {
+  for (const char* origin : {"lock-gc-pause/2", "play-idempotency"}) {
+    for (const char* change : {"seed:5", "compare", "manual:on", "check_open:0"}) {
+      INFO(std::string(origin), " ", std::string(change));
+      BrowserTab tab(1366, 768);
+      tab.command(std::string("learn:") + origin);
+      const std::string screen = tab.screen();
+      const std::string before = work_in(tab);
+      tab.command("lab");
+      tab.command("pause");
+      if (std::string(change) == "check_open:0") {
+        tab.workspace().checker.verify_ms_max = 300;
+        tab.command("check:verify");
+      }
+      const std::string unchanged = work_in(tab);
+      tab.command(std::string(change) == "compare" && screen == "playground" ? "compare:idem-key"
+                                                                             : change);
+      const std::string changed = work_in(tab);
+      REQUIRE(changed != unchanged);
+      tab.back();
+      CHECK(tab.screen() == screen);
+      CHECK((work_in(tab) == before));
+      tab.forward();
+      CHECK(tab.screen() == "lab");
+      CHECK((work_in(tab) == changed));
+    }
+  }
 }
 
 TEST_CASE("navigation: every screen has the logo, the theme and the language") {

@@ -143,6 +143,21 @@ lab.test('pasting another design keeps the earlier one, and renaming a design do
   await lists(at, ['Untitled design', 'My protocol two', 'Checkout']);
 }, options);
 
+lab.test('pasting another design with the same title keeps both, and a challenge’s code is no design', async (at) => {
+  const starter = await begin(at, 'new', 'My protocol');
+  await begin(at, 'checkout', 'Checkout');
+  await append(at, '// mine');
+  await at.replace_code(starter.replace('My protocol', 'Checkout'));
+  await lists(at, ['Checkout', 'Checkout']);
+  await at.command('learn', 'fix-lost-update');
+  await at.shows((state) => state.screen === 'challenge', 'the challenge opens');
+  await at.command('code');
+  await at.until(async () => (await text(at)).includes('BEGIN your code'), 'the editor has the attempt');
+  await append(at, '// tried');
+  await at.until(() => at.page.evaluate(() => netsplit.designs.all().length === 3), 'the attempt is saved');
+  await lists(at, ['Checkout', 'Checkout']);
+}, options);
+
 lab.test('Back, Forward and reload show the latest text of each design, and a template opens untouched', async (at) => {
   const sample = await begin(at, 'checkout', 'Checkout');
   const broken = await append(at, 'oops ( (');

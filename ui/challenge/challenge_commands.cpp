@@ -395,7 +395,11 @@ Status change_attempt_code(Workspace& workspace, ChallengePlay& play, const std:
     if (const auto session = make_session(attempt); !session)
       play.code_error = session.error_phrase();
   }
-  if (!play.code_error.empty()) return Error{play.code_error};
+  if (!play.code_error.empty()) {
+    play.job.cancel();  // a grade must not stand beside a text that was not graded
+    play.searched.reset();
+    return Error{play.code_error};
+  }
   change_attempt(workspace, play, std::move(attempt), 0);
   return Done{};
 }

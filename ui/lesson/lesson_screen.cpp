@@ -44,8 +44,8 @@ void LessonScreen::enter(Workspace& workspace) {
     if (now_us > 0) page = workspace.lesson.page;
     if (is_unmoved) page = workspace.guide.reached;
     if (workspace.embedded) page = 0;
+    back_to_lesson(workspace);
   }
-  if (workspace.lesson.opened == workspace.opened) back_to_lesson(workspace);
   open_guide(workspace, page);
 }
 

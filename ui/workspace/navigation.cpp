@@ -1,10 +1,12 @@
 // Moving between screens. Every change of screen passes through leave_screen() and enter_screen().
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
 #include <variant>
 
 #include "core/base/assert.h"
+#include "core/recording/recording.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -17,9 +19,11 @@ void Workspace::flush_address() {
 void Workspace::leave_screen() {
   if (!open()) return;
   note_finished_lesson();
+  LeftRun left{screen->kind(), work(), compared};
+  if (left.screen == ScreenKind::lesson) left.work.scenario = scenario;  // without the tasks
   const auto remember_address = [&] {
     if (!is_page(screen->kind()) && !last_link.empty())
-      addresses_of_run_.insert_or_assign(last_link, screen->kind());
+      addresses_of_run_.insert_or_assign(last_link, left);
   };
   remember_address();
   flush_address();
@@ -54,18 +58,50 @@ void Workspace::go_to(const Destination& where) {
   enter_screen(where);
 }
 
+Destination Workspace::destination_of(ScreenKind kind, const Scenario& shown) const {
+  if (kind == ScreenKind::playground && shown.playground) return to::Playground{};
+  if (kind == ScreenKind::lesson && !shown.lesson.empty()) return to::Lesson{0};
+  const bool has_code = shown.setup.code.text != nullptr && !netsplit::is_recording(shown.setup);
+  if (kind == ScreenKind::design && has_code && host.edit_code) return to::Design{};
+  return to::Lab{};
+}
+
 Status Workspace::show_run_on(ScreenKind kind) {
   NETSPLIT_ASSERT(!is_page(kind));
   if (kind == screen->kind()) return Done{};
   if (kind == ScreenKind::lesson) return return_to_lesson();
   if (kind == ScreenKind::challenge) return return_to_challenge();
-  if (kind == ScreenKind::playground && scenario.playground)
-    go_to(to::Playground{});
-  else if (kind == ScreenKind::design && code_of(*this) != nullptr && host.edit_code)
-    return write_code(*this, {});
-  else if (screen->kind() != ScreenKind::lab)
-    go_to(to::Lab{});
+  const Destination where = destination_of(kind, edited());
+  if (std::holds_alternative<to::Design>(where)) return write_code(*this, {});
+  if (where.index() != static_cast<std::size_t>(screen->kind())) go_to(where);
   return Done{};
+}
+
+const Workspace::LeftRun* Workspace::find_left_run(std::string_view address) const {
+  const auto found = addresses_of_run_.find(address);
+  if (found == addresses_of_run_.end()) return nullptr;
+  const LeftRun& left = found->second;
+  if (left.screen == screen->kind()) return nullptr;
+  if (left.screen == ScreenKind::challenge) return left_challenge ? &left : nullptr;
+  if (left.work.opened != opened) return nullptr;
+  return left.screen != ScreenKind::lesson || left.work.scenario == scenario ? &left : nullptr;
+}
+
+// Another screen may have changed the run meanwhile. The address then gets its own branch back.
+void Workspace::return_to(LeftRun left, std::size_t lesson_page) {
+  leave_screen();
+  compared = std::move(left.compared);
+  if (left.screen == ScreenKind::lesson) return enter_screen(to::Lesson{lesson_page});
+  UndoState now = work();
+  Scenario unchanged = left.work.scenario;
+  if (is_live()) unchanged.setup.until_us = now.scenario.setup.until_us;  // it grows while playing
+  if (!(unchanged == now.scenario)) {
+    undo_stack.push(std::move(now));
+    sequence = {};
+    bring_back(left.work);
+  }
+  enter_screen(destination_of(left.screen, left.work.scenario));
+  if (screen->kind() == ScreenKind::design) host.edit_code("");
 }
 
 Status Workspace::return_to_lesson() {
@@ -104,7 +140,7 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
     if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
     return show_run_on(kind);
   } else {
-    if (run_screen && !addresses_of_run_.contains(address_of_link(kind, kind, {})))
+    if (run_screen && kind != screen->kind())
       say_toast(phrase("No address could hold that run. Undo returns to earlier runs."));
     return show_run_on(kind);
   }
@@ -113,7 +149,7 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
 
 bool Workspace::replaces_run(std::string_view address) const {
   const Result<ParsedAddress> parsed = parse_address(address);
-  if (!parsed || addresses_of_run_.contains(address)) return false;
+  if (!parsed || find_left_run(address) != nullptr) return false;
   const std::optional<ScreenKind> kind = parsed.value().screen;
   return !kind || (!is_page(*kind) && !parsed.value().rest.empty());
 }
@@ -123,10 +159,9 @@ Status Workspace::open_address(std::string_view address) {
   const Result<ParsedAddress> parsed = parse_address(text);
   if (!parsed) return parsed.failure();
   const auto& [kind, rest, is_experiment] = parsed.value();
-  const auto known = addresses_of_run_.find(text);
-  if (known != addresses_of_run_.end() && known->second != screen->kind()) {
-    if (known->second != ScreenKind::lesson || !is_experiment) return show_run_on(known->second);
-    go_to(to::Lesson{page_in_address(rest)});
+  if (const LeftRun* left = find_left_run(text)) {
+    if (left->screen == ScreenKind::challenge) return return_to_challenge();
+    return_to(*left, is_experiment ? page_in_address(rest) : lesson.page);
     return Done{};
   }
   if (is_experiment) return open_listed(rest, !embedded || embeds_lesson);

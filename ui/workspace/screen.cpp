@@ -12,7 +12,10 @@ std::optional<Status> Screen::command(Workspace& /*workspace*/, std::string_view
 }
 
 std::string Screen::address(const Workspace& workspace) const {
-  return address_of_run(kind_, link(workspace));
+  const ShareLink shown = link(workspace);
+  // A frame in another page shows every run in the lab, which is no choice of the user's.
+  const bool is_framed = workspace.embedded && kind_ == ScreenKind::lab;
+  return address_of_run(is_framed ? screen_of_link(shown) : kind_, shown);
 }
 
 ShareLink Screen::link(const Workspace& workspace) const {

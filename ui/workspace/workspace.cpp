@@ -11,7 +11,6 @@
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
-#include "core/recording/recording.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -21,18 +20,6 @@
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
-
-namespace {
-
-Destination destination_of(ScreenKind kind, const Scenario& scenario, const Host& host) {
-  if (kind == ScreenKind::playground && scenario.playground) return to::Playground{};
-  if (kind == ScreenKind::lesson && !scenario.lesson.empty()) return to::Lesson{0};
-  const bool has_code = scenario.setup.code.text != nullptr && !is_recording(scenario.setup);
-  if (kind == ScreenKind::design && has_code && host.edit_code) return to::Design{};
-  return to::Lab{};
-}
-
-}  // namespace
 
 void Workspace::show_run(const Scenario& what, Timeline run) {
   load(what, std::move(run));
@@ -79,7 +66,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started, const De
   if (!started) return started.failure();
   leave_screen();
   toast = {};
-  if (open()) undo_stack.push(work());
+  if (run_screen) undo_stack.push(work());  // the first run is only a placeholder
   show_run(what, std::move(started).value());
   document = opened;
   left_challenge.reset();
@@ -185,7 +172,7 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
       link.scenario,
       is_finished ? Timeline::open(link.scenario.setup, make_session, {.open_end = OpenEnd::never})
                   : open_timeline(link.scenario),
-      destination_of(on.value_or(screen_of_link(link)), link.scenario, host));
+      destination_of(on.value_or(screen_of_link(link)), link.scenario));
   if (!started || screen->kind() == ScreenKind::lesson) return started;
   for (const std::string& variant : link.compared) {
     if (const Status added = compare_with(variant); !added)

@@ -109,6 +109,17 @@ struct Workspace : RunDocument {
   void command(std::string_view name, std::string_view argument);
 
  private:
+  struct LeftRun {
+    ScreenKind screen{};
+    UndoState work;
+    std::vector<std::string> compared;
+  };
+
+  // Null unless the open document can still show what this address showed when it was left.
+  const LeftRun* find_left_run(std::string_view address) const;
+  void return_to(LeftRun left, std::size_t lesson_page);
+  // The lab, if the scenario cannot be shown on this screen.
+  Destination destination_of(ScreenKind kind, const Scenario& shown) const;
   Status start(const Scenario& what, Result<Timeline> started, const Destination& where);
   Status open_listed(std::string_view address, bool as_lesson);
   void leave_screen();
@@ -124,7 +135,7 @@ struct Workspace : RunDocument {
   // A replaced screen may still be on the call stack, so it lives until the next frame.
   std::vector<std::unique_ptr<Screen>> replaced_screens_;
   // The addresses under which the open run was left. Back returns to them without reloading it.
-  std::map<std::string, ScreenKind, std::less<>> addresses_of_run_;
+  std::map<std::string, LeftRun, std::less<>> addresses_of_run_;
   std::optional<to::History> last_history_;  // for Forward, because no address can hold the file
 };
 

@@ -88,13 +88,18 @@ function run_typed() {
   else keep();
 }
 
-/** @param {import('@codemirror/view').ViewUpdate} update Whether one edit has replaced most of the text, and its title too. */
+/** @param {import('@codemirror/view').ViewUpdate} update Whether one edit has replaced most of the text by something else. */
 function replaces_design({ changes, startState }) {
   let removed = 0;
   changes.iterChangedRanges((from, to) => { removed += to - from; });
   if (removed <= startState.doc.length / 2) return false;
-  const title = designs.title_of(text());
-  return !title || title !== designs.title_of(startState.doc.toString());
+  const [before, after] = [startState.doc.toString(), text()];
+  const title = designs.title_of(after);
+  if (!title || title !== designs.title_of(before)) return true;
+  // A version from another editor has the same title, and still has most of the lines.
+  const kept_lines = new Set(after.split('\n'));
+  const lines = before.split('\n').filter((line) => line.trim());
+  return lines.filter((line) => kept_lines.has(line)).length <= lines.length / 2;
 }
 
 /** @param {import('@codemirror/view').ViewUpdate} update */
@@ -321,6 +326,7 @@ function follow(state) {
     const source = Module.ccall('page_code', 'string');
     if (source !== running) take(source, design_running(source));
   }
+  design.is_attempt = Boolean(challenge);
   own_entry = entry ?? own_entry;
   record_entry();
   const ran = [marks.ran, ...marks.waiting].join();

@@ -30,6 +30,8 @@ interface CodeMarks {
 
 /** A design in the editor. It has no text until it is saved for the first time. */
 interface Design {
+  /** The text was typed in a challenge, which offers it again, so My designs does not list it. */
+  is_attempt?: boolean;
   id: string;
   /** As it was last typed. */
   text?: string;
