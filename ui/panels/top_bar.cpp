@@ -128,10 +128,14 @@ class TopBarDrawing {
 
   static void wrapped_title(std::string_view title, const Rect& room) {
     ImDrawList* list = ImGui::GetWindowDrawList();
-    const float height = draw::paragraph(nullptr, 0, 0, room.w, Type::caption_strong, 0, title);
-    if (height > room.h) return draw::text_in(list, room, Type::strong, palette().text, title);
-    draw::paragraph(list, room.x, room.center().y - height / 2, room.w, Type::caption_strong,
-                    palette().text, title);
+    for (const Type type : {Type::caption_strong, Type::small}) {
+      const float height = draw::paragraph(nullptr, 0, 0, room.w, type, 0, title);
+      if (height > room.h) continue;
+      draw::paragraph(list, room.x, room.center().y - height / 2, room.w, type, palette().text,
+                      title);
+      return;
+    }
+    draw::text_in(list, room, Type::strong, palette().text, title);
   }
 
   Workspace& workspace_;
