@@ -8,6 +8,7 @@
 #include "core/activity/activity.h"
 #include "core/activity/repetition.h"
 #include "core/run/generator_switch.h"
+#include "core/sim/world_base.h"
 
 namespace netsplit::fuzz {
 namespace {
@@ -35,6 +36,22 @@ std::optional<Finding> finding_so_far(const Session& run, const RunJudge& judge,
   ended->set_until(run.now_us());
   if (finish_run(*ended, control)) judge.finish(*ended, result);
   return std::move(result.finding);
+}
+
+// A skip postpones the loops, so it would expire a timer that a loop is going to renew. It is safe
+// if the loops have gone round many times within `observed_us` without touching the awaited timer.
+bool may_skip_to(const Session& run, Time due_us, Time observed_us) {
+  constexpr Time observed_rounds_min = 20;
+  bool is_safe = true;
+  for (NodeId node{0}; node.value < run.node_count(); ++node.value) {
+    run.current_world().each_timer(node, [&](const WorldBase::TimerRecord& timer, const void*) {
+      const bool is_untouched = timer.set_us < observed_us / 2;
+      const bool is_of_fast_loop =
+          timer.due_us != due_us && timer.due_us - timer.set_us < observed_us / observed_rounds_min;
+      is_safe = is_safe && (is_untouched || is_of_fast_loop);
+    });
+  }
+  return is_safe;
 }
 
 }  // namespace
@@ -68,12 +85,14 @@ std::optional<LateViolation> find_late_violation(const Session& initial, const R
 
   check::Repetition repetition;
   bool has_skipped = false;
+  const Time observed_us = run->now_us();
   const std::uint64_t last_step = run->steps() + skipping_steps_max;
   while (run->steps() < last_step && step(control)) {
     if (!repetition.observe(*run)) continue;
     const Time next_us = repetition.next_change_us(*run);
     // A skip could expire a deadline that an inexact loop keeps renewing.
     if (!repetition.is_exact() || next_us >= check::search_end_max_us) break;
+    if (!may_skip_to(*run, next_us, observed_us)) continue;
     repetition.skip_to(*run, next_us);
     has_skipped = true;
   }

@@ -117,6 +117,9 @@ after_edit 0 late-janitor.js 's/{ at: { below/{ paid: false, at: { below/' --pro
 verifies 3 late-ttl.js
 prints "violated within 25h if the polling is skipped"
 after_edit 0 late-ttl.js 's/, { ttl: "24h" }//'
+# A skip must not expire a ttl that a slower loop renews.
+verifies 0 renewed-ttl.js
+after_edit 0 renewed-ttl.js 's/"50s"/"5h"/; s/"20s"/"2h"/'
 # The report shows the lasting violation, and the regression test shows the recovery.
 verifies 1 late-sweeper.js --out sweeper.json --regression
 prints "Why: A paid seat is free."

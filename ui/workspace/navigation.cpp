@@ -92,11 +92,10 @@ void Workspace::return_to(LeftRun left, std::size_t lesson_page) {
   leave_screen();
   compared = std::move(left.compared);
   if (left.screen == ScreenKind::lesson) return enter_screen(to::Lesson{lesson_page});
-  UndoState now = work();
+  const Scenario now = edited();
   Scenario unchanged = left.work.scenario;
-  if (is_live()) unchanged.setup.until_us = now.scenario.setup.until_us;  // it grows while playing
-  if (!(unchanged == now.scenario)) {
-    undo_stack.push(std::move(now));
+  if (is_live()) unchanged.setup.until_us = now.setup.until_us;  // it grows while playing
+  if (!(unchanged == now)) {
     sequence = {};
     bring_back(left.work);
   }
