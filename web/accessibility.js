@@ -93,6 +93,7 @@
     if (leaving) return another || last_link(link);
     if (link === shown_link) another = false;
     shown_link = link;
+    shown_ms = -1e9;  // the editor must learn in this frame which entry shows its design
     try {
       if (another) history.pushState({ entry: entry = new_entry() }, '', link);
       else history.replaceState({ entry }, '', link);
