@@ -7,6 +7,8 @@
 #include "ui/panels/lesson_prompts.h"
 #include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 
@@ -41,11 +43,20 @@ LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only
   return at;
 }
 
-std::string course_position(const Scene& scene, bool compact) {
-  const CourseStep* step = find_in_course(scene.scenario.id);
-  if (step == nullptr || scene.embedded) return {};
-  return t(compact ? "{}/{}" : "Lesson {} of {}",
-           {std::to_string(step - course().data() + 1), std::to_string(course().size())});
+std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
+  const CourseStep* step = find_in_course(workspace.scenario.id);
+  const bool is_in_course = step != nullptr;
+  std::string position;
+  if (is_in_course && !workspace.embedded) {
+    position = t(at.compact ? "{}/{}" : "Lesson {} of {}",
+                 {std::to_string(step - course().data() + 1), std::to_string(course().size())});
+  }
+  return top_bar(workspace, at.header,
+                 {.section = is_in_course ? t("Course") : t("Catalogue"),
+                  .section_command = is_in_course ? "start:course" : "library",
+                  .title = translated(workspace.scenario, workspace.scenario.title),
+                  .detail = position,
+                  .offers_lab = true});
 }
 
 std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,

@@ -11,6 +11,8 @@
 
 namespace netsplit::ui {
 
+struct Workspace;
+
 inline constexpr float large_type = 1.24f;  // makes body type 16 px
 
 struct LessonPlaces {
@@ -24,9 +26,9 @@ struct LessonPlaces {
 // The text stands beside the stage, or below it in an upright window.
 LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only);
 
-// "Lesson 3 of 20" for a lesson of the course or its closing stage, and otherwise nothing.
-std::string course_position(const Scene& scene, bool compact);
-// These two return the command that the reader gave, or nothing.
+// These three return the command that the reader gave, or nothing.
+// The bar says "Lesson 3 of 20" for a lesson of the course or its closing stage.
+std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at);
 std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,
                               const NextAction& next);
 // The keys of a slide show, so that a presenter's remote control works.

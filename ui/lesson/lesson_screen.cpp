@@ -4,14 +4,11 @@
 #include <cmath>
 #include <utility>
 
-#include "core/library/course.h"
 #include "core/library/library.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/lesson_mirror.h"
 #include "ui/lesson/lesson_text.h"
-#include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
-#include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -167,13 +164,7 @@ void LessonScreen::draw(Workspace& workspace, const Rect& window) {
   take(draw_text(workspace, controls, at.text, at.compact));
   take(draw_page_buttons(controls, at, workspace.lesson.page > 0, next));
   if (has_stage) take(draw_stage(workspace, controls, at.stage));
-  const bool is_in_course = find_in_course(workspace.scenario.id) != nullptr;
-  take(top_bar(workspace, at.header,
-               {.section = is_in_course ? t("Course") : t("Catalogue"),
-                .section_command = is_in_course ? "start:course" : "library",
-                .title = translated(workspace.scenario, workspace.scenario.title),
-                .detail = course_position(workspace, at.compact),
-                .offers_lab = true}));
+  take(draw_lesson_top_bar(workspace, at));
   if (!command.empty()) workspace.command(command, {});
 }
 

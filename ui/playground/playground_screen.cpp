@@ -10,7 +10,6 @@
 #include "ui/lesson/lesson_mirror.h"
 #include "ui/lesson/lesson_text.h"
 #include "ui/panels/panels.h"
-#include "ui/panels/top_bar.h"
 #include "ui/playground/closing_controls.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -297,13 +296,7 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
                            next));
   }
   take(draw_stage(workspace, at.stage));
-  const bool is_in_course = find_in_course(workspace.scenario.id) != nullptr;
-  take(top_bar(workspace, at.header,
-               {.section = is_in_course ? t("Course") : t("Catalogue"),
-                .section_command = is_in_course ? "start:course" : "library",
-                .title = translated(workspace.scenario, workspace.scenario.title),
-                .detail = course_position(workspace, at.compact),
-                .offers_lab = true}));
+  take(draw_lesson_top_bar(workspace, at));
   if (!command.empty()) workspace.command(command, {});
 }
 
