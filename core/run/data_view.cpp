@@ -108,6 +108,8 @@ void DataView::say(std::string sentence, Status status) {
   note_status = status;
 }
 
+std::string Views::text(Phrase words) { return phrases.emplace_back(std::move(words)).english(); }
+
 DataView& Views::add(Kind kind, std::string title) {
   DataView& view = all.emplace_back();
   view.kind = kind;

@@ -1,6 +1,6 @@
-// What a protocol shows of its state: tables, queues, logs, trees, rings, clocks and plots, as
-// plain data. The window draws them without knowing the protocol. docs/views.md describes each
-// kind.
+// What a protocol shows of its state, as plain data: tables, logs, plots and other views, and marks
+// in the space-time diagram. The window draws them without knowing the protocol. docs/views.md
+// describes each kind.
 //
 // Views are computed on request from the state of a run. Handlers, sweeps and checks never see
 // them.
@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
+#include "core/base/phrase.h"
 #include "core/base/time.h"
 #include "core/run/meter.h"
 
@@ -82,6 +83,13 @@ Cell good(Cell cell);
 Cell warning(Cell cell);
 Cell bad(Cell cell);
 
+// A reader's position in a log, drawn as a pointer at the entry `index`.
+struct Cursor {
+  std::int64_t index = 0;
+  std::string label;
+  Status status = Status::plain;
+};
+
 struct Row {
   std::string label;
   NodeId node;  // the node that the label names, if any
@@ -92,11 +100,20 @@ struct Row {
   bool total = false;            // in a table: set apart from the rows above
   bool per_second = false;       // in a plot: draw how fast the value grows
   bool limit = false;            // in a plot: a dashed reference line
+  bool backward = false;         // in steps: these steps undo those of the row above
+  std::vector<Cursor> cursors;   // in a log
 
   Row& add(Cell cell);
 };
 
-enum class Kind : std::uint8_t { table, queue, log, tree, ring, clocks, plot };
+enum class Kind : std::uint8_t { table, queue, log, tree, ring, clocks, plot, steps, sets };
+
+// An outline around some rows of a view of sets.
+struct Group {
+  std::string label;
+  std::vector<std::size_t> rows;
+  Status status = Status::plain;
+};
 
 struct DataView {
   Kind kind = Kind::table;
@@ -110,6 +127,7 @@ struct DataView {
   std::int64_t axis_reach = 0;        // ... whose axis goes at least this high
   std::int64_t key_before = -1;       // in a ring: the key lies just before this row
   std::string key;                    // ... and has this label
+  std::vector<Group> groups;          // of a view of sets
 
   Row& row(std::string label, std::initializer_list<Cell> cells = {});
   // A row that is labelled with the node's name and shows when the node is paused or down.
@@ -124,6 +142,26 @@ struct DataView {
 struct Stamp {
   EventIndex event = no_event;
   Cell cell;
+};
+
+// The outcome of an event, written beside it in the space-time diagram. A bad mark means that a
+// guarantee was violated at this event, and a good mark that a remedy prevented a violation. Unlike
+// a property, which reports only its first violation, marks report every one.
+struct Mark {
+  EventIndex event = no_event;
+  Status status = Status::plain;
+  std::string label;     // a few words
+  std::string sentence;  // what happened, for a good or a bad mark
+};
+
+// A period on a node's line in the space-time diagram. A bad bar means that the node is blocked.
+struct Bar {
+  NodeId node;
+  Time from_us = 0;
+  Time to_us = never_us;  // while it lasts
+  Status status = Status::plain;
+  std::string label;
+  std::string sentence;  // why the node is blocked, for a bad bar
 };
 
 // A part of `disk` that a faulty variant of the protocol discards when the node restarts. The
@@ -143,6 +181,8 @@ struct NodeState {
 struct Views {
   std::deque<DataView> all;  // the most important first
   std::vector<Stamp> stamps;
+  std::vector<Mark> marks;
+  std::vector<Bar> bars;
   // The messages that show their sender's stamp; by default, all.
   std::optional<std::vector<std::string>> stamped_messages;
   bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
@@ -158,6 +198,10 @@ struct Views {
   std::span<const std::string> chosen;  // the scenario's "views"
   std::vector<std::string> offered;     // the names that `wants` was asked about
 
+  std::vector<Phrase> phrases;  // those that `text` was called with
+
+  // The English of a phrase, for any text of a view. The window translates it by its format string.
+  std::string text(Phrase words);
   DataView& add(Kind kind, std::string title);
   DataView& table(std::string title, std::initializer_list<const char*> columns = {});
   DataView& plot(std::string title, MeterUnit unit = MeterUnit::count);

@@ -71,40 +71,6 @@ void read_event(const JsonCursor& at, const JsonCursor& kind, const SetupNames& 
   occurrence.label = label->name_among(phrase("label"), known);
 }
 
-Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
-  at.only_keys({"property", "standing", "event", "node", "peer", "label"});
-  Occurrence occurrence;
-  const auto property = at.find("property");
-  const auto event = at.find("event");
-  if (property.has_value() == event.has_value()) {
-    at.fail("expected either a \"property\" or an \"event\"");
-  } else if (event) {
-    if (at.find("standing")) at.fail("\"standing\" applies only to a property, not to an event");
-    read_event(at, *event, names, occurrence);
-  } else {
-    occurrence.property = property->text(name_bytes_max);
-    if (at.find("node") || at.find("peer") || at.find("label"))
-      at.fail("\"node\", \"peer\" and \"label\" apply only to an event, not to a property");
-    if (const auto standing = at.find("standing")) occurrence.standing = read_standing(*standing);
-  }
-  return occurrence;
-}
-
-Json occurrence_json(const Occurrence& occurrence) {
-  Json json = Json::object();
-  if (!occurrence.property.empty()) {
-    json["property"] = occurrence.property;
-    if (occurrence.standing != PropertyStatus::violated)
-      json["standing"] = enumerator_name_of(occurrence.standing);
-    return json;
-  }
-  json["event"] = enumerator_name_of(occurrence.event);
-  if (!occurrence.node.empty()) json["node"] = occurrence.node;
-  if (!occurrence.peer.empty()) json["peer"] = occurrence.peer;
-  if (!occurrence.label.empty()) json["label"] = occurrence.label;
-  return json;
-}
-
 Highlight read_message_highlight(const JsonCursor& at, const JsonCursor& type,
                                  const SetupNames& names) {
   at.only_keys({"message", "from", "to"});
@@ -361,6 +327,40 @@ Json task_json(const Task& task, const SetupNames& names) {
 
 }  // namespace
 
+Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
+  at.only_keys({"property", "standing", "event", "node", "peer", "label"});
+  Occurrence occurrence;
+  const auto property = at.find("property");
+  const auto event = at.find("event");
+  if (property.has_value() == event.has_value()) {
+    at.fail("expected either a \"property\" or an \"event\"");
+  } else if (event) {
+    if (at.find("standing")) at.fail("\"standing\" applies only to a property, not to an event");
+    read_event(at, *event, names, occurrence);
+  } else {
+    occurrence.property = property->text(name_bytes_max);
+    if (at.find("node") || at.find("peer") || at.find("label"))
+      at.fail("\"node\", \"peer\" and \"label\" apply only to an event, not to a property");
+    if (const auto standing = at.find("standing")) occurrence.standing = read_standing(*standing);
+  }
+  return occurrence;
+}
+
+Json occurrence_json(const Occurrence& occurrence) {
+  Json json = Json::object();
+  if (!occurrence.property.empty()) {
+    json["property"] = occurrence.property;
+    if (occurrence.standing != PropertyStatus::violated)
+      json["standing"] = enumerator_name_of(occurrence.standing);
+    return json;
+  }
+  json["event"] = enumerator_name_of(occurrence.event);
+  if (!occurrence.node.empty()) json["node"] = occurrence.node;
+  if (!occurrence.peer.empty()) json["peer"] = occurrence.peer;
+  if (!occurrence.label.empty()) json["label"] = occurrence.label;
+  return json;
+}
+
 const std::vector<std::string>& panel_names() {
   static const std::vector<std::string> names = {"network", "space_time", "properties", "inspector",
                                                  "clients", "price",      "parameters", "compare",
@@ -456,7 +456,7 @@ Json takeaway_json(const Takeaway& takeaway) {
 }
 
 LessonDetail read_lesson_detail(const JsonCursor& at) {
-  at.only_keys({"fields", "timers", "views", "hidden_messages", "names", "captions"});
+  at.only_keys({"fields", "timers", "views", "hidden_messages", "names", "captions", "diagram"});
   const auto names_in = [](const JsonCursor& list) {
     return list.texts(list_max, title_bytes_max);
   };
@@ -470,6 +470,12 @@ LessonDetail read_lesson_detail(const JsonCursor& at) {
       detail.names[name] = shown.text(title_bytes_max);
   }
   if (const auto flag = at.find("captions")) detail.captions = flag->flag();
+  if (const auto diagram = at.find("diagram")) {
+    diagram->only_keys({"axis", "nodes", "messages"});
+    if (const auto axis = diagram->find("axis")) detail.diagram.axis = axis->choice<DiagramAxis>();
+    if (const auto list = diagram->find("nodes")) detail.diagram.nodes = names_in(*list);
+    if (const auto list = diagram->find("messages")) detail.diagram.messages = names_in(*list);
+  }
   return detail;
 }
 
@@ -481,6 +487,11 @@ Json lesson_detail_json(const LessonDetail& detail) {
   if (!detail.hidden_messages.empty()) json["hidden_messages"] = detail.hidden_messages;
   for (const auto& [name, shown] : detail.names) json["names"][name] = shown;
   if (!detail.captions) json["captions"] = false;
+  const DiagramDetail& diagram = detail.diagram;
+  if (diagram.axis != DiagramAxis::true_time)
+    json["diagram"]["axis"] = std::string(enumerator_name_of(diagram.axis));
+  if (!diagram.nodes.empty()) json["diagram"]["nodes"] = diagram.nodes;
+  if (!diagram.messages.empty()) json["diagram"]["messages"] = diagram.messages;
   return json;
 }
 

@@ -13,6 +13,9 @@ inline constexpr std::size_t title_bytes_max = 200;
 inline constexpr std::size_t text_bytes_max = 4000;
 inline constexpr Time until_max_us = time_max_us / 1000;
 
+Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names);
+Json occurrence_json(const Occurrence& occurrence);
+
 LessonStep read_lesson_step(const JsonCursor& at, SetupNames& names);
 Json lesson_step_json(const LessonStep& step, const SetupNames& names);
 

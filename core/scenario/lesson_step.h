@@ -96,6 +96,17 @@ struct Takeaway {
   friend bool operator==(const Takeaway&, const Takeaway&) = default;
 };
 
+// What places an event along a node's line.
+enum class DiagramAxis : std::uint8_t { true_time, wall_clock, logical };
+
+// What the space-time diagram of a lesson or a playground shows.
+struct DiagramDetail {
+  DiagramAxis axis = DiagramAxis::true_time;
+  std::vector<std::string> nodes;     // from top to bottom; empty means all
+  std::vector<std::string> messages;  // by type; empty means all that are not hidden
+  friend bool operator==(const DiagramDetail&, const DiagramDetail&) = default;
+};
+
 // How much of a run the lesson view draws. The lab always draws all of it.
 struct LessonDetail {
   using Names = std::optional<std::vector<std::string>>;  // without a list, all are drawn
@@ -105,6 +116,7 @@ struct LessonDetail {
   std::vector<std::string> hidden_messages;  // background traffic, by type
   std::map<std::string, std::string> names;  // in labels, in place of a type or a field
   bool captions = true;
+  DiagramDetail diagram;
   friend bool operator==(const LessonDetail&, const LessonDetail&) = default;
 };
 

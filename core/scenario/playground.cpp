@@ -58,4 +58,17 @@ void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value) {
   }
 }
 
+bool has_settings(const Setup& setup, const ProtocolInfo& protocol, const Settings& settings) {
+  return std::all_of(settings.begin(), settings.end(), [&](const auto& setting) {
+    const ParameterInfo* info = find_setting(protocol, setting.first);
+    return info == nullptr || setting_value(setup, *info) == setting.second;
+  });
+}
+
+void apply_settings(Setup& setup, const ProtocolInfo& protocol, const Settings& settings) {
+  for (const auto& [name, value] : settings) {
+    if (const ParameterInfo* info = find_setting(protocol, name)) set_setting(setup, *info, value);
+  }
+}
+
 }  // namespace netsplit

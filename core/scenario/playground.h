@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/run/parameter.h"
@@ -52,11 +53,51 @@ constexpr ToolTarget target_of_tool(Action tool) {
   return is_message_move(tool) ? ToolTarget::message : ToolTarget::node;
 }
 
+// How a live system is doing. A run is `recovered` when its trouble has ended, and `prevented` when
+// the same faults do harm without the remedy.
+enum class LiveStatus : std::uint8_t {
+  working,
+  unavailable,
+  blocked,
+  violated,
+  recovered,
+  prevented
+};
+
+using Settings = std::vector<std::pair<std::string, std::int64_t>>;
+
+// What stops a playground's harm. It has either `settings` or `changes`.
+struct Remedy {
+  std::string name;  // completes "Replay with"
+  LiveStatus against = LiveStatus::violated;
+  // The remedy is on if the run has any one of these. Replaying switches to the first.
+  std::vector<Settings> settings;
+  // A JSON merge patch of the scenario, for a remedy that is another design. Such a remedy is
+  // replayed beside the run, and never switched on.
+  std::string changes;
+  friend bool operator==(const Remedy&, const Remedy&) = default;
+};
+
+// Something to achieve by playing. Every condition that the goal has must be met.
+struct Goal {
+  std::string title;
+  std::string confirmation;  // one sentence
+  std::optional<LiveStatus> status;
+  std::optional<Occurrence> when;  // has happened recently
+  Settings with;
+  friend bool operator==(const Goal&, const Goal&) = default;
+};
+
+inline constexpr std::string_view diagram_picture = "space_time";
+
 struct Playground {
   Time start_us = 0;  // the window skips the system's start-up before this time
   std::vector<Knob> knobs;
   std::vector<Suggestion> suggestions;
   std::optional<Exercise> exercise;
+  std::vector<Goal> goals;
+  std::optional<Remedy> remedy;
+  std::string picture;  // diagram_picture, or the title of a view; empty means the first view
   friend bool operator==(const Playground&, const Playground&) = default;
 };
 
@@ -65,5 +106,8 @@ struct Playground {
 const ParameterInfo* find_setting(const ProtocolInfo& protocol, std::string_view name);
 std::int64_t setting_value(const Setup& setup, const ParameterInfo& info);
 void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value);
+// Both ignore the names that the protocol does not have.
+bool has_settings(const Setup& setup, const ProtocolInfo& protocol, const Settings& settings);
+void apply_settings(Setup& setup, const ProtocolInfo& protocol, const Settings& settings);
 
 }  // namespace netsplit

@@ -14,6 +14,18 @@ constexpr std::size_t knobs_max = 4;
 constexpr std::size_t knob_values_max = 16;
 constexpr std::size_t suggestions_max = 3;
 constexpr std::size_t suggested_actions_max = 16;
+constexpr std::size_t goals_max = 3;
+constexpr std::size_t remedy_settings_max = 16;
+
+const ParameterInfo* require_setting(const JsonCursor& at, const std::string& name,
+                                     const SetupNames& names) {
+  const ParameterInfo* info = find_setting(names.protocol, name);
+  if (info != nullptr) return info;
+  std::vector<std::string> known = names_of(names.protocol.parameters);
+  known.insert(known.end(), {"network.latency", "network.loss"});
+  at.fail(unknown_name(phrase("parameter"), name, known));
+  return nullptr;
+}
 
 Knob read_knob(const JsonCursor& at, const SetupNames& names) {
   at.only_keys({"name", "label", "values"});
@@ -21,13 +33,8 @@ Knob read_knob(const JsonCursor& at, const SetupNames& names) {
   const auto name = at.require("name");
   if (!name) return knob;
   knob.name = name->text(80);
-  const ParameterInfo* info = find_setting(names.protocol, knob.name);
-  if (info == nullptr) {
-    std::vector<std::string> known = names_of(names.protocol.parameters);
-    known.insert(known.end(), {"network.latency", "network.loss"});
-    name->fail(unknown_name(phrase("parameter"), knob.name, known));
-    return knob;
-  }
+  const ParameterInfo* info = require_setting(*name, knob.name, names);
+  if (info == nullptr) return knob;
   if (const auto label = at.find("label")) knob.label = label->text(80);
   if (const auto values = at.find("values")) {
     for (const JsonCursor& value : values->items(knob_values_max))
@@ -118,10 +125,92 @@ Json exercise_json(const Exercise& exercise, const SetupNames& names) {
   return json;
 }
 
+Settings read_settings(const JsonCursor& at, const SetupNames& names) {
+  Settings settings;
+  for (const auto& [name, value] : at.members()) {
+    if (const ParameterInfo* info = require_setting(value, name, names))
+      settings.emplace_back(name, read_parameter(value, *info));
+  }
+  if (settings.empty()) at.fail("expected at least one parameter");
+  return settings;
+}
+
+Json settings_json(const Settings& settings, const SetupNames& names) {
+  Json json = Json::object();
+  for (const auto& [name, value] : settings) {
+    if (const ParameterInfo* info = find_setting(names.protocol, name))
+      json[name] = parameter_json(*info, value);
+  }
+  return json;
+}
+
+Remedy read_remedy(const JsonCursor& at, const SetupNames& names) {
+  at.only_keys({"name", "against", "with", "changes"});
+  Remedy remedy;
+  if (const auto name = at.require("name")) remedy.name = name->text(80);
+  if (const auto against = at.find("against")) {
+    remedy.against = against->choice<LiveStatus>();
+    if (remedy.against != LiveStatus::violated && remedy.against != LiveStatus::blocked)
+      against->fail(R"(expected "violated" or "blocked")");
+  }
+  const auto with = at.find("with");
+  const auto changes = at.find("changes");
+  if (with.has_value() == changes.has_value()) {
+    at.fail(R"(expected either "with" or "changes")");
+  } else if (changes) {
+    if (changes->members().empty()) changes->fail("expected at least one key of a scenario");
+    remedy.changes = compact_json(changes->json());
+  } else if (with->json().is_array() && !with->json().empty()) {
+    for (const JsonCursor& item : with->items(remedy_settings_max))
+      remedy.settings.push_back(read_settings(item, names));
+  } else {
+    remedy.settings.push_back(read_settings(*with, names));
+  }
+  return remedy;
+}
+
+Json remedy_json(const Remedy& remedy, const SetupNames& names) {
+  Json json = Json::object();
+  json["name"] = remedy.name;
+  if (remedy.against != LiveStatus::violated)
+    json["against"] = std::string(enumerator_name_of(remedy.against));
+  for (const Settings& settings : remedy.settings)
+    json["with"].push_back(settings_json(settings, names));
+  if (remedy.settings.size() == 1) json["with"] = settings_json(remedy.settings.front(), names);
+  if (!remedy.changes.empty()) json["changes"] = parse_json(remedy.changes, "").value();
+  return json;
+}
+
+Goal read_goal(const JsonCursor& at, const SetupNames& names, bool has_remedy) {
+  at.only_keys({"title", "status", "when", "with", "confirmation"});
+  Goal goal;
+  if (const auto title = at.require("title")) goal.title = title->text(title_bytes_max);
+  if (const auto text = at.require("confirmation")) goal.confirmation = text->text(text_bytes_max);
+  if (const auto status = at.find("status")) {
+    goal.status = status->choice<LiveStatus>();
+    if (goal.status == LiveStatus::prevented && !has_remedy)
+      status->fail(R"("prevented" needs the playground's "remedy")");
+  }
+  if (const auto when = at.find("when")) goal.when = read_occurrence(*when, names);
+  if (const auto with = at.find("with")) goal.with = read_settings(*with, names);
+  if (!goal.status && !goal.when) at.fail(R"(expected "status" or "when")");
+  return goal;
+}
+
+Json goal_json(const Goal& goal, const SetupNames& names) {
+  Json json = Json::object();
+  json["title"] = goal.title;
+  if (goal.status) json["status"] = std::string(enumerator_name_of(*goal.status));
+  if (goal.when) json["when"] = occurrence_json(*goal.when);
+  if (!goal.with.empty()) json["with"] = settings_json(goal.with, names);
+  json["confirmation"] = goal.confirmation;
+  return json;
+}
+
 }  // namespace
 
 Playground read_playground(const JsonCursor& at, SetupNames& names) {
-  at.only_keys({"start", "controls", "suggestions", "exercise"});
+  at.only_keys({"start", "controls", "suggestions", "exercise", "goals", "remedy", "picture"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
   if (const auto knobs = at.find("controls")) {
@@ -134,6 +223,12 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
   }
   if (const auto exercise = at.find("exercise"))
     playground.exercise = read_exercise(*exercise, names);
+  if (const auto remedy = at.find("remedy")) playground.remedy = read_remedy(*remedy, names);
+  if (const auto goals = at.find("goals")) {
+    for (const JsonCursor& item : goals->items(goals_max))
+      playground.goals.push_back(read_goal(item, names, playground.remedy.has_value()));
+  }
+  if (const auto picture = at.find("picture")) playground.picture = picture->text(title_bytes_max);
   return playground;
 }
 
@@ -147,6 +242,9 @@ Json playground_json(const Playground& playground, const SetupNames& names) {
   for (const Suggestion& suggestion : playground.suggestions)
     json["suggestions"].push_back(suggestion_json(suggestion, names));
   if (playground.exercise) json["exercise"] = exercise_json(*playground.exercise, names);
+  if (playground.remedy) json["remedy"] = remedy_json(*playground.remedy, names);
+  for (const Goal& goal : playground.goals) json["goals"].push_back(goal_json(goal, names));
+  if (!playground.picture.empty()) json["picture"] = playground.picture;
   return json;
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <functional>
+#include <map>
 #include <utility>
 
 #include "core/scenario/meters.h"
@@ -41,14 +42,27 @@ std::vector<std::string*> texts_of(viz::Views& views) {
   for (viz::DataView& view : views.all) {
     texts.insert(texts.end(), {&view.title, &view.note, &view.key});
     for (std::string& column : view.columns) texts.push_back(&column);
+    for (viz::Group& group : view.groups) texts.push_back(&group.label);
     for (viz::Row& row : view.rows) {
       if (row.node == nobody) texts.push_back(&row.label);
+      for (viz::Cursor& cursor : row.cursors) texts.push_back(&cursor.label);
       texts.push_back(&row.note);
       for (viz::Cell& cell : row.cells) texts.push_back(&cell.text);
     }
   }
   for (viz::NodeState& state : views.states) texts.push_back(&state.cell.text);
+  for (viz::Mark& mark : views.marks) texts.insert(texts.end(), {&mark.label, &mark.sentence});
+  for (viz::Bar& bar : views.bars) texts.insert(texts.end(), {&bar.label, &bar.sentence});
   return texts;
+}
+
+void translate_views(viz::Views& views) {
+  std::map<std::string, const Phrase*> sources;
+  for (const Phrase& source : views.phrases) sources.emplace(source.english(), &source);
+  for (std::string* text : texts_of(views)) {
+    const auto source = sources.find(*text);
+    *text = source != sources.end() ? translated(*source->second) : translated_view_text(*text);
+  }
 }
 
 void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
@@ -83,9 +97,7 @@ void RunViews::compute(const Timeline& timeline, const std::vector<std::string>&
     if (view.kind != viz::Kind::plot) continue;
     for (const viz::Row& row : view.rows) series_[i].emplace_back(view.title, row.label);
   }
-  if (language() != Language::english) {
-    for (std::string* text : texts_of(shown_)) *text = translated_view_text(*text);
-  }
+  if (language() != Language::english) translate_views(shown_);
   for (const PlottedValue& value : plotted_) {
     for (std::size_t i = 0; i < reader_plot_count_; ++i) {
       if (series_[i].front().first == value.plot_key()) shown_.all[i].title = value.title();

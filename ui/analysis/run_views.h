@@ -77,6 +77,7 @@ class RunViews {
 
 // Every text of the views that a translation could replace.
 std::vector<std::string*> texts_of(viz::Views& views);
+void translate_views(viz::Views& views);
 
 // A cell as it is read aloud or written in a table, `elapsed_us` after the last step.
 std::string cell_text(const viz::Cell& cell, Time elapsed_us);
