@@ -144,6 +144,22 @@ Result<std::string> unpack(std::string_view text) {
   return damaged(phrase("it cannot be decompressed"));
 }
 
+// A link's changes refer to the scenario as it was first released. These merge patches undo what
+// has been retuned since, so that the links of every release keep their meaning.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 3> retuned_scenarios{{
+    {"play-quorums", R"({"parameters": {"read_quorum": null, "write_quorum": null}})"},
+    {"play-saga", R"({"parameters": {"idempotent": null}})"},
+    {"play-logical-clocks", R"({"parameters": {"durable": null}})"},
+}};
+
+Json link_base_json(const Scenario& listed) {
+  Json json = scenario_json(listed);
+  for (const auto& [id, patch] : retuned_scenarios) {
+    if (id == listed.id) json.merge_patch(parse_json(patch, id).value());
+  }
+  return json;
+}
+
 // A patch that replaces the lesson does not inherit the keys that belong to that lesson, and one
 // that replaces the protocol does not inherit what was claimed of it.
 Json patched(Json json, const Json& patch) {
@@ -185,7 +201,7 @@ Json link_json(const ShareLink& link) {
   const Json whole = scenario_json(link.scenario);
   const Scenario* original = find_scenario(link.scenario.id);
   if (original != nullptr) {
-    const Json before = scenario_json(*original);
+    const Json before = link_base_json(*original);
     Json patch = merge_patch_between(before, whole);
     // A patch cannot say that keys changed places; then the scenario travels whole.
     const Result<Scenario> read = scenario_of_json(patched(before, patch), "");
@@ -257,7 +273,7 @@ Result<Scenario> read_link_scenario(const JsonCursor& root, std::string& dropped
   const auto changes = root.find("changes");
   const Json patch = changes ? changes->json() : Json::object();
   if (!patch.is_object()) return Error{"link: changes: expected an object"};
-  return read_fitting_parts(patched(scenario_json(*original), patch), patch, dropped);
+  return read_fitting_parts(patched(link_base_json(*original), patch), patch, dropped);
 }
 
 Result<ShareLink> read_link(const Json& json) {

@@ -9,6 +9,7 @@
 #include "core/library/share_link.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/remedy_trial.h"
 #include "ui/network/canvas_menu.h"
 #include "ui/network/lesson_highlight.h"
 #include "ui/text/strings.h"
@@ -17,26 +18,6 @@
 
 namespace netsplit::ui {
 namespace {
-
-// A message picked by its number is another one in another run: there it is the first of its type
-// between these two.
-void forget_numbers(std::vector<Input>& script, const Session& session, const Trace& trace) {
-  for (Input& input : script) {
-    if (input.message.id == 0) continue;
-    for (EventIndex i = trace.first(); i < trace.size(); ++i) {
-      const Event& event = trace[i];
-      if (event.kind != EventKind::send || event.message != input.message.id) continue;
-      input.message = {0, event.node, event.peer, event_label(session, event)};
-      break;
-    }
-  }
-}
-
-Setup setup_of(const Scene& scene) {
-  Setup setup = scene.timeline->setup();
-  forget_numbers(setup.script, scene.session(), scene.timeline->trace());
-  return setup;
-}
 
 bool is_assignment(std::string_view what) { return what.find('=') != std::string_view::npos; }
 
@@ -201,7 +182,7 @@ Status Workspace::compare_with(std::string_view what) {
 
 void Compare::make(Workspace& workspace) {
   variants_.clear();
-  const Setup first = setup_of(workspace);
+  const Setup first = portable_setup(*workspace.timeline);
   for (const std::string& what : workspace.compared) {
     auto variant = std::make_unique<Variant>();
     Scenario scenario = workspace.scenario;
@@ -423,10 +404,8 @@ void Compare::hand_over(Workspace& workspace, Variant& variant) {
   const Session& session = variant.workspace.session();
   const std::int64_t applied = session.script_applied();
   if (applied == 0) return;
-  std::vector<Input> made{session.setup().script[static_cast<std::size_t>(applied - 1)]};
-  forget_numbers(made, session, variant.workspace.timeline->trace());
-  made[0].after_step = -1;
-  if (variant.shares_script) workspace.apply(made[0]);
+  const Setup made = portable_setup(*variant.workspace.timeline);
+  if (variant.shares_script) workspace.apply(made.script[static_cast<std::size_t>(applied - 1)]);
 }
 
 void Compare::frame(Workspace& workspace, const Rect& rect) {

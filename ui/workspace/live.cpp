@@ -6,7 +6,6 @@
 #include <optional>
 #include <utility>
 
-#include "core/scenario/registry.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/text/translation.h"
 
@@ -109,12 +108,6 @@ bool has_violation_after(const OpenRun& run, std::uint64_t step) {
 }
 
 }  // namespace
-
-Result<Timeline> open_timeline(const Scenario& scenario) {
-  TimelineLimits limits;
-  if (scenario.playground) limits.open_end = OpenEnd::always;
-  return Timeline::open(scenario.setup, make_session, limits);
-}
 
 void begin_playground(RunDocument& document) {
   if (!document.scenario.playground) return;

@@ -8,12 +8,11 @@
 #include <vector>
 
 #include "core/run/generator_switch.h"
+#include "core/scenario/remedy_trial.h"
 #include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
-// Opens a timeline that is open-ended if the scenario is a playground.
-Result<Timeline> open_timeline(const Scenario& scenario);
 // Skips the start-up of the open playground, and plays unless motion is reduced.
 void begin_playground(RunDocument& document);
 

@@ -1,0 +1,198 @@
+#include "core/scenario/live_status.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/scenario/lesson.h"
+
+namespace netsplit {
+namespace {
+
+// In seconds of playback.
+constexpr Time violation_shown_s = 8;
+constexpr Time recovery_shown_s = 15;
+constexpr Time patience_min_s = 3;
+constexpr Time operations_recent_s = 600;
+constexpr Time occurrence_recent_s = 60;
+
+constexpr Time patience_factor = 3;
+
+Time startup_end_us(const Scenario& scenario) {
+  return scenario.playground ? scenario.playground->start_us : 0;
+}
+
+void add_violations(const RunMoment& run, std::vector<Incident>& incidents) {
+  for (const viz::Mark& mark : run.views.marks) {
+    if (mark.status != viz::Status::bad || mark.event < run.trace.first() ||
+        mark.event >= run.trace.size())
+      continue;
+    const Event& event = run.trace[mark.event];
+    const std::string& sentence = mark.sentence.empty() ? mark.label : mark.sentence;
+    incidents.push_back({LiveStatus::violated, event.at_us, event.at_us, event.node, sentence, {}});
+  }
+  const std::vector<PropertyState>& properties = run.session.properties();
+  for (std::size_t i = 0; i < properties.size(); ++i) {
+    const PropertyState& state = properties[i];
+    if (state.standing != PropertyStatus::violated || !is_claimed(run.scenario, state.name))
+      continue;
+    const auto marked = std::find_if(incidents.begin(), incidents.end(), [&](const Incident& one) {
+      return one.from_us == state.first_us;
+    });
+    if (marked != incidents.end()) {
+      marked->property = marked->property.value_or(i);
+      continue;
+    }
+    const Phrase sentence =
+        state.witness.why.empty() ? supplied(state.sentence) : state.witness.why_phrase();
+    incidents.push_back(
+        {LiveStatus::violated, state.first_us, state.first_us, nobody, sentence, i});
+  }
+}
+
+Time patience_us(const RunMoment& run, const std::vector<OperationRecord>& operations) {
+  std::vector<Time> latencies_us{0};
+  for (const OperationRecord& operation : operations) {
+    if (operation.outcome == Outcome::ok)
+      latencies_us.push_back(operation.completed_us - operation.invoked_us);
+  }
+  const auto median = latencies_us.begin() + std::ssize(latencies_us) / 2;
+  std::nth_element(latencies_us.begin(), median, latencies_us.end());
+  return std::max(patience_factor * *median, patience_min_s * playback_second_us(run.scenario));
+}
+
+// A client that was paused or down has only itself to blame for a late response.
+bool was_client_stopped(const RunMoment& run, const OperationRecord& operation) {
+  const EventIndex end = operation.outcome == Outcome::pending
+                             ? std::min<EventIndex>(run.session.events(), run.trace.size())
+                             : std::min(operation.completed_event + 1, run.trace.size());
+  for (EventIndex i = std::max(operation.invoked_event, run.trace.first()); i < end; ++i) {
+    const Event& event = run.trace[i];
+    const bool stops = event.kind == EventKind::pause || event.kind == EventKind::crash;
+    if (stops && event.node == operation.client) return true;
+  }
+  return false;
+}
+
+bool has_timed_out(const Trace& trace, const OperationRecord& operation) {
+  const EventIndex completed = operation.completed_event;
+  if (completed < trace.first() || completed >= trace.size()) return false;
+  const EventIndex first = trace.first_after_step(trace[completed].step - 1);
+  return first >= trace.first() && trace[first].kind == EventKind::timer;
+}
+
+// Adds the outages of one client, whose operations are in the order of their invocation.
+void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>& operations,
+                 Time patience, std::vector<Incident>& incidents) {
+  const NodeId client = operations.front()->client;
+  const std::string name = run.session.node_name(client);
+  std::optional<Incident> outage;
+  bool has_failed_before = false;
+  for (const OperationRecord* operation : operations) {
+    const bool is_pending = operation->outcome == Outcome::pending;
+    const bool is_ok = operation->outcome == Outcome::ok;
+    const Time end_us = is_pending ? run.now_us : operation->completed_us;
+    const bool is_late = end_us - operation->invoked_us > patience;
+    const bool has_failed = !is_pending && !is_ok;
+    const bool is_lost = has_failed && (has_failed_before || has_timed_out(run.trace, *operation));
+    has_failed_before = has_failed;
+    if ((is_late || is_lost) && !was_client_stopped(run, *operation)) {
+      const Time from_us = std::min(end_us, operation->invoked_us + patience);
+      if (!outage) outage = {LiveStatus::unavailable, from_us, never_us, client, {}, {}};
+      outage->sentence = has_failed ? phrase("The last request of {} did not succeed.", {name})
+                                    : phrase("{} is still waiting for a response.", {name});
+    }
+    if (!is_ok || !outage || end_us < outage->from_us) continue;
+    outage->to_us = end_us;
+    if (end_us > startup_end_us(run.scenario)) incidents.push_back(*outage);
+    outage.reset();
+  }
+  if (outage) incidents.push_back(*outage);
+}
+
+// Returns the number of clients.
+std::size_t add_outages(const RunMoment& run, std::vector<Incident>& incidents) {
+  const std::vector<OperationRecord> operations = run.session.history_since(
+      run.now_us - operations_recent_s * playback_second_us(run.scenario));
+  std::map<NodeId, std::vector<const OperationRecord*>> by_client;
+  for (const OperationRecord& operation : operations)
+    by_client[operation.client].push_back(&operation);
+  const Time patience = patience_us(run, operations);
+  for (const auto& [client, own] : by_client) add_outages(run, own, patience, incidents);
+  return by_client.size();
+}
+
+// The incident that decides the status: the gravest that lasts, or else the last one that ended.
+void decide_status(const RunMoment& run, LiveReport& report) {
+  const Time second_us = playback_second_us(run.scenario);
+  const auto rank = [&](const Incident& incident) {
+    const Time shown_us = incident.kind == LiveStatus::violated ? violation_shown_s * second_us : 0;
+    const bool lasts = incident.to_us > run.now_us - shown_us;
+    return std::pair(lasts ? incident.kind : LiveStatus::working,
+                     lasts ? incident.from_us : incident.to_us);
+  };
+  const auto gravest =
+      std::max_element(report.incidents.begin(), report.incidents.end(),
+                       [&](const Incident& a, const Incident& b) { return rank(a) < rank(b); });
+  if (gravest == report.incidents.end()) return;
+  const bool lasts = rank(*gravest).first != LiveStatus::working;
+  // The harm of a violation remains, so such a run never counts as simply working again.
+  const bool is_recent = gravest->to_us > run.now_us - recovery_shown_s * second_us;
+  const Incident* cause = lasts || is_recent ? &*gravest : report.latest(LiveStatus::violated);
+  if (cause == nullptr) return;
+  report.status = lasts ? cause->kind : LiveStatus::recovered;
+  report.cause = *cause;
+}
+
+}  // namespace
+
+const Incident* LiveReport::latest(LiveStatus kind) const {
+  const auto found = std::find_if(incidents.rbegin(), incidents.rend(),
+                                  [&](const Incident& one) { return one.kind == kind; });
+  return found == incidents.rend() ? nullptr : &*found;
+}
+
+std::size_t LiveReport::count(LiveStatus kind) const {
+  return static_cast<std::size_t>(std::count_if(
+      incidents.begin(), incidents.end(), [&](const Incident& one) { return one.kind == kind; }));
+}
+
+LiveReport assess(const RunMoment& run) {
+  LiveReport report;
+  add_violations(run, report.incidents);
+  for (const viz::Bar& bar : run.views.bars) {
+    if (bar.status != viz::Status::bad) continue;
+    const std::string& sentence = bar.sentence.empty() ? bar.label : bar.sentence;
+    report.incidents.push_back(
+        {LiveStatus::blocked, bar.from_us, bar.to_us, bar.node, sentence, {}});
+  }
+  const std::size_t clients = add_outages(run, report.incidents);
+  std::stable_sort(report.incidents.begin(), report.incidents.end(),
+                   [](const Incident& a, const Incident& b) { return a.from_us < b.from_us; });
+  const auto unserved =
+      std::count_if(report.incidents.begin(), report.incidents.end(), [](const Incident& one) {
+        return one.kind == LiveStatus::unavailable && one.to_us == never_us;
+      });
+  report.is_total_outage = clients > 0 && static_cast<std::size_t>(unserved) == clients;
+  decide_status(run, report);
+  return report;
+}
+
+bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,
+                bool is_prevented) {
+  if (!has_settings(run.session.setup(), run.session.protocol(), goal.with)) return false;
+  if (goal.status == LiveStatus::prevented) {
+    if (!is_prevented) return false;
+  } else if (goal.status == LiveStatus::working || goal.status == LiveStatus::recovered) {
+    if (report.status != goal.status) return false;
+  } else if (goal.status && report.latest(*goal.status) == nullptr) {
+    return false;
+  }
+  if (!goal.when) return true;
+  const Time from_us =
+      std::max(startup_end_us(run.scenario),
+               run.now_us - occurrence_recent_s * playback_second_us(run.scenario));
+  return step_of(*goal.when, from_us, run.session, run.trace).has_value();
+}
+
+}  // namespace netsplit

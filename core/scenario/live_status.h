@@ -1,0 +1,56 @@
+// How a live run is doing at one moment, and whether it meets a playground's goal. The result is a
+// function of the run up to that moment, so a seek or a share link shows the same status.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "core/run/session.h"
+#include "core/scenario/scenario.h"
+
+namespace netsplit {
+
+// A violation, a period in which a node is blocked, or a period in which a client is not served.
+struct Incident {
+  LiveStatus kind{};
+  Time from_us = 0;
+  Time to_us = never_us;  // while it lasts; a violation ends when it begins
+  NodeId node;
+  Phrase sentence;
+  std::optional<std::size_t> property;  // set if this is the first violation of that property
+};
+
+struct LiveReport {
+  LiveStatus status = LiveStatus::working;  // never `prevented`
+  std::vector<Incident> incidents;          // the recent ones, by their beginning
+  std::optional<Incident> cause;            // of the status; empty while it is `working`
+  bool is_total_outage = false;             // no client is served
+
+  const Incident* latest(LiveStatus kind) const;
+  std::size_t count(LiveStatus kind) const;
+};
+
+// A run at the time `now_us`, which may lie between the session's last step and its next one. The
+// trace may reach beyond that moment.
+struct RunMoment {
+  const Scenario& scenario;
+  const Session& session;
+  const Trace& trace;
+  const viz::Views& views;
+  Time now_us;
+};
+
+// One second of playback at the scenario's own speed, in simulated time.
+inline Time playback_second_us(const Scenario& scenario) { return scenario.speed_ppm; }
+
+// Violations are those of the claimed properties, and the views' bad marks. A node is blocked
+// during a bad bar. A client is not served once a request times out or takes three times as long as
+// usual, or two requests in a row fail.
+LiveReport assess(const RunMoment& run);
+
+// `is_prevented` says that a trial of the remedy has held; see remedy_trial.h.
+bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,
+                bool is_prevented);
+
+}  // namespace netsplit

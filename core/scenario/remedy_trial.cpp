@@ -1,0 +1,222 @@
+#include "core/scenario/remedy_trial.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/run/generator_switch.h"
+#include "core/scenario/registry.h"
+#include "core/scenario/scenario_json.h"
+
+namespace netsplit {
+namespace {
+
+// In seconds of playback.
+constexpr Time cause_age_max_s = 16;  // of a fault that counts as a cause of the harm
+constexpr Time lead_in_s = 2;
+constexpr Time lead_in_without_fault_s = 6;
+constexpr Time settling_after_violation_s = 4;
+constexpr Time settling_after_blocking_s = 10;
+
+viz::Views views_at_head(const Scenario& scenario, const Timeline& timeline) {
+  const std::vector<std::string>& of_stage = scenario.lesson_view.views;
+  return timeline.head().views(&timeline.trace(), of_stage.empty() ? scenario.views : of_stage);
+}
+
+// The text of a view as the phrase that it was made from, so that the window can translate it.
+Phrase source_of(const viz::Views& views, const Phrase& text) {
+  const auto source = std::find(views.phrases.begin(), views.phrases.end(), text);
+  return source == views.phrases.end() ? text : *source;
+}
+
+bool ends_a_fault(const Input& input) {
+  return input.action == Action::resume || input.action == Action::restart ||
+         input.action == Action::heal;
+}
+
+Time story_start_us(const Timeline& timeline, Time harm_us, Time second_us) {
+  for (const AppliedInput& applied : timeline.journal().inputs()) {
+    const Input& input = applied.input;
+    const bool is_recent = input.at_us >= harm_us - cause_age_max_s * second_us;
+    if (is_recent && input.at_us <= harm_us + lead_in_s * second_us && !is_switch(input) &&
+        !ends_a_fault(input))
+      return std::max<Time>(0, std::min(input.at_us, harm_us) - lead_in_s * second_us);
+  }
+  return std::max<Time>(0, harm_us - lead_in_without_fault_s * second_us);
+}
+
+struct Service {
+  std::int64_t failed = 0;
+  Time mean_latency_us = 0;
+};
+
+// Failures count from `from_us` on. The latency is that of the undisturbed requests before.
+Service service_of(const Session& session, Time from_us) {
+  Service service;
+  std::int64_t timed = 0;
+  for (const OperationRecord& operation : session.history()) {
+    if (operation.outcome == Outcome::pending) continue;
+    if (operation.completed_us >= from_us) {
+      service.failed += operation.outcome == Outcome::ok ? 0 : 1;
+    } else if (operation.outcome == Outcome::ok) {
+      service.mean_latency_us += operation.completed_us - operation.invoked_us;
+      ++timed;
+    }
+  }
+  service.mean_latency_us /= std::max<std::int64_t>(timed, 1);
+  return service;
+}
+
+}  // namespace
+
+Result<Timeline> open_timeline(const Scenario& scenario) {
+  TimelineLimits limits;
+  if (scenario.playground) limits.open_end = OpenEnd::always;
+  return Timeline::open(scenario.setup, make_session, limits);
+}
+
+Setup portable_setup(const Timeline& timeline) {
+  Setup setup = timeline.setup();
+  const Trace& trace = timeline.trace();
+  for (Input& input : setup.script) {
+    if (!setup.manual) input.after_step = -1;
+    for (EventIndex i = trace.first(); input.message.id != 0 && i < trace.size(); ++i) {
+      const Event& event = trace[i];
+      if (event.kind == EventKind::send && event.message == input.message.id)
+        input.message = {0, event.node, event.peer, event_label(timeline.session(), event)};
+    }
+  }
+  return setup;
+}
+
+bool is_remedy_on(const Remedy& remedy, const Setup& setup, const ProtocolInfo& protocol) {
+  return std::any_of(remedy.settings.begin(), remedy.settings.end(), [&](const Settings& settings) {
+    return has_settings(setup, protocol, settings);
+  });
+}
+
+Settings settings_changed_by(const Remedy& remedy, const Setup& setup,
+                             const ProtocolInfo& protocol) {
+  Settings values;
+  for (const Settings& settings : remedy.settings) {
+    for (const auto& [name, value] : settings) {
+      if (const ParameterInfo* info = find_setting(protocol, name))
+        values.emplace_back(name, setting_value(setup, *info));
+    }
+  }
+  return values;
+}
+
+Result<Scenario> with_remedy(Scenario scenario) {
+  NETSPLIT_ASSERT(scenario.playground && scenario.playground->remedy);
+  const Remedy remedy = *scenario.playground->remedy;
+  if (remedy.changes.empty()) {
+    const Result<std::unique_ptr<Session>> made = make_session(scenario.setup);
+    if (!made) return made.failure();
+    const ProtocolInfo& protocol = made.value()->protocol();
+    if (!is_remedy_on(remedy, scenario.setup, protocol))
+      apply_settings(scenario.setup, protocol, remedy.settings.front());
+    return scenario;
+  }
+  // The controls and goals name parameters, which the other design may lack.
+  Playground bare;
+  bare.start_us = scenario.playground->start_us;
+  bare.picture = scenario.playground->picture;
+  scenario.playground = std::move(bare);
+  scenario.original.clear();
+  const Result<Json> patch = parse_json(remedy.changes, "playground.remedy.changes");
+  if (!patch) return patch.failure();
+  Json json = scenario_json(scenario);
+  if (patch.value().contains("protocol")) json.erase("parameters");
+  json.merge_patch(patch.value());
+  return scenario_of_json(json, "playground.remedy.changes");
+}
+
+RemedyTrial::RemedyTrial(Run without, Run with, Time since_us)
+    : without_(std::move(without)),
+      with_(std::move(with)),
+      since_us_(since_us),
+      judged_us_(std::max<Time>(0, since_us - 1)) {}
+
+Result<RemedyTrial> RemedyTrial::open(Scenario without, Scenario with, Time since_us) {
+  NETSPLIT_ASSERT(without.playground && without.playground->remedy);
+  Result<Timeline> first = open_timeline(without);
+  if (!first) return first.failure();
+  Result<Timeline> second = open_timeline(with);
+  if (!second) return second.failure();
+  return RemedyTrial({std::move(without), std::move(first).value()},
+                     {std::move(with), std::move(second).value()}, since_us);
+}
+
+// The views report only recent marks, so both runs are assessed at least once a second.
+bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
+  const auto is_done = [&] {
+    return judged_us_ >= now_us || (found_ && found_->verdict != TrialVerdict::pending);
+  };
+  if (is_done()) return true;
+  Time next_us = std::min(now_us, judged_us_ + playback_second_us(without_.scenario));
+  if (found_) next_us = std::min(next_us, std::max(found_->to_us, judged_us_));
+  const std::uint64_t steps_before = without_.timeline.head().steps();
+  const bool is_first_there = without_.timeline.run_ahead_to(next_us, steps_max);
+  const bool is_second_there = with_.timeline.run_ahead_to(next_us, steps_max);
+  if (!is_first_there || !is_second_there) return false;
+  judged_us_ = next_us;
+  if (!found_ && without_.timeline.head().steps() != steps_before) find_harm();
+  if (found_ && judged_us_ >= found_->to_us) judge();
+  return is_done();
+}
+
+void RemedyTrial::look_further() {
+  if (found_) since_us_ = found_->to_us;
+  found_.reset();
+}
+
+void RemedyTrial::find_harm() {
+  const Timeline& timeline = without_.timeline;
+  const viz::Views views = views_at_head(without_.scenario, timeline);
+  const LiveReport report =
+      assess({without_.scenario, timeline.head(), timeline.trace(), views, judged_us_});
+  const LiveStatus against = without_.scenario.playground->remedy->against;
+  const auto harm = std::find_if(
+      report.incidents.begin(), report.incidents.end(),
+      [&](const Incident& one) { return one.kind == against && one.from_us >= since_us_; });
+  if (harm == report.incidents.end()) return;
+  const Time second_us = playback_second_us(without_.scenario);
+  const Time settling_s =
+      against == LiveStatus::blocked ? settling_after_blocking_s : settling_after_violation_s;
+  TrialCase& found = found_.emplace();
+  found.harm = *harm;
+  found.harm.sentence = source_of(views, harm->sentence);
+  found.from_us = story_start_us(timeline, harm->from_us, second_us);
+  found.to_us = std::max(judged_us_, harm->from_us + settling_s * second_us);
+}
+
+// A property reports only its first violation, so any violation up to the end of the case counts
+// against the remedy, however early it was.
+void RemedyTrial::judge() {
+  TrialCase& found = *found_;
+  const Timeline& timeline = with_.timeline;
+  const viz::Views views = views_at_head(with_.scenario, timeline);
+  const LiveReport report =
+      assess({with_.scenario, timeline.head(), timeline.trace(), views, judged_us_});
+  found.verdict = TrialVerdict::held;
+  for (const Incident& incident : report.incidents) {
+    const bool is_same_harm = incident.kind == found.harm.kind && incident.to_us >= found.from_us;
+    if (!is_same_harm && incident.kind != LiveStatus::violated) continue;
+    found.verdict = TrialVerdict::failed;
+    found.sentence = source_of(views, incident.sentence);
+  }
+  if (found.verdict == TrialVerdict::failed) return;
+  for (const viz::Mark& mark : views.marks) {
+    const bool is_kept = mark.event >= timeline.trace().first();
+    if (mark.status == viz::Status::good && is_kept && found.sentence.empty() &&
+        timeline.trace()[mark.event].at_us >= found.from_us)
+      found.sentence = source_of(views, mark.sentence);
+  }
+  const Service without = service_of(without_.timeline.head(), found.from_us);
+  const Service with = service_of(timeline.head(), found.from_us);
+  found.failed_requests = std::max<std::int64_t>(0, with.failed - without.failed);
+  found.latency_without_us = without.mean_latency_us;
+  found.latency_with_us = with.mean_latency_us;
+}
+
+}  // namespace netsplit
