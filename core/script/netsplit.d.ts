@@ -282,12 +282,16 @@ interface ViewRow {
   node?: NetworkNode;
   cells?: readonly Cell[];
   status?: Status;
-  /** A short note, shown beside a log or below a queue, a tree or a ring member. */
+  /** A short note, shown beside a log or below a queue, a tree or a member of a ring or a set. */
   note?: string;
-  /** In a table: separates this row from the rows above it. */
+  /** In a table: separates this row from the rows above it. In steps: shows the first cell in large type beside the steps. */
   total?: boolean;
   /** In a log: the index of the first cell. Defaults to 1. */
   firstIndex?: number;
+  /** In a log: labelled pointers at entries, such as the position of a reader. */
+  cursors?: readonly { index: number; label?: string; status?: Status }[];
+  /** In steps: these steps undo those of the row above, and run leftwards from its first bad step. */
+  backward?: boolean;
   /** In a plot: the current value. */
   value?: number;
   /** In a plot: draws the value's increase per second instead of the value. */
@@ -296,7 +300,7 @@ interface ViewRow {
   limit?: boolean;
 }
 interface ProtocolView {
-  kind: "table" | "queue" | "log" | "tree" | "ring" | "clocks" | "plot";
+  kind: "table" | "queue" | "log" | "tree" | "ring" | "clocks" | "plot" | "steps" | "sets";
   title: string;
   /** Makes the view optional. A scenario selects optional views by name in its "views" key. */
   name?: string;
@@ -311,7 +315,13 @@ interface ProtocolView {
   key?: string;
   /** In a ring: the row before which the key lies. */
   keyBefore?: number;
+  /** In sets: labelled outlines. `rows` holds the indexes of the members, counted from 0. */
+  groups?: readonly { label?: string; rows: readonly number[]; status?: Status }[];
 }
+/** The outcome of an event from `world.recentSteps()`. A bad mark reports a violation, and a good mark a violation that was prevented. */
+interface ViewMark { event: number; label: string; status?: Status; sentence?: string }
+/** A period on a node's line, in microseconds of true time. It lasts while `to` is missing. A bad bar reports that the node is blocked. */
+interface ViewBar { node: NetworkNode; from: number; to?: number; label: string; status?: Status; sentence?: string }
 /** Returns the views of the current state, with the most important view first. */
 type Views = (world: World) => readonly (
   | ProtocolView
@@ -321,6 +331,8 @@ type Views = (world: World) => readonly (
   | { role: string; unsaved: string }
   /** Logical timestamps for events from `world.recentSteps()`. The messages named in `onMessages` show their sender's timestamp. */
   | { stamps: readonly { event: number; clock: Cell | readonly number[] }[]; onMessages?: readonly string[]; cut?: boolean; name?: string }
+  /** Marks and bars for the space-time diagram. */
+  | { marks?: readonly ViewMark[]; bars?: readonly ViewBar[]; name?: string }
   /** Declares that the protocol has its own logical clocks, so the lab hides the simulator's logical clocks. */
   | { ownLogicalClocks: boolean })[];
 

@@ -257,6 +257,48 @@ TEST_CASE("views: a script's faulty timestamps are refused with their place") {
   check_refused("{stamps: [], onMessages: ['Nothing']}", "there is no message");
 }
 
+TEST_CASE("views: a script's steps, sets and cursors have a text form") {
+  Viewed viewed(with_views(R"([
+    {kind: 'steps', title: 'S', rows: [{cells: ['pay', {text: 'ship', status: 'bad'}]},
+                                       {backward: true, cells: ['refund']}]},
+    {kind: 'sets', title: 'Q', rows: [{label: 'a', value: 1}, {label: 'b'}, {label: 'c'}],
+     groups: [{label: 'read', rows: [0, 2], status: 'good'}]},
+    {kind: 'log', title: 'L', rows: [{cells: ['x'], cursors: [{index: 2, label: 'reader'}]}]}])"));
+  CHECK(viewed.at(0).text() ==
+        "# S\npay → ship (wrong)\nundo: refund\n"
+        "# Q\na: 1\nb\nc\nread (ok): a, c\n"
+        "# L\n1 = x, reader at index 2\n");
+}
+
+TEST_CASE("views: a script returns marks and bars") {
+  Viewed viewed(with_views(R"([{marks: [{event: 1, label: 'twice', status: 'bad', sentence: 'S.'}],
+    bars: [{node: world.first(Database).node, from: 5, label: 'waits'}]}])"));
+  const viz::Views& shown = viewed.at(seconds(1)).views.shown();
+  REQUIRE_MESSAGE(shown.marks.size() == 1, viewed.text());
+  CHECK(shown.marks[0].event == 1);
+  CHECK(shown.marks[0].status == viz::Status::bad);
+  CHECK(shown.marks[0].sentence == "S.");
+  REQUIRE(shown.bars.size() == 1);
+  CHECK(shown.bars[0].node == viewed.timeline.session().find_node("database"));
+  CHECK(shown.bars[0].from_us == 5);
+  CHECK(shown.bars[0].to_us == never_us);
+}
+
+TEST_CASE("views: a script's faulty groups, cursors, marks and bars are refused with their place") {
+  const auto check_refused = [](const std::string& entry, std::string_view message) {
+    Viewed viewed(with_views("[" + entry + "]"));
+    check_shows(viewed.at(seconds(1)), message);
+    CHECK(viewed.views.shown().marks.empty());
+    CHECK(viewed.views.shown().bars.empty());
+  };
+  check_refused("{kind: 'sets', rows: [{}], groups: [{rows: [1]}]}",
+                "groups[0].rows[0]: expected the index of a row");
+  check_refused("{kind: 'log', rows: [{cursors: [{label: 'a'}]}]}", "cursors[0]");
+  check_refused("{marks: [{event: 1e9, label: 'a'}]}", "marks[0].event");
+  check_refused("{bars: [{node: 'nobody', from: 0, label: 'a'}]}", "there is no node");
+  check_refused("{bars: [{node: 'database', from: 5, to: 4, label: 'a'}]}", "bars[0].to");
+}
+
 TEST_CASE("views: a fault's band ends when the last of its nodes is back") {
   const std::vector<Input> schedule{
       on_nodes(Action::crash, 10, {{0}, {1}}), on_link(Action::cut, 15, {0}, {2}),

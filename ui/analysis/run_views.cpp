@@ -224,9 +224,10 @@ std::vector<std::string> view_lines(const viz::DataView& view, Time elapsed_us) 
        r < view.rows.size(); ++r) {
     const viz::Row& row = view.rows[r];
     std::string line = with_status_word(row.label, row.status);
+    if (row.backward && line.empty()) line = t("undo");
     const char* separator = line.empty() ? "" : ": ";
     const auto append = [&](const std::string& part) {
-      line += std::exchange(separator, ", ") + part;
+      line += std::exchange(separator, view.kind == viz::Kind::steps ? " → " : ", ") + part;
     };
     for (std::size_t i = row.cells.size() - std::min(row.cells.size(), cells_read_max);
          i < row.cells.size(); ++i) {
@@ -243,7 +244,16 @@ std::vector<std::string> view_lines(const viz::DataView& view, Time elapsed_us) 
       }
       if (!text.empty()) append(heading_of(view, row, i) + with_status_word(text, cell.status));
     }
+    for (const viz::Cursor& cursor : row.cursors)
+      append(t("{} at index {}", {with_status_word(cursor.label, cursor.status), cursor.index}));
     if (!row.note.empty()) append(row.note);
+    lines.push_back(std::move(line));
+  }
+  for (const viz::Group& group : view.groups) {
+    std::string line = with_status_word(group.label, group.status);
+    const char* separator = ": ";
+    for (const std::size_t member : group.rows)
+      line += std::exchange(separator, ", ") + view.rows[member].label;
     lines.push_back(std::move(line));
   }
   if (!view.note.empty()) lines.push_back(view.note);

@@ -85,7 +85,7 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us);
 std::string vector_order_text(const viz::Cell& a, const viz::Cell& b);
 // A value on a plot's axis, with its unit.
 std::string plot_value_text(MeterUnit unit, double value, bool per_second);
-// The text form of a view, for screen readers: one line for each row, then the note.
+// The text form of a view, for screen readers: one line for each row and group, then the note.
 std::vector<std::string> view_lines(const viz::DataView& view, Time elapsed_us);
 
 }  // namespace netsplit::ui

@@ -81,6 +81,12 @@ Icon sign(Status status) {
   return icons[static_cast<std::size_t>(status)];
 }
 
+void draw_badge(Surface surface, ImVec2 center, float radius, Status status) {
+  if (sign(status) == Icon::none) return;
+  surface.disc(center, radius, ink(status, 0));
+  draw_icon(surface, sign(status), center, radius * 1.4f, palette().ground);
+}
+
 float width(const viz::Cell& cell, std::string_view text) {
   float all = sign(cell.status) == Icon::none ? 0 : px(cell_sign_css);
   const float words = draw::text_width(type_of(cell), text);
@@ -145,9 +151,7 @@ void draw_box(Surface surface, const Rect& rect, const viz::Cell& cell, std::str
   }
   if (cell.status == Status::bad) {
     draw::frame(surface, rect, p.vermilion, px(3), px(2));
-    const ImVec2 corner{rect.right() - px(1), rect.y + px(1)};
-    surface.disc(corner, px(5), p.vermilion);
-    draw_icon(surface, Icon::cross, corner, px(7), p.ground);
+    draw_badge(surface, {rect.right() - px(1), rect.y + px(1)}, px(5), cell.status);
   }
   const Type type = draw::text_width(Type::mono, text) <= rect.w - px(3) ? Type::mono : Type::small;
   if (draw::text_width(type, text) <= rect.w || rect.w > px(30))

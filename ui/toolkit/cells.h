@@ -16,6 +16,8 @@ ImU32 node_color(std::size_t index);
 ImU32 ink(viz::Status status, ImU32 plain);
 // The sign that accompanies the colour; Icon::none for plain and muted.
 Icon sign(viz::Status status);
+// The sign on a disc of the status's colour. Draws nothing for a status without a sign.
+void draw_badge(Surface surface, ImVec2 center, float radius, viz::Status status);
 
 // `text` is the cell's cell_text(). The width does not change while a countdown runs.
 float width(const viz::Cell& cell, std::string_view text);

@@ -13,6 +13,8 @@ namespace {
 
 constexpr float box_gap_css = 3;
 constexpr float index_line_css = 16;
+constexpr float cursor_lane_css = 28;
+constexpr float cursor_label_css = 19;
 constexpr std::int64_t log_columns_min = 4;
 
 // The distance between boxes that fits the longest text among the last few cells of each row.
@@ -30,6 +32,7 @@ float box_pitch(const Subject& subject, float least_css) {
 struct LogLayout {
   float labels, pitch;
   float notes = 0;
+  float cursors = 0;               // the height of their lane below each row
   std::int64_t first = INT64_MAX;  // index
   std::int64_t last = INT64_MIN;
 
@@ -40,6 +43,7 @@ struct LogLayout {
         notes = std::max(notes, draw::text_width(Type::caption, row->note) + px(6));
       first = std::min(first, row->first_index);
       last = std::max(last, row->first_index + std::ssize(row->cells) - 1);
+      if (!row->cursors.empty()) cursors = px(cursor_lane_css);
     }
     if (first == INT64_MAX) first = last = 1;
   }
@@ -50,12 +54,14 @@ Size measure_log(const Subject& subject, float) {
   const auto columns = std::clamp<std::int64_t>(layout.last - layout.first + 1, 1, log_columns_min);
   const auto rows = static_cast<float>(subject.row_count());
   return {layout.labels + layout.notes + layout.pitch * static_cast<float>(columns),
-          px(index_line_css) + rows * px(row_height_css)};
+          px(index_line_css) + rows * (px(row_height_css) + layout.cursors)};
 }
 
 // The first index to draw: the end of the logs is shown, unless that would hide a wrong entry.
 std::int64_t first_drawn(const Subject& subject, const LogLayout& layout, std::int64_t columns) {
-  std::int64_t first = layout.last - columns + 1;
+  // A reader that has caught up points past the last entry, and its label needs room as well.
+  const std::int64_t spare = layout.cursors > 0 ? std::min<std::int64_t>(columns / 3, 3) : 0;
+  std::int64_t first = layout.last + spare - columns + 1;
   for (const viz::Row* row : subject.rows()) {
     const auto wrong =
         std::find_if(row->cells.begin(), row->cells.end(),
@@ -66,9 +72,41 @@ std::int64_t first_drawn(const Subject& subject, const LogLayout& layout, std::i
   return std::max(first, layout.first);
 }
 
+// The last cursor's label extends to the right of its pointer, and the other labels to the left.
+// `first_box` is the box of the index `first`. A cursor outside the lane points at its edge.
+void draw_cursors(std::vector<viz::Cursor> cursors, Surface surface, const Rect& lane,
+                  const Rect& first_box, std::int64_t first) {
+  const Palette& p = palette();
+  std::stable_sort(cursors.begin(), cursors.end(),
+                   [](const viz::Cursor& a, const viz::Cursor& b) { return a.index > b.index; });
+  float free_until = lane.right();
+  for (const viz::Cursor& cursor : cursors) {
+    const float offset = static_cast<float>(cursor.index - first) * (first_box.w + px(box_gap_css));
+    const float x = std::min(std::max(first_box.center().x + offset, first_box.x - px(6)),
+                             lane.right() - px(6));
+    const Icon icon = cells::sign(cursor.status);
+    const float indent = px(icon == Icon::none ? 7 : 22);
+    Rect label{0, lane.y + px(6), draw::text_width(Type::strong, cursor.label) + indent + px(8),
+               px(cursor_label_css)};
+    label.x = &cursor == &cursors.front() ? x - px(12) : x + px(12) - label.w;
+    label.x = std::max(lane.x, std::min(label.x, free_until - label.w));
+    free_until = label.x - px(4);
+    const ImU32 color = cells::ink(cursor.status, p.text);
+    draw::line(surface, {x, label.y}, label.nearest({x, label.y}), color, px(1));
+    draw::arrowhead(surface, {x, lane.y - px(1)}, {0, -1}, px(7.5f), px(6), color);
+    draw::fill(surface, label, color, px(5));
+    draw_icon(surface, icon, {label.x + px(12), label.center().y}, px(11), p.ground);
+    draw::text_in(surface, {label.x + indent, label.y, label.w - indent, label.h}, Type::strong,
+                  p.ground, cursor.label);
+  }
+}
+
 void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
   const Palette& p = palette();
-  const LogLayout layout(subject);
+  LogLayout layout(subject);
+  const auto rows = static_cast<float>(std::max<std::size_t>(subject.row_count(), 1));
+  const float row_height = (rect.h - px(index_line_css)) / rows - layout.cursors;
+  if (row_height > px(row_height_css + 1)) layout.pitch = std::max(layout.pitch, row_height);
   const float room = rect.w - layout.labels - layout.notes;
   const auto columns = std::max<std::int64_t>(1, static_cast<std::int64_t>(room / layout.pitch));
   const std::int64_t first = first_drawn(subject, layout, columns);
@@ -88,7 +126,7 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
     draw::text_in(surface, {rect.x, rect.y, layout.labels - px(4), px(index_line_css - 2)},
                   Type::small, p.muted, "…", Align::right);
   }
-  Rect line{rect.x, rect.y + px(index_line_css), rect.w, px(row_height_css)};
+  Rect line{rect.x, rect.y + px(index_line_css), rect.w, row_height};
   for (const viz::Row* row : subject.rows()) {
     subject.draw_label(surface, {line.x, line.y, layout.labels, line.h}, *row);
     for (std::int64_t index = first; index < first + columns; ++index) {
@@ -107,7 +145,9 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
     const bool leads = row->node != nobody && subject.scene.views.is_leader(row->node);
     draw::text_in(surface, {line.right() - layout.notes + px(4), line.y, layout.notes, line.h},
                   Type::caption, cells::ink(row->status, leads ? p.text : p.muted), row->note);
-    line.y += line.h;
+    draw_cursors(row->cursors, surface, {line.x, line.bottom(), line.w, layout.cursors},
+                 box_at(first, 0, 0), first);
+    line.y += line.h + layout.cursors;
   }
 }
 
@@ -162,7 +202,7 @@ void draw_queue(const Subject& subject, Surface surface, const Rect& rect) {
 
 }  // namespace
 
-const Painter log_painter{measure_log, draw_log};
+const Painter log_painter{measure_log, draw_log, 1.3f};
 const Painter queue_painter{measure_queue, draw_queue};
 
 }  // namespace netsplit::ui::views

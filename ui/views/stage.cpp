@@ -30,8 +30,9 @@ constexpr StackLayout compact_layout = stack_layouts[5];
 
 const views::Painter& painter_of(const viz::DataView& view) {
   static const std::array painters{
-      &views::table_painter, &views::queue_painter,  &views::log_painter, &views::tree_painter,
-      &views::ring_painter,  &views::clocks_painter, &views::plot_painter};
+      &views::table_painter, &views::queue_painter, &views::log_painter,
+      &views::tree_painter,  &views::ring_painter,  &views::clocks_painter,
+      &views::plot_painter,  &views::steps_painter, &views::sets_painter};
   return *painters[static_cast<std::size_t>(view.kind)];
 }
 
@@ -82,6 +83,60 @@ void draw_card(const Subject& subject, Surface surface, const Rect& card) {
   draw_icon(surface, cells::sign(view.note_status), {body.x + px(6), y + px(13.5f)}, px(12), color);
   draw::paragraph(surface, body.x + note_indent(view), y + px(4), body.w - note_indent(view),
                   Type::body, color, view.note);
+}
+
+// A picture of this size is drawn with the usual type.
+constexpr float picture_width_css = 440;
+constexpr float picture_height_css = 212;
+constexpr float picture_one_line_css = 680;  // a note usually fits into a line of this width
+constexpr std::size_t picture_rows_min = 4;
+
+// Draws the note, centred, at the bottom of `rect`, and returns the height that it takes. A short
+// note takes as much as a usual one, so that the picture above it stays still.
+float draw_picture_note(const viz::DataView& view, Surface surface, const Rect& rect) {
+  if (view.note.empty()) return 0;
+  const float indent = note_indent(view);
+  const std::vector<std::string_view> lines = draw::lines(Type::body, view.note, rect.w - indent);
+  const float pitch = face(Type::body).size + px(1);
+  const std::size_t usual = rect.w >= px(picture_one_line_css) ? 1 : 2;
+  const float height = pitch * static_cast<float>(std::max(lines.size(), usual)) + px(4);
+  const ImU32 color = cells::ink(view.note_status, palette().text);
+  Rect line{rect.x + indent - 1, rect.bottom() - height + px(3), rect.w - indent + 2, pitch};
+  if (!lines.empty()) {
+    const float x = line.center().x - draw::text_width(Type::body, lines[0]) / 2 - px(11);
+    draw_icon(surface, cells::sign(view.note_status), {x, line.center().y}, px(12), color);
+  }
+  for (const std::string_view text : lines) {
+    draw::text_in(surface, line, Type::body, color, text, Align::center);
+    line.y += pitch;
+  }
+  return height;
+}
+
+void draw_picture_body(Subject subject, Surface surface, const Rect& room) {
+  const views::Painter& painter = painter_of(subject.view());
+  const auto height = [&] {
+    return painter.measure(subject, room.w).height +
+           (rows_left_out(subject) > 0 ? px(more_rows_css) : 0);
+  };
+  while (subject.rows_max > picture_rows_min && height() > room.h) --subject.rows_max;
+  // Steps and plots adapt to a low rectangle. The other kinds have to shrink.
+  const viz::Kind kind = subject.view().kind;
+  const bool adapts =
+      kind == viz::Kind::plot || (kind == viz::Kind::steps && height() <= room.h * 1.4f);
+  const Zoom zoom(adapts ? 1 : std::clamp(room.h / std::max(height(), 1.f), 0.4f, 1.f));
+  const std::size_t more = rows_left_out(subject);
+  const views::Size size = painter.measure(subject, room.w);
+  Rect body = room;
+  if (more > 0) body.h -= px(more_rows_css);
+  if (kind != viz::Kind::plot) body.h = std::min(body.h, size.height * painter.stretch_max);
+  if (kind == viz::Kind::table) body.w = std::min(room.w, std::max(size.width, px(460)));
+  body.x += std::round((room.w - body.w) / 2);
+  body.y += std::round((room.h - body.h - (more > 0 ? px(more_rows_css) : 0)) / 2);
+  painter.draw(subject, surface, body);
+  if (more == 0) return;
+  draw::text_in(surface, {body.x, body.bottom(), body.w, px(more_rows_css)}, Type::small,
+                palette().muted, t("{} more rows", {more}));
 }
 
 struct MeasuredStack {
@@ -146,6 +201,18 @@ float ViewStack::draw(const Scene& scene, std::span<const viz::DataView* const> 
     y += height + px(card_gap_css);
   }
   return y - px(card_gap_css) - room.y;
+}
+
+void draw_view_picture(const Scene& scene, const viz::DataView& view, Surface surface,
+                       const Rect& rect) {
+  const float fitting = std::min(rect.w / px(picture_width_css), rect.h / px(picture_height_css));
+  const Zoom zoom(std::clamp(std::round(fitting * 20) / 20, 0.9f, 1.8f));
+  surface.clip(rect);
+  Rect room = rect;
+  room.h -= draw_picture_note(view, surface, rect);
+  if (room.w > px(40) && room.h > px(20))
+    draw_picture_body({scene, view, stack_layouts[0].rows_max, {}}, surface, room);
+  surface.unclip();
 }
 
 float compact_card_height(const Scene& scene, const viz::DataView& view, float width,

@@ -32,6 +32,11 @@ class ViewStack {
   std::tuple<std::uint64_t, std::size_t, std::size_t, float, float> fitted_for_;
 };
 
+// Draws one view without its card and title, centred in `rect` and clipped to it, with its note
+// beneath. The size of the type follows from the rectangle, so it stays the same while a run plays.
+void draw_view_picture(const Scene& scene, const viz::DataView& view, Surface surface,
+                       const Rect& rect);
+
 // The height of a view's card and the gap below it, in the smallest type and with seven rows.
 float compact_card_height(const Scene& scene, const viz::DataView& view, float width,
                           std::span<const views::Overlaid> overlaid);

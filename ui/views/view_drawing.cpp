@@ -9,9 +9,7 @@ namespace {
 
 constexpr float condition_sign_css = 14;
 
-Icon condition_sign(const Scene& scene, NodeId node) {
-  if (node == nobody) return Icon::none;
-  const Condition condition = scene.session().node_condition(node);
+Icon condition_sign(Condition condition) {
   if (condition == Condition::up) return Icon::none;
   return condition == Condition::paused ? Icon::pause_bars : Icon::cross;
 }
@@ -62,9 +60,13 @@ float Subject::label_width() const {
   return widest;
 }
 
+Condition Subject::condition(const viz::Row& row) const {
+  return row.node == nobody ? Condition::up : scene.session().node_condition(row.node);
+}
+
 void Subject::draw_label(Surface surface, const Rect& rect, const viz::Row& row) const {
   const Palette& p = palette();
-  const Icon sign = condition_sign(scene, row.node);
+  const Icon sign = condition_sign(condition(row));
   const Type type = row.node != nobody || row.total ? Type::strong : Type::body;
   draw::text_in(surface, rect, type, cells::ink(row.status, sign == Icon::none ? p.text : p.muted),
                 row.label);

@@ -28,8 +28,9 @@ struct Subject {
   std::string text(const viz::Cell& cell) const { return cell_text(cell, elapsed_us()); }
   // The rows that are drawn. Totals and rows with a status are kept first, then the latest.
   std::vector<const viz::Row*> rows() const;
-  std::size_t row_count() const;  // rows().size(), without building the list
-  float label_width() const;      // of the widest label
+  std::size_t row_count() const;                   // rows().size(), without building the list
+  float label_width() const;                       // of the widest label
+  Condition condition(const viz::Row& row) const;  // `up` for a row without a node
   // A row's label, with a sign if its node is paused or down.
   void draw_label(Surface surface, const Rect& rect, const viz::Row& row) const;
 };
@@ -43,12 +44,15 @@ struct Size {
 struct Painter {
   Size (*measure)(const Subject& subject, float width);
   void (*draw)(const Subject& subject, Surface surface, const Rect& rect);
+  float stretch_max = 1;  // as a picture, the view may be this many times as high as measured
 };
 
 extern const Painter table_painter, clocks_painter;  // tables.cpp
 extern const Painter log_painter, queue_painter;     // sequences.cpp
 extern const Painter tree_painter, ring_painter;     // graphs.cpp
 extern const Painter plot_painter;                   // plot.cpp
+extern const Painter steps_painter;                  // steps.cpp
+extern const Painter sets_painter;                   // sets.cpp
 
 inline constexpr float row_height_css = 26;
 

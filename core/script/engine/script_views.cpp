@@ -85,8 +85,9 @@ viz::Cell read_cell(const JsonCursor& at) {
 }
 
 void read_row(const JsonCursor& at, const Session& session, viz::Row& row) {
-  static const std::vector<std::string> keys{"label", "node",  "cells",     "value", "status",
-                                             "note",  "total", "perSecond", "limit", "firstIndex"};
+  static const std::vector<std::string> keys{"label",  "node",       "cells",    "value",
+                                             "status", "note",       "total",    "perSecond",
+                                             "limit",  "firstIndex", "backward", "cursors"};
   at.only_keys(keys);
   row.label = text_at(at, "label");
   row.node = node_at(at, "node", session);
@@ -98,6 +99,45 @@ void read_row(const JsonCursor& at, const Session& session, viz::Row& row) {
   row.total = flag_at(at, "total");
   row.per_second = flag_at(at, "perSecond");
   row.limit = flag_at(at, "limit");
+  row.backward = flag_at(at, "backward");
+  for (const JsonCursor& cursor : items_at(at, "cursors")) {
+    cursor.only_keys({"index", "label", "status"});
+    if (const auto index = cursor.require("index"))
+      row.cursors.push_back(
+          {view_number(*index), text_at(cursor, "label"), status_at(cursor, "status")});
+  }
+}
+
+void read_group(const JsonCursor& at, viz::DataView& view) {
+  at.only_keys({"label", "rows", "status"});
+  viz::Group group{text_at(at, "label"), {}, status_at(at, "status")};
+  if (!at.require("rows")) return;
+  for (const JsonCursor& member : items_at(at, "rows")) {
+    const std::int64_t index = view_number(member);
+    if (index < 0 || index >= std::ssize(view.rows))
+      return member.fail("expected the index of a row of this view, counted from 0");
+    group.rows.push_back(static_cast<std::size_t>(index));
+  }
+  view.groups.push_back(std::move(group));
+}
+
+void read_mark(const JsonCursor& at, viz::Views& views) {
+  at.only_keys({"event", "status", "label", "sentence"});
+  const auto event = at.require("event");
+  if (!event || !at.require("label")) return;
+  views.marks.push_back({event->integer(0, views.events - 1), status_at(at, "status"),
+                         text_at(at, "label"), text_at(at, "sentence")});
+}
+
+void read_bar(const JsonCursor& at, const Session& session, viz::Views& views) {
+  at.only_keys({"node", "from", "to", "status", "label", "sentence"});
+  const auto from = at.require("from");
+  if (!from || !at.require("node") || !at.require("label")) return;
+  const Time from_us = from->integer(0, view_number_max);
+  const auto to = at.find("to");
+  views.bars.push_back({node_at(at, "node", session), from_us,
+                        to ? to->integer(from_us, view_number_max) : never_us,
+                        status_at(at, "status"), text_at(at, "label"), text_at(at, "sentence")});
 }
 
 void read_unsaved(const JsonCursor& at, const Session& session, viz::Views& views) {
@@ -152,16 +192,20 @@ void read_view(const JsonCursor& at, const Session& session, viz::Views& views) 
       "kind",   "title",      "name", "owner",   "columns",
       "rows",   "note",       "unit", "key",     "keyBefore",
       "leader", "noteStatus", "role", "unsaved", "ownLogicalClocks",
-      "stamps", "onMessages", "cut"};
+      "stamps", "onMessages", "cut",  "groups",  "marks",
+      "bars"};
   at.only_keys(keys);
   if (at.find("leader")) return views.leaders.push_back(node_at(at, "leader", session));
   if (at.find("unsaved")) return read_unsaved(at, session, views);
   if (at.find("name") && !views.wants(text_at(at, "name"))) return;
+  for (const JsonCursor& mark : items_at(at, "marks")) read_mark(mark, views);
+  for (const JsonCursor& bar : items_at(at, "bars")) read_bar(bar, session, views);
   if (at.find("stamps")) return read_stamps(at, session, views);
   if (at.find("ownLogicalClocks")) {
     views.own_logical_clocks = flag_at(at, "ownLogicalClocks");
     return;
   }
+  if (!at.find("kind") && (at.find("marks") || at.find("bars"))) return;
   const auto kind = at.require("kind");
   if (!kind) return;
   viz::DataView& view = views.add(kind->choice<viz::Kind>(), text_at(at, "title"));
@@ -170,6 +214,7 @@ void read_view(const JsonCursor& at, const Session& session, viz::Views& views) 
     view.columns.push_back(column.text(view_text_max));
   for (const JsonCursor& row : items_at(at, "rows"))
     read_row(row, session, view.rows.emplace_back());
+  for (const JsonCursor& group : items_at(at, "groups")) read_group(group, view);
   view.say(text_at(at, "note"), status_at(at, "noteStatus"));
   enum class Unit : std::uint8_t { count, time, bytes, ppm };  // as a script's meters name them
   if (const auto unit = at.find("unit")) view.unit = static_cast<MeterUnit>(unit->choice<Unit>());
@@ -196,6 +241,8 @@ void add_script_views(const ViewsJson& returned, const Session& session, viz::Vi
   views.all.clear();
   views.leaders.clear();
   views.stamps.clear();
+  views.marks.clear();
+  views.bars.clear();
   views.table("Error in the views").say(std::move(error), viz::Status::bad);
 }
 
