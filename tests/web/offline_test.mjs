@@ -169,8 +169,18 @@ lab.test('kept work that is not sound is left out with one sentence, and is kept
   const good = await leaves_work(at);
   for (const [kind, make] of Object.entries(unsound)) {
     const next = await at.new_page();
-    // At the last moment, so that no page that is still open keeps its own over it.
-    await next.page.addInitScript((text) => localStorage.setItem('netsplit /some/dir/', text), make(good));
+    // The storage is shared, and a tab that is closing may still save over it. The new page
+    // therefore reads the unsound text from a stand-in, until it has saved work of its own.
+    await next.page.addInitScript((text) => {
+      const { getItem, setItem } = Storage.prototype;
+      const is_work = (key) => key === 'netsplit /some/dir/';
+      let has_saved = false;
+      Storage.prototype.getItem = function (key) { return is_work(key) && !has_saved ? text : getItem.call(this, key); };
+      Storage.prototype.setItem = function (key, value) {
+        has_saved ||= is_work(key);
+        setItem.call(this, key, value);
+      };
+    }, make(good));
     await next.open();
     const state = await next.shows((seen) => seen.toast, `a sentence for what is ${kind}`);
     assert.match(state.toast, kind === 'of a future version' ? /newer version of Netsplit/ : /damaged/);
