@@ -169,8 +169,12 @@ Json patched(Json json, const Json& patch) {
     }
   };
   if (patch.contains("lesson")) drop_unless_patched({"takeaway", "lesson_view"});
-  if (patch.contains("protocol") || patch.contains("code") || patch.contains("recording"))
+  if (patch.contains("protocol") || patch.contains("code") || patch.contains("recording")) {
     drop_unless_patched({"claims", "fault_model"});
+    if (json.contains("playground")) {
+      for (const char* key : {"goals", "remedy"}) json["playground"].erase(key);
+    }
+  }
   json.merge_patch(patch);
   return json;
 }

@@ -165,11 +165,6 @@ bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
   return is_done();
 }
 
-void RemedyTrial::look_further() {
-  if (found_) since_us_ = found_->to_us;
-  found_.reset();
-}
-
 void RemedyTrial::find_harm() {
   const Timeline& timeline = without_.timeline;
   const viz::Views views = views_at_head(without_.scenario, timeline);

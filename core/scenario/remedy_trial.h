@@ -51,8 +51,6 @@ class RemedyTrial {
   // verdict. Returns false if there is more to do.
   bool follow(Time now_us, std::uint64_t steps_max);
   const std::optional<TrialCase>& found() const { return found_; }
-  // Forgets the case, and looks for harm after it.
-  void look_further();
 
   const Scenario& without() const { return without_.scenario; }
   const Scenario& with() const { return with_.scenario; }

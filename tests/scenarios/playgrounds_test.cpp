@@ -57,7 +57,7 @@ TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in 
       {"play-network", "8e2b9ffd0393f443"},
       {"play-ap", "4818c2e836580069"},
       {"play-saga", "5156c50ae184809f"},
-      {"play-logical-clocks", "0db771d414d636cb"},
+      {"play-logical-clocks", "ac6277cee4696da2"},
       {"play-raft", "96f549bc866c35e9"},
       {"play-quorums", "bf5ca33b701bbe5d"},
       {"play-gossip", "fb07916194efff66"},
@@ -86,13 +86,18 @@ TEST_CASE("playgrounds: a broken run becomes a challenge that has requests and n
   CHECK(made.value().challenge->solution.has_value());
 }
 
-TEST_CASE("playgrounds: a wrong control or suggestion is refused with its place") {
+TEST_CASE("playgrounds: a wrong control, suggestion, goal or remedy is refused with its place") {
   for (const auto& [playground, place] : {
            std::pair{R"({"controls": [{"name": "laese"}]})", "controls[0].name"},
            {R"({"controls": [{"name": "lease", "values": ["long"]}]})", "controls[0].values[0]"},
            {R"({"suggestions": [{"title": "Nothing"}]})", "suggestions[0]"},
            {R"({"suggestions": [{"title": "A", "strike": "crash"}]})", "suggestions[0]"},
            {R"({"suggestions": [{"title": "A", "then": [{"crash": "carol"}]}]})", "then[0].crash"},
+           {R"({"goals": [{"title": "A", "confirmation": "B"}]})", "goals[0]"},
+           {R"({"goals": [{"title": "A", "confirmation": "B", "status": "prevented"}]})",
+            "goals[0].status"},
+           {R"({"remedy": {"name": "A"}})", "remedy"},
+           {R"({"remedy": {"name": "A", "with": {"fenzing": "token"}}})", "remedy.with.fenzing"},
        }) {
     const Result<Scenario> scenario =
         parse_scenario(std::string(R"({"netsplit": 2, "protocol": "lease_lock", "until": "9s",

@@ -110,6 +110,21 @@ TEST_CASE("released files: a trace has an event of each kind as it was") {
   CHECK(count == 20);
 }
 
+TEST_CASE("released files: links to playgrounds reproduce their runs, despite retuning") {
+  std::istringstream lines(released("playground_links.txt"));
+  int count = 0;
+  for (std::string text; lines >> text; ++count) {
+    const Result<ShareLink> link = decode_share_link(text);
+    REQUIRE_MESSAGE(link.ok(), link.error());
+    const Scenario& scenario = link.value().scenario;
+    CAPTURE(scenario.id);
+    CHECK(compare_with_link(link.value(), *run_of(scenario).session).outcome ==
+          Reproduction::reproduced);
+    CHECK(scenario.playground->goals.size() >= 2);
+  }
+  CHECK(count == 13);
+}
+
 TEST_CASE("released files: links open, and their runs are the same") {
   std::istringstream lines(released("links.txt"));
   std::map<std::string, ShareLink> links;

@@ -117,10 +117,10 @@ TEST_CASE("lesson stage: a lesson may rename a message and its field, and the la
 }
 
 TEST_CASE("lesson stage: a loss is marked in its own step, and not after its fault is over") {
-  CHECK(Lesson(*find_scenario("idem-naive-retry"), 2).draws("Placed lost"));
-  CHECK_FALSE(Lesson(*find_scenario("idem-naive-retry"), 3).draws("Placed lost"));
-  CHECK(Lesson(*find_scenario("partition-basics"), 3).draws("Heartbeat lost"));
-  CHECK_FALSE(Lesson(*find_scenario("partition-basics"), 4).draws("Heartbeat lost"));
+  CHECK(Lesson(*find_scenario("idem-naive-retry"), 2).draws("lost: Placed"));
+  CHECK_FALSE(Lesson(*find_scenario("idem-naive-retry"), 3).draws("lost: Placed"));
+  CHECK(Lesson(*find_scenario("partition-basics"), 3).draws("lost: Heartbeat"));
+  CHECK_FALSE(Lesson(*find_scenario("partition-basics"), 4).draws("lost: Heartbeat"));
 }
 
 TEST_CASE("lesson stage: servers that only a client connects are behind a wall") {

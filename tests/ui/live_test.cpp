@@ -149,6 +149,7 @@ TEST_CASE("playgrounds: a violation pauses the run, which can be rewound or cont
   const std::int64_t fault_us = time_of(window);
   REQUIRE(window.press("suggestion.0"));
   REQUIRE(within(window, 10, is_at_violation));
+  window.app->command("lab");
   const std::int64_t violation_us = time_of(window);
   play_for(window, 2);
   CHECK(time_of(window) == violation_us);
@@ -258,6 +259,7 @@ TEST_CASE("feed: a change of state stays in the feed while its fault lasts") {
 TEST_CASE("feed: a line leads to its moment") {
   Harness window(1366, 768);
   open(window, "play-gossip");
+  window.app->command("lab");
   window.app->command("crash_node:n4");
   const std::int64_t crash_us = time_of(window);
   play_for(window, 5);

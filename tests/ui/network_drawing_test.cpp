@@ -134,11 +134,11 @@ TEST_CASE("drawing: a lost message is marked where it was lost, also after a see
                        static_cast<double>(message.due_us - message.sent_us);
   CHECK(std::abs(recent_losses(stage.workspace).at(0).part - flown) < 0.1);
   stage.draw_at(seconds(6));
-  CHECK(stage.text("Acquire lost") == nullptr);
+  CHECK(stage.text("lost: Acquire") == nullptr);
   stage.draw_at(seconds(1));
-  CHECK(stage.text("Acquire lost") != nullptr);
+  CHECK(stage.text("lost: Acquire") != nullptr);
   stage.draw_at(540'000);
-  CHECK(stage.text("Acquire lost") == nullptr);
+  CHECK(stage.text("lost: Acquire") == nullptr);
 }
 
 TEST_CASE("drawing: a message for a node that is down is lost at that node") {

@@ -77,6 +77,11 @@ std::set<std::string> lesson_keys(const Scenario& scenario) {
   for (const Knob& knob : playground.knobs) add("control." + knob.name, knob.label);
   for (std::size_t i = 0; i < playground.suggestions.size(); ++i)
     add("suggestion." + std::to_string(i + 1), playground.suggestions[i].title);
+  for (std::size_t i = 0; i < playground.goals.size(); ++i) {
+    add("goal." + std::to_string(i + 1), playground.goals[i].title);
+    add("goal." + std::to_string(i + 1) + ".confirmation", playground.goals[i].confirmation);
+  }
+  if (playground.remedy) add("remedy", playground.remedy->name);
   if (playground.exercise) {
     add("prompt.title", playground.exercise->prompt.title);
     add("prompt.text", playground.exercise->prompt.text);

@@ -92,7 +92,7 @@ Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event&
     return supplied(session.protocol().messages[one.label].name);
   };
   if (event.kind == EventKind::lost) {
-    return phrase("{} from {} to {} is lost",
+    return phrase("The message {} from {} to {} is lost",
                   {type_of(event), session.node_name(event.node), session.node_name(event.peer)});
   }
   if (cause != nullptr && (event.kind == EventKind::network || event.kind == EventKind::clock)) {
@@ -103,7 +103,7 @@ Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event&
     for (EventIndex at = event.index; at >= trace.first() && trace[at].step == event.step; --at) {
       if (trace[at].kind != EventKind::deliver) continue;
       return phrase(
-          "{}; {} responded with {}",
+          "{}; {} sent the response {}",
           {event_phrase(session, event), session.node_name(trace[at].peer), type_of(trace[at])});
     }
   }

@@ -92,8 +92,10 @@ void RunViews::compute(const Timeline& timeline, const std::vector<std::string>&
   add_reader_plots(timeline.session(), timeline.trace(), plotted_, shown_);
   reader_plot_count_ = shown_.all.size() - declared;
   series_.assign(shown_.all.size(), {});
+  titles_.clear();
   for (std::size_t i = 0; i < shown_.all.size(); ++i) {
     const viz::DataView& view = shown_.all[i];
+    titles_.push_back(view.title);
     if (view.kind != viz::Kind::plot) continue;
     for (const viz::Row& row : view.rows) series_[i].emplace_back(view.title, row.label);
   }
@@ -124,6 +126,12 @@ void RunViews::close_plot(std::size_t view) {
   const std::string& key = series_[view].front().first;
   std::erase_if(plotted_, [&](const PlottedValue& value) { return value.plot_key() == key; });
   plotted_changed_ = true;
+}
+
+std::optional<std::size_t> RunViews::index_of(std::string_view title) const {
+  const auto found = std::find(titles_.begin(), titles_.end(), title);
+  if (found == titles_.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - titles_.begin());
 }
 
 bool RunViews::is_leader(NodeId node) const {

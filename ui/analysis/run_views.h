@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <tuple>
@@ -32,6 +33,8 @@ class RunViews {
 
   const viz::Views& shown() const { return shown_; }
   bool empty() const { return shown_.all.empty(); }
+  // Where the view with this English title is in shown().all.
+  std::optional<std::size_t> index_of(std::string_view title) const;
   bool is_leader(NodeId node) const;
   // What the protocol wants drawn in the node; null if it leaves that to the window.
   const viz::Cell* state_of(NodeId node) const;
@@ -68,12 +71,18 @@ class RunViews {
   std::vector<FaultSpan> faults_;
   std::size_t inputs_seen_ = 0;
   viz::Views shown_;
+  std::vector<std::string> titles_;  // of shown_.all, in English
   std::vector<Row> initial_states_;  // for the state tables
   PlotHistory history_;
   bool catching_up_ = false;
   std::tuple<std::uint64_t, BranchId, std::size_t> run_{0, -1, 0};  // generation, branch, inputs
   std::tuple<std::uint64_t, int, bool> moment_{0, -1, false};       // step, language, translations
 };
+
+// The mark reports a violation, or a violation that was prevented.
+inline bool is_verdict(const viz::Mark& mark) {
+  return mark.status == viz::Status::good || mark.status == viz::Status::bad;
+}
 
 // Every text of the views that a translation could replace.
 std::vector<std::string*> texts_of(viz::Views& views);

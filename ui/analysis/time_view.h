@@ -20,13 +20,14 @@ enum class Axis : std::uint8_t { real, logical };
 struct Place {
   Time us = 0;
   std::int32_t tick = 0;
+  Time wall_us = 0;  // as the node's wall clock showed it
   double on(Axis axis) const {
     return axis == Axis::real ? static_cast<double>(us) : static_cast<double>(tick) / 2;
   }
 };
 
 struct TimeView {
-  static constexpr double narrowest = 4;  // microseconds, or Lamport numbers
+  static constexpr double narrowest = 4;      // microseconds, or Lamport numbers
   static constexpr double zoom_notch = 0.84;  // the factor of one key press or notch of the wheel
 
   Axis axis = Axis::real;

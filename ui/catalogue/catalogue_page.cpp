@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "ui/panels/playground_cards.h"
+#include "ui/panels/playground_picture.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {
@@ -35,7 +35,8 @@ float tile_height(const CatalogueTile& tile, float width) {
 
 void tile_badge(ImDrawList* list, const CatalogueTile& tile, const Rect& rect) {
   if (tile.playground != nullptr) {
-    draw_playground_sketch(*tile.playground, {rect.x, rect.center().y - px(39), px(108), px(72)});
+    draw_playground_thumbnail(*tile.playground,
+                              {rect.x + px(3), rect.center().y - px(34), px(104), px(68)});
     return;
   }
   const Palette& p = palette();

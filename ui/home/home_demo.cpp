@@ -82,7 +82,7 @@ void HomeDemo::buttons(Workspace& window, const Rect& row) {
   const float others = row.h + button_width(open) + px(12);
   const float width = std::min(px(200), row.w - others);
   const Rect first{std::round(row.center().x - (width + others) / 2), row.y, width, row.h};
-  if (suggestion_button(run_, window.controls, 0, first)) take_suggestion(run_, 0);
+  if (suggestion_button(run_, window.controls, 0, first, true)) take_suggestion(run_, 0);
   const Rect second{first.right() + px(8), row.y, row.h, row.h};
   if (button(window.controls, "home.play", second, play)) run_.play(!run_.playing);
   if (button(window.controls, "home.open",

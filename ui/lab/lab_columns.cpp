@@ -150,13 +150,10 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
 void phone_overview(Workspace& workspace, Column& column) {
   if (workspace.scenario.playground && workspace.scenario.lesson.empty()) {
     status_line(workspace, column);
-    // The first suggestion and the first controls fit on the screen without scrolling.
-    const std::size_t leading = is_paused_at_violation(workspace) ? 0 : 1;
-    latest_feed_line(workspace, column.take(px(leading > 0 ? 28 : 4)));
-    suggestion_rows(workspace, column, 0, leading);
+    column.skip(8);
+    suggestion_rows(workspace, column, true);
     knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
     generator_rows(workspace, column);
-    suggestion_rows(workspace, column, leading, SIZE_MAX);
     column.skip(8);
     linked_feed(workspace, column);
     playground_summary(workspace, column);

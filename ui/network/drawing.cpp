@@ -4,6 +4,7 @@
 
 #include "core/scenario/highlights.h"
 #include "ui/network/drawing.h"
+#include "ui/toolkit/cells.h"
 #include "ui/toolkit/symbols.h"
 
 namespace netsplit::ui {
@@ -40,17 +41,19 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   draw_islands(scene);
   draw_lesson_marks(scene);
   draw_links(scene);
-  draw_rings(scene);
-  draw_plates(scene);
+  if (!shows_clock_faces(scene)) {
+    draw_rings(scene);
+    draw_plates(scene);
+  }
+  draw_effects(scene);
   draw_losses(scene);
   draw_messages(scene);
   draw_nodes(scene);
   draw_inboxes(scene);
   draw_island_captions(scene);
-  draw_violation_reason(scene);
+  if (!draw_latest_mark(scene) && !is_calm) draw_violation_reason(scene);
   draw_loss_labels(scene);
   draw_message_labels(scene);
-  draw_effects(scene);
 }
 
 Surface NetworkDrawing::surface_of(std::size_t index) const {
@@ -220,6 +223,7 @@ void NetworkDrawing::draw_nodes(const Scene& scene) {
     }
     surface_ = surface_.dimmed(false);
   };
+  if (shows_clock_faces(scene)) return draw_each(&NetworkDrawing::draw_clock_face);
   draw_each(&NetworkDrawing::draw_node);
   draw_violation_marks(scene);
   draw_each(&NetworkDrawing::draw_captions);
@@ -250,6 +254,8 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
   }
   symbols::node(surface_, node.shape, node.condition, c, r, px(r > px(20) ? 2 : 1.4f));
   if (is_filled(scene, index)) symbols::leader(surface_, node.shape, c, r);
+  if (scene.views.shown().own_logical_clocks && node.condition == Condition::up)
+    surface_.outline(symbols::outline(node.shape, c, r), cells::node_color(index), px(2.6f));
   tint_by_state(scene, index);
   draw_votes(scene, index);
   if (marked) {

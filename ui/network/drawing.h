@@ -43,6 +43,13 @@ class NetworkDrawing {
   bool bare = false;       // a window's stage without tools, hints or a narration line
   bool dims_rest = false;  // dims whatever the lesson's step does not highlight
   bool large = false;      // text of 16 px or more and larger nodes, as far as there is room
+  // For playgrounds: uses all of a wide region, and labels one message of each type.
+  bool is_calm = false;
+  // The clock whose hand the user is dragging.
+  struct TurnedClock {
+    NodeId node;
+    Time by_us = 0;
+  } turned_clock;
 
   // Finds a place for everything inside `rect`, in `places`, which is the scene's own. True when
   // the nodes have been placed anew.
@@ -177,6 +184,9 @@ class NetworkDrawing {
   float below_node(const Scene& scene, std::size_t index) const;
   void draw_inboxes(const Scene& scene);
 
+  // drawing_clocks.cpp
+  void draw_clock_face(const Scene& scene, std::size_t index);
+
   // drawing_messages.cpp
   void draw_messages(const Scene& scene);
   ImVec2 loss_place(const Scene& scene, const LostMessage& loss) const;
@@ -195,6 +205,7 @@ class NetworkDrawing {
   static bool has_violation_mark(const Scene& scene, std::size_t index);
   void draw_violation_marks(const Scene& scene);
   void draw_violation_reason(const Scene& scene);
+  bool draw_latest_mark(const Scene& scene);
 
   // drawing_zones.cpp
   void draw_zones(const Scene& scene);
@@ -236,6 +247,10 @@ class NetworkDrawing {
   std::vector<Rect> taken_;     // by nodes and labels, so that the next label keeps clear
   std::unordered_map<MessageId, std::int8_t> label_side_;
 };
+
+// A stage whose diagram places events by wall clocks draws its nodes as clock faces.
+bool shows_clock_faces(const Scene& scene);
+inline constexpr Time clock_turn_us = seconds(12);
 
 // "1 % fast", "120 ppm slow", "runs right".
 std::string drift_text(std::int64_t ppm);

@@ -112,7 +112,8 @@ void NetworkDrawing::draw_badges(const Scene& scene, std::size_t index) {
   const bool small = scene.network.node_radius < px(worded_radius_css);
   const Badges badges = badges_of(scene, index);
   if (badges.token.w > 0)
-    symbols::token(surface_, badges.token.center(), std::to_string(node.token->number), small);
+    symbols::token(surface_, badges.token.center(), std::to_string(node.token->number), small,
+                   scene.stage.are_tokens_checked);
   if (badges.epoch.w > 0)
     symbols::epoch(surface_, badges.epoch.center(), node.epoch->number, small, tiny);
   if (badges.lock.w > 0) symbols::lock(surface_, badges.lock.center(), node.lock->held, small);
@@ -269,8 +270,8 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
   if (!moment.detailed()) return;
   const bool by_hand = scene.manual();
   // In a live run, the inbox of a paused node soon overflows, and its length is what matters.
-  const bool is_live = scene.is_live() && !scene.stage.is_simplified;
-  const bool counts_only = is_live && scene.places.form == Form::narrow;
+  const bool is_live = scene.is_live() && !scene.stage.follows_lesson();
+  const bool counts_only = is_live && (is_calm || scene.places.form == Form::narrow);
   const std::size_t shown_max = counts_only ? 1 : is_live || moment.nodes.size() > 8 ? 2 : 5;
   const float row_h = px(scene.touch ? 34 : 23);
   std::vector<std::vector<InboxRow>> waiting(moment.nodes.size());
@@ -336,8 +337,9 @@ Rect NetworkDrawing::inbox_spot(const Scene& scene, std::size_t index, float wid
   const bool left = c.x < area_.center().x - px(20);
   const bool has_buttons_below =
       scene.places.form == Form::narrow && !scene.stage.is_simplified && scene.places.view.w <= 0;
-  const Rect bounds{whole_.x + px(8), whole_.y + px(62), whole_.w - px(16),
-                    whole_.h - px(has_buttons_below ? 124 : 70)};
+  const Rect below_tools{whole_.x + px(8), whole_.y + px(62), whole_.w - px(16),
+                         whole_.h - px(has_buttons_below ? 124 : 70)};
+  const Rect bounds = is_calm ? open_ : below_tools;
   const std::array<Rect, 6> spots{
       Rect{left ? c.x - r - width : c.x + r, c.y - height / 2, width, height},
       Rect{left ? c.x + r : c.x - r - width, c.y - height / 2, width, height},

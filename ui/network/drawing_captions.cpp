@@ -335,7 +335,8 @@ Rect NetworkDrawing::Caption::rect() const {
 void NetworkDrawing::place_captions(const Scene& scene, NetworkPlaces& places) {
   captions_.clear();
   places.words.clear();
-  if (!scene.moment.detailed() || scene.network.node_radius < px(16)) return;
+  if (!scene.moment.detailed() || scene.network.node_radius < px(16) || shows_clock_faces(scene))
+    return;
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i)
     captions_.push_back(caption_below(scene, i));
   for (std::size_t i = 0; i < captions_.size(); ++i) find_room(scene, i);

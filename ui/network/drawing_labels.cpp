@@ -125,10 +125,11 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
   const MessageView& message = scene.moment.messages[index];
   const MessageLabel& label = scene.moment.labels[index];
   const ImVec2 at = scene.network.messages[index].at;
-  const viz::Cell* stamp = stamp_on(scene, message);
+  const viz::Cell* stamp = shows_clock_faces(scene) ? nullptr : stamp_on(scene, message);
   const float stamp_room = stamp != nullptr ? stamp_width(*stamp) + px(4) : 0;
   // Fields cannot be read on a message that moves; they appear when the run is paused.
-  const bool is_brief = stamp != nullptr || (scene.is_live() && scene.playing && !chosen);
+  const bool is_brief =
+      stamp != nullptr || (scene.is_live() && (scene.playing || is_calm) && !chosen);
   const std::size_t most =
       is_brief ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
   const bool may_stand_off = chosen || scene.moment.nodes.size() <= few_nodes_max;
@@ -168,6 +169,7 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
                                  : nodes > few_nodes_max    ? 10
                                                             : labelled_messages_max;
   std::size_t labels = 0;
+  std::vector<std::uint16_t> labelled_kinds;
   // Dimmed messages get the room that the others leave.
   for (const bool dimmed : {false, true}) {
     for (std::size_t i = 0; i < moment.messages.size(); ++i) {
@@ -179,6 +181,10 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
                           gesture_.over.message == static_cast<std::int64_t>(i);
       const std::size_t copies = chosen ? 1 : labelled_copies(moment, i);
       if (copies == 0 || (dimmed && scene.stage.follows_lesson() && !scene.playing)) continue;
+      const bool is_repeated = std::find(labelled_kinds.begin(), labelled_kinds.end(),
+                                         message.kind) != labelled_kinds.end();
+      if (is_calm && is_repeated && !chosen && stamp_on(scene, message) == nullptr) continue;
+      labelled_kinds.push_back(message.kind);
       if (chosen || labels++ < labels_max) draw_message_label(scene, i, chosen, copies);
     }
   }
@@ -192,12 +198,12 @@ void NetworkDrawing::draw_loss_labels(const Scene& scene) {
     const LostMessage& loss = mark.first;
     if (labelled.size() == loss_labels_max) return;
     const auto alike = [&](const LostMessage* other) {
-      return other->from == loss.from && other->kind == loss.kind;
+      return (is_calm || other->from == loss.from) && other->kind == loss.kind;
     };
     if (std::any_of(labelled.begin(), labelled.end(), alike)) continue;
     if (scene.stage.follows_lesson() && focus_.dims(loss.from, loss.to, loss.kind)) continue;
-    const std::string text = message_name(scene.session().protocol().messages[loss.kind].name) +
-                             " " + std::string(t("lost"));
+    const std::string text =
+        t("lost: {}", {message_name(scene.session().protocol().messages[loss.kind].name)});
     const ImVec2 at = mark.second;
     std::int8_t side = 0;
     const auto rect = place_label(scene, at, label_size(text), false, side);

@@ -118,10 +118,14 @@ void NetworkDrawing::draw_island_captions(const Scene& scene) {
                           std::min(one_line, px(150))}) {
       const float h = draw::paragraph(nullptr, 0, 0, w, Type::caption, 0, caption);
       const float lowest = open_.bottom() - h;
+      const float middle = (low.y + high.y - h) / 2;
       for (const float y :
-           {std::min(high.y + px(5), lowest), low.y - h - px(5), low.y - h - px(20), lowest}) {
+           {std::min(high.y + px(5), lowest), low.y - h - px(5), low.y - h - px(20)}) {
         for (const float x : {(low.x + high.x - w) / 2, low.x, high.x - w, high.x - w - px(32)})
           put(x, y, w, h);
+      }
+      for (const float y : {middle, low.y}) {
+        for (const float x : {high.x + px(8), low.x - w - px(8)}) put(x, y, w, h);
       }
     }
     auto spot =

@@ -53,6 +53,8 @@ float radius_for_names(const Scene& scene) {
   return radius;
 }
 
+float clock_face_radius(const Rect& rect) { return std::min(rect.h * 0.18f, rect.w * 0.11f); }
+
 constexpr std::int32_t crowd_min = 12;   // more nodes than this say little below themselves
 constexpr std::int32_t several_min = 6;  // more than this need a phone's whole width
 constexpr float lane_css = 5;            // messages keep to the right of their link
@@ -130,6 +132,14 @@ Rect NetworkDrawing::area_within(const Scene& scene, const Rect& rect) const {
     const bool low = rect.h < px(300);  // its nodes are small
     top = px(many ? 24 : low ? 36 : 62) + head;
     bottom = many ? 24.f : logs ? 108.f : low ? 54.f : 84.f;
+    if (is_calm && !many) {
+      top = px(44);
+      bottom = 54;
+    }
+    if (shows_clock_faces(scene)) {
+      top = clock_face_radius(rect) + px(26);
+      bottom = clock_face_radius(rect) / px(1) + 42;
+    }
   } else if (magnification_ > 1) {
     // Tools and hints keep their size; only the room for a node and its caption grows.
     const float node_css = 60;
@@ -141,7 +151,10 @@ Rect NetworkDrawing::area_within(const Scene& scene, const Rect& rect) const {
   if (field) return crowd_area(scene, area);
   // A very wide region would stretch the picture until nothing stands together; but names and logs
   // need to stand apart, and beside others only the width has room for that.
-  const float aspect_max = head > 0 || narrow ? 3.2f : crowded || (logs && count > 6) ? 2.6f : 1.8f;
+  const float aspect_max = is_calm                          ? 3.6f
+                           : head > 0 || narrow             ? 3.2f
+                           : crowded || (logs && count > 6) ? 2.6f
+                                                            : 1.8f;
   // A low one has the more need of its width.
   const float widest = std::max(area.h * aspect_max, px(440));
   if (area.w > widest) {
@@ -159,8 +172,12 @@ float NetworkDrawing::magnification_for(const Scene& scene, const Rect& rect) co
   constexpr float full = 16.1f / 11;
   const auto nodes = static_cast<float>(scene.session().node_count());
   const float by_area = std::sqrt(rect.w * rect.h / nodes) / px(135);
-  return std::clamp(std::min({rect.w / px(340), rect.h / px(nodes <= 2 ? 220 : 320), by_area}), 1.f,
-                    full);
+  return std::clamp(std::min({rect.w / px(340),
+                              rect.h / px(nodes <= 2 ? 220
+                                          : is_calm  ? 275
+                                                     : 320),
+                              by_area}),
+                    1.f, full);
 }
 
 // A field is as large as it can be clear of its legend: on a phone above it, else so far beside it
@@ -254,6 +271,7 @@ bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces
     if (corner.w > 0 || head > 0) make_room_at_top(scene);
     keep_apart();
   }
+  if (shows_clock_faces(scene)) places.node_radius = clock_face_radius(rect);
   // Where one name has no room inside, those of its shape all stand below; of small nodes, on whose
   // names a lock would lie too, all do.
   const bool small = places.node_radius < px(worded_radius_css);

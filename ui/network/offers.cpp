@@ -27,6 +27,10 @@ std::vector<Input> faults_of_node(const Session& session, NodeId node,
   if (condition == Condition::absent) return inputs;
   const auto add = [&](Action action) { inputs.push_back(on_nodes(action, 0, {node})); };
   const bool is_down = condition == Condition::down;
+  if (allows_fault(allowed, Action::clock_step)) {
+    add(Action::clock_step);
+    inputs.back().duration_us = -seconds(2);
+  }
   if (condition == Condition::up && allows_fault(allowed, Action::pause)) add(Action::pause);
   if (condition == Condition::paused) add(Action::resume);
   if (!is_down && allows_fault(allowed, Action::crash)) add(Action::crash);

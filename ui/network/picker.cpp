@@ -1,5 +1,7 @@
 #include "ui/network/picker.h"
 
+#include <algorithm>
+#include <cmath>
 #include <optional>
 #include <utility>
 
@@ -22,7 +24,38 @@ void mark_hovered_target(const Scene& scene, const NetworkDrawing& network,
   }
 }
 
+float angle_around(ImVec2 center, ImVec2 point) {
+  return std::atan2(point.y - center.y, point.x - center.x);
+}
+
+NodeId clock_at(const Scene& scene, const Offers& offers, ImVec2 point) {
+  if (!shows_clock_faces(scene)) return nobody;
+  for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
+    if (length(scene.network.nodes[i] - point) > scene.network.node_radius + px(6)) continue;
+    const std::vector<Input> inputs = offers.on({ToolTarget::node, i});
+    const auto is_step = [](const Input& input) { return input.action == Action::clock_step; };
+    if (std::any_of(inputs.begin(), inputs.end(), is_step)) return {static_cast<std::int32_t>(i)};
+  }
+  return nobody;
+}
+
+std::vector<Input> clock_step_of(const NetworkDrawing::TurnedClock& turned) {
+  constexpr Time notch_us = milliseconds(100);
+  Input step = on_nodes(Action::clock_step, 0, {turned.node});
+  step.duration_us = std::llround(static_cast<double>(turned.by_us) / notch_us) * notch_us;
+  return step.duration_us == 0 ? std::vector<Input>() : std::vector{step};
+}
+
 }  // namespace
+
+void NetworkPicker::turn_clock(Scene& scene) {
+  scene.is_held = true;
+  if (!ImGui::IsMousePosValid()) return;
+  const ImVec2 center = scene.network.nodes[static_cast<std::size_t>(turned_.node.value)];
+  const float angle = angle_around(center, ImGui::GetIO().MousePos);
+  const float change = std::remainder(angle - std::exchange(turned_angle_, angle), 2 * pi);
+  turned_.by_us += static_cast<Time>(change / (2 * pi) * static_cast<float>(clock_turn_us));
+}
 
 std::vector<Input> NetworkPicker::follow_pointer(Scene& scene, const NetworkDrawing& network,
                                                  const Rect& rect, const Offers& offers) {
@@ -36,15 +69,24 @@ std::vector<Input> NetworkPicker::follow_pointer(Scene& scene, const NetworkDraw
     row_.aim_at_pointer(scene, network, offers);
   }
   if (press_ == Press::click && is_dragged_from(scene, pressed_at_)) {
-    press_ = Press::stroke;
+    turned_ = {clock_at(scene, offers, pressed_at_), 0};
+    press_ = turned_.node == nobody ? Press::stroke : Press::turn;
+    if (press_ == Press::turn) {
+      const auto node = static_cast<std::size_t>(turned_.node.value);
+      turned_angle_ = angle_around(scene.network.nodes[node], pressed_at_);
+    }
     row_.close(scene);
   }
   if (ImGui::IsItemActive()) {
+    if (press_ == Press::turn) turn_clock(scene);
     if (press_ == Press::stroke) draw_stroke(scene, network, offers, pressed_at_);
     return {};
   }
   const Press ended = std::exchange(press_, Press::none);
+  const NetworkDrawing::TurnedClock turned = std::exchange(turned_, {});
+  if (ended == Press::turn) scene.is_held = false;
   if (ImGui::IsItemDeactivated()) {
+    if (ended == Press::turn) return clock_step_of(turned);
     if (ended == Press::stroke) return stroke_inputs(scene, network, offers, pressed_at_);
     if (ended == Press::click) row_.open(scene);
   } else if (ImGui::IsItemHovered()) {

@@ -18,14 +18,20 @@ class NetworkPicker {
   // Requires: `network` has just drawn the scene into `rect` of the current region.
   std::vector<Input> frame(Scene& scene, Controls& controls, const NetworkDrawing& network,
                            const Rect& rect, const Offers& offers);
+  // A drag that begins on a clock face turns its hand, if a clock step is offered on that node.
+  const NetworkDrawing::TurnedClock& turned_clock() const { return turned_; }
 
  private:
-  enum class Press : std::uint8_t { none, click, stroke };
+  enum class Press : std::uint8_t { none, click, stroke, turn };
 
   std::vector<Input> follow_pointer(Scene& scene, const NetworkDrawing& network, const Rect& rect,
                                     const Offers& offers);
 
+  void turn_clock(Scene& scene);
+
   OfferRow row_;
+  NetworkDrawing::TurnedClock turned_;
+  float turned_angle_ = 0;  // of the pointer, in the last frame
   Press press_ = Press::none;
   ImVec2 pressed_at_{0, 0};
 };

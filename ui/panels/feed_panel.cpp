@@ -17,6 +17,8 @@ std::string feed_time_text(const Scene& scene, Time at_us) {
   return clock_text(at_us, scene.scenario.speed_ppm < 1'000'000 && at_us < minutes(1) ? 2 : 0);
 }
 
+}  // namespace
+
 // A sentence that begins with a node's name keeps the spelling of that name.
 std::string feed_text(const Scene& scene, const FeedEntry& entry) {
   std::string text = translated(entry.sentence);
@@ -24,8 +26,6 @@ std::string feed_text(const Scene& scene, const FeedEntry& entry) {
   const std::string first_word = text.substr(0, text.find_first_of(" ':"));
   return scene.session().find_node(first_word) == nobody ? capitalized(text) : text;
 }
-
-}  // namespace
 
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
   std::vector<FeedEntry> entries = scene.feed.latest(*scene.timeline, count);
@@ -44,6 +44,17 @@ std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
     entries.push_back(
         {FeedEntry::Kind::violation, state.first_step, state.first_us,
          state.witness.why.empty() ? supplied(state.sentence) : state.witness.why_phrase()});
+  }
+  // A property reports only its first violation; the views' marks report the later ones.
+  const Trace& trace = scene.timeline->trace();
+  for (const viz::Mark& mark : scene.views.shown().marks) {
+    if (mark.status != viz::Status::bad || !scene.is_live() || mark.event < trace.first()) continue;
+    const Event& event = trace[mark.event];
+    const auto is_listed = [&](const FeedEntry& entry) {
+      return entry.kind == FeedEntry::Kind::violation && entry.step == event.step;
+    };
+    if (std::none_of(entries.begin(), entries.end(), is_listed))
+      entries.push_back({FeedEntry::Kind::violation, event.step, event.at_us, mark.sentence});
   }
   std::stable_sort(entries.begin(), entries.end(),
                    [](const FeedEntry& a, const FeedEntry& b) { return a.step < b.step; });

@@ -25,15 +25,19 @@ std::string generator_tip(Action generator) {
           : phrase("Random faults from the fault model are injected, one at a time."));
 }
 
-void generator_control(RunDocument& document, Action generator, const Rect& head,
-                       const Rect& rest) {
-  const std::string name(enumerator_name_of(generator));
-  const Rate rate = rate_at_cursor(document, generator);
-  const bool pressed = switch_control(document.controls, name, head, rate.is_on(),
+void generator_switch(RunDocument& document, Action generator, const Rect& rect) {
+  const bool is_on = rate_at_cursor(document, generator).is_on();
+  const bool pressed = switch_control(document.controls, enumerator_name_of(generator), rect, is_on,
                                       action_word(generator), can_generate(document, generator));
   if (can_generate(document, generator)) tip(generator_tip(generator));
-  if (pressed)
-    return set_rate(document, generator, rate.is_on() ? Rate{} : default_rate(document, generator));
+  if (pressed) set_rate(document, generator, is_on ? Rate{} : default_rate(document, generator));
+}
+
+void generator_control(RunDocument& document, Action generator, const Rect& head,
+                       const Rect& rest) {
+  generator_switch(document, generator, head);
+  const std::string name(enumerator_name_of(generator));
+  const Rate rate = rate_at_cursor(document, generator);
   if (!rate.is_on() || !can_generate(document, generator)) return;
   const std::vector<Rate> rates = offered_rates(document, generator);
   const auto position =
@@ -64,39 +68,33 @@ void generator_rows(RunDocument& document, Column& column) {
   }
 }
 
-bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index,
-                       const Rect& rect) {
-  const Palette& p = palette();
-  const bool waits = run.live.waiting == index;
-  const Touch touch = touch_area(controls, "suggestion." + std::to_string(index), rect);
-  const Surface surface = ImGui::GetWindowDrawList();
-  const bool is_first = index == 0 && !waits;
-  const ImU32 fill = is_first ? mix(p.orange, p.text, touch.hovered ? 0.2f : 0)
-                              : mix(p.panel, p.orange, touch.hovered ? 0.16f : 0.05f);
-  draw::card(surface, rect, with_alpha(p.orange, is_first ? 1 : 0.6f), fill, px(8));
-  const std::string label = suggestion_label(run, index);
-  controls.describe("suggestion." + std::to_string(index), label, {}, waits);
-  const float room = rect.w - px(16);
-  const Type type = draw::text_width(Type::strong, label) <= room ? Type::strong : Type::small;
-  draw::text_in(surface, {rect.x + px(8), rect.y, room, rect.h}, type,
-                is_first ? p.on_fill : p.text, label, Align::center);
-  return touch.pressed;
+void chaos_switch(RunDocument& document, Column& column) {
+  const Rect row = column.take(control_row_height(document));
+  generator_switch(document, Action::chaos, row);
 }
 
-void suggestion_rows(RunDocument& document, Column& column, std::size_t first, std::size_t last) {
+bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect,
+                       bool is_loud) {
+  const bool waits = run.live.waiting == index;
+  const std::string label = suggestion_label(run, index);
+  ButtonLook look{.label = label, .loud = is_loud && !waits, .on = waits};
+  if (button_width(look) > rect.w) look.type = Type::small;
+  return button(controls, "suggestion." + std::to_string(index), rect, look);
+}
+
+void suggestion_rows(RunDocument& document, Column& column, bool is_first_loud) {
   const std::optional<Playground>& playground = document.scenario.playground;
-  for (std::size_t i = first; playground && i < std::min(last, playground->suggestions.size());
-       ++i) {
-    if (suggestion_button(document, document.controls, i,
-                          column.take(control_row_height(document))))
+  for (std::size_t i = 0; playground && i < playground->suggestions.size(); ++i) {
+    const Rect row = column.take(control_row_height(document));
+    if (suggestion_button(document, document.controls, i, row, is_first_loud && i == 0))
       take_suggestion(document, i);
-    column.skip(6);
+    column.skip(5);
   }
 }
 
 void suggestions_panel(RunDocument& document, Column& column) {
   if (!document.scenario.playground) return;
-  suggestion_rows(document, column, 0, SIZE_MAX);
+  suggestion_rows(document, column, true);
   column.skip(8);
 }
 

@@ -124,6 +124,7 @@ struct FeedLine {
   std::uint64_t step = 0;
   std::string time, text;
 };
+std::string feed_text(const Scene& scene, const FeedEntry& entry);
 // The latest entries up to the cursor, newest first.
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count);
 // The latest entry alone, for a phone. A violation is left to the status line.
@@ -137,9 +138,10 @@ float control_row_height(const Scene& scene);
 void knob_rows(RunDocument& document, Column& column, const std::vector<Knob>& knobs);
 float generators_height(const Scene& scene);
 void generator_rows(RunDocument& document, Column& column);
-bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect);
-// The suggestions from index `first` up to, but not including, `last`.
-void suggestion_rows(RunDocument& document, Column& column, std::size_t first, std::size_t last);
+void chaos_switch(RunDocument& document, Column& column);
+bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect,
+                       bool is_loud);
+void suggestion_rows(RunDocument& document, Column& column, bool is_first_loud);
 void suggestions_panel(RunDocument& document, Column& column);
 
 void inspector_panel(Workspace& workspace, Column& column);

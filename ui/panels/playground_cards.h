@@ -1,4 +1,4 @@
-// The playgrounds as a grid of cards, each with a sketch of its network and a first thing to try.
+// The playgrounds as a grid of cards, each with a picture of its idea and a first thing to try.
 #pragma once
 
 #include <string>
@@ -9,8 +9,5 @@ namespace netsplit::ui {
 
 // Returns the command that opens the playground that the user chose, or "".
 [[nodiscard]] std::string playground_cards(Workspace& workspace, Column& column);
-
-// Requires: `playground` is an element of playgrounds().
-void draw_playground_sketch(const Scenario& playground, const Rect& rect);
 
 }  // namespace netsplit::ui

@@ -49,14 +49,8 @@ RunStatus run_status(const Scene& scene) {
   std::uint64_t violations = 0;
   bool is_withheld = false;
   bool is_undecided = false;
-  std::string unclaimed;
   for (std::size_t i = 0; i < now.size(); ++i) {
-    if (!is_watched(scene.scenario, now[i])) {
-      if (now[i].standing != PropertyStatus::violated || !scene.scenario.playground) continue;
-      ++violations;
-      unclaimed += (unclaimed.empty() ? "" : ", ") + translated_name(now[i].name);
-      continue;
-    }
+    if (!is_watched(scene.scenario, now[i])) continue;
     if (scene.withheld.covers(i, now[i])) {
       is_withheld = true;
     } else if (now[i].standing == PropertyStatus::violated) {
@@ -78,13 +72,6 @@ RunStatus run_status(const Scene& scene) {
   }
   if (is_withheld) return {Icon::question, p.muted, std::string(t("predict first")), {}, {}};
   if (coming) return {Icon::warning, p.orange, std::string(t("A violation follows")), {}, coming};
-  if (!unclaimed.empty()) {
-    return {Icon::check,
-            p.green,
-            std::string(t("The guarantees hold so far")),
-            t("This design does not guarantee {}, which is violated.", {unclaimed}),
-            {}};
-  }
   if (now.empty()) return {Icon::question, p.muted, std::string(t("No properties")), {}, {}};
   return status_without_violation(scene, scene.over() && !is_undecided);
 }

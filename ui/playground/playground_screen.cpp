@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <span>
 #include <utility>
 
 #include "core/library/course.h"
@@ -11,6 +10,7 @@
 #include "ui/lesson/lesson_text.h"
 #include "ui/panels/panels.h"
 #include "ui/playground/closing_controls.h"
+#include "ui/playground/story_panel.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/knobs.h"
@@ -72,32 +72,6 @@ std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Colu
   return challenge.empty() ? command : challenge;
 }
 
-// A phone shows the status and the first suggestion before any text, so that they need no
-// scrolling.
-void draw_free_controls(Workspace& workspace, Column& column, bool compact) {
-  const Zoom zoom(compact ? 1 : 1.1f);
-  const auto summary = [&] {
-    if (workspace.scenario.summary.empty()) return;
-    column.paragraph(Type::body, palette().text,
-                     translated(workspace.scenario, workspace.scenario.summary));
-    column.skip(10);
-  };
-  if (!compact) summary();
-  status_line(workspace, column);
-  column.skip(8);
-  const std::size_t leading = compact ? 1 : SIZE_MAX;
-  suggestion_rows(workspace, column, 0, leading);
-  if (compact) latest_feed_line(workspace, column.take(px(28)));
-  knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
-  generator_rows(workspace, column);
-  suggestion_rows(workspace, column, leading, SIZE_MAX);
-  column.skip(8);
-  if (compact) summary();
-  if (const auto step = feed_panel(workspace, workspace.controls, column, 5))
-    workspace.seek_step(*step);
-  carried_code_panel(workspace, column);
-}
-
 void write_exercise(JsonBuilder& out, const Scene& scene, const ExerciseState& state) {
   const ClosingStagePage page = closing_stage_page(scene, state);
   const std::string& answer = scene.scenario.playground->exercise->answer;
@@ -137,7 +111,10 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   workspace.editing = workspace.details_open = workspace.legend.open = false;
   workspace.tool = Tool::select;
   (void)workspace.compare_with("off");
-  if (!workspace.has_exercise()) return workspace.refresh();
+  if (!workspace.has_exercise()) {
+    workspace.stage.is_simplified = true;
+    return workspace.refresh();
+  }
   exercise_.emplace();
   workspace.stage = {.is_simplified = true, .subject = StageSubject::exercise};
   workspace.guide = {};
@@ -148,13 +125,21 @@ void PlaygroundScreen::enter(Workspace& workspace) {
 
 void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
   Screen::advance(workspace, dt_s);
-  if (exercise_) follow_closing_stage(workspace, *exercise_);
+  if (exercise_) return follow_closing_stage(workspace, *exercise_);
+  story_.follow(workspace);
+  // On a phone the outcomes take the network's place, so they last only until the run continues.
+  const Outcomes* outcomes = story_.outcomes(workspace);
+  if (outcomes != nullptr && workspace.places.form == Form::narrow && workspace.playing &&
+      workspace.timeline->cursor_us() >
+          outcomes->trial.to_us + playback_second_us(workspace.scenario))
+    story_.close_outcomes();
 }
 
 std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::string_view name,
                                                 std::string_view argument) {
   if (name == "lesson_restart")
     return restart_closing_stage(workspace, workspace.timeline->setup());
+  if (name == "replay" && !exercise_) return story_.replay(workspace);
   if (!exercise_) return std::nullopt;
   if (name == "parameter") return restart_with_parameter(workspace, argument);
   if (name == "lesson_next" || name == "lesson_previous") {
@@ -188,7 +173,7 @@ void PlaygroundScreen::share(Workspace& workspace) {
 }
 
 void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
-  if (!exercise_) return;
+  if (!exercise_) return write_story(out, workspace, story_);
   out.key("page").number(0).key("last_page").number(0).key("moving").flag(false);
   write_lesson(out, workspace, [&] {
     write_lesson_page(out, workspace, action_after_exercise(workspace, *exercise_));
@@ -206,15 +191,14 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, 
   if (exercise_)
     command = draw_exercise(workspace, *exercise_, column, compact);
   else
-    draw_free_controls(workspace, column, compact);
+    command = draw_story_panel(workspace, story_, column, compact);
   ImGui::SetCursorScreenPos({rect.x, column.y()});
   ImGui::Dummy({1, 1});
   end_region();
   return command;
 }
 
-std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& rect,
-                                             bool has_track) const {
+std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& rect) const {
   begin_region("playground transport", rect, palette().ground);
   const bool compact = workspace.places.form == Form::narrow;
   Rect place{rect.x + px(8), rect.y, 0, rect.h - px(workspace.touch || compact ? 0 : 8)};
@@ -232,7 +216,7 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
       {.icon = workspace.playing ? Icon::pause : Icon::play,
        .label = workspace.playing ? "" : resume,
        .tip = workspace.playing ? t("Stop playback") : "",
-       .loud = !workspace.playing},
+       .loud = !workspace.playing && exercise_},
       "toggle_play");
   add("guide.restart",
       {.icon = Icon::restart,
@@ -246,7 +230,7 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
     const ButtonLook look{.icon = Icon::question, .label = reveal.label, .plain = true};
     place.x = rect.right() - px(4) - button_width(look) * large_type;
     add(reveal.name, look, reveal.command);
-  } else if (has_track) {
+  } else {
     const Time known_us =
         std::max({workspace.timeline->head().now_us(), workspace.timeline->cursor_us(), Time{1}});
     if (const auto to_us = draw_time_track(workspace, workspace.controls, rest, known_us, known_us))
@@ -257,29 +241,21 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
 }
 
 std::string PlaygroundScreen::draw_stage(Workspace& workspace, Rect rect) {
-  const bool has_chart = !exercise_ && rect.h >= px(600);
-  Rect chart;
-  if (has_chart) {
-    chart = {rect.x, 0, rect.w, std::round(std::clamp(rect.h * 0.27f, px(190), px(300)))};
-    rect.h -= chart.h;
-  }
-  const std::span<const Action> allowed =
-      exercise_ ? std::span<const Action>(workspace.scenario.playground->exercise->tools)
-                : common_faults();
-  LessonStage::Drawn drawn =
-      stage_.draw(workspace, workspace.controls, rect, fault_offers(workspace, allowed));
-  if (has_chart) {
-    chart.y = drawn.time_line.y;
-    drawn.time_line.y += chart.h + px(4);
-    chart_.frame(workspace, chart);
+  LessonStage::Drawn drawn;
+  if (exercise_) {
+    const Offers offers = fault_offers(workspace, workspace.scenario.playground->exercise->tools);
+    drawn = exercise_stage_.draw(workspace, workspace.controls, rect, offers);
+  } else {
+    rect.h -= px(44);
+    drawn = {{rect.x, rect.bottom(), rect.w, px(44)}, story_stage_.draw(workspace, story_, rect)};
   }
   for (Input& input : drawn.chosen) workspace.apply(std::move(input));
-  return draw_transport(workspace, drawn.time_line, !has_chart);
+  return draw_transport(workspace, drawn.time_line);
 }
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   // Buttons come and go beside the stage, and the stage must not move under the pointer.
-  LessonPlaces at = lesson_places(window, window.h * (exercise_ ? 0.40f : 0.30f), false);
+  LessonPlaces at = lesson_places(window, window.h * (exercise_ ? 0.40f : 0.29f), false);
   workspace.places = {};
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
   workspace.places.canvas = at.stage;

@@ -8,7 +8,7 @@
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/lesson_stage.h"
 #include "ui/playground/closing_stage.h"
-#include "ui/space_time/space_time.h"
+#include "ui/playground/story_stage.h"
 #include "ui/workspace/screen.h"
 
 namespace netsplit::ui {
@@ -19,6 +19,7 @@ class PlaygroundScreen : public Screen {
   PlaygroundScreen() : Screen(ScreenKind::playground) {}
 
   void enter(Workspace& workspace) override;
+  void leave(Workspace& workspace) override { story_.end_replay(workspace); }
   void advance(Workspace& workspace, double dt_s) override;
   void draw(Workspace& workspace, const Rect& window) override;
   std::optional<Status> command(Workspace& workspace, std::string_view name,
@@ -26,16 +27,17 @@ class PlaygroundScreen : public Screen {
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
   std::string address(const Workspace& workspace) const override;
   void share(Workspace& workspace) override;
-  bool is_moving(const Workspace& /*workspace*/) const override { return chart_.moving(); }
+  bool is_moving(const Workspace& /*workspace*/) const override { return story_.is_busy(); }
   bool has_own_keys() const override { return exercise_.has_value(); }
 
  private:
   std::string draw_side(Workspace& workspace, const Rect& rect, bool compact);
   std::string draw_stage(Workspace& workspace, Rect rect);
-  std::string draw_transport(Workspace& workspace, const Rect& rect, bool has_track) const;
+  std::string draw_transport(Workspace& workspace, const Rect& rect) const;
 
-  LessonStage stage_;
-  SpaceTime chart_;
+  Story story_;
+  StoryStage story_stage_;
+  LessonStage exercise_stage_;
   std::optional<ExerciseState> exercise_;
   bool scrolls_to_top_ = true;
 };

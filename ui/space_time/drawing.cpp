@@ -10,6 +10,7 @@
 #include "ui/analysis/lesson_detail.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
+#include "ui/toolkit/cells.h"
 
 namespace netsplit::ui {
 namespace {
@@ -80,6 +81,7 @@ double SpaceTimeDrawing::cursor_at(const Scene& scene) const {
 
 // As far as the run was simulated, and no further than an open question lets one see.
 double SpaceTimeDrawing::known_at(const Scene& scene) const {
+  if (is_excerpt_) return cursor_at(scene);
   const Session& head = scene.timeline->head();
   return std::min(on_axis(scene, head.steps(), head.now_us()), shown_until(scene));
 }
@@ -96,7 +98,10 @@ double SpaceTimeDrawing::shown_until(const Scene& scene) const {
 void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const Timeline& timeline = *scene.timeline;
   const Trace& trace = timeline.trace();
-  view_ = &scene.time_view;
+  view_ = is_bare_ ? &bare_view_ : &scene.time_view;
+  const DiagramAxis axis = scene.moment.detail().diagram.axis;
+  is_by_wall_clock_ = is_bare_ && axis == DiagramAxis::wall_clock;
+  if (is_bare_) view_->axis = axis == DiagramAxis::logical ? Axis::logical : Axis::real;
   shows_clients_ = may_show_clients && scene.shows_clients_chart();
   if (shows_clients_) view_->switch_axis(Axis::real);
   whole_ = rect;
@@ -110,7 +115,10 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   shown_scenario_ = scenario;
   const bool anew = another || view_->node_count != count;
   if (anew) view_->reset(count);
-  hidden_.follow(trace, index_, *view_, scene.generation, timeline.branch());
+  if (is_bare_)
+    choose_rows(scene);
+  else
+    hidden_.follow(trace, index_, *view_, scene.generation, timeline.branch());
   line_of_.assign(static_cast<std::size_t>(count), -1);
   for (std::size_t i = 0; i < view_->order.size(); ++i)
     line_of_[static_cast<std::size_t>(view_->order[i].value)] = static_cast<std::int32_t>(i);
@@ -127,9 +135,13 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const bool narrow = scene.places.form == Form::narrow;
   // The first line's timestamps must not reach into the flags above it.
   const float stamps = scene.views.shown().own_logical_clocks ? 8 : 0;
-  const bool is_bare = scene.stage.follows_lesson();
-  const float head = px((is_bare ? 14 : narrow ? 66 : 54) + stamps);
-  const float foot = px(is_bare ? 16 : timeline.branches().size() > 1 ? 46 : narrow ? 36 : 28);
+  const bool is_bare = is_bare_ || scene.stage.follows_lesson();
+  float head = px((is_bare ? 14 : narrow ? 66 : 54) + stamps);
+  float foot = px(is_bare ? 16 : timeline.branches().size() > 1 ? 46 : narrow ? 36 : 28);
+  if (is_excerpt_) {
+    head = 0;
+    foot = px(has_axis ? 6 : -12);
+  }
   plot_ = {rect.x + names, rect.y + head, rect.w - names - px(22),
            std::max(px(20), rect.h - head - foot - px(14))};
   track_ = {plot_.x, plot_.bottom() + px(26), plot_.w, px(6)};
@@ -217,10 +229,13 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
     now_us = std::max({now_us, static_cast<double>(step->at_us), first_us + 100});
   }
   const double margin_us = (now_us - first_us) * 0.08;
-  held_ = in_lesson_ = true;
-  scene.time_view.switch_axis(Axis::real);
-  arrange(scene, rect);  // the first call for a run resets the range
-  scene.time_view.show_range(std::max(0.0, first_us - margin_us), now_us + margin_us);
+  held_ = is_bare_ = true;
+  arrange(scene, rect);
+  const double from_us = std::max(0.0, first_us - margin_us);
+  if (view_->axis == Axis::real && !is_by_wall_clock_)
+    view_->show_range(from_us, now_us + margin_us);
+  else
+    show_period(scene, from_us, now_us + margin_us);
   hidden_x_ =
       x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
   surface_ = surface;
@@ -236,33 +251,42 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   hidden_kinds_.clear();
   const std::vector<MessageInfo>& infos = scene.session().protocol().messages;
   for (std::size_t kind = 0; kind < infos.size(); ++kind) {
-    if (is_hidden_message(scene.moment.detail(), infos[kind].name))
+    const std::vector<std::string>& chosen = scene.moment.detail().diagram.messages;
+    const bool is_chosen =
+        chosen.empty() || std::find(chosen.begin(), chosen.end(), infos[kind].name) != chosen.end();
+    if (!is_chosen || is_hidden_message(scene.moment.detail(), infos[kind].name))
       hidden_kinds_.push_back(static_cast<std::uint16_t>(kind));
   }
-  gather_flags(scene);
-  draw_axis(scene);
+  if (!is_excerpt_) gather_flags(scene);
+  if (has_axis) draw_axis(scene);
   if (shows_clients_) return draw_clients(scene);
   draw_rows(scene);
   const Rect all{plot_.x - px(6), whole_.y, plot_.w + px(12), whole_.h};
   words_end_x_ = std::min(hidden_x_, all.right());
   surface_.clip({all.x, all.y, std::max(0.f, words_end_x_ - all.x), all.h});
+  draw_cone(scene);
   draw_fault_bands(scene, false);
+  names_.clear();
+  thin_bars_.clear();
+  draw_bars(scene);
   draw_stretches(scene);
   draw_state_bands(scene);
   draw_locks(scene);
   draw_hidden_paths();
-  draw_cut();
+  if (!is_excerpt_) draw_cut();
   draw_flights(scene);
   draw_stamped_cut(scene);
   draw_dots(scene);
+  draw_marks(scene);
   draw_stamps(scene);
   draw_stretch_names();
+  draw_tokens(scene);
   draw_message_names(scene);
   surface_.unclip();
   words_end_x_ = all.right();
   surface_.clip(all);
-  if (!in_lesson_) draw_planned(scene);
-  draw_empty(scene);
+  if (!is_bare_) draw_planned(scene);
+  if (!is_excerpt_) draw_empty(scene);
   surface_.unclip();
 }
 
@@ -292,13 +316,17 @@ void SpaceTimeDrawing::draw_axis(const Scene& scene) const {
   }
   const double step = tick_step(
       view_->axis,
-      view_->width() / std::max(in_lesson_ ? 4.0 : 2.0, static_cast<double>(plot_.w / px(96))));
+      view_->width() / std::max(is_bare_ ? 4.0 : 2.0, static_cast<double>(plot_.w / px(96))));
   float last_right = -1e9f;
   for (double k = std::ceil(view_->from / step - 1e-9); k * step <= view_->to + step * 0.001; ++k) {
     const double at = k * step + 0.0;  // never "-0"
     const float x = std::round(x_of(at));
     draw::line(surface_, {x, plot_.y}, {x, plot_.bottom()}, with_alpha(p.line, 0.45f), px(1));
-    const std::string text = tick_text(view_->axis, at, step);
+    std::string text = tick_text(view_->axis, at, step);
+    if (is_by_wall_clock_) {
+      text = with_decimal_sign(format_wall_clock(static_cast<Time>(at)));
+      if (step >= 1e6) text.resize(text.size() - 4);
+    }
     const float w = draw::text_width(Type::small, text);
     const float left = std::clamp(x - w / 2, whole_.x + px(4), whole_.right() - w - px(8));
     if (left < last_right + px(8)) continue;
@@ -326,14 +354,17 @@ void SpaceTimeDrawing::draw_rows(const Scene& scene) const {
     const Rect name{whole_.x + px(14), y - px(9), plot_.x - whole_.x - px(24), px(18)};
     if (dragged) draw::fill(surface_, name.grown(px(3)), p.raised, px(6));
     const NodeShown& node = scene.moment.nodes[static_cast<std::size_t>(id.value)];
-    draw::text_in(surface_, name, pitch_ >= px(13) ? Type::caption : Type::small,
-                  chosen || dragged ? p.text : mix(p.muted, p.text, 0.6f), node.name);
+    ImU32 ink = chosen || dragged ? p.text : mix(p.muted, p.text, 0.6f);
+    if (scene.views.shown().own_logical_clocks || is_by_wall_clock_)
+      ink = cells::node_color(static_cast<std::size_t>(id.value));
+    draw::text_in(surface_, name, pitch_ >= px(13) ? Type::caption : Type::small, ink, node.name);
   }
 }
 
 void SpaceTimeDrawing::draw_dots(const Scene& scene) {
   dots_.clear();
-  if (pitch_ < px(5)) return;
+  const bool is_about_events = !scene.views.shown().stamps.empty() && !is_by_wall_clock_;
+  if (pitch_ < px(5) || (is_excerpt_ && !is_about_events)) return;
   for (const NodeId id : view_->order) draw_line_of_dots(id, y_of(id));
   // What is pointed at or chosen shows also where it is one of many.
   const Trace& trace = scene.timeline->trace();
@@ -342,7 +373,7 @@ void SpaceTimeDrawing::draw_dots(const Scene& scene) {
     const Event& event = trace[index];
     if (event.node == nobody || !shown(event.node)) continue;
     const Place place = index_.place(trace, index);
-    const ImVec2 at{x_of(place.on(view_->axis)), y_of(event.node)};
+    const ImVec2 at{x_of(place), y_of(event.node)};
     draw_dot({index, place, event.label, event.kind}, at);
     surface_.ring(at, px(8), index == scene.selected_event ? palette().orange : palette().text,
                   px(1.5f));
@@ -389,7 +420,7 @@ void SpaceTimeDrawing::draw_line_of_dots(NodeId id, float y) {
       flush();
       const auto told = std::find_if(at, next, [](const Mark& m) { return is_message(m.kind); });
       const Mark& mark = told != next ? *told : *at;
-      draw_dot(mark, {x_of(mark.at.on(axis)), y});
+      draw_dot(mark, {x_of(mark.at), y});
     } else {
       const auto size = static_cast<std::uint32_t>(std::min<std::ptrdiff_t>(next - at, 1 << 20));
       const float part =
@@ -468,8 +499,10 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
   if (is_hidden_kind(flight.kind) || is_untold(flight.send)) return;
   const Palette& p = palette();
   const bool ended = flight.end != no_event && !is_untold(flight.end);
-  const float width = px(pitch_ > px(16) ? 1.5f : 0.8f);
-  ImU32 base = flight.lost ? p.vermilion : p.kinds[flight.kind % 8];
+  const viz::Status outcome = fine_ && ended ? outcome_of(scene, flight) : viz::Status::plain;
+  const float width = px(outcome != viz::Status::plain ? 2.6f : pitch_ > px(16) ? 1.5f : 0.8f);
+  ImU32 base = cells::ink(outcome, is_excerpt_ ? p.sky : p.kinds[flight.kind % 8]);
+  if (flight.lost) base = p.vermilion;
   // Very many lines are a cloud, whose density should still be seen.
   if (pitch_ < px(3))
     base = with_alpha(base, 0.3f);
@@ -477,9 +510,9 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
     base = with_alpha(base, stride_ > 1 ? 0.35f : 0.6f);
   const bool emphasised = is_emphasised(flight.send);
   if (!emphasised && !emphasised_.empty()) base = mix(p.ground, base, 0.45f);
-  const ImVec2 a{x_of(flight.sent.on(view_->axis)), y_of(flight.from)};
+  const ImVec2 a{x_of(flight.sent), y_of(flight.from)};
   if (!ended) return draw_unfinished(scene, flight, base);
-  ImVec2 b{x_of(flight.ended.on(view_->axis)), y_of(flight.to)};
+  ImVec2 b{x_of(flight.ended), y_of(flight.to)};
   if (flight.lost && !flight.at_receiver) b.y = (a.y + b.y) / 2;
   if (emphasised) draw::line(surface_, a, b, with_alpha(p.orange, 0.3f), px(7));
 
@@ -495,7 +528,8 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
   const bool later = flight.sent.us > now_us_;
   const bool between = !later && flight.ended.us > now_us_;
   if (fine_ && a.y != b.y)
-    spans_.push_back({a, b, flight.kind, tense != Tense::concurrent, flight.send});
+    spans_.push_back({a, b, flight.kind, tense != Tense::concurrent, flight.send,
+                      outcome != viz::Status::plain});
   const ImU32 color = tint(base, tense, later);
   if (fine_ && tense == Tense::future) {
     draw::dashed(surface_, a, b, color, width, px(7), px(3));
@@ -516,7 +550,7 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
   if (fine_ && !flight.lost && tense != Tense::concurrent)
     draw_arrowhead(a, b, between ? with_alpha(color, 0.5f) : color);
   if (flight.lost && pitch_ > px(10) && (fine_ || stride_ == 1))
-    draw_icon(surface_, Icon::cross, b, px(in_lesson_ ? 15 : 10),
+    draw_icon(surface_, Icon::cross, b, px(is_bare_ ? 15 : 10),
               tint(p.vermilion, tense, flight.ended.us > now_us_));
 }
 
@@ -524,7 +558,7 @@ void SpaceTimeDrawing::draw_flight(const Scene& scene, const Flight& flight) {
 void SpaceTimeDrawing::draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const {
   if (length(to - from) < px(14)) return;
   const ImVec2 along = unit(to - from);
-  const float half_width = px(in_lesson_ ? 4.2f : 3);
+  const float half_width = px(is_bare_ ? 4.2f : 3);
   draw::arrowhead(surface_, to - along * px(4), along, half_width * 7 / 3, half_width, color);
 }
 
@@ -532,7 +566,7 @@ void SpaceTimeDrawing::draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const
 // no end yet: its number will be one more than the sender's, or higher.
 void SpaceTimeDrawing::draw_unfinished(const Scene& scene, const Flight& flight, ImU32 color) {
   const double sent = flight.sent.on(view_->axis);
-  const ImVec2 a{x_of(sent), y_of(flight.from)};
+  const ImVec2 a{x_of(flight.sent), y_of(flight.from)};
   const auto& messages = scene.moment.messages;
   const auto found =
       std::lower_bound(messages.begin(), messages.end(), flight.message,
@@ -555,7 +589,7 @@ void SpaceTimeDrawing::draw_unfinished(const Scene& scene, const Flight& flight,
   } else {
     due = std::max(due, sent);
   }
-  const ImVec2 goal{x_of(due), y_of(flight.to)};
+  const ImVec2 goal{x_of(due + clock_offset(scene, flight.to)), y_of(flight.to)};
   if (is_emphasised(flight.send))
     draw::line(surface_, a, goal, with_alpha(palette().orange, 0.3f), px(7));
   if (fine_ && a.y != goal.y) spans_.push_back({a, goal, flight.kind, true, flight.send});
@@ -568,7 +602,7 @@ void SpaceTimeDrawing::draw_unfinished(const Scene& scene, const Flight& flight,
 }
 
 void SpaceTimeDrawing::draw_hidden_paths() {
-  if (!view_->hides_some()) return;
+  if (is_bare_ || !view_->hides_some()) return;
   const Palette& p = palette();
   hidden_.reach.each(
       view_->axis, view_->from, view_->to, hidden_.paths.size(), paths_most, [&](std::size_t i) {

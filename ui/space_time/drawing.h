@@ -26,6 +26,11 @@ class SpaceTimeDrawing {
   void draw(const Scene& scene, Surface surface);
   // Arranges and draws the run up to the cursor, without the lab's flags and scrubber.
   void draw_lesson(Scene& scene, Surface surface, const Rect& rect);
+  // The same for a period of a live run, as a playground's picture.
+  void draw_excerpt(Scene& scene, Surface surface, const Rect& rect, Time from_us, Time to_us);
+  // The event with a timestamp that was last drawn within `reach` of the point, or no_event.
+  EventIndex stamped_event_near(const Scene& scene, ImVec2 point, float reach) const;
+  bool has_axis = true;
 
  protected:
   // A stretch's name, written when the lines and dots that it must not hide are drawn.
@@ -42,6 +47,7 @@ class SpaceTimeDrawing {
     std::uint16_t kind;
     bool labelled;
     EventIndex send;
+    bool is_marked = false;
   };
   // A thing in the strip above the lines that one can jump to.
   struct Flag {
@@ -61,6 +67,10 @@ class SpaceTimeDrawing {
 
   // drawing.cpp: what is where; lines, events, messages
   float x_of(double at) const;
+  double along_axis(const Place& place) const {
+    return is_by_wall_clock_ ? static_cast<double>(place.wall_us) : place.on(view_->axis);
+  }
+  float x_of(const Place& place) const { return x_of(along_axis(place)); }
   double at_of(float x) const;
   float y_of(NodeId id) const;
   bool shown(NodeId id) const { return line_of_[static_cast<std::size_t>(id.value)] >= 0; }
@@ -82,7 +92,7 @@ class SpaceTimeDrawing {
     return std::find(emphasised_.begin(), emphasised_.end(), send) != emphasised_.end();
   }
   // A lesson shows nothing after the cursor, since that could answer its question.
-  bool is_untold(EventIndex event) const { return in_lesson_ && event > now_event_; }
+  bool is_untold(EventIndex event) const { return is_bare_ && event > now_event_; }
   void draw_flights(const Scene& scene);
   void draw_flight(const Scene& scene, const Flight& flight);
   void draw_arrowhead(ImVec2 from, ImVec2 to, ImU32 color) const;
@@ -107,6 +117,22 @@ class SpaceTimeDrawing {
   // drawing_bands.cpp: faults across all lines, and states along a node's line
   void draw_fault_bands(const Scene& scene, bool of_nodes);
   void draw_state_bands(const Scene& scene);
+
+  // drawing_marks.cpp
+  bool has_bars(const Scene& scene, NodeId node) const;
+  void draw_bars(const Scene& scene);
+  // Good or bad if the delivery of this message has such a mark.
+  static viz::Status outcome_of(const Scene& scene, const Flight& flight);
+  void draw_marks(const Scene& scene);
+  void draw_tokens(const Scene& scene);
+  void shade_region(const std::vector<ImVec2>& points, float edge_x, ImU32 shade);
+  void draw_cone(const Scene& scene);
+
+  // drawing_excerpt.cpp
+  void choose_rows(const Scene& scene);
+  // How far the node's events are shifted along the axis now.
+  double clock_offset(const Scene& scene, NodeId node) const;
+  void show_period(const Scene& scene, double from_us, double to_us);
 
   // drawing_clients.cpp: the clients' operations, in place of the lines
   void draw_clients(const Scene& scene);
@@ -159,8 +185,11 @@ class SpaceTimeDrawing {
   std::vector<Rect> taken_;      // by words and signs
   std::vector<std::pair<Rect, EventIndex>> stamp_areas_;  // where timestamps were drawn
   std::vector<Flag> flags_;
-  std::vector<EventIndex> emphasised_;       // the sends that a lesson's step is about
-  bool in_lesson_ = false;                   // set by draw_lesson()
+  std::vector<EventIndex> emphasised_;  // the sends that a lesson's step is about
+  bool is_bare_ = false;                // in a lesson or an excerpt
+  bool is_excerpt_ = false;
+  bool is_by_wall_clock_ = false;
+  TimeView bare_view_;  // takes the place of the scene's, which belongs to the lab
   std::vector<std::uint16_t> hidden_kinds_;  // of messages that the lesson view leaves out
   std::vector<LessonMoment> moments_;        // of the lesson and its stagings
   std::uint64_t moments_generation_ = 0;

@@ -24,7 +24,8 @@ void SpaceTimeDrawing::draw_fault_bands(const Scene& scene, bool of_nodes) {
     const ImU32 color = span.kind == FaultSpan::Kind::pause ? p.muted : p.vermilion;
     const float fill_x = std::max(left, covered_x);
     if (right > fill_x)
-      draw::fill(surface_, {fill_x, plot_.y, right - fill_x, plot_.h}, with_alpha(color, 0.11f));
+      draw::fill(surface_, {fill_x, plot_.y, right - fill_x, plot_.h},
+                 with_alpha(color, is_excerpt_ ? 0.05f : 0.11f));
     covered_x = std::max(covered_x, right);
     draw::line(surface_, {left, plot_.y}, {left, plot_.bottom()}, with_alpha(color, 0.5f), px(1));
     if (right - left < px(12)) continue;
@@ -51,7 +52,7 @@ void SpaceTimeDrawing::draw_state_bands(const Scene& scene) {
     const float left = std::max(plot_.x, x_of(static_cast<double>(span.from_us)));
     const float right =
         std::min(plot_.right(), x_of(std::min(known, static_cast<double>(span.to_us))));
-    if (right - left < px(1) || !shown(span.node)) continue;
+    if (right - left < px(1) || !shown(span.node) || has_bars(scene, span.node)) continue;
     if (scene.feed.is_routine(scene.session(), span.node, span.state)) continue;
     const ImU32 color = span.state == "leader" ? p.sky : p.orange;
     const Rect bar{left, y_of(span.node) - height / 2, right - left, height};

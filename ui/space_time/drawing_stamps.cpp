@@ -22,20 +22,17 @@ void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
                  trace[stamp.event].node == node;
         });
     if (last == views.stamps.rend()) return;
-    const float x = x_of(index_.place(trace, last->event).on(view_->axis));
+    const float x = x_of(index_.place(trace, last->event));
     points.emplace_back(std::clamp(x, plot_.x, plot_.right()), y_of(node));
   }
   const float overhang = std::min(pitch_ / 2, px(30));
   points.insert(points.begin(), {points.front().x, points.front().y - overhang});
   points.emplace_back(points.back().x, points.back().y + overhang);
   const ImU32 ink = palette().text;
-  const ImU32 shade = with_alpha(ink, 0.09f);
+  shade_region(points, plot_.x, with_alpha(ink, 0.09f));
   for (std::size_t i = 1; i < points.size(); ++i) {
     const ImVec2 a = points[i - 1];
     const ImVec2 b = points[i];
-    const float inner = std::min(a.x, b.x);
-    draw::fill(surface_, {plot_.x, a.y, inner - plot_.x, b.y - a.y}, shade);
-    if (a.x != b.x) draw::triangle(surface_, a, b, {inner, a.x < b.x ? b.y : a.y}, shade);
     draw::dashed(surface_, a, b, ink, px(2), px(7), px(4));
     spans_.push_back({a, b, 0, false, no_event});  // message names keep clear of the cut
   }
@@ -51,7 +48,7 @@ void SpaceTimeDrawing::draw_stamped_cut(const Scene& scene) {
 void SpaceTimeDrawing::draw_stamps(const Scene& scene) {
   const auto& stamps = scene.views.shown().stamps;
   stamp_areas_.clear();
-  if (stamps.empty() || pitch_ < px(22)) return;
+  if (stamps.empty() || pitch_ < px(22) || is_by_wall_clock_) return;
   const Zoom zoom(std::clamp(pitch_ / px(54), 0.85f, 1.15f));
   const Trace& trace = scene.timeline->trace();
   const auto is_placed = [&](EventIndex index) {
@@ -61,7 +58,7 @@ void SpaceTimeDrawing::draw_stamps(const Scene& scene) {
   const auto place = [&](EventIndex index, const viz::Cell* cell) {
     if (cell == nullptr || index < trace.first() || index >= trace.size()) return;
     const NodeId node = trace[index].node;
-    const float x = x_of(index_.place(trace, index).on(view_->axis));
+    const float x = x_of(index_.place(trace, index));
     if (node == nobody || !shown(node) || x < plot_.x || x > plot_.right()) return;
     const std::string text = cell_text(*cell, 0);
     const bool boxed = cell->kind == viz::Cell::Kind::vector;

@@ -33,8 +33,6 @@ bool SpaceTimeDrawing::crosses_a_line(const Rect& area) const {
 }
 
 void SpaceTimeDrawing::draw_stretches(const Scene& scene) {
-  names_.clear();
-  thin_bars_.clear();
   busy_until_.assign(line_of_.size(), -1e9f);
   const double known = std::max(known_at(scene), cursor_at(scene));
   index_.stretches_reach.each(
@@ -42,9 +40,13 @@ void SpaceTimeDrawing::draw_stretches(const Scene& scene) {
       [&](std::size_t i) {
         const Stretch& stretch = index_.stretches[i];
         if (!shown(stretch.node)) return;
-        const double begin = stretch.from.on(view_->axis);
+        if (stretch.kind == Stretch::Kind::lease && has_bars(scene, stretch.node)) return;
+        if (is_excerpt_ && is_untold(stretch.begin)) return;
+        const double begin = along_axis(stretch.from);
         // What has not ended lasts as far as anybody knows.
-        const double end = stretch.end == no_event ? known : stretch.to.on(view_->axis);
+        const bool lasts = stretch.end == no_event || (is_excerpt_ && is_untold(stretch.end));
+        const double end =
+            lasts ? known + clock_offset(scene, stretch.node) : along_axis(stretch.to);
         if (end < view_->from || begin > view_->to) return;
         const float x0 = std::max(x_of(begin), plot_.x - px(8));
         float x1 = std::max(x0 + px(1), std::min(x_of(end), plot_.right() + px(8)));
@@ -113,7 +115,7 @@ void SpaceTimeDrawing::draw_locks(const Scene& scene) {
   locks_.reach.each(
       view_->axis, view_->from, view_->to, locks_.held.size(), stretches_most, [&](std::size_t i) {
         const HeldLock& lock = locks_.held[i];
-        if (!shown(lock.node)) return;
+        if (!shown(lock.node) || has_bars(scene, lock.node)) return;
         const double begin = lock.from.on(view_->axis);
         const double end = lock.over ? lock.to.on(view_->axis) : known;
         if (end < view_->from || begin > view_->to) return;
@@ -199,14 +201,20 @@ void SpaceTimeDrawing::draw_stretch_names() {
 // A message's kind stands beside its line, where there is room for it.
 void SpaceTimeDrawing::draw_message_names(const Scene& scene) {
   if (!fine_ || pitch_ < px(26) || spans_.size() > message_names_most) return;
+  if (is_excerpt_ && scene.session().protocol().messages.size() == 1) return;
   const Palette& p = palette();
   for (const ImVec2 dot : dots_) taken_.push_back({dot.x - px(4), dot.y - px(4), px(8), px(8)});
   taken_.insert(taken_.end(), thin_bars_.begin(), thin_bars_.end());
   const auto& infos = scene.session().protocol().messages;
   std::stable_partition(spans_.begin(), spans_.end(),
                         [&](const Span& span) { return is_emphasised(span.send); });
+  std::vector<const Span*> named;
   for (const Span& span : spans_) {
     if (!span.labelled || span.kind >= infos.size()) continue;
+    const auto is_same_broadcast = [&](const Span* other) {
+      return other->kind == span.kind && std::abs(other->a.x - span.a.x) < px(30);
+    };
+    if (is_excerpt_ && std::any_of(named.begin(), named.end(), is_same_broadcast)) continue;
     // A lesson that picks out fields also needs them here, to tell messages of one type apart.
     const LessonDetail& detail = scene.moment.detail();
     const Trace& trace = scene.timeline->trace();
@@ -214,13 +222,15 @@ void SpaceTimeDrawing::draw_message_names(const Scene& scene) {
     const MessageLabel label =
         drawn_label(detail, infos[span.kind].name,
                     with_field ? scene.session().describe_payload(trace[span.send]) : Row());
-    const bool bright = in_lesson_ && (emphasised_.empty() || is_emphasised(span.send));
-    const ImU32 ink = mix(bright ? p.text : p.muted, p.kinds[span.kind % 8], 0.55f);
+    const bool bright = is_bare_ && (emphasised_.empty() || is_emphasised(span.send));
+    const ImU32 color = is_excerpt_ ? p.sky : p.kinds[span.kind % 8];
+    const ImU32 ink = mix(bright ? p.text : p.muted, color, 0.55f);
     // A lesson leaves out fields where there is no room for them.
     std::size_t fields = is_emphasised(span.send) ? 2 : 1;
     bool is_placed = place_message_name(span, label.text(fields), ink);
-    while (!is_placed && in_lesson_ && fields > 0)
+    while (!is_placed && is_bare_ && fields > 0)
       is_placed = place_message_name(span, label.text(--fields), ink);
+    if (is_placed) named.push_back(&span);
     if (is_placed || !is_emphasised(span.send)) continue;
     // The message that the step is about gets its name even if that covers other lines.
     const float width = draw::text_width(Type::small, label.text(0)) + px(8);

@@ -108,8 +108,9 @@ void SpaceTimeIndex::let_go(const Trace& trace) {
 }
 
 Place SpaceTimeIndex::place(const Trace& trace, EventIndex index) const {
-  if (index < first_ || index >= taken()) return {trace[index].at_us, 0};
-  return {trace[index].at_us, ticks_[static_cast<std::size_t>(index - first_)]};
+  if (index < first_ || index >= taken()) return {trace[index].at_us, 0, trace[index].wall_us};
+  return {trace[index].at_us, ticks_[static_cast<std::size_t>(index - first_)],
+          trace[index].wall_us};
 }
 
 std::int32_t SpaceTimeIndex::reached(EventIndex index) const {
@@ -161,7 +162,7 @@ void SpaceTimeIndex::take(const Trace& trace, const Event& event) {
   } else if (event.node != nobody) {
     tick = latest_[static_cast<std::size_t>(event.node.value)] + 1;
   }
-  const Place at{event.at_us, tick};
+  const Place at{event.at_us, tick, event.wall_us};
   const bool heartbeat = is_heartbeat(trace, event);
   heartbeats_.push_back(heartbeat);
   if (event.kind == EventKind::send) (heartbeat ? has_heartbeat_ : has_other_message_) = true;

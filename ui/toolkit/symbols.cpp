@@ -220,11 +220,13 @@ float token_radius(std::string_view number, bool small) {
   return std::max(px(small ? 10 : 13), draw::text_width(Type::mono_small, number) / 2 + px(7));
 }
 
-void token(Surface surface, ImVec2 at, std::string_view number, bool small) {
+void token(Surface surface, ImVec2 at, std::string_view number, bool small, bool filled) {
   const Palette& p = palette();
   const Type type = Type::caption_strong;
-  draw::hexagon(surface, at, token_radius(number, small), p.yellow, p.yellow, px(1.5f));
-  draw::text(surface, at.x, at.y + face(type).cap / 2, type, p.ground, number, draw::Align::center);
+  draw::hexagon(surface, at, token_radius(number, small), filled ? p.yellow : p.panel,
+                filled ? p.yellow : p.muted, px(1.5f));
+  draw::text(surface, at.x, at.y + face(type).cap / 2, type, filled ? p.ground : p.text, number,
+             draw::Align::center);
 }
 
 ImU32 epoch_color(std::int64_t number) {

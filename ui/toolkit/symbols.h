@@ -46,7 +46,7 @@ void lost(Surface surface, ImVec2 at, float size, float strength);
 // A timer's arc, or a lease's; `left` is the part of its time that is left.
 void ring(Surface surface, ImVec2 center, float radius, float left, bool lease);
 float token_radius(std::string_view number, bool small);
-void token(Surface surface, ImVec2 at, std::string_view number, bool small);
+void token(Surface surface, ImVec2 at, std::string_view number, bool small, bool filled = true);
 // Nodes of one term look alike, and the number says which.
 ImU32 epoch_color(std::int64_t number);
 Rect epoch_plate(ImVec2 at, std::int64_t number, bool small, bool tiny);

@@ -44,8 +44,12 @@ void RunDocument::add_lesson_step() {
 
 UndoState RunDocument::work() const {
   const bool at_step = timeline->cursor_us() == session().now_us();
-  return {edited(), opened, timeline->branch(), timeline->cursor_us(),
-          at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1, document};
+  return {edited(),
+          opened,
+          timeline->branch(),
+          timeline->cursor_us(),
+          at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1,
+          document};
 }
 
 // The branch that was just made has a scenario of its own.
@@ -137,7 +141,7 @@ void RunDocument::set_seed(std::uint64_t seed) {
 }
 
 void RunDocument::set_parameter(const ParameterInfo& info, std::int64_t value) {
-  Setup setup = timeline->setup();
+  Setup setup = is_live() ? portable_setup(*timeline) : timeline->setup();
   if (setting_value(setup, info) == value) return;
   set_setting(setup, info, value);
   const Status done = vary(setup);

@@ -80,8 +80,10 @@ NodeId awaited_node(const OpenRun& run, const Suggestion& suggestion) {
     return false;
   };
   for (NodeId node{0}; node.value < session.node_count(); ++node.value) {
-    const bool has_state = session.node_condition(node) == Condition::up &&
-                           session.node_state_name(node) == suggestion.when;
+    const std::string state = session.node_state_name(node);
+    const bool has_state =
+        session.node_condition(node) == Condition::up &&
+        (suggestion.when == state || suggestion.when == session.node_name(node) + "." + state);
     if (has_state && (suggestion.strike || has_entered(node))) return node;
   }
   return nobody;
@@ -182,7 +184,10 @@ bool stops_live_run(const OpenRun& run) {
 
 void follow_live(RunDocument& document, std::uint64_t from_step) {
   inject_suggestion_if_due(document);
-  if (!document.is_live() || !has_violation_after(document, from_step)) return;
+  if (document.is_live() && has_violation_after(document, from_step)) pause_at_violation(document);
+}
+
+void pause_at_violation(RunDocument& document) {
   document.play(false);
   document.live.stopped_step = document.timeline->cursor_step();
   if (document.scenario.lesson.empty() && !document.coding) document.sheet = Sheet::lesson;

@@ -36,6 +36,7 @@ bool stops_live_run(const OpenRun& run);
 // Acts on what playback has reached since `from_step`.
 void follow_live(RunDocument& document, std::uint64_t from_step);
 
+void pause_at_violation(RunDocument& document);
 bool is_paused_at_violation(const OpenRun& run);
 // Goes back to just before the last fault that preceded the cursor.
 void rewind_before_fault(RunDocument& document);

@@ -38,7 +38,8 @@ bool RunDocument::apply(Input input, Time for_us) {
   undo_stack.push(std::move(was));
   if (timeline->branches().size() != before) {
     selected_event = no_event;
-    say_toast(phrase("Created a new branch. The previous run is still available."));
+    if (!scenario.playground)
+      say_toast(phrase("Created a new branch. The previous run is still available."));
   }
   note_effects(from);
   refresh();

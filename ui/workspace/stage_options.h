@@ -25,6 +25,8 @@ struct StageOptions {
   // A simplified stage draws these links even if they carry no message.
   bool draws_all_links = false;
   std::vector<std::pair<NodeId, NodeId>> drawn_links = {};
+  // Tokens are drawn hollow while the remedy that checks them is off.
+  bool are_tokens_checked = true;
 
   bool follows_lesson() const { return subject != StageSubject::whole_run; }
   bool draws_unused_link(NodeId a, NodeId b) const {

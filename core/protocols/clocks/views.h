@@ -77,6 +77,77 @@ std::string receive_rule(const View<P>& world, const Receive& r, StampKind kind)
   return who + " received: " + merged + ", then own entry + 1 = " + text(*r.after);
 }
 
+// "10:00:22.8"
+inline std::string time_in_tenths(Time wall_us) {
+  const std::string time = format_wall_clock(wall_us);
+  return time.substr(0, time.size() - 2);
+}
+
+inline Phrase rough_duration(Time duration_us) {
+  if (duration_us < seconds(1)) return phrase("{} ms", {(duration_us + 999) / 1'000});
+  const Time tenths = (duration_us + 50'000) / 100'000;
+  return phrase("{}.{} s", {tenths / 10, tenths % 10});
+}
+
+// Marks a receive that is not stamped after its send, and a Lamport clock that orders a message
+// which the wall clocks get wrong.
+template <class P>
+void mark_receive(const View<P>& world, const Event& event, const Stamp& sent,
+                  const Stamp& received, StampKind kind, viz::Views& views) {
+  const std::string from = world.name(event.peer);
+  const std::string to = world.name(event.node);
+  const bool is_wrong = is_out_of_order(sent, received, kind);
+  if (is_wrong && kind == StampKind::wall) {
+    const Phrase early = rough_duration(sent.wall_us - received.wall_us);
+    views.marks.push_back({event.cause,
+                           viz::Status::plain,
+                           views.text(phrase("sent at {}", {time_in_tenths(sent.wall_us)})),
+                           {}});
+    views.marks.push_back(
+        {event.index, viz::Status::bad, views.text(phrase("received before it was sent")),
+         views.text(phrase("By the wall clocks, {} received a message {} before {} sent it.",
+                           {to, early, from}))});
+  } else if (is_wrong) {
+    views.marks.push_back(
+        {event.index, viz::Status::bad, views.text(phrase("not after its send")),
+         views.text(phrase(
+             "{} received a message from {}, but its timestamp is not later than that of the send.",
+             {to, from}))});
+  } else if (kind == StampKind::lamport && received.wall_us < sent.wall_us) {
+    views.marks.push_back(
+        {event.index, viz::Status::good,
+         views.text(phrase("in order: {} < {}", {sent.lamport, received.lamport})),
+         views.text(phrase(
+             "{} advanced its counter past the message's {}, so the receive comes after the send.",
+             {to, sent.lamport}))});
+  }
+}
+
+// Marks an event that is not stamped after the previous event of its process, and a logical clock
+// that has survived a restart.
+template <class P>
+void mark_succession(const View<P>& world, const Event& event, const Stamp& before,
+                     const Stamp& stamp, StampKind kind, viz::Views& views) {
+  const std::string name = world.name(event.node);
+  const Trace& trace = world.trace();
+  if (is_out_of_order(before, stamp, kind)) {
+    const Phrase sentence =
+        kind == StampKind::wall
+            ? phrase("By its wall clock, an event of {} comes before the event that it follows.",
+                     {name})
+            : phrase("{} lost its clock in the crash, so a new event seems older than its past.",
+                     {name});
+    views.marks.push_back({event.index, viz::Status::bad, views.text(phrase("the clock went back")),
+                           views.text(sentence)});
+  } else if (kind != StampKind::wall && event.previous >= trace.first() &&
+             trace[event.previous].kind == EventKind::restart) {
+    views.marks.push_back(
+        {event.index, viz::Status::good, views.text(phrase("the clock continues")),
+         views.text(
+             phrase("{} read its clock from disk after the crash, and kept counting.", {name}))});
+  }
+}
+
 // Stamps the recent events. Returns the latest receive that is out of order, or else the latest.
 template <class P>
 Receive add_stamps(const View<P>& world, StampKind kind, viz::Views& views) {
@@ -92,9 +163,9 @@ Receive add_stamps(const View<P>& world, StampKind kind, viz::Views& views) {
   }
   const auto stamp_before = [&](EventIndex at) -> const Stamp* {
     const EventIndex stamped = stamped_at(trace, at);
-    const auto found = std::find_if(events.begin(), events.end(),
-                                    [&](const Stamped& one) { return one.event == stamped; });
-    return found == events.end() ? nullptr : found->stamp;
+    const auto found = std::partition_point(
+        events.begin(), events.end(), [&](const Stamped& one) { return one.event > stamped; });
+    return found == events.end() || found->event != stamped ? nullptr : found->stamp;
   };
   Receive shown;
   for (auto one = events.rbegin(); one != events.rend(); ++one) {
@@ -103,6 +174,9 @@ Receive add_stamps(const View<P>& world, StampKind kind, viz::Views& views) {
     const bool wrong = sent != nullptr && is_out_of_order(*sent, *one->stamp, kind);
     const viz::Cell cell = cell_of(*one->stamp, kind);
     views.stamps.push_back({one->event, wrong ? viz::bad(cell) : cell});
+    if (sent != nullptr) mark_receive(world, event, *sent, *one->stamp, kind, views);
+    if (const Stamp* before = stamp_before(event.previous); before != nullptr && !wrong)
+      mark_succession(world, event, *before, *one->stamp, kind, views);
     const bool shown_wrong =
         shown.sent != nullptr && is_out_of_order(*shown.sent, *shown.after, kind);
     if (sent != nullptr && (wrong || !shown_wrong))

@@ -8,6 +8,7 @@
 
 #include "core/protocols/lease_lock/client.h"
 #include "core/protocols/lease_lock/lock_service.h"
+#include "core/protocols/lease_lock/marks.h"
 #include "core/protocols/lease_lock/storage.h"
 #include "core/sim/data_views.h"
 
@@ -192,6 +193,8 @@ void add_lease(const View<P>& world, viz::Views& views) {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
+  add_lease_bars(world, views);
+  add_write_marks(world, views);
   add_lease(world, views);
   world.template for_each<Storage>(
       [&](NodeId id, const Storage& storage) { add_writes(world, id, storage, views); });

@@ -109,7 +109,8 @@ void add_shards(const View<P>& world, const Progress& shown, viz::Views& views,
   world.template for_each<Shard>([&](NodeId id, const Shard& shard) {
     using Record = decltype(shard.disk.of(0));
     const Record last = shard.disk.of(shown.transaction);
-    views.states.push_back({id, shard_state(shard, shown.transaction)});
+    // A shard that has moved on to a later transaction shows its state in that one.
+    views.states.push_back({id, shard_state(shard, shard.lock.owner.value_or(shown.transaction))});
     viz::Row& row = table.row(id);
     if (shard.disk.has(Record::prepared, shown.transaction)) {
       row.add("yes");
@@ -121,7 +122,7 @@ void add_shards(const View<P>& world, const Progress& shown, viz::Views& views,
     if (shard.lock.held_by(shown.transaction)) {
       row.add(shard.blocked() ? viz::bad("blocked") : viz::Cell("held"));
     } else if (last != Record::none && last != Record::committed && last != Record::aborted) {
-      row.add(viz::warning("held"));  // it is down, and will take the lock again
+      row.add(viz::warning(views.text(phrase("held after restart"))));
     } else {
       row.add(viz::muted(shard.lock.held() ? "–" : "free"));
     }

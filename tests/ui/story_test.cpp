@@ -1,0 +1,306 @@
+// A playground's whole story: its goals, its status, and the replay with its remedy.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "core/library/library.h"
+#include "core/scenario/registry.h"
+#include "tests/ui/harness.h"
+
+namespace netsplit::ui::story_test {
+namespace {
+
+using nlohmann::json;
+
+json story_of(const Harness& window) { return window.seen()["playground"]; }
+
+void play_for(Harness& window, int duration_s) { window.frames(duration_s * 10, 0.1); }
+
+template <class Condition>
+bool within(Harness& window, int duration_s, Condition condition) {
+  for (int second = 0; second <= duration_s; ++second) {
+    if (condition(story_of(window))) return true;
+    play_for(window, 1);
+  }
+  return false;
+}
+
+bool has_status_within(Harness& window, int duration_s, std::string_view status) {
+  return within(window, duration_s, [&](const json& story) { return story["status"] == status; });
+}
+
+void open(Harness& window, std::string_view id) {
+  REQUIRE(window.app->open_scenario(id).ok());
+  window.frames(3);
+}
+
+std::string unmet_goals(const Harness& window) {
+  std::string titles;
+  const json story = story_of(window);
+  for (const json& goal : story["goals"]) {
+    if (goal["met"] == false) titles += goal["title"].get<std::string>() + "; ";
+  }
+  return titles;
+}
+
+std::ptrdiff_t met_count(const Harness& window) {
+  const json goals = story_of(window)["goals"];
+  return std::count_if(goals.begin(), goals.end(),
+                       [](const json& goal) { return goal["met"] == true; });
+}
+
+// Scrolls the side panel until the control is in sight.
+void press(Harness& window, const std::string& name) {
+  const ImVec2 size = ImGui::GetIO().DisplaySize;
+  for (int turn = 0; turn < 40; ++turn) {
+    const json controls = window.seen()["controls"];
+    const json control = Harness::named(controls, name);
+    REQUIRE_MESSAGE(!control.is_null(), name);
+    const json track = Harness::named(controls, "guide.time");
+    const double top = size.x < size.y ? track["y"].get<double>() + track["h"].get<double>() : 0;
+    const double y = control["y"];
+    if (y >= top && y + control["h"].get<double>() <= size.y) break;
+    window.move(size.x - 30, size.y - 10);
+    ImGui::GetIO().AddMouseWheelEvent(0, y < top ? 1 : -1);
+    window.frames(2);
+  }
+  REQUIRE(window.press(name));
+}
+
+// Follows the main button of the status card, as a visitor would.
+void follow_status(Harness& window, int duration_s) {
+  for (int second = 0; second < duration_s; ++second) {
+    const json seen = window.seen();
+    if (seen["playground"]["can_replay"] == true && seen["playground"]["trial"] == "")
+      press(window, "status.replay");
+    else if (!Harness::named(seen["controls"], "status.continue").is_null())
+      press(window, "status.continue");
+    play_for(window, 1);
+  }
+}
+
+void reach_every_goal(Harness& window, const Scenario& scenario) {
+  const Playground& playground = *scenario.playground;
+  const auto try_suggestions = [&](const Settings& switches) {
+    for (std::size_t i = 0; i < playground.suggestions.size() && !unmet_goals(window).empty();
+         ++i) {
+      // A repair needs the fault of the first suggestion.
+      const std::vector<Input>& inputs = playground.suggestions[i].then;
+      const bool is_repair = !inputs.empty() && inputs.front().action == Action::clock_ntp;
+      open(window, scenario.id);
+      for (const auto& setting : switches) press(window, "set." + setting.first);
+      if (is_repair) {
+        press(window, "suggestion.0");
+        follow_status(window, 12);
+      }
+      press(window, "suggestion." + std::to_string(i));
+      follow_status(window, 45);
+    }
+  };
+  open(window, scenario.id);
+  try_suggestions({});
+  for (const Goal& goal : playground.goals) {
+    if (!goal.with.empty()) try_suggestions(goal.with);
+  }
+  CHECK_MESSAGE(unmet_goals(window).empty(), scenario.id, ": ", unmet_goals(window));
+}
+
+void reach_all_goals(Harness& window) {
+  for (const Scenario& scenario : playgrounds()) {
+    CAPTURE(scenario.id);
+    CHECK(scenario.playground->goals.size() >= 2);
+    reach_every_goal(window, scenario);
+  }
+}
+
+}  // namespace
+
+TEST_CASE("story: every goal is reached with the mouse on a laptop") {
+  Harness window(1366, 768);
+  reach_all_goals(window);
+}
+
+TEST_CASE("story: every goal is reached by touch on a phone") {
+  Harness window(390, 844, false, false, {}, true);
+  reach_all_goals(window);
+}
+
+TEST_CASE("story: no goal is met by waiting, or by the remedy's switch alone") {
+  Harness window(1366, 768);
+  for (const Scenario& scenario : playgrounds()) {
+    CAPTURE(scenario.id);
+    open(window, scenario.id);
+    window.app->command("speed:10000000");
+    const auto is_disturbed = [](const json& story) { return story["status"] != "working"; };
+    CHECK_FALSE(within(window, 12, is_disturbed));
+    const std::optional<Remedy>& remedy = scenario.playground->remedy;
+    if (remedy && !remedy->settings.empty()) {
+      const auto session = make_session(scenario.setup).value();
+      for (const auto& [name, value] : remedy->settings.front()) {
+        const ParameterInfo& info = *find_setting(session->protocol(), name);
+        window.app->command("parameter", name + "=" + format_parameter(info, value));
+      }
+      CHECK_FALSE(within(window, 12, is_disturbed));
+    }
+    CHECK(window.seen()["time_us"].get<std::int64_t>() > seconds(120));
+    CHECK(met_count(window) == 0);
+  }
+}
+
+TEST_CASE("story: a harmless fault with the remedy on does not meet the remedy's goal") {
+  Harness window(1366, 768);
+  open(window, "play-fencing");
+  press(window, "set.fencing");
+  press(window, "suggestion.2");  // a crashed client writes nothing
+  CHECK_FALSE(has_status_within(window, 25, "prevented"));
+  CHECK(met_count(window) == 0);
+
+  press(window, "suggestion.1");
+  REQUIRE(has_status_within(window, 25, "prevented"));
+  CHECK(story_of(window)["goals"][1]["met"] == true);
+  CHECK(story_of(window)["goals"][0]["met"] == false);
+}
+
+TEST_CASE("story: a replay keeps both outcomes on the screen, names the price, and can be undone") {
+  Harness window(1366, 768);
+  open(window, "play-fencing");
+  const json suggestion = Harness::named(window.seen()["controls"], "suggestion.0");
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 14, "violated"));
+  CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
+  press(window, "status.replay");
+  play_for(window, 1);
+  CHECK(story_of(window)["trial"] == "pending");
+  CHECK(met_count(window) == 1);
+  REQUIRE(has_status_within(window, 14, "prevented"));
+  CHECK(story_of(window)["price"] == "The price: 1 request did not succeed.");
+  CHECK(window.seen()["playing"] == false);
+  CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
+
+  press(window, "status.continue");
+  play_for(window, 20);
+  CHECK(story_of(window)["status"] == "working");
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.without").is_null());
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
+  window.app->command("undo");
+  window.frames(5);
+  CHECK(story_of(window)["status"] == "violated");
+  CHECK(story_of(window)["trial"] == "");
+}
+
+TEST_CASE("story: a remedy that does not help is not green") {
+  Harness window(1366, 768);
+  open(window, "play-2pc");
+  press(window, "suggestion.0");  // every shard has voted yes, so none knows the decision
+  REQUIRE(has_status_within(window, 16, "blocked"));
+  press(window, "status.replay");
+  REQUIRE(within(window, 14, [](const json& story) { return story["trial"] == "failed"; }));
+  CHECK(story_of(window)["headline"] == "Not stopped by cooperative termination");
+  CHECK(story_of(window)["goals"][2]["met"] == false);
+}
+
+TEST_CASE("story: the status reports an outage, and then the recovery") {
+  Harness window(1366, 768);
+  for (const char* id : {"play-raft", "play-cp"}) {
+    CAPTURE(std::string(id));
+    open(window, id);
+    press(window, "suggestion.2");
+    play_for(window, 1);
+    CHECK(story_of(window)["headline"] != "Working");
+    CHECK(within(window, 8, [](const json& story) { return story["headline"] == "Unavailable"; }));
+    CHECK(has_status_within(window, 25, "recovered"));
+  }
+}
+
+TEST_CASE("story: a second violation is reported, and pauses the run again") {
+  Harness window(1366, 768);
+  open(window, "play-idempotency");
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 10, "violated"));
+  press(window, "status.continue");
+  REQUIRE(has_status_within(window, 10, "recovered"));
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 10, "violated"));
+  CHECK(story_of(window)["headline"] == "Violated again");
+  CHECK(window.seen()["live"]["at_violation"] == true);
+}
+
+TEST_CASE("story: a dropped message is dropped again in the replay, whatever its number is") {
+  Harness window(1366, 768);
+  open(window, "play-idempotency");
+  json response;
+  for (int frame = 0; frame < 200 && response.is_null(); ++frame) {
+    window.frames(1, 0.1);
+    const json messages = window.seen()["messages"];
+    for (const json& message : messages) {
+      if (message["from"] == "shop" && message["to"] != "bank") response = message;
+    }
+  }
+  REQUIRE_FALSE(response.is_null());
+  window.app->command("drop", response["id"].dump());
+  REQUIRE(has_status_within(window, 10, "violated"));
+  press(window, "status.replay");
+  CHECK(has_status_within(window, 12, "prevented"));
+}
+
+TEST_CASE("story: dragging a hand sets that clock, and a message then arrives before it was sent") {
+  Harness window(1366, 768);
+  open(window, "play-clocks");
+  const double x = window.node("tokyo")["x"];
+  const double y = window.node("tokyo")["y"];
+  window.drag(x, y - 40, x - 40, y);  // a quarter turn back
+  window.frames(2);
+  const json feed = window.seen()["live"]["feed"];
+  CHECK(feed.dump().find("tokyo's wall clock is set back by 3") != std::string::npos);
+  CHECK(has_status_within(window, 20, "violated"));
+}
+
+TEST_CASE("story: a changed setting says that it has replayed the past") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  CHECK(story_of(window)["notice"] == "");
+  press(window, "set.pre_vote");
+  window.frames(3);
+  CHECK(story_of(window)["notice"].get<std::string>().find("Pre-Vote") != std::string::npos);
+}
+
+TEST_CASE("story: a goal that was met is remembered at the next visit") {
+  std::string kept;
+  {
+    Harness window(1366, 768,
+                   [&](Host& host) { host.keep = [&](const std::string& text) { kept = text; }; });
+    open(window, "play-fencing");
+    press(window, "suggestion.0");
+    REQUIRE(has_status_within(window, 14, "violated"));
+  }
+  Harness window(1366, 768, [&](Host& host) { host.kept = kept; });
+  window.app->start();
+  open(window, "play-fencing");
+  CHECK(story_of(window)["status"] == "working");
+  CHECK(met_count(window) == 1);
+}
+
+TEST_CASE("story: a playground shows at most 20 controls beside its network") {
+  Harness window(1366, 768);
+  for (const Scenario& scenario : playgrounds()) {
+    open(window, scenario.id);
+    press(window, "suggestion.0");
+    play_for(window, 12);
+    std::set<std::string> names;
+    const json outline = window.seen()["outline"];
+    for (const json& item : outline) {
+      const std::string name = item["name"];
+      if (!name.empty() && !name.starts_with("node.") && !name.starts_with("link.") &&
+          !name.starts_with("message."))
+        names.insert(name);
+    }
+    CHECK_MESSAGE(names.size() >= 10, scenario.id);
+    CHECK_MESSAGE(names.size() <= 20, scenario.id);
+  }
+}
+
+}  // namespace netsplit::ui::story_test

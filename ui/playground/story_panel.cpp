@@ -1,0 +1,198 @@
+#include "ui/playground/story_panel.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "core/base/names.h"
+#include "ui/panels/panels.h"
+#include "ui/playground/story_status.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/cells.h"
+#include "ui/workspace/knobs.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr float card_padding_css = 11;
+
+struct StatusButton {
+  std::string name;
+  std::string label;
+  std::string command;
+};
+
+std::size_t next_goal(const Workspace& workspace, const Story& story) {
+  std::size_t next = 0;
+  while (next < workspace.scenario.playground->goals.size() && story.is_goal_met(workspace, next))
+    ++next;
+  return next;
+}
+
+void draw_goal(Workspace& workspace, const Story& story, Column& column, std::size_t index,
+               std::string_view aside) {
+  const Palette& p = palette();
+  const Surface surface = ImGui::GetWindowDrawList();
+  const Goal& goal = workspace.scenario.playground->goals[index];
+  const std::string_view title = translated(workspace.scenario, goal.title);
+  const bool is_met = story.is_goal_met(workspace, index);
+  const bool is_next = index == next_goal(workspace, story);
+  const Rect row = column.take(px(25));
+  const ImVec2 box{row.x + px(9), row.center().y};
+  if (is_met) {
+    surface.disc(box, px(9), p.green);
+    draw_icon(surface, Icon::check, box, px(10), p.panel);
+  } else {
+    surface.ring(box, px(8), is_next ? p.text : p.muted, px(1.6f));
+  }
+  const float room = row.w - px(26) - draw::text_width(Type::caption, aside);
+  const Type type = is_next ? Type::strong : Type::body;
+  draw::text_in(surface, {row.x + px(26), row.y, room, row.h},
+                draw::text_width(type, title) <= room ? type : Type::small,
+                is_next ? p.text : p.muted, title);
+  draw::text_in(surface, row, Type::caption, p.muted, aside, Align::right);
+  workspace.controls.add_text(OutlineRole::text,
+                              is_met ? t("{} (done)", {title}) : std::string(title));
+}
+
+// A phone has room for one goal.
+void draw_goals(Workspace& workspace, const Story& story, Column& column, bool compact) {
+  const std::size_t count = workspace.scenario.playground->goals.size();
+  if (count == 0) return;
+  const std::size_t shown = std::min(next_goal(workspace, story), count - 1);
+  if (compact) {
+    draw_goal(workspace, story, column, shown, t("{}/{}", {shown + 1, count}));
+  } else {
+    for (std::size_t i = 0; i < count; ++i) draw_goal(workspace, story, column, i, {});
+  }
+  column.skip(compact ? 3 : 8);
+}
+
+// The introduction, until a goal's confirmation takes its place.
+std::string_view note_of(const Scene& scene, const Story& story) {
+  const Scenario& scenario = scene.scenario;
+  if (const auto goal = story.latest_goal(); goal && *goal < scenario.playground->goals.size())
+    return translated(scenario, scenario.playground->goals[*goal].confirmation);
+  const std::string_view summary = translated(scenario, scenario.summary);
+  // The first sentence of a summary is the challenge on the playground's card.
+  const std::size_t rest = summary.find(". ");
+  const bool has_goals = !scenario.playground->goals.empty();
+  return has_goals && rest != std::string_view::npos ? summary.substr(rest + 2) : summary;
+}
+
+void draw_note(Workspace& workspace, const Story& story, Column& column, float lines_min) {
+  const float top = column.y();
+  const std::string_view note = note_of(workspace, story);
+  column.paragraph(Type::body, palette().text, note);
+  workspace.controls.add_text(OutlineRole::text, note);
+  column.advance(std::max(0.f, top + lines_min * face(Type::body).line - column.y()) + px(8));
+}
+
+// The first one is the main button.
+std::vector<StatusButton> status_buttons(const Scene& scene, const Story& story) {
+  std::vector<StatusButton> buttons;
+  if (story.replayable_harm(scene) != nullptr)
+    buttons.push_back({"status.replay", t("Replay with {}", {remedy_name(scene)}), "replay"});
+  const bool is_stopped = is_paused_at_violation(scene) || story.outcomes(scene) != nullptr;
+  if (is_stopped && !scene.playing && !story.is_replaying())
+    buttons.push_back({"status.continue", std::string(t("Continue")), "play"});
+  return buttons;
+}
+
+std::string draw_status_buttons(Controls& controls, const std::vector<StatusButton>& buttons,
+                                Rect row) {
+  std::string command;
+  for (std::size_t i = buttons.size(); i-- > 1;)
+    row.w -= button_width({.label = buttons[i].label}) + px(6);
+  for (const StatusButton& one : buttons) {
+    ButtonLook look{.label = one.label, .loud = &one == &buttons.front()};
+    if (!look.loud) row.w = button_width(look);
+    if (button_width(look) > row.w) look.type = Type::small;
+    if (button(controls, one.name, row, look)) command = one.command;
+    row.x += row.w + px(6);
+  }
+  return command;
+}
+
+// On a large screen the card has a fixed height, so that the controls below it stay in place.
+std::string draw_status(Workspace& workspace, const Story& story, Column& column,
+                        float height_min) {
+  const Palette& p = palette();
+  const StoryStatus status = story_status(workspace, story);
+  const std::vector<StatusButton> buttons = status_buttons(workspace, story);
+  const float padding = px(card_padding_css);
+  const float width = column.width() - 2 * padding;
+  const float button_height = control_row_height(workspace);
+  const ImU32 ink = cells::ink(status.tone, p.text);
+  const auto write = [&](Surface surface, float x, float top) {
+    float y = top + draw::paragraph(surface, x + px(20), top, width - px(20), Type::strong, ink,
+                                    status.headline);
+    if (!status.sentence.empty())
+      y += px(2) +
+           draw::paragraph(surface, x, y + px(2), width, Type::body, p.text, status.sentence);
+    if (!status.price.empty())
+      y +=
+          px(2) + draw::paragraph(surface, x, y + px(2), width, Type::body, p.orange, status.price);
+    return y - top;
+  };
+  const float height =
+      write(nullptr, 0, 0) + 2 * padding + (buttons.empty() ? 0 : button_height + px(8));
+  Rect card = column.take(std::max(height, height_min));
+  card.h = height;
+  const Surface surface = ImGui::GetWindowDrawList();
+  const bool is_neutral = status.tone == viz::Status::plain;
+  draw::card(surface, card, is_neutral ? p.strong_line : ink,
+             mix(p.panel, ink, is_neutral ? 0.03f : 0.08f), px(9));
+  draw_icon(surface, is_neutral ? Icon::tilde : cells::sign(status.tone),
+            {card.x + padding + px(7), card.y + padding + face(Type::strong).line / 2}, px(13),
+            ink);
+  write(surface, card.x + padding, card.y + padding);
+  workspace.controls.add("status", card);
+  workspace.controls.add_text(OutlineRole::text,
+                              status.headline + ". " + status.sentence + " " + status.price);
+  column.skip(8);
+  return draw_status_buttons(
+      workspace.controls, buttons,
+      {card.x + padding, card.bottom() - padding - button_height, width, button_height});
+}
+
+}  // namespace
+
+std::string draw_story_panel(Workspace& workspace, const Story& story, Column& column,
+                             bool compact) {
+  const Zoom zoom(compact ? 1 : 1.15f);
+  draw_goals(workspace, story, column, compact);
+  if (!compact) draw_note(workspace, story, column, 3);
+  std::string command = draw_status(workspace, story, column, compact ? 0 : px(146));
+  if (compact) draw_note(workspace, story, column, 0);
+  suggestion_rows(workspace, column, status_buttons(workspace, story).empty());
+  knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
+  chaos_switch(workspace, column);
+  if (const std::string notice = story.notice(workspace); !notice.empty()) {
+    column.paragraph(Type::caption, palette().orange, notice);
+    workspace.controls.add_text(OutlineRole::text, notice);
+  }
+  carried_code_panel(workspace, column);
+  return command;
+}
+
+void write_story(JsonBuilder& out, Workspace& workspace, const Story& story) {
+  const StoryStatus status = story_status(workspace, story);
+  out.key("playground").open('{').key("status").text(enumerator_name_of(status.status));
+  out.key("headline").text(status.headline).key("sentence").text(status.sentence);
+  out.key("price").text(status.price).key("note").text(note_of(workspace, story));
+  out.key("notice").text(story.notice(workspace));
+  out.key("can_replay").flag(story.replayable_harm(workspace) != nullptr);
+  const Outcomes* outcomes = story.outcomes(workspace);
+  out.key("trial").text(outcomes != nullptr ? enumerator_name_of(outcomes->trial.verdict) : "");
+  out.key("goals").open('[');
+  const std::vector<Goal>& goals = workspace.scenario.playground->goals;
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    out.open('{').key("title").text(translated(workspace.scenario, goals[i].title));
+    out.key("met").flag(story.is_goal_met(workspace, i)).close('}');
+  }
+  out.close(']').close('}');
+}
+
+}  // namespace netsplit::ui

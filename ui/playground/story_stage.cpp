@@ -1,0 +1,215 @@
+#include "ui/playground/story_stage.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+#include <utility>
+
+#include "ui/panels/playground_picture.h"
+#include "ui/playground/story_status.h"
+#include "ui/text/strings.h"
+#include "ui/toolkit/cells.h"
+
+namespace netsplit::ui {
+namespace {
+
+struct StoryPlaces {
+  Rect network;
+  std::array<Rect, 2> cards;  // the second has no width unless two outcomes are shown
+};
+
+// A phone has no room for the network beside two outcomes. A large network that needs no remedy
+// stands beside its picture.
+StoryPlaces story_places(const Scene& scene, const Rect& rect, bool has_outcomes) {
+  const bool is_small = rect.w < px(620) || rect.h < px(420);
+  const bool is_upright = rect.w < px(620) && rect.h > rect.w * 0.8f;
+  const float gap = px(is_small ? 6 : 14);
+  const bool is_large_network =
+      scene.session().node_count() > 5 && !scene.scenario.playground->remedy;
+  StoryPlaces at{rect, {}};
+  Rect rest = rect;
+  if (has_outcomes && is_small) {
+    at.network = {};
+  } else if (!is_upright && (is_small || is_large_network)) {
+    at.network.w = std::round(rect.w * 0.56f);
+    const float height = std::min(rect.h, px(400));
+    rest = {at.network.right(), rect.center().y - height / 2, rect.w - at.network.w, height};
+  } else {
+    const bool is_simple = scene.session().node_count() <= 3 && !shows_clock_faces(scene);
+    at.network.h = std::round(rect.h * (is_simple ? 0.4f : is_upright ? 0.54f : 0.52f));
+    rest = Rect::between({rect.x, at.network.bottom() - gap}, rect.max());
+  }
+  Rect& first = at.cards[0] = rest.grown(-gap);
+  first.h += gap / 2;
+  if (!has_outcomes) return at;
+  if (is_upright) {
+    first.h = std::round((first.h - gap) / 2);
+    at.cards[1] = {first.x, first.bottom() + gap, first.w, first.h};
+  } else {
+    first.w = std::round((first.w - gap) / 2);
+    at.cards[1] = {first.right() + gap, first.y, first.w, first.h};
+  }
+  return at;
+}
+
+// Draws the card and its title, and returns the room inside.
+Rect draw_picture_card(Controls& controls, const Rect& card, const std::string& title,
+                       viz::Status tone) {
+  const Palette& p = palette();
+  const Surface surface = ImGui::GetWindowDrawList();
+  const bool is_small = card.h < px(240);
+  const ImU32 ink = cells::ink(tone, p.text);
+  const Icon sign = cells::sign(tone);
+  draw::card(surface, card, sign == Icon::none ? p.line : with_alpha(ink, 0.7f), p.panel, px(10));
+  Rect head{card.x + px(14), card.y + px(is_small ? 3 : 7), card.w - px(24),
+            px(is_small ? 22 : 28)};
+  draw_icon(surface, sign, {head.x + px(7), head.center().y}, px(14), ink);
+  if (sign != Icon::none) head = Rect::between({head.x + px(21), head.y}, head.max());
+  const bool fits = !is_small && draw::text_width(Type::title, title) <= head.w;
+  draw::text_in(surface, head, fits ? Type::title : Type::caption_strong, ink, title);
+  controls.add_text(OutlineRole::heading, title);
+  return Rect::between({card.x + px(4), head.bottom()},
+                       {card.right() - px(4), card.bottom() - px(4)});
+}
+
+void draw_outcomes(Workspace& workspace, Outcomes& outcomes, const std::array<Rect, 2>& cards) {
+  const TrialCase& trial = outcomes.trial;
+  const viz::Status verdict = trial.verdict == TrialVerdict::pending ? viz::Status::plain
+                              : trial.verdict == TrialVerdict::held  ? viz::Status::good
+                                                                     : viz::Status::bad;
+  const std::array titles{std::string(t("Without the remedy")),
+                          t("The same faults, with {}", {remedy_name(workspace)})};
+  const std::array tones{viz::Status::bad, verdict};
+  for (std::size_t i = 0; i < cards.size(); ++i) {
+    const Rect area = draw_picture_card(workspace.controls, cards[i], titles[i], tones[i]);
+    workspace.controls.add(i == 0 ? "outcome.without" : "outcome.with", cards[i]);
+    Outcomes::Side& side = outcomes.sides[i];
+    if (side.run.pending_seek) continue;
+    draw_playground_picture(side.run, side.diagram, ImGui::GetWindowDrawList(), area,
+                            {trial.from_us, trial.to_us});
+  }
+}
+
+bool has_vector_clocks(const Scene& scene) {
+  const std::vector<viz::Stamp>& stamps = scene.views.shown().stamps;
+  return !stamps.empty() && !stamps.front().cell.counts.empty();
+}
+
+// Compares the selected event with the nearest event that is concurrent with it.
+std::string concurrency_text(const Scene& scene) {
+  const viz::Cell* selected = scene.views.stamp_of(scene.selected_event);
+  if (selected == nullptr) return {};
+  const viz::Stamp* nearest = nullptr;
+  const auto distance = [&](const viz::Stamp& stamp) {
+    return std::abs(stamp.event - scene.selected_event);
+  };
+  for (const viz::Stamp& stamp : scene.views.shown().stamps) {
+    if (scene.cone.tense(stamp.event) == Tense::concurrent &&
+        (nearest == nullptr || distance(stamp) < distance(*nearest)))
+      nearest = &stamp;
+  }
+  return nearest == nullptr ? std::string() : vector_order_text(*selected, nearest->cell);
+}
+
+void draw_cone_legend(Rect row) {
+  const Palette& p = palette();
+  const Surface surface = ImGui::GetWindowDrawList();
+  for (const auto& [label, color] :
+       {std::pair(t("concurrent"), p.muted), std::pair(t("happens after"), p.green),
+        std::pair(t("happened before"), p.sky)}) {
+    draw::text_in(surface, row, Type::body, color, label, Align::right);
+    row.w -= draw::text_width(Type::body, label) + px(18);
+    const Rect swatch{row.right(), row.center().y - px(6), px(12), px(12)};
+    draw::card(surface, swatch, color, mix(p.panel, color, color == p.muted ? 0 : 0.3f), px(2));
+    row.w -= px(16);
+  }
+}
+
+}  // namespace
+
+// Until the user picks an event, the stage selects one near the middle of the picture. It selects
+// none while a violation needs the attention.
+void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
+  const Period period = recent_period(workspace, area.w);
+  const Trace& trace = workspace.timeline->trace();
+  const Touch touch = touch_area(workspace.controls, "picture", area);
+  workspace.controls.describe("picture", t("Select an event"));
+  const bool is_pointed_at = area.contains(ImGui::GetIO().MousePos);
+  EventIndex& selected = workspace.selected_event;
+  if (touch.pressed) {
+    selected = diagram_.stamped_event_near(
+        workspace, is_pointed_at ? ImGui::GetIO().MousePos : area.center(), area.w);
+    has_chosen_event_ = true;
+    workspace.play(false);
+  }
+  const Time span_us = period.to_us - period.from_us;
+  const auto is_after = [&](EventIndex event, Time time_us) {
+    return event >= trace.first() && event < workspace.session().events() &&
+           trace[event].at_us > time_us;
+  };
+  if (has_chosen_event_ && is_after(selected, period.from_us)) return;
+  has_chosen_event_ = false;
+  const std::vector<viz::Mark>& marks = workspace.views.shown().marks;
+  if (std::any_of(marks.begin(), marks.end(), [&](const viz::Mark& mark) {
+        return mark.status == viz::Status::bad && is_after(mark.event, period.from_us);
+      })) {
+    selected = no_event;
+  } else if (!is_after(selected, period.from_us + span_us / 4)) {
+    selected =
+        diagram_.stamped_event_near(workspace, {area.x + area.w * 0.6f, area.center().y}, area.w);
+  }
+}
+
+void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
+  const bool selects_events = pictures_diagram(workspace) && has_vector_clocks(workspace);
+  const std::string title =
+      selects_events ? std::string(t("Vector clocks: select an event")) : picture_title(workspace);
+  Rect area = draw_picture_card(workspace.controls, card, title, viz::Status::plain);
+  const Surface surface = ImGui::GetWindowDrawList();
+  if (selects_events && area.w >= px(620)) {
+    const Zoom zoom(1.15f);
+    area.h -= px(22);
+    draw::text_in(surface, {area.x + px(10), area.bottom(), area.w - px(20), px(20)}, Type::body,
+                  palette().text, concurrency_text(workspace));
+    if (workspace.selected_event != no_event)
+      draw_cone_legend({card.x, card.y + px(7), card.w - px(16), px(24)});
+  }
+  diagram_.has_axis = !selects_events;
+  draw_playground_picture(workspace, diagram_, surface, area, recent_period(workspace, area.w));
+  if (selects_events)
+    choose_event(workspace, area);
+  else
+    workspace.controls.add("picture", area);
+}
+
+std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, const Rect& rect) {
+  static constexpr std::array clock_faults{Action::clock_step, Action::pause, Action::crash,
+                                           Action::cut,        Action::drop,  Action::delay};
+  Outcomes* outcomes = story.outcomes(workspace);
+  const StoryPlaces at = story_places(workspace, rect, outcomes != nullptr);
+  workspace.places.views = at.cards[0];
+  std::vector<Input> chosen;
+  if (at.network.h > 0) {
+    begin_region("lesson network", at.network, palette().ground);
+    network_.bare = network_.large = network_.is_calm = true;
+    network_.turned_clock = picker_.turned_clock();
+    network_.arrange(workspace, at.network, workspace.network, false);
+    network_.draw(workspace, ImGui::GetWindowDrawList(), workspace.network);
+    const Offers offers =
+        fault_offers(workspace, shows_clock_faces(workspace) ? clock_faults : common_faults());
+    chosen = picker_.frame(workspace, workspace.controls, network_, at.network, offers);
+    end_region();
+  }
+  const Rect& last = at.cards[outcomes != nullptr ? 1 : 0];
+  begin_region("playground picture", Rect::between(at.cards[0].min(), last.max()).grown(px(1)),
+               palette().ground);
+  if (outcomes != nullptr)
+    draw_outcomes(workspace, *outcomes, at.cards);
+  else
+    draw_picture(workspace, at.cards[0]);
+  end_region();
+  return chosen;
+}
+
+}  // namespace netsplit::ui
