@@ -12,7 +12,7 @@ namespace netsplit::ui::views {
 namespace {
 
 constexpr float member_pitch_min_css = 36;
-constexpr float member_pitch_max_css = 140;
+constexpr float member_pitch_max_css = 170;
 constexpr float member_radius_max_css = 42;
 constexpr float member_note_css = 17;
 constexpr float group_label_css = 20;
@@ -50,6 +50,7 @@ struct SetsLayout {
     if (has_notes && pitch >= px(60)) notes = px(member_note_css);
     const float margins = 2 * px(group_label_css + group_padding_css + group_offset_css) + notes;
     radius = std::min({pitch * 0.39f, (line - margins) / 2, px(member_radius_max_css)});
+    radius = std::max(radius, 1.f);
   }
 
   ImVec2 center(std::size_t member) const {
@@ -63,7 +64,8 @@ struct SetsLayout {
   std::vector<Rect> outlines(std::vector<std::size_t> members) const {
     std::sort(members.begin(), members.end());
     members.erase(std::unique(members.begin(), members.end()), members.end());
-    const ImVec2 reach{pitch / 2 - px(1.5f), radius + px(group_padding_css)};
+    const ImVec2 reach{pitch / 2 - std::max(px(1.5f), (pitch - px(70)) * 0.1f),
+                       radius + px(group_padding_css)};
     std::vector<Rect> runs;
     for (std::size_t i = 0; i < members.size(); ++i) {
       const ImVec2 at = center(members[i]);
@@ -106,7 +108,7 @@ void draw_groups(const viz::DataView& view, const SetsLayout& layout, Surface su
     for (Rect& outline : outlines) {
       outline.h += px(group_offset_css);
       if (!is_below) outline.y -= px(group_offset_css);
-      const float rounding = std::min(outline.w, outline.h) * 0.24f;
+      const float rounding = std::min(outline.w, outline.h) * 0.17f;
       draw::fill(surface, outline, with_alpha(color, 0.09f), rounding);
       draw::frame(surface, outline, color, rounding, px(1.3f));
     }

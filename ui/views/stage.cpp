@@ -96,14 +96,20 @@ constexpr std::size_t picture_rows_min = 4;
 float draw_picture_note(const viz::DataView& view, Surface surface, const Rect& rect) {
   if (view.note.empty()) return 0;
   const float indent = note_indent(view);
-  const std::vector<std::string_view> lines = draw::lines(Type::body, view.note, rect.w - indent);
+  const float width = rect.w * 0.96f - indent;
+  std::vector<std::string_view> lines = draw::lines(Type::body, view.note, width);
+  if (lines.size() == 2) {  // two lines of similar length read better than a line and a word
+    const float half = draw::text_width(Type::body, view.note) / 2 + px(45);
+    const auto even = draw::lines(Type::body, view.note, std::min(half, width));
+    if (even.size() == 2) lines = even;
+  }
   const float pitch = face(Type::body).size + px(1);
   const std::size_t usual = rect.w >= px(picture_one_line_css) ? 1 : 2;
   const float height = pitch * static_cast<float>(std::max(lines.size(), usual)) + px(4);
   const ImU32 color = cells::ink(view.note_status, palette().text);
   Rect line{rect.x + indent - 1, rect.bottom() - height + px(3), rect.w - indent + 2, pitch};
   if (!lines.empty()) {
-    const float x = line.center().x - draw::text_width(Type::body, lines[0]) / 2 - px(11);
+    const float x = line.center().x - draw::text_width(Type::body, lines[0]) / 2 - px(12);
     draw_icon(surface, cells::sign(view.note_status), {x, line.center().y}, px(12), color);
   }
   for (const std::string_view text : lines) {

@@ -121,7 +121,7 @@ void draw_steps(const Subject& subject, Surface surface, const Rect& rect) {
   const float pitch = std::min((rect.w - layout.labels - total) / columns, px(step_pitch_max_css));
   const float gap = std::clamp(pitch * 0.16f, px(14), px(34));
   const float line = rect.h / layout.lines();
-  const float height = std::min(line - px(9), px(54));
+  const float height = std::max(1.f, std::min(line - px(9), px(54)));
   const float left = rect.center().x - (layout.labels + pitch * columns + total) / 2;
   const float top = rect.center().y - line * static_cast<float>(layout.rows.size()) / 2;
   const auto box_at = [&](std::size_t row, std::size_t column) {
