@@ -111,7 +111,7 @@ struct Protocol {
   }
   static constexpr bool tells_effects = true;
   static std::string describe(const OperationRecord& record, NodeNames) {
-    return "order for " + std::to_string(record.operation.argument);
+    return "order for " + dollars(record.operation.argument);
   }
   static std::string describe_answer(const OperationRecord& record) {
     return "receipt " + std::to_string(record.result);

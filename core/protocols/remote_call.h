@@ -24,6 +24,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocols/parts/attempt_views.h"
 #include "core/sim/data_views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
@@ -305,8 +306,21 @@ inline viz::Cell outcome_cell(Outcome outcome, std::int64_t attempts, bool stuck
   return stuck ? viz::bad("waits forever") : viz::Cell("attempt " + std::to_string(attempts));
 }
 
+inline void add_attempts(const View<Protocol>& world, viz::Views& views) {
+  AttemptPicture picture(world, views, false);
+  viz::for_each_event<Call>(world, views, EventKind::send, [&](const Event& event, const Call& m) {
+    if (event.node == m.client) picture.orders[event.index] = m.number;
+  });
+  viz::for_each_event<Answer>(
+      world, views, EventKind::send,
+      [&](const Event& event, const Answer& m) { picture.receipts[event.index] = m.receipt; });
+  picture.add();
+}
+
 // What the window shows: the calls that lost a message or were sent or executed more than once.
 inline void add_views(const View<Protocol>& world, viz::Views& views) {
+  if (wants_picture(views, "attempts")) add_attempts(world, views);
+  if (!views.wants("tables")) return;
   struct Fate {
     const char* lost = nullptr;  // the latest loss
     std::int64_t attempts = 0;
@@ -332,8 +346,8 @@ inline void add_views(const View<Protocol>& world, viz::Views& views) {
     for (const Server::Order& order : viz::recent_items(server.disk.orders))
       ++fates[{order.client, order.number}].executed;
   });
-  viz::DataView& table =
-      views.table("Requests with a lost message", {"order", "lost", "executed", "client"});
+  viz::DataView& table = views.table(views.text(phrase("Lost or retried requests")),
+                                     {"order", "lost", "executed", "client"});
   std::int64_t answered = 0;
   for (std::int64_t i = world.history().first(); i < world.history().size(); ++i) {
     const OperationRecord& call = world.history()[i];

@@ -84,7 +84,8 @@ TEST_CASE("idempotency: without an answer a lost request and a lost answer look 
   CHECK(told(*session) == Told{"ok, charged", "unknown, not charged", "unknown, charged"});
   check_effects(*session);
   CHECK(taken(*session) == 80);
-  CHECK(property(*session, "at_least_once").witness.why == "bob's order for 20 was never charged.");
+  CHECK(property(*session, "at_least_once").witness.why ==
+        "bob's order for $20 was never charged.");
 }
 
 TEST_CASE("idempotency: asking again saves the lost order and doubles the lost answer") {
@@ -94,7 +95,7 @@ TEST_CASE("idempotency: asking again saves the lost order and doubles the lost a
   CHECK(taken(*session) == 150);
   const PropertyState& twice = property(*session, "at_most_once");
   CHECK(twice.standing == PropertyStatus::violated);
-  CHECK(twice.witness.why == "carol's order for 50 was charged 2 times.");
+  CHECK(twice.witness.why == "carol's order for $50 was charged 2 times.");
 }
 
 TEST_CASE("idempotency: a PUT and a key hold under that very script, and answer with the first") {
@@ -182,7 +183,7 @@ TEST_CASE("idempotency: a window that is too long for the keys is noticed, whate
     const auto lucky = lost("PlaceOrder", broken);
     CHECK(told(*lucky) == Told{"ok, charged"});
     CHECK(property(*lucky, "charged_in_time").witness.why ==
-          "alice's order for 30 was charged 24 h 59 min after it was placed, but idempotency keys "
+          "alice's order for $30 was charged 24 h 59 min after it was placed, but idempotency keys "
           "expire after 24 h 0 min.");
   }
   // A request that is on its way for longer than the margin.
@@ -198,7 +199,7 @@ TEST_CASE("idempotency: the same key with another amount is refused, or answered
   const auto naive = finished(setup_with("idem-key-reused"));
   CHECK(told(*naive) == Told{"ok, charged", "ok, not charged"});
   CHECK(property(*naive, "answers_true").witness.why ==
-        "alice's order for 50 was reported as OK but was never charged.");
+        "alice's order for $50 was reported as OK but was never charged.");
   CHECK(setup_with("idem-payload-mismatch").script == setup_with("idem-key-reused").script);
   const auto remedy = finished(setup_with("idem-payload-mismatch"));
   CHECK(told(*remedy) == Told{"ok, charged", "failed, not charged"});

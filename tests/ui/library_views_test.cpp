@@ -172,7 +172,10 @@ TEST_CASE("library views: their texts are translated into German") {
       names.insert(session->node_name({i}));
     std::set<std::string> texts;
     watch(scenario.setup, scenario.views, [&](viz::Views views) {
-      for (const std::string* text : texts_of(views)) texts.insert(*text);
+      std::set<std::string> phrases;  // phrases_test checks that these have translations
+      for (const Phrase& source : views.phrases) phrases.insert(source.english());
+      for (const std::string* text : texts_of(views))
+        if (!phrases.contains(*text)) texts.insert(*text);
     });
     for (const std::string& text : texts) {
       const bool listed = german.find("\n" + text + "\t") != std::string_view::npos;

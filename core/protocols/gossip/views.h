@@ -5,13 +5,18 @@
 #include <string>
 
 #include "core/protocols/gossip/peer.h"
+#include "core/protocols/gossip/picture.h"
 #include "core/protocols/gossip/properties.h"
+#include "core/protocols/parts/notable_cases.h"
 #include "core/sim/data_views.h"
 
 namespace netsplit::gossip {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
+  const bool has_picture = wants_picture(views, "spread");
+  if (has_picture) add_spread_picture(world, views);
+  if (!views.wants("plots")) return;
   const Way way = world.params().way;
   const Known wanted = newest(world);
   std::int64_t nodes = 0, reached = 0, spreading = 0, last_round = 0;
@@ -19,8 +24,10 @@ void add_views(const View<P>& world, viz::Views& views) {
     if (world.condition(id) == Condition::absent) return;
     ++nodes;
     if (wanted.source == nobody) return;
-    if (wanted.is_newer_than(peer.disk.known))
-      return views.states.push_back({id, viz::warning("stale")});
+    if (wanted.is_newer_than(peer.disk.known)) {
+      if (!has_picture) views.states.push_back({id, viz::warning("stale")});
+      return;
+    }
     ++reached;
     spreading += peer.state == Peer::State::knows && way != Way::direct_mail ? 1 : 0;
     last_round = std::max(last_round, peer.disk.heard_in_round);

@@ -9,6 +9,7 @@
 
 #include "core/protocols/idempotency/client.h"
 #include "core/protocols/idempotency/server.h"
+#include "core/protocols/parts/attempt_views.h"
 #include "core/sim/view.h"
 
 namespace netsplit::idempotency {
@@ -103,7 +104,7 @@ Verdict at_most_once(const View<P>& view) {
   return every_order(view, [&](const OperationRecord& order, std::int64_t charges) -> Phrase {
     if (charges < 2) return {};
     return phrase("{}'s order for {} was charged {} times.",
-                  {view.name(order.client), order.operation.argument, charges});
+                  {view.name(order.client), dollars(order.operation.argument), charges});
   });
 }
 
@@ -112,10 +113,10 @@ Verdict answers_true(const View<P>& view) {
   return every_order(view, [&](const OperationRecord& order, std::int64_t charges) -> Phrase {
     if (order.outcome == Outcome::ok && charges == 0)
       return phrase("{}'s order for {} was reported as OK but was never charged.",
-                    {view.name(order.client), order.operation.argument});
+                    {view.name(order.client), dollars(order.operation.argument)});
     if (order.outcome == Outcome::failed && charges > 0)
       return phrase("{}'s order for {} was reported as failed but was charged.",
-                    {view.name(order.client), order.operation.argument});
+                    {view.name(order.client), dollars(order.operation.argument)});
     return {};
   });
 }
@@ -130,7 +131,7 @@ Verdict at_least_once(const View<P>& view) {
       if (refused[i].key == order.operation.key && refused[i].node == order.client) return {};
     }
     return phrase("{}'s order for {} was never charged.",
-                  {view.name(order.client), order.operation.argument});
+                  {view.name(order.client), dollars(order.operation.argument)});
   });
 }
 
@@ -145,7 +146,7 @@ Verdict charged_in_time(const View<P>& view) {
     return phrase(
         "{}'s order for {} was charged {} after it was placed, but idempotency keys expire after "
         "{}.",
-        {view.name(order.client), order.operation.argument,
+        {view.name(order.client), dollars(order.operation.argument),
          format_time_for_people(order.last_effect_us - order.invoked_us),
          format_time_for_people(p.key_expiry_us)});
   });

@@ -8,11 +8,10 @@
 
 #include "core/protocols/idempotency/client.h"
 #include "core/protocols/idempotency/server.h"
+#include "core/protocols/parts/attempt_views.h"
 #include "core/sim/data_views.h"
 
 namespace netsplit::idempotency {
-
-inline std::string dollars(std::int64_t amount) { return "$" + std::to_string(amount); }
 
 // The sum of the orders that clients have sent. An order that a client refused at once has no
 // number.
@@ -110,7 +109,24 @@ void add_retry_windows(const View<P>& world, viz::Views& views) {
 }
 
 template <class P>
+void add_attempts(const View<P>& world, viz::Views& views) {
+  AttemptPicture picture(world, views, true);
+  viz::for_each_event<PlaceOrder>(world, views, EventKind::send,
+                                  [&](const Event& event, const PlaceOrder& m) {
+                                    picture.orders[event.index] = m.intent.value.order;
+                                  });
+  const auto note_receipt = [&](const Event& event, const auto& m) {
+    picture.receipts[event.index] = m.receipt;
+  };
+  viz::for_each_event<Charged>(world, views, EventKind::send, note_receipt);
+  viz::for_each_event<Placed>(world, views, EventKind::send, note_receipt);
+  picture.add();
+}
+
+template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
+  if (wants_picture(views, "attempts")) add_attempts(world, views);
+  if (!views.wants("tables")) return;
   std::set<std::pair<NodeId, std::int64_t>> charged;
   world.template for_each<PaymentProvider>([&](NodeId id, const PaymentProvider& provider) {
     add_ledger(world, id, provider, views);

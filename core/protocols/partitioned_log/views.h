@@ -11,6 +11,7 @@
 
 #include "core/protocols/partitioned_log/consumer.h"
 #include "core/protocols/partitioned_log/partition.h"
+#include "core/protocols/partitioned_log/picture.h"
 #include "core/protocols/partitioned_log/properties.h"
 #include "core/sim/data_views.h"
 
@@ -18,20 +19,18 @@ namespace netsplit::partitioned_log {
 
 inline constexpr std::size_t effects_shown = 5;
 
-// A number for each event, by producer and sequence number.
-using PerEvent = std::map<std::pair<NodeId, std::uint32_t>, std::int64_t>;
-
-inline PerEvent::key_type key_of(const Event& event) {
-  return {event.id.producer, event.id.number};
-}
-
 inline viz::Cell entry_of(const Event& event, bool committed) {
   return viz::entry(event.parcel, text_of(event.status), committed);
 }
 
-// An event is lost if it is committed, has not taken effect, and no consumer or message has it.
+inline bool is_gone(const RunView& world, NodeId id) {
+  return world.condition(id) == Condition::down || world.condition(id) == Condition::absent;
+}
+
+// Returns a function that says whether a committed event is lost: it has not taken effect, and no
+// consumer or message has it.
 template <class P>
-void add_partitions(const View<P>& world, viz::Views& views) {
+auto lost_event_test(const View<P>& world) {
   PerEvent alive;
   // Only the recent effects are looked at, so an older event cannot be called lost.
   const std::span<const Event> recent = viz::recent_items(effects(world));
@@ -43,11 +42,23 @@ void add_partitions(const View<P>& world, viz::Views& views) {
   world.template for_each_message<Batch>([&](NodeId, NodeId, const Batch& m) {
     for (const Event& event : m.events) ++alive[key_of(event)];
   });
+  world.template for_each<Consumer>([&](NodeId id, const Consumer& consumer) {
+    if (is_gone(world, id)) return;
+    for (const auto& [partition, work] : consumer.owned)
+      for (const Event& event : work.left) ++alive[key_of(event)];
+  });
+  return [alive = std::move(alive), judged_from_us](const Event& event) {
+    return event.stamp_us >= judged_from_us && !alive.contains(key_of(event));
+  };
+}
+
+template <class P>
+void add_partitions(const View<P>& world, viz::Views& views) {
+  const auto is_lost = lost_event_test(world);
   std::map<NodeId, std::string> readers;  // by partition
   world.template for_each<Consumer>([&](NodeId id, const Consumer& consumer) {
-    if (world.condition(id) == Condition::down || world.condition(id) == Condition::absent) return;
+    if (is_gone(world, id)) return;
     for (const auto& [partition, work] : consumer.owned) {
-      for (const Event& event : work.left) ++alive[key_of(event)];
       std::string& names = readers[partition];
       names += (names.empty() ? "← " : ", ") + world.name(id);
     }
@@ -64,7 +75,7 @@ void add_partitions(const View<P>& world, viz::Views& views) {
       const std::int64_t offset = row.first_index + std::ssize(row.cells);
       const bool committed = offset <= partition.disk.committed.value;
       row.add(entry_of(event, committed));
-      if (!committed || event.stamp_us < judged_from_us || alive.contains(key_of(event))) continue;
+      if (!committed || !is_lost(event)) continue;
       row.cells.back().status = viz::Status::bad;
       log.say("Offset " + std::to_string(offset) + " of " + world.name(id) +
                   " is committed, but was never applied.",
@@ -117,6 +128,7 @@ void add_effects(const View<P>& world, viz::Views& views) {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
+  if (wants_picture(views, "cursors")) add_cursors_picture(world, lost_event_test(world), views);
   if (!views.wants("log")) return;
   add_partitions(world, views);
   add_effects(world, views);

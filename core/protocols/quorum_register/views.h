@@ -2,12 +2,12 @@
 #pragma once
 
 #include <algorithm>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "core/protocols/parts/register_views.h"
 #include "core/protocols/quorum_register/client.h"
+#include "core/protocols/quorum_register/pictures.h"
 #include "core/protocols/quorum_register/replica.h"
 #include "core/sim/data_views.h"
 
@@ -15,11 +15,6 @@ namespace netsplit::quorum_register {
 
 inline constexpr std::size_t ring_members_max = 8;
 inline constexpr std::int64_t operations_shown = 4;
-
-inline Cell cell_at(const Replica& replica, std::int64_t key) {
-  const auto at = replica.disk.cells.find(key);
-  return at == replica.disk.cells.end() ? Cell{} : at->second;
-}
 
 inline std::string value_and_version(const Cell& cell) {
   if (!cell.value) return "empty";
@@ -97,15 +92,11 @@ void add_replicas(const View<P>& world, std::int64_t key, viz::Views& views) {
 
 // The replicas whose responses of type M reached the client before the operation completed.
 template <class M, class P>
-std::string quorum_of(const View<P>& world, const viz::Views& views, const OperationRecord& record,
-                      std::uint32_t tag) {
-  std::set<NodeId> responders;
-  viz::for_each_event<M>(world, views, EventKind::deliver, [&](const Event& event, const M& m) {
-    const bool in_time = record.completed_event == no_event || event.index < record.completed_event;
-    if (event.node == record.client && m.tag == tag && in_time) responders.insert(event.peer);
-  });
+std::string quorum_of(const View<P>& world, const viz::Views& views,
+                      const OperationRecord& record) {
   std::string names;
-  for (const NodeId id : responders) names += (names.empty() ? "" : " ") + world.name(id);
+  for (const auto& [id, m] : responses_to<M>(world, views, record, world.node_count()))
+    names += (names.empty() ? "" : " ") + world.name(id);
   return names;
 }
 
@@ -116,6 +107,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   const auto& history = world.history();
   const bool any = history.size() > history.first();
   const std::int64_t key = any ? history[history.size() - 1].operation.key : 0;
+  add_pictures(world, key, views);
   if (views.wants("replicas")) add_replicas(world, key, views);
   if (!views.wants("operations")) return;
   viz::DataView& table = views.table("Operations", {"client", "operation", "responses", "result"});
@@ -125,10 +117,9 @@ void add_views(const View<P>& world, viz::Views& views) {
     const OperationRecord& record = history[i];
     if (record.operation.key != key) continue;
     std::string quorum;
-    if (record.operation.name == "write")
-      quorum = quorum_of<Stored>(world, views, record, 2 * record.number + 1);
+    if (record.operation.name == "write") quorum = quorum_of<Stored>(world, views, record);
     if (quorum.empty() && (record.operation.name == "read" || record.outcome == Outcome::failed))
-      quorum = quorum_of<Held>(world, views, record, 2 * record.number);
+      quorum = quorum_of<Held>(world, views, record);
     viz::Row& row = add_register_operation(world, writes, record, table);
     row.cells.insert(row.cells.begin() + 1, quorum);
   }

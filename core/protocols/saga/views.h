@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/protocols/saga/client.h"
+#include "core/protocols/saga/picture.h"
 #include "core/protocols/saga/service.h"
 #include "core/sim/data_views.h"
 
@@ -118,6 +119,8 @@ void add_steps(const View<P>& world, const SagaSummary& shown, NodeId last, viz:
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
+  if (wants_picture(views, "steps")) add_steps_picture(world, views);
+  if (!views.wants("tables")) return;
   std::int64_t steps = 0;
   NodeId last;
   world.template for_each<Service>([&](NodeId id, const Service&) {
