@@ -161,7 +161,7 @@ Json link_base_json(const Scenario& listed) {
 }
 
 // A patch that replaces the lesson does not inherit the keys that belong to that lesson, and one
-// that replaces the protocol does not inherit what was claimed of it.
+// that replaces the protocol does not inherit its claims and views.
 Json patched(Json json, const Json& patch) {
   const auto drop_unless_patched = [&](std::initializer_list<const char*> keys) {
     for (const char* key : keys) {
@@ -175,6 +175,7 @@ Json patched(Json json, const Json& patch) {
       for (const char* key : {"goals", "remedy"}) json["playground"].erase(key);
     }
   }
+  if (patch.contains("protocol")) drop_unless_patched({"views"});
   json.merge_patch(patch);
   return json;
 }

@@ -59,7 +59,7 @@ TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in 
       {"play-saga", "5156c50ae184809f"},
       {"play-logical-clocks", "ac6277cee4696da2"},
       {"play-raft", "96f549bc866c35e9"},
-      {"play-quorums", "bf5ca33b701bbe5d"},
+      {"play-quorums", "c53b98114c3c39ba"},
       {"play-gossip", "fb07916194efff66"},
       {"play-log", "a52de200c558fa9f"},
   };

@@ -1,0 +1,269 @@
+// The playgrounds whose picture is a view of steps, of sets or of a log: what the picture says, how
+// it fits its rectangle, and the marks and bars that the status rests on.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/library/library.h"
+#include "core/run/generator_switch.h"
+#include "core/scenario/remedy_trial.h"
+#include "ui/run_picture.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/views/stage.h"
+
+namespace netsplit::ui::playground_pictures_test {
+namespace {
+
+constexpr std::array pictured{"play-network", "play-idempotency", "play-saga", "play-cp",
+                              "play-ap",      "play-quorums",     "play-log",  "play-gossip"};
+
+struct Played {
+  Scene scene;
+
+  explicit Played(const Scenario& scenario) {
+    scene.scenario = scenario;
+    scene.timeline = open_timeline(scenario).value();
+    seek(scenario.playground->start_us);
+  }
+  explicit Played(const char* id) : Played(*find_scenario(id)) {}
+
+  Time now_us() const { return scene.timeline->cursor_us(); }
+  const viz::Views& views() const { return scene.views.shown(); }
+  void seek(Time time_us) {
+    scene.timeline->seek_time(time_us);
+    scene.views.refresh(*scene.timeline, 1, scene.scenario.lesson_view.views);
+  }
+  void inject(Input input, Time for_us = 0) {
+    input.at_us = now_us();
+    input.by_hand = true;
+    REQUIRE(scene.timeline->push(input, for_us).ok());
+  }
+  void press(std::size_t index) {
+    const Suggestion& suggestion = scene.scenario.playground->suggestions[index];
+    for (const Input& input : suggestion.then) inject(input, suggestion.for_us);
+  }
+  std::string text() const {
+    std::string all;
+    for (const std::string& line : view_lines(views().all.at(0), 0)) all += line + "\n";
+    return all;
+  }
+  bool shows(std::string_view part) const { return text().find(part) != std::string::npos; }
+  bool comes_to_show(std::string_view part) {
+    for (int i = 0; i < 120 && !shows(part); ++i) seek(now_us() + milliseconds(250));
+    return shows(part);
+  }
+  LiveReport report() const {
+    return assess({scene.scenario, scene.session(), scene.timeline->trace(), views(), now_us()});
+  }
+  // The same faults with the remedy, at the same time.
+  Played remedied() const {
+    Scenario scenario = scene.scenario;
+    scenario.setup = portable_setup(*scene.timeline);
+    Played other(with_remedy(scenario).value());
+    other.seek(now_us());
+    return other;
+  }
+  std::size_t bad_marks() const {
+    return static_cast<std::size_t>(
+        std::count_if(views().marks.begin(), views().marks.end(),
+                      [](const viz::Mark& mark) { return mark.status == viz::Status::bad; }));
+  }
+};
+
+struct Story {
+  const char* id;
+  std::size_t suggestion;
+  const char* trouble;
+  const char* with_remedy;  // 4 s later; null if the playground's remedy is not about this
+};
+
+constexpr std::array<Story, 14> stories{{
+    {"play-network", 0, "executed again (wrong)", "duplicate recognised (ok)"},
+    {"play-network", 2, "retried before the response came", "recognised the duplicate"},
+    {"play-idempotency", 0, "was charged 2 times", "the same idempotency key"},
+    {"play-idempotency", 1, "the lost request had no effect", nullptr},
+    {"play-saga", 0, "ship parcel (wrong)\nundo: refund → cancel order", nullptr},
+    {"play-saga", 1, "refund, 2 times (wrong)", "refund, only once (ok)"},
+    {"play-cp", 0, "ada reaches 1 of 3 (warning): ada, s1\nben reaches 2 of 3 (ok)", nullptr},
+    {"play-ap", 0, "because a partition kept the write", "ada cannot reach a quorum"},
+    {"play-ap", 1, "ben cannot reach s2 and does not fail over", nullptr},
+    {"play-quorums", 0, "read a stale value", "ada reached only 1"},
+    {"play-log", 0, "applied again (wrong)", "duplicate skipped (ok)"},
+    {"play-log", 1, "no consumer (warning)", nullptr},
+    {"play-log", 1, "Rebalance: c2", nullptr},
+    {"play-gossip", 0, "cut off from n1 (warning): n5, n6, n7\nVersion", nullptr},
+}};
+
+picture::Picture picture_of(const Played& played, const Rect& rect) {
+  picture::Picture picture;
+  draw_view_picture(played.scene, played.views().all.at(0), Surface(picture), rect);
+  return picture;
+}
+
+void check_fits(const Played& played, const Rect& rect, float size_min) {
+  std::vector<picture::Box> boxes;
+  for (const picture::Item& item : picture_of(played, rect).items) {
+    if (item.text.empty()) continue;
+    INFO(item.text, " at width ", rect.w);
+    const float width = picture::text_width(item.text, item.font, item.size);
+    const float part = static_cast<float>(item.anchor) / 2;
+    const picture::Box box{item.points[0].x - width * part, item.points[0].y - item.size * 0.7f,
+                           width, item.size * 0.7f};
+    CHECK(rect.grown(3).contains({box.x, box.y}));
+    CHECK(rect.grown(3).contains({box.right(), box.bottom()}));
+    CHECK(item.size >= size_min);
+    const bool is_log = played.views().all[0].kind == viz::Kind::log;  // … stands for old entries
+    if (!is_log) CHECK(item.text != "…");
+    CHECK(std::none_of(boxes.begin(), boxes.end(),
+                       [&](const picture::Box& other) { return other.overlaps(box); }));
+    boxes.push_back(box);
+  }
+  CHECK(boxes.size() >= 4);
+}
+
+}  // namespace
+
+TEST_CASE("playground pictures: each shows its trouble, and the remedy on the same faults") {
+  for (const Story& story : stories) {
+    INFO(std::string(story.id), ": ", std::string(story.trouble));
+    Played played(story.id);
+    REQUIRE(played.views().all.size() == 1);
+    CHECK(played.views().all[0].title == played.scene.scenario.playground->picture);
+    CHECK_FALSE(played.shows(story.trouble));
+    played.press(story.suggestion);
+    REQUIRE_MESSAGE(played.comes_to_show(story.trouble), played.text());
+    if (story.with_remedy == nullptr) continue;
+    played.seek(played.now_us() + seconds(4));
+    const Played remedied = played.remedied();
+    CHECK_MESSAGE(remedied.shows(story.with_remedy), remedied.text());
+    CHECK(remedied.bad_marks() == 0);
+    CHECK(played.bad_marks() > 0);
+  }
+}
+
+TEST_CASE("playground pictures: a notable case stays for twelve seconds, and then makes way") {
+  for (const Story& story : {stories[0], stories[2], stories[4], stories[5], stories[10]}) {
+    INFO(std::string(story.id), ": ", std::string(story.trouble));
+    Played played(story.id);
+    played.press(story.suggestion);
+    REQUIRE(played.comes_to_show(story.trouble));
+    const std::string note = played.views().all[0].note;
+    for (int second = 0; second < 12; ++second) {
+      played.seek(played.now_us() + seconds(1));
+      CHECK(played.views().all[0].note == note);
+    }
+    played.seek(played.now_us() + seconds(15));
+    CHECK_FALSE(played.shows(story.trouble));
+  }
+}
+
+TEST_CASE("playground pictures: a second double charge is marked and shown, with its amount") {
+  Played played("play-idempotency");
+  std::set<std::string> notes;
+  for (std::size_t charges = 1; charges <= 2; ++charges) {
+    played.press(0);
+    played.seek(played.now_us() + seconds(10));
+    REQUIRE(played.bad_marks() == charges);
+    CHECK(played.report().count(LiveStatus::violated) == charges);
+    CHECK(played.views().all[0].note == played.views().marks.back().sentence);
+    notes.insert(played.views().all[0].note);
+  }
+  CHECK(notes.size() == 2);
+  CHECK(played.shows("'s order for $"));
+}
+
+TEST_CASE("playground pictures: overlapping quorums save a read that meets an outdated replica") {
+  Played played(with_remedy(*find_scenario("play-quorums")).value());
+  const auto crash = [&](const char* name, Time for_us) {
+    played.inject(on_nodes(Action::crash, 0, {played.scene.session().find_node(name)}), for_us);
+  };
+  const std::vector<Input> requests = played.scene.scenario.playground->suggestions[0].then;
+  crash("s3", seconds(7));
+  played.inject(requests.at(3));  // ben writes
+  played.seek(played.now_us() + seconds(7));
+  crash("s1", seconds(7));
+  played.inject(requests.back());  // ada reads
+  CHECK_MESSAGE(played.comes_to_show("because the quorums overlap"), played.text());
+  CHECK(played.shows("s2 (ok): "));
+  CHECK(played.shows(", out of date\n"));
+  CHECK(played.bad_marks() == 0);
+}
+
+TEST_CASE("playground pictures: left alone for ten minutes, none has a bad mark or bar") {
+  for (const char* id : pictured) {
+    INFO(std::string(id));
+    for (Played played(id); played.now_us() < minutes(10);) {
+      played.seek(played.now_us() + seconds(5));
+      REQUIRE(played.bad_marks() == 0);
+      REQUIRE_MESSAGE(played.views().bars.empty(), played.now_us());
+    }
+  }
+}
+
+TEST_CASE("playground pictures: under chaos, a bad mark appears exactly when a claim is violated") {
+  int violated_runs = 0;
+  for (const char* id : pictured) {
+    std::vector<Scenario> variants{*find_scenario(id)};
+    if (variants[0].playground->remedy) variants.push_back(with_remedy(variants[0]).value());
+    for (Scenario& scenario : variants) {
+      INFO(std::string(id), &scenario == &variants[0] ? "" : " with its remedy");
+      scenario.setup.script.push_back(switch_input(Action::chaos, {15, minutes(1)}));
+      Played played(scenario);
+      bool was_marked = false;
+      while (played.now_us() < minutes(4)) {
+        played.seek(played.now_us() + seconds(2));
+        was_marked |= played.bad_marks() > 0;
+        const std::vector<Incident> incidents = played.report().incidents;
+        const bool is_violated =
+            std::any_of(incidents.begin(), incidents.end(),
+                        [](const Incident& one) { return one.property.has_value(); });
+        REQUIRE_MESSAGE(was_marked == is_violated, played.now_us());
+      }
+      violated_runs += was_marked ? 1 : 0;
+    }
+  }
+  CHECK(violated_runs >= 4);
+}
+
+TEST_CASE("playground pictures: a blocked node has a bad bar, which ends with the fault") {
+  for (const auto& [id, suggestion] : {std::pair{"play-gossip", 0}, {"play-log", 2}}) {
+    const std::string name = id;
+    INFO(name);
+    Played played(id);
+    const Time pressed_us = played.now_us();
+    const auto index = static_cast<std::size_t>(suggestion);
+    const Time for_us = played.scene.scenario.playground->suggestions[index].for_us;
+    played.press(index);
+    played.seek(pressed_us + for_us - seconds(1));
+    CHECK(played.report().latest(LiveStatus::blocked) != nullptr);
+    CHECK(std::any_of(played.views().bars.begin(), played.views().bars.end(),
+                      [](const viz::Bar& bar) { return bar.to_us == never_us; }));
+    played.seek(pressed_us + for_us + seconds(10));
+    CHECK(played.report().status == LiveStatus::recovered);
+    CHECK(played.report().latest(LiveStatus::blocked) != nullptr);
+  }
+}
+
+TEST_CASE("playground pictures: their text is whole and inside the rectangle, in both languages") {
+  const PictureContext context(Theme::dark);
+  for (const Story& story : stories) {
+    INFO(std::string(story.id), ": ", std::string(story.trouble));
+    Played played(story.id);
+    played.press(story.suggestion);
+    REQUIRE(played.comes_to_show(story.trouble));
+    for (const Language language : {Language::german, Language::english}) {
+      set_language(language);
+      played.seek(played.now_us());
+      check_fits(played, {10, 20, 980, 290}, 14.8f);
+      check_fits(played, {10, 20, 480, 270}, 11);
+      check_fits(played, {10, 20, 360, 170}, 9);
+    }
+  }
+}
+
+}  // namespace netsplit::ui::playground_pictures_test
