@@ -89,9 +89,28 @@
   /** @param {string} source */
   const name_of = (source) => [...title_of(source)].slice(0, 80).join('') || netsplit.words('Untitled design');
 
+  /** @returns {Map<string, string>} The listed designs' names by id. Of equal titles, the later designs get a number. */
+  function unique_names() {
+    const created = (/** @type {SavedDesign} */ { id }) => parseInt(id, 10) || 0;
+    const listed = all().filter(({ is_attempt }) => !is_attempt)
+      .sort((one, other) => created(one) - created(other) || one.id.localeCompare(other.id));
+    const titles = new Set(listed.map(({ text }) => name_of(text)));
+    const names = new Map();
+    const taken = new Set();
+    for (const { id, text } of listed) {
+      const title = name_of(text);
+      let name = title;
+      for (let number = 2; taken.has(name) || (name !== title && titles.has(name)); number++) name = `${title} (${number})`;
+      taken.add(name);
+      names.set(id, name);
+    }
+    return names;
+  }
+
   /** @type {DesignStore['download']} */
-  function download(source) {
-    const stem = name_of(source).toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu)?.join('-') ?? 'design';
+  function download(source, id = '') {
+    const name = (find(id)?.text === source && unique_names().get(id)) || name_of(source);
+    const stem = name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu)?.join('-') ?? 'design';
     netsplit.save(`${stem}.js`, source);
   }
 
@@ -108,9 +127,10 @@
   netsplit.designs_text = function () {
     if (listing && listing.language === netsplit.language) return listing.text;
     const time = new Intl.DateTimeFormat(netsplit.language, { dateStyle: 'medium', timeStyle: 'short' });
+    const names = unique_names();
     // Some browsers put a narrow space before "PM", which the window's font lacks.
-    const lines = all().filter(({ is_attempt }) => !is_attempt)
-      .map(({ id, text, at_ms }) => [id, name_of(text), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
+    const lines = all().filter(({ id }) => names.has(id))
+      .map(({ id, at_ms }) => [id, names.get(id), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
     listing = { language: netsplit.language, text: lines.join('\n') };
     return listing.text;
   };
@@ -118,7 +138,7 @@
   /** @param {string} id */
   netsplit.download_design = function (id) {
     const design = find(id);
-    if (design) download(design.text);
+    if (design) download(design.text, id);
   };
 
   /** @param {string} id */

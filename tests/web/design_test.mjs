@@ -148,20 +148,20 @@ lab.test('pasting another design with the same title keeps both, and a challenge
   await begin(at, 'checkout', 'Checkout');
   await append(at, '// mine');
   await at.replace_code(starter.replace('My protocol', 'Checkout'));
-  await lists(at, ['Checkout', 'Checkout']);
+  await lists(at, ['Checkout (2)', 'Checkout']);
   await at.command('learn', 'fix-lost-update');
   await at.shows((state) => state.screen === 'challenge', 'the challenge opens');
   await at.command('code');
   await at.until(async () => (await text(at)).includes('BEGIN your code'), 'the editor has the attempt');
   await append(at, '// tried');
   await at.until(() => at.page.evaluate(() => netsplit.designs.all().length === 3), 'the attempt is saved');
-  await lists(at, ['Checkout', 'Checkout']);
+  await lists(at, ['Checkout (2)', 'Checkout']);
 }, options);
 
 lab.test('Back, Forward and reload show the latest text of each design, and a template opens untouched', async (at) => {
   const sample = await begin(at, 'checkout', 'Checkout');
   const broken = await append(at, 'oops ( (');
-  await at.page.locator('#editor #designs').click();
+  await at.press('library');
   await has_address(at, '#/catalogue/designs');
   await lists(at, ['Checkout']);
   assert.equal(await begin(at, 'checkout', 'Checkout'), sample);
@@ -174,7 +174,7 @@ lab.test('Back, Forward and reload show the latest text of each design, and a te
 
   await begin(at, 'stock', 'The last item in stock');
   await append(at, '// first');
-  await at.page.locator('#editor #designs').click();
+  await at.press('library');
   await has_address(at, '#/catalogue/designs');
   await at.page.evaluate((id) => netsplit.open_design(id), (await designs(at))[0].id);
   await has_address(at, '#/design/');

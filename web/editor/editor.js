@@ -153,7 +153,8 @@ function verify() {
 }
 
 function download() {
-  designs.download(text());
+  if (edited) keep();
+  designs.download(text(), design.id);
   return true;
 }
 
@@ -232,7 +233,7 @@ function open_design(id) {
   if (!saved) return netsplit.say(words('This design has been deleted.'));
   // The editor needs a run beside it, even if the window accepts no version of the design.
   const source = [saved.text, saved.running, templates.new].find((one) => !hand_over(one, change.begun));
-  if (source === undefined) return designs.download(saved.text);
+  if (source === undefined) return designs.download(saved.text, id);
   take(source, saved);
   show_opened();
 }
@@ -250,10 +251,9 @@ function resume(address) {
 }
 
 function show_bar() {
-  const list = button('designs', words('My designs'), () => netsplit.command('start', 'designs'), 'plain');
   const reference = running.includes('netsplit/parts')
     ? [button('reference', words('Reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
-  fill(bar, ...challenge ? [] : [list], ...reference,
+  fill(bar, ...reference,
     button('download', words('Download'), download, 'plain'), button('close', words('Close'), close, 'plain'));
 }
 

@@ -62,7 +62,8 @@ interface DesignStore {
   save(before: Design, text: string, running: string): Design;
   /** The exported title, or "". The source need not parse. */
   title_of(source: string): string;
-  download(source: string): void;
+  /** With an id, the file gets the name under which My designs lists that design. */
+  download(source: string, id?: string): void;
   last_visit(): Visit;
   save_visit(changes: Visit): void;
 }
