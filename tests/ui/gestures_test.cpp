@@ -248,4 +248,32 @@ TEST_CASE("offers: a listed input stays unchanged, unless it selects messages by
   CHECK(offers.on({ToolTarget::node, static_cast<std::size_t>(message.from.value)}).empty());
 }
 
+TEST_CASE("gestures: on a phone the row of actions covers no node") {
+  for (const char* screen : {"home", "playground", "lab"}) {
+    Harness window(390, 844, false, false, {}, true);
+    show_raft(window, screen);
+    std::vector<std::string> nodes;
+    const json seen = window.seen();
+    for (const json& each : seen["controls"]) {
+      if (const std::string name = each["name"]; name.starts_with("node.")) nodes.push_back(name);
+    }
+    REQUIRE(nodes.size() >= 5);
+    for (const std::string& pressed : nodes) {
+      window.app->press(pressed);
+      window.frames(2);
+      REQUIRE_FALSE(offered(window).empty());
+      for (const std::string& action : offered(window)) {
+        const json at = control(window, "action." + action);
+        const Rect button{at["x"], at["y"], at["w"], at["h"]};
+        for (const std::string& node : nodes) {
+          const ImVec2 centre = centre_of(window, node);
+          CHECK_MESSAGE(length(button.nearest(centre) - centre) >= 20, std::string(screen), ": ",
+                        action, " of ", pressed, " covers ", node);
+        }
+      }
+      window.key(ImGuiKey_Escape);
+    }
+  }
+}
+
 }  // namespace netsplit::ui::gestures_test

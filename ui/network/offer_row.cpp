@@ -26,6 +26,32 @@ std::vector<Rect> lay_out_offer_buttons(std::span<const OfferButton> buttons, fl
   return rects;
 }
 
+// The same buttons one above the other, all as wide as the widest.
+std::vector<Rect> stacked_buttons(std::vector<Rect> rects) {
+  float width = 0;
+  for (const Rect& rect : rects) width = std::max(width, rect.w);
+  float y = 0;
+  for (Rect& rect : rects) {
+    rect = {0, y, width, rect.h};
+    y += rect.h + px(4);
+  }
+  return rects;
+}
+
+ImVec2 size_of_buttons(const std::vector<Rect>& rects) {
+  ImVec2 size{0, rects.back().bottom()};
+  for (const Rect& rect : rects) size.x = std::max(size.x, rect.right());
+  return size;
+}
+
+// How far the rectangle reaches into the nodes, summed over all nodes.
+float depth_in_nodes(const Scene& scene, const Rect& rect) {
+  float depth = 0;
+  for (const ImVec2 node : scene.network.nodes)
+    depth += std::max(0.f, scene.network.node_radius + px(5) - length(rect.nearest(node) - node));
+  return depth;
+}
+
 }  // namespace
 
 void OfferRow::aim_at_pointer(Scene& scene, const NetworkDrawing& network, const Offers& offers) {
@@ -107,35 +133,41 @@ std::optional<NetworkTarget> OfferRow::follow(Scene& scene, Controls& controls) 
   return target;
 }
 
-// The row stands on the side of its target where it hides least.
+// The row stands beside its target where it hides least. If every side has a neighbour, as happens
+// on a phone, the row moves along a side or further away.
 Rect OfferRow::place(const Scene& scene, const NetworkDrawing& network, ImVec2 size,
                      float clearance, const Rect& bounds) {
-  const auto rect_at = [&](ImVec2 side) {
-    const float x = anchor_.x + side.x * (clearance + size.x / 2) - size.x / 2;
-    const float y = anchor_.y + side.y * (clearance + size.y / 2) - size.y / 2;
+  const auto rect_at = [&](ImVec2 offset) {
+    const float x = anchor_.x + offset.x - size.x / 2;
+    const float y = anchor_.y + offset.y - size.y / 2;
     return Rect{std::round(std::max(bounds.x, std::min(x, bounds.right() - size.x))),
                 std::round(std::max(bounds.y, std::min(y, bounds.bottom() - size.y))), size.x,
                 size.y};
   };
-  if (side_) return rect_at(*side_);
-  ImVec2 best{0, -1};
+  if (offset_) return rect_at(*offset_);
+  const auto cost_of = [&](const Rect& rect) {
+    const float astray = length(rect.nearest(anchor_) - anchor_) - clearance;
+    // Hiding any part of a node is worse than hiding labels or standing far from the target.
+    return depth_in_nodes(scene, rect) * size.x * size.y + network.covered(rect) +
+           (astray < 0 ? 8.f : 1.f) * astray * astray;
+  };
   float least = std::numeric_limits<float>::max();
-  for (const ImVec2 side : {ImVec2(0, -1), {0, 1}, {1, 0}, {-1, 0}}) {
-    const Rect rect = rect_at(side);
-    // Hiding a node, or the target itself, is much worse than hiding a label.
-    const auto intrusion = [&](ImVec2 center, float radius) {
-      const float depth = std::max(0.f, radius - length(rect.nearest(center) - center));
-      return 8 * depth * depth;
-    };
-    float cost = network.covered(rect) + intrusion(anchor_, clearance);
-    for (const ImVec2 node : scene.network.nodes)
-      cost += 2 * intrusion(node, scene.network.node_radius);
-    if (cost >= least) continue;
-    least = cost;
-    best = side;
+  constexpr int distances = 10;
+  for (int step = 0; step < distances; ++step) {
+    const float gap = clearance + px(12) * static_cast<float>(step - 1);
+    for (const float slide : {0.f, -0.25f, 0.25f, -0.5f, 0.5f}) {
+      for (const ImVec2 offset : {ImVec2(slide * size.x, -gap - size.y / 2),
+                                  {slide * size.x, gap + size.y / 2},
+                                  {gap + size.x / 2, 2 * slide * size.y},
+                                  {-gap - size.x / 2, 2 * slide * size.y}}) {
+        const float cost = cost_of(rect_at(offset));
+        if (cost >= least) continue;
+        least = cost;
+        offset_ = offset;
+      }
+    }
   }
-  side_ = best;
-  return rect_at(best);
+  return rect_at(offset_.value_or(ImVec2{}));
 }
 
 std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
@@ -149,11 +181,20 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
   }
   const float height = px(scene.touch || scene.places.form == Form::narrow ? 44 : 32);
   const Rect inside = bounds.grown(-px(6));
-  const std::vector<Rect> rects = lay_out_offer_buttons(buttons, height, inside.w);
-  ImVec2 size{0, rects.back().bottom()};
-  for (const Rect& rect : rects) size.x = std::max(size.x, rect.right());
+  std::vector<Rect> rects = lay_out_offer_buttons(buttons, height, inside.w);
   const float radius = target.kind == ToolTarget::link ? 0 : target_square(scene, target).w / 2;
-  rect_ = place(scene, network, size, radius + px(24), inside);
+  const auto placed = [&](const std::vector<Rect>& layout) {
+    return place(scene, network, size_of_buttons(layout), radius + px(24), inside);
+  };
+  if (!offset_) {  // a crowded network may have room only for a column of buttons
+    const float row_depth = depth_in_nodes(scene, placed(rects));
+    offset_.reset();
+    const Rect column = placed(stacked_buttons(rects));
+    offset_.reset();
+    is_stacked_ = column.h <= inside.h && depth_in_nodes(scene, column) < row_depth;
+  }
+  if (is_stacked_) rects = stacked_buttons(std::move(rects));
+  rect_ = placed(rects);
 
   const Surface surface = ImGui::GetWindowDrawList();
   const ImVec2 edge = rect_.nearest(anchor_);

@@ -55,7 +55,8 @@ class OfferRow {
   std::uint64_t run_ = 0;    // the scene's `opened`
   ImVec2 along_link_{0, 0};  // from the middle of the link to the click
   ImVec2 anchor_{0, 0};
-  std::optional<ImVec2> side_;  // chosen once, so that the row stays put
+  std::optional<ImVec2> offset_;  // from the anchor; chosen once, so that the row stays put
+  bool is_stacked_ = false;
   Rect rect_;
   bool was_playing_ = false;
   bool takes_focus_ = false;
