@@ -46,6 +46,15 @@ TEST_CASE("history: a dropped file is judged and its misfit chosen; Back leads t
   }
 }
 
+TEST_CASE("history: Share copies the result as text") {
+  Harness window = window_of(390, 844);
+  REQUIRE(window.app->open_file(stale, "stale.edn").ok());
+  window.frames(3);
+  REQUIRE(window.press("share"));
+  CHECK(window.copied ==
+        "stale.edn: Invalid\n\n" + window.seen()["history"]["text"].get<std::string>());
+}
+
 TEST_CASE("history: a click on an operation says what it could have found") {
   Harness window = window_of(1280, 800);
   REQUIRE(window.app->open_file(stale, "stale.edn").ok());

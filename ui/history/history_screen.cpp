@@ -130,7 +130,8 @@ void HistoryScreen::draw(Workspace& workspace, const Rect& window) {
   const std::string key_command = keyboard(workspace);
   const Rect head{window.x, window.y, window.w, top_bar_height()};
   const std::string command =
-      top_bar(workspace, head, {.title = history_.request.source, .offers_share = false});
+      top_bar(workspace, head,
+              {.title = history_.request.source, .share_tip = t("Copy the result as text")});
   const Rect rest = Rect::between({window.x, head.bottom()}, window.max());
   if (!history_.view) {
     results(workspace, rest);
@@ -321,6 +322,18 @@ void HistoryScreen::chosen(Column& column) const {
     sentences(column, translated(history_.answer));
   }
   column.end_card();
+}
+
+// A history is too large for a share link, so Share copies the checker's report.
+void HistoryScreen::share(Workspace& workspace) {
+  if (!history_.view) return workspace.say_toast(phrase("There is no result to copy."));
+  if (!workspace.host.copy_text)
+    return workspace.say_toast(phrase("There is no clipboard."), Tone::bad);
+  workspace.host.copy_text(history_.request.source + ": " +
+                           std::string(verdict_of(history_.view->ruling).word) + "\n\n" +
+                           translated(history_.view->text));
+  workspace.say_toast(phrase("Copied the result. To share the history itself, send its file."),
+                      Tone::good);
 }
 
 void HistoryScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {

@@ -29,6 +29,7 @@ class HistoryScreen : public PageScreen {
   void draw(Workspace& workspace, const Rect& window) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
   std::string address(const Workspace& workspace) const override;
+  void share(Workspace& workspace) override;
   bool is_working() const override { return history_.working(); }
 
  private:

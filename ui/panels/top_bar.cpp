@@ -29,13 +29,14 @@ class TopBarDrawing {
                                        : is_narrow_        ? t("Lab")
                                                            : t("Open in the lab");
     const ButtonLook lab{.label = lab_label, .plain = is_narrow_};
-    const ButtonLook share{.icon = Icon::share,
-                           .label = is_narrow_ ? "" : t("Share"),
-                           .tip = t("Copy a link to what you see"),
-                           .plain = is_narrow_};
+    const ButtonLook share{
+        .icon = Icon::share,
+        .label = is_narrow_ ? "" : t("Share"),
+        .tip = bar.share_tip.empty() ? t("Copy a link to what you see") : bar.share_tip,
+        .plain = is_narrow_};
     // The places are taken from the right, but Tab must reach the controls from the left.
     const Rect menu_rect = take_right(!workspace_.embedded, height_);
-    const Rect share_rect = take_right(bar.offers_share && !workspace_.embedded, width_of(share));
+    const Rect share_rect = take_right(!workspace_.embedded, width_of(share));
     const Rect lab_rect = take_right(bar.offers_lab, width_of(lab));
     if (bar.own_controls) right_ = bar.own_controls({left_, rect_.y, right_ - left_, rect_.h});
     location(bar);
