@@ -169,10 +169,6 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   const LessonStep* told_now = step_told(workspace);
   const bool now = index == step_index(workspace) && told_now != nullptr;
   LessonStep step = now ? *told_now : workspace.scenario.lesson[index];
-  if (follows_open_question(workspace, index)) {
-    step.title = t("Step {}", {index + 1});
-    step.text.clear();
-  }
   if (step.title.empty()) step.title = t("What happens");  // it is being written
   const std::string_view title = translated(workspace.scenario, step.title);
   const std::string_view text = translated(workspace.scenario, step.text);
@@ -335,8 +331,14 @@ void lesson_panel(Workspace& workspace, Column& column) {
   if (scenario.summary.empty() && scenario.lesson.empty()) column.heading(t("Lesson"));
   if (scenario.lesson.empty()) return first_step(workspace, column);
   const std::uint64_t generation = workspace.generation;
-  for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i)
+  for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i) {
+    if (follows_open_question(workspace, i)) {  // the titles would give the answer away
+      line_of(column, Type::caption, p.muted, t("The remaining steps appear after the question."));
+      column.skip(10);
+      break;
+    }
     step_panel(workspace, column, i);
+  }
   // After the last step the way on comes first.
   const bool at_end = step_index(workspace) + 1 >= workspace.scenario.lesson.size();
   if (at_end && !holds_up(workspace, step_index(workspace)) && !scenario.takeaway.text.empty()) {
