@@ -296,9 +296,10 @@ void write_task(JsonBuilder& out, const Workspace& workspace, JobKind kind) {
   out.close(']').close('}');
 }
 
-void write_legend(JsonBuilder& out, const Legend& legend) {
-  out.key("legend").open('{').key("open").flag(legend.open).key("parts").open('[');
-  for (const LegendPart& part : legend.parts()) {
+void write_legend(JsonBuilder& out, const Workspace& workspace) {
+  out.key("legend").open('{').key("open").flag(workspace.shows_panel(Panel::legend));
+  out.key("parts").open('[');
+  for (const LegendPart& part : workspace.legend.parts()) {
     out.open('{').key("title").text(part.title).key("rows").open('[');
     for (const LegendRow& row : part.rows)
       out.open('{').key("text").text(row.text).key("names").text(row.names).close('}');
@@ -308,8 +309,7 @@ void write_legend(JsonBuilder& out, const Legend& legend) {
 }
 
 void write_checker(JsonBuilder& out, const Workspace& workspace) {
-  out.key("checker").open('{').key("open").flag(workspace.check_open ||
-                                                workspace.sheet == Sheet::check);
+  out.key("checker").open('{').key("open").flag(workspace.shows_panel(Panel::checks));
   out.key("shown").text(job_names[static_cast<std::size_t>(workspace.checker.shown)]);
   out.key("found").flag(workspace.found_from() >= 0).key("tasks").open('[');
   for (std::size_t i = 0; i < job_kinds; ++i) write_task(out, workspace, static_cast<JobKind>(i));
@@ -322,10 +322,11 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
   const Trace& trace = scene.timeline->trace();
   const EventIndex chosen =
       scene.selected_event != no_event ? scene.selected_event : session.events() - 1;
-  out.key("code").open('{').key("shown").flag(scene.coding);
+  const bool has_editor = scene.stage.has_code_editor;
+  out.key("code").open('{').key("shown").flag(has_editor);
   out.key("run").number(static_cast<std::int64_t>(scene.generation));
   out.key("ran").text(handler_at(session, trace, chosen)).key("waiting").open('[');
-  for (std::int32_t id = 0; scene.coding && id < std::min(session.node_count(), 100); ++id) {
+  for (std::int32_t id = 0; has_editor && id < std::min(session.node_count(), 100); ++id) {
     for (const std::int64_t line : session.suspended(NodeId{id}).lines) out.number(line);
   }
   out.close(']').key("faults").open('[');
@@ -339,14 +340,14 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
         .number(thrown ? state.first_event : no_event);
     out.key("at").text(duration_text(state.first_us)).close('}');
   }
-  for (std::int64_t i = 0; scene.coding && i < std::ssize(session.protocol().meters); ++i) {
+  for (std::int64_t i = 0; has_editor && i < std::ssize(session.protocol().meters); ++i) {
     const std::string fault = scene.timeline->head().meter_fault(i);
     if (!fault.empty())
       out.open('{').key("why").text(fault).key("event").number(no_event).close('}');
   }
   const HandlerCalls calls = calls_of(session, trace, scene.listed_handler);
   out.close(']').key("warnings").open('[');
-  if (scene.coding) {
+  if (has_editor) {
     for (const std::string& warning : session.warnings()) out.text(warning);
   }
   out.close(']')
@@ -432,7 +433,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
       .flag(workspace.playing)
       .key("speed_ppm")
       .number(std::llround(workspace.speed * 1e6));
-  out.key("tool").text(tool_names[static_cast<std::size_t>(workspace.tool)]);
+  out.key("tool").text(tool_names[static_cast<std::size_t>(workspace.stage.tool)]);
   out.key("theme").text(theme() == Theme::dark ? "dark" : "light");
   out.key("language").text(languages[static_cast<std::size_t>(language())].code);
   out.key("form").text(enumerator_name_of(workspace.places.form));
@@ -442,13 +443,13 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("toast").text(toasting ? workspace.toast.text() : "");
   out.key("toast_tone").text(enumerator_name_of(workspace.toast.tone));
   out.key("overlay").text(released_overlay(workspace));
-  out.key("editing").text(
-      workspace.editing ? section_names[static_cast<std::size_t>(workspace.section)] : "");
+  const EditorStatus editor = workspace.screen->editor_status(workspace);
+  out.key("editing").text(editor.section);
   out.key("focus").text(workspace.controls.focus);
   write_outline(out, workspace);
   out.key("text_size").text(workspace.text_size == TextSize::large ? "large" : "usual");
   out.key("refused").open('[');
-  for (const auto& [name, sentence] : workspace.refused)
+  for (const auto& [name, sentence] : editor.refused)
     out.open('{').key("name").text(name).key("sentence").text(sentence).close('}');
   out.close(']');
   out.key("unavailable").open('[');
@@ -478,7 +479,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   write_operations(out, workspace);
   write_checker(out, workspace);
   if (code_of(workspace) != nullptr) write_code_marks(out, workspace);
-  write_legend(out, workspace.legend);
+  write_legend(out, workspace);
   out.key("controls").open('[');
   for (const Control& control : workspace.controls.list) {
     out.open('{').key("name").text(control.name).at(control.rect.min());

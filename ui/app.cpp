@@ -25,6 +25,14 @@
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
+
+// What a screen finds again when the user returns to it.
+struct ScreenMemory {
+  CatalogueMemory catalogue;
+  LessonBookmark lesson;
+  LabState lab;
+};
+
 namespace {
 
 constexpr std::string_view first_scenario = "lock-gc-pause";
@@ -33,19 +41,21 @@ constexpr double settle_s = 0.7;
 
 struct ScreenMaker {
   using Made = std::unique_ptr<Screen>;
-  CatalogueMemory& catalogue;
+  ScreenMemory& memory;
 
   Made operator()(to::Home) const { return std::make_unique<HomeScreen>(); }
   Made operator()(to::Catalogue where) const {
-    return std::make_unique<CatalogueScreen>(where.section, catalogue);
+    return std::make_unique<CatalogueScreen>(where.section, memory.catalogue);
   }
   Made operator()(to::Playground) const { return std::make_unique<PlaygroundScreen>(); }
-  Made operator()(to::Lesson where) const { return std::make_unique<LessonScreen>(where); }
+  Made operator()(to::Lesson where) const {
+    return std::make_unique<LessonScreen>(where, memory.lesson);
+  }
   Made operator()(const to::Challenge& where) const {
     return std::make_unique<ChallengeScreen>(where);
   }
-  Made operator()(to::Design) const { return std::make_unique<DesignScreen>(); }
-  Made operator()(to::Lab) const { return std::make_unique<LabScreen>(); }
+  Made operator()(to::Design) const { return std::make_unique<DesignScreen>(memory.lab); }
+  Made operator()(to::Lab) const { return std::make_unique<LabScreen>(memory.lab); }
   Made operator()(const to::History& file) const { return std::make_unique<HistoryScreen>(file); }
 };
 
@@ -74,12 +84,12 @@ bool take_kept(Workspace& workspace) {
 }  // namespace
 
 App::App(Host host)
-    : catalogue_(std::make_unique<CatalogueMemory>()),
+    : memory_(std::make_unique<ScreenMemory>()),
       workspace_(std::make_unique<Workspace>()),
       overlays_(std::make_unique<OverlayState>()) {
   workspace_->host = std::move(host);
   workspace_->make_screen = [this](const Destination& where) {
-    return std::visit(ScreenMaker{*catalogue_}, where);
+    return std::visit(ScreenMaker{*memory_}, where);
   };
   workspace_->draw_run = [this](Scene& scene) {
     if (scene.sequence.is_open && scene.sequence.explanation)

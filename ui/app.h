@@ -16,7 +16,7 @@
 namespace netsplit::ui {
 
 struct Workspace;
-struct CatalogueMemory;
+struct ScreenMemory;
 struct OverlayState;
 
 class App {
@@ -99,7 +99,7 @@ class App {
   Workspace& workspace() { return *workspace_; }
 
  private:
-  std::unique_ptr<CatalogueMemory> catalogue_;
+  std::unique_ptr<ScreenMemory> memory_;
   std::unique_ptr<Workspace> workspace_;
   std::unique_ptr<OverlayState> overlays_;
 };

@@ -25,8 +25,8 @@ bool escape(Workspace& workspace) {
     workspace.overlay = Overlay::none;
   } else if (!workspace.controls.focus.empty()) {
     workspace.controls.focus.clear();
-  } else if (workspace.editing) {
-    workspace.editing = false;
+  } else if (workspace.stage.has_scenario_editor) {
+    workspace.stage.has_scenario_editor = false;
   } else {
     return false;
   }
@@ -56,13 +56,11 @@ void keyboard(Workspace& workspace) {
     const bool in_palette = workspace.overlay == Overlay::palette;
     if (in_palette && hit(workspace, ImGuiKey_K)) workspace.overlay = Overlay::none;
     if (in_palette || io.WantTextInput) return;
-    const bool was_editing = workspace.editing;
+    const bool was_editing = workspace.stage.has_scenario_editor;
     press_keys(workspace, true);
     // Who opened the editor by keyboard goes on in it.
-    if (workspace.editing && !was_editing) {
-      const auto section = static_cast<std::size_t>(workspace.section);
-      controls.focus_on("edit." + std::string(section_names[section]));
-    }
+    if (workspace.stage.has_scenario_editor && !was_editing)
+      controls.focus_on("edit." + std::string(workspace.screen->editor_status(workspace).section));
     return;
   }
   if (hit(workspace, ImGuiKey_Tab, true)) {

@@ -33,17 +33,22 @@ bool has_line(const std::string& texts, const std::string& line) {
 
 struct Lesson {
   PictureContext context{Theme::dark};
+  LessonBookmark bookmark;
+  LabState lab;
   Workspace workspace;
   ReferenceRuns references;
 
   Lesson(const Scenario& scenario, std::size_t page) {
-    workspace.make_screen = [](const Destination& where) -> std::unique_ptr<Screen> {
+    workspace.make_screen = [this](const Destination& where) -> std::unique_ptr<Screen> {
       if (const auto* lesson = std::get_if<to::Lesson>(&where))
-        return std::make_unique<LessonScreen>(*lesson);
-      return std::make_unique<LabScreen>();
+        return std::make_unique<LessonScreen>(*lesson, bookmark);
+      return std::make_unique<LabScreen>(lab);
     };
     REQUIRE(workspace.start(scenario, to::Lesson{page}).ok());
-    while (is_guide_moving(workspace)) advance_guide(workspace, 0.1);
+    arrive();
+  }
+  void arrive() {
+    while (workspace.screen->is_moving(workspace)) workspace.screen->advance(workspace, 0.1);
   }
 
   // The texts on the network, one on each line.
@@ -111,8 +116,7 @@ TEST_CASE("lesson stage: a burst of messages has one label") {
 TEST_CASE("lesson stage: a lesson may rename a message and its field, and the lab does not") {
   Lesson lesson(*find_scenario("fallacy-transport-cost"), 6);
   CHECK(lesson.draws("Message(10 updates)"));
-  close_guide(lesson.workspace);
-  lesson.workspace.refresh();
+  lesson.workspace.go_to(to::Lab{});
   CHECK(lesson.draws("Batch"));
 }
 
@@ -134,7 +138,7 @@ TEST_CASE("lesson stage: switching to the lab and back adds no branches") {
   for (int visit = 0; visit < 3; ++visit) {
     lesson.workspace.go_to(to::Lab{});
     REQUIRE(lesson.workspace.show_run_on(ScreenKind::lesson).ok());
-    while (is_guide_moving(lesson.workspace)) advance_guide(lesson.workspace, 0.1);
+    lesson.arrive();
   }
   CHECK(lesson.workspace.lesson.page == 5);
   CHECK(lesson.workspace.timeline->branches().size() == branches);

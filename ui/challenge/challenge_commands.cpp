@@ -120,7 +120,7 @@ void show_tested_run(Workspace& workspace, ChallengePlay& play) {
     play.counterexample = std::make_shared<const Explanation>(
         explain_counterexample(play.rules(), setup, finding.name.text()));
     const bool has_code = has_editable_code(workspace, play);
-    if (has_code && workspace.host.edit_code && !workspace.coding &&
+    if (has_code && workspace.host.edit_code && !workspace.stage.has_code_editor &&
         workspace.places.form == Form::wide)
       (void)write_code(workspace, "");
     // The stage's plots and tables show an exceeded budget better than a list of messages does.
@@ -166,13 +166,11 @@ Status make_move(Workspace& workspace, ChallengePlay& play, std::string_view num
   const std::vector<Input> moves = possible_moves(workspace, play);
   const Result<std::int64_t> index = parse_integer(number, 0, std::ssize(moves) - 1);
   if (!index) return Error{phrase("The challenge does not allow that now.")};
-  Timeline& timeline = *workspace.timeline;
-  const Time cursor_us = timeline.cursor_us();
-  // RunDocument::apply would record an undo step and announce a branch, although change_attempt()
-  // replaces this timeline at once. The challenge undoes a move by removing it from the schedule.
-  if (Status pushed = timeline.push(moves[static_cast<std::size_t>(index.value())]); !pushed)
-    return pushed;
-  change_attempt(workspace, play, timeline.setup(), cursor_us);
+  // The challenge undoes a move by removing it from the schedule, so it records no undo step.
+  const Time cursor_us = workspace.timeline->cursor_us();
+  if (Status added = workspace.add_input(moves[static_cast<std::size_t>(index.value())]); !added)
+    return added;
+  change_attempt(workspace, play, workspace.timeline->setup(), cursor_us);
   return Done{};
 }
 
@@ -311,7 +309,6 @@ void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challeng
   const Scenario& reference = play.reference;
   const Setup& setup = opened.attempt.setup;
   const std::optional<Time> cursor_us = opened.cursor_us;
-  workspace.editing = false;
   workspace.stage.is_simplified = true;
   workspace.stage.marked_properties = play.rules().properties;
   play.par = challenge::par_of(reference);

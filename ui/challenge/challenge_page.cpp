@@ -408,7 +408,8 @@ class ChallengeText {
   }
 
   ChallengeButton code_button() const {
-    if (workspace_.coding) return {"challenge.code", std::string(t("Hide the code")), "code:close"};
+    if (workspace_.stage.has_code_editor)
+      return {"challenge.code", std::string(t("Hide the code")), "code:close"};
     return {"challenge.code",
             std::string(workspace_.host.edit_code ? t("Edit the code") : t("Save the script")),
             "code"};

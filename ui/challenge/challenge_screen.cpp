@@ -444,7 +444,7 @@ Status ChallengeScreen::change_code(Workspace& workspace, const std::string& sou
 }
 
 void ChallengeScreen::show_editor(Workspace& workspace, bool is_shown) {
-  workspace.coding = is_shown;
+  workspace.stage.has_code_editor = is_shown;
 }
 
 }  // namespace netsplit::ui

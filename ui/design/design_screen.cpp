@@ -5,8 +5,8 @@
 namespace netsplit::ui {
 
 void DesignScreen::enter(Workspace& workspace) {
-  workspace.coding = true;
-  workspace.sheet = Sheet::lesson;
+  workspace.stage.has_code_editor = true;
+  show_editor(workspace, true);
   workspace.hints.shown = false;
   LabScreen::enter(workspace);
 }

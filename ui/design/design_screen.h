@@ -8,7 +8,7 @@ namespace netsplit::ui {
 // Requires: the open run's protocol is a script.
 class DesignScreen : public LabScreen {
  public:
-  DesignScreen() : LabScreen(ScreenKind::design) {}
+  explicit DesignScreen(LabState& state) : LabScreen(state, ScreenKind::design) {}
 
   void enter(Workspace& workspace) override;
 

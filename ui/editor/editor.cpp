@@ -29,7 +29,7 @@ void header(Workspace& workspace, const Rect& rect, float top) {
   const float y = std::round(top + px(24) - side / 2);
   if (button(workspace.controls, "edit.close", {x, y, side, side},
              {.icon = Icon::close, .tip = t("Close"), .plain = true}))
-    workspace.editing = false;
+    workspace.stage.has_scenario_editor = false;
   x -= side;
   if (button(workspace.controls, "edit.redo", {x, y, side, side},
              {.icon = Icon::redo,
@@ -46,7 +46,7 @@ void header(Workspace& workspace, const Rect& rect, float top) {
     workspace.undo();
 }
 
-void tabs(Workspace& workspace, const Rect& rect) {
+void tabs(Workspace& workspace, Section& shown, const Rect& rect) {
   std::vector<std::size_t> offered;
   float total = 0;
   for (std::size_t i = 0; i < section_names.size(); ++i) {
@@ -60,10 +60,10 @@ void tabs(Workspace& workspace, const Rect& rect) {
     const auto section = static_cast<Section>(i);
     const float w = draw::text_width(Type::body, section_title(section)) + px(14) + spare;
     const Rect r{x, rect.y, w, rect.h};
-    const bool on = workspace.section == section;
+    const bool on = shown == section;
     if (button(workspace.controls, "edit." + std::string(section_names[i]), r,
                {.label = section_title(section), .plain = true, .on = on}))
-      workspace.section = section;
+      shown = section;
     if (on) {
       draw::fill(ImGui::GetWindowDrawList(), {r.x + px(6), r.bottom() - px(2), r.w - px(12), px(2)},
                  palette().sky);
@@ -72,8 +72,8 @@ void tabs(Workspace& workspace, const Rect& rect) {
   }
 }
 
-void sections(Editing& edit) {
-  switch (edit.workspace.section) {
+void sections(Editing& edit, Section section) {
+  switch (section) {
     case Section::parameters:
       return edit_parameters(edit);
     case Section::network:
@@ -115,16 +115,9 @@ std::string_view section_title(Section section) {
   return titles[static_cast<std::size_t>(section)];
 }
 
-void editor_drawer(Workspace& workspace, EditorState& state, float width, float height) {
-  if (!workspace.editing) return;
-  if (state.opened != workspace.opened) {
-    state = {};
-    state.opened = workspace.opened;
-  }
-  if (!workspace.edit_asked.empty()) {
-    state.fields.asked = std::move(workspace.edit_asked);
-    workspace.edit_asked.clear();
-  }
+void editor_drawer(Workspace& workspace, EditorState& state, Section& section, float width,
+                   float height) {
+  if (!workspace.stage.has_scenario_editor) return;
   const bool narrow = workspace.places.form == Form::narrow;
   const bool lying = workspace.places.view.w > 0;  // a phone, whose network stays in view
   const float w = lying    ? workspace.places.top.w
@@ -136,7 +129,7 @@ void editor_drawer(Workspace& workspace, EditorState& state, float width, float 
   begin_region("editor head", {rect.x, rect.y, rect.w, head}, palette().panel, Region::floats);
   if (ImGui::IsWindowAppearing()) ImGui::SetWindowFocus();
   header(workspace, rect, rect.y);
-  tabs(workspace, {rect.x + px(10), rect.y + px(48), rect.w - px(20), head - px(48)});
+  tabs(workspace, section, {rect.x + px(10), rect.y + px(48), rect.w - px(20), head - px(48)});
   ImDrawList* list = ImGui::GetWindowDrawList();
   draw::line(list, {rect.x, rect.y + head - px(0.5f)}, {rect.right(), rect.y + head - px(0.5f)},
              palette().line, px(1));
@@ -153,7 +146,7 @@ void editor_drawer(Workspace& workspace, EditorState& state, float width, float 
   if (ImGui::IsWindowAppearing()) ImGui::SetWindowFocus();
   Column column(body.x + px(18), body.y + px(14) - ImGui::GetScrollY(), body.w - px(36));
   Editing edit{workspace, state.fields, state, column, workspace.session().protocol(), {}, {}, {}};
-  sections(edit);
+  sections(edit, section);
   ImGui::SetCursorScreenPos({body.x, column.y() + px(24)});
   ImGui::Dummy({1, 1});
   left_edge(body.y, body.bottom());

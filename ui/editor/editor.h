@@ -18,7 +18,6 @@ inline constexpr std::size_t none_open = static_cast<std::size_t>(-1);
 
 struct EditorState {
   Inputs fields;
-  std::uint64_t opened = 0;  // whose fields these are
   // Which row shows its details.
   std::size_t input = none_open, group = none_open, link = none_open, step = none_open;
   std::string asked, answer;  // the run's answer to the open step's question, and of what
@@ -43,7 +42,8 @@ struct Editing {
 
 std::string_view section_title(Section section);
 
-void editor_drawer(Workspace& workspace, EditorState& state, float width, float height);
+void editor_drawer(Workspace& workspace, EditorState& state, Section& section, float width,
+                   float height);
 
 // The sections, each in a file of its own.
 void edit_parameters(Editing& edit);

@@ -46,7 +46,7 @@ void divider_above(const Rect& rect) {
 bool leave_to_code(Workspace& workspace, const Rect& place) {
   if (!shows_code(workspace) || workspace.overlay != Overlay::none) return false;
   if (workspace.places.form == Form::narrow &&
-      (workspace.editing || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)))
+      (workspace.stage.has_scenario_editor || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)))
     return false;
   workspace.places.code = place;
   return true;
@@ -78,12 +78,13 @@ void inspector_if_selected(Workspace& workspace, Panels& panels, Column& column)
 }
 
 void detail_panels(Workspace& workspace, Panels& panels, Column& column) {
-  if (std::exchange(panels.opened, workspace.opened) != workspace.opened && !workspace.coding)
+  if (std::exchange(panels.opened, workspace.opened) != workspace.opened &&
+      !workspace.stage.has_code_editor)
     ImGui::SetScrollY(0);
   if (!workspace.compared.empty()) suggestions_panel(workspace, column);
   compare_panel(workspace, workspace.controls, column);
   inspector_if_selected(workspace, panels, column);
-  if (!workspace.editing) views_if_not_beside(workspace, panels, column);
+  if (!workspace.stage.has_scenario_editor) views_if_not_beside(workspace, panels, column);
   properties_panel(workspace, column);
   checks_link(workspace, column);
   clients_panel(workspace, panels.clients, column);
@@ -165,32 +166,33 @@ void phone_overview(Workspace& workspace, Column& column) {
 
 }  // namespace
 
-bool shows_details(const Scene& scene) {
-  return scene.details_open || !scene.compared.empty() || scene.editing || shows_code(scene);
+bool shows_details(const Scene& scene, const LabState& lab) {
+  return lab.details_open || !scene.compared.empty() || scene.stage.has_scenario_editor ||
+         shows_code(scene);
 }
 
-bool has_left_column(const Scene& scene) {
-  if (shows_code(scene) || scene.editing) return true;
-  return !scene.scenario.lesson.empty() && (shows_details(scene) || scene.check_open);
+bool has_left_column(const Scene& scene, const LabState& lab) {
+  if (shows_code(scene) || scene.stage.has_scenario_editor) return true;
+  return !scene.scenario.lesson.empty() && (shows_details(scene, lab) || lab.check_open);
 }
 
 void left_column(Workspace& workspace, Panels& panels, const Rect& rect) {
   scrolling_column("left", rect, Edge::right, 14, [&](Column& column) {
     if (leave_to_code(workspace, {rect.x, rect.y, rect.w - px(4), rect.h})) return;
     lesson_and_code(workspace, column);
-    if (!workspace.editing) return;
+    if (!workspace.stage.has_scenario_editor) return;
     properties_panel(workspace, column);  // the editor covers the right column
     views_if_not_beside(workspace, panels, column);
   });
 }
 
 // The status line stays at the top and the controls at the bottom, while the middle scrolls.
-void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
-  if (workspace.check_open) {
+void right_column(Workspace& workspace, const LabState& lab, Panels& panels, const Rect& rect) {
+  if (lab.check_open) {
     return scrolling_column("right", rect, Edge::left, 14,
                             [&](Column& column) { checker_panel(workspace, column); });
   }
-  const bool details = shows_details(workspace);
+  const bool details = shows_details(workspace, lab);
   const std::vector<Knob> knobs = key_knobs(workspace.scenario, workspace.session().protocol());
   const float controls = generators_height(workspace) +
                          control_row_height(workspace) * static_cast<float>(knobs.size());
@@ -235,8 +237,8 @@ void right_column(Workspace& workspace, Panels& panels, const Rect& rect) {
   });
 }
 
-void phone_sheet(Workspace& workspace, Panels& panels, const Rect& rect) {
-  switch (workspace.sheet) {
+void phone_sheet(Workspace& workspace, const LabState& lab, Panels& panels, const Rect& rect) {
+  switch (lab.sheet) {
     case Sheet::lesson:
       return scrolling_column("sheet lesson", rect, Edge::none, 10, [&](Column& column) {
         if (!leave_to_code(workspace, rect)) phone_overview(workspace, column);

@@ -19,14 +19,14 @@ constexpr float tabs_css = 46;
 constexpr float low_css = 500;
 
 // The network, the play buttons, and a sheet with tabs below.
-Places upright_phone(const Scene& scene, float width, float height) {
+Places upright_phone(const Scene& scene, const LabState& lab, float width, float height) {
   Places at;
   at.form = Form::narrow;
   const float top = top_bar_height();
   const float row = px(row_css);
   const float tabs = px(tabs_css);
-  const bool long_sheet = scene.sheet == Sheet::check;
-  const bool code = shows_code(scene) && scene.sheet == Sheet::lesson;
+  const bool long_sheet = lab.sheet == Sheet::check;
+  const bool code = shows_code(scene) && lab.sheet == Sheet::lesson;
   // A playground's sheet has room for a suggestion and three parameters.
   const float share = long_sheet ? 0.37f : scene.scenario.playground ? 0.315f : 0.285f;
   const float sheet =
@@ -42,7 +42,7 @@ Places upright_phone(const Scene& scene, float width, float height) {
 
 // At the left the network as high as the phone, with its buttons beside it and the play buttons
 // below; at the right the title, the sheet with its tabs.
-Places lying_phone(const Scene& scene, float width, float height) {
+Places lying_phone(const Scene& scene, const LabState& lab, float width, float height) {
   Places at;
   at.form = Form::narrow;
   const float top = top_bar_height();
@@ -55,8 +55,8 @@ Places lying_phone(const Scene& scene, float width, float height) {
   at.top = {width - side, 0, side, top};
   at.canvas = {at.tools.w, 0, at.view.x - at.tools.w, high};
   at.play = {0, high, width - side, row};
-  const bool story_beside = scene.sheet == Sheet::lesson && !scene.legend.open;
-  at.higher = px(story_beside ? 78 : 58);
+  at.is_lesson_beside = lab.sheet == Sheet::lesson && !lab.legend_open;
+  at.higher = px(at.is_lesson_beside ? 78 : 58);
   at.tabs = {width - side, top, side, tabs};
   at.time = {width - side, at.tabs.bottom(), side, height - at.tabs.bottom()};
   return at;
@@ -90,38 +90,39 @@ float usual_right(const Scene& scene, float width) {
   return px(css < 1500 ? 312 : 348);
 }
 
-Places arrange(const Scene& scene, float width, float height) {
+Places arrange(const Scene& scene, const LabState& lab, float width, float height) {
   if (scene.embedded) return embedded(width, height);
   const float css = width / scale();
   const bool low = height < px(low_css);
   if (css < 700 || (css < 1100 && low)) {
-    Places at = low && width > height ? lying_phone(scene, width, height)
-                                      : upright_phone(scene, width, height);
-    if (scene.legend.open) at.legend = at.time;
+    Places at = low && width > height ? lying_phone(scene, lab, width, height)
+                                      : upright_phone(scene, lab, width, height);
+    if (lab.legend_open) at.legend = at.time;
     return at;
   }
   Places at;
   at.form = css >= 1100 ? Form::wide : Form::medium;
   const float top = top_bar_height();
   const bool wide = at.form == Form::wide;
-  float left = has_left_column(scene) ? std::round(usual_left(scene, width) * scene.left_share) : 0;
+  float left =
+      has_left_column(scene, lab) ? std::round(usual_left(scene, width) * lab.left_share) : 0;
   if (shows_code(scene))
     left = std::clamp(left, px(280), std::max(px(280), width - px(wide ? 660 : 380)));
   // The editor lies where the right column is, and what it changes stays in view beside it.
-  const bool has_right = wide || left == 0 || scene.drawer_open;
-  const float right = std::round(scene.editing ? px(editor_width_css)
-                                 : has_right   ? usual_right(scene, width) * scene.right_share
-                                               : 0);
+  const bool has_right = wide || left == 0 || lab.drawer_open;
+  const float right = std::round(scene.stage.has_scenario_editor ? px(editor_width_css)
+                                 : has_right ? usual_right(scene, width) * lab.right_share
+                                             : 0);
   // Where not all three have room, what stands at the left gives way.
   if (!wide && right > 0 && width - left - right < px(360)) left = 0;
   const float time =
-      std::round(std::clamp(usual_time(height) * scene.time_share, 0.f, height - top - px(160)));
+      std::round(std::clamp(usual_time(height) * lab.time_share, 0.f, height - top - px(160)));
   at.top = {0, 0, width, top};
   at.left = {0, top, left, height - top};
   at.canvas = {left, top, width - left - right, height - top - time};
   at.time = {left, height - time, width - left - right, time};
   at.right = {width - right, top, right, height - top};
-  if (!scene.legend.open) {
+  if (!lab.legend_open) {
     const float views = scene.compared.empty() ? view_column_width(scene, at.canvas.w) : 0;
     at.views = {at.canvas.right() - views, at.canvas.y, views, at.canvas.h};
     return at;

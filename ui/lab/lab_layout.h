@@ -2,6 +2,7 @@
 // phone held upright or on its side, and a small frame in another page.
 #pragma once
 
+#include "ui/lab/lab_state.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
@@ -14,6 +15,6 @@ float usual_left(const Scene& scene, float width);
 // The same of the right column's width.
 float usual_right(const Scene& scene, float width);
 
-Places arrange(const Scene& scene, float width, float height);
+Places arrange(const Scene& scene, const LabState& lab, float width, float height);
 
 }  // namespace netsplit::ui

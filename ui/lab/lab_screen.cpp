@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
+#include "core/base/assert.h"
 #include "ui/lab/lab_columns.h"
 #include "ui/lab/lab_layout.h"
 #include "ui/lesson/lesson_mirror.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 namespace {
@@ -56,7 +59,7 @@ void network_overlays(Workspace& workspace, Panels& panels, const Rect& rect) {
                          panels.canvas.view_bar(workspace, rect));
 }
 
-void narrow_frame(Workspace& workspace, Panels& panels) {
+void narrow_frame(Workspace& workspace, LabState& lab, Panels& panels) {
   const Places& at = workspace.places;
   if (workspace.sequence.is_open) {
     const ImVec2 size = ImGui::GetIO().DisplaySize;
@@ -79,17 +82,17 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   if (is_available(workspace, "checks")) sheets.push_back(Sheet::check);
   if (!workspace.views.empty())
     sheets.insert(sheets.begin() + 2, Sheet::data);
-  else if (workspace.sheet == Sheet::data)
-    workspace.sheet = Sheet::lesson;
+  else if (lab.sheet == Sheet::data)
+    lab.sheet = Sheet::lesson;
   const float w = (tabs.w - px(24)) / static_cast<float>(sheets.size());
   Rect r{tabs.x + px(12) - w, tabs.y, w, px(44)};
   for (const Sheet one : sheets) {
     const auto i = static_cast<std::size_t>(one);
-    const bool on = !workspace.legend.open && workspace.sheet == one;
+    const bool on = !lab.legend_open && lab.sheet == one;
     r.x += w;
     if (button(workspace.controls, names[i], r, {.label = labels[i], .plain = true, .on = on})) {
-      workspace.sheet = one;
-      workspace.legend.open = false;
+      lab.sheet = one;
+      lab.legend_open = false;
     }
     if (on)
       draw::fill(ImGui::GetWindowDrawList(),
@@ -98,12 +101,12 @@ void narrow_frame(Workspace& workspace, Panels& panels) {
   end_region();
 
   const Rect& sheet = at.time;
-  if (workspace.legend.open) {
+  if (lab.legend_open) {
     legend_below(workspace, sheet);
-  } else if (workspace.sheet == Sheet::time) {
+  } else if (lab.sheet == Sheet::time) {
     panels.space_time.frame(workspace, sheet);
   } else {
-    phone_sheet(workspace, panels, sheet);
+    phone_sheet(workspace, lab, panels, sheet);
   }
 }
 
@@ -116,7 +119,7 @@ void embedded_frame(Workspace& workspace, Panels& panels) {
   short_play_row(workspace, at.play);
 }
 
-void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
+void network_and_chart(Workspace& workspace, LabState& lab, Panels& panels, const Places& at) {
   const bool beside = legend_is_beside(at);
   Rect rest = at.canvas;
   if (beside) {
@@ -126,7 +129,7 @@ void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
   rest.w -= at.views.w;
   network(workspace, panels, rest);
   if (at.views.w > 0) views_region(workspace, workspace.controls, panels);
-  if (workspace.legend.open && !beside)
+  if (lab.legend_open && !beside)
     legend_below(workspace, at.legend);
   else if (at.time.h > px(40))
     panels.space_time.frame(workspace, at.time);
@@ -134,34 +137,138 @@ void network_and_chart(Workspace& workspace, Panels& panels, const Places& at) {
   network_overlays(workspace, panels, at.canvas);
 }
 
-void wide_frame(Workspace& workspace, Panels& panels) {
+void wide_frame(Workspace& workspace, LabState& lab, Panels& panels) {
   const Places at = workspace.places;
   if (at.left.w > px(40)) left_column(workspace, panels, at.left);
   const bool shows_sequence = workspace.sequence.is_open;
   if (shows_sequence)
     panels.sequence.frame(workspace, Rect::between(at.canvas.min(), at.time.max()));
   else
-    network_and_chart(workspace, panels, at);
-  if (at.right.w > px(40) && !workspace.editing) right_column(workspace, panels, at.right);
+    network_and_chart(workspace, lab, panels, at);
+  if (at.right.w > px(40) && !workspace.stage.has_scenario_editor)
+    right_column(workspace, lab, panels, at.right);
   const float grip = px(7);
-  if (has_left_column(workspace)) {
+  if (has_left_column(workspace, lab)) {
     splitter(workspace, "split left",
-             {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h}, true,
-             workspace.left_share, usual_left(workspace, at.top.w), 1);
+             {at.left.right() - grip / 2, at.top.bottom(), grip, at.left.h}, true, lab.left_share,
+             usual_left(workspace, at.top.w), 1);
   }
   if (!shows_sequence) {
     splitter(workspace, "split time", {at.canvas.x, at.time.y - grip / 2, at.canvas.w, grip}, false,
-             workspace.time_share, usual_time(at.time.bottom()), -1);
+             lab.time_share, usual_time(at.time.bottom()), -1);
   }
   if (at.form == Form::wide) {
     splitter(workspace, "split right", {at.right.x - grip / 2, at.top.bottom(), grip, at.right.h},
-             true, workspace.right_share, usual_right(workspace, at.top.w), -1);
+             true, lab.right_share, usual_right(workspace, at.top.w), -1);
   }
 }
 
 }  // namespace
 
-void LabScreen::enter(Workspace& workspace) { workspace.refresh(); }
+void LabScreen::enter(Workspace& workspace) {
+  workspace.stage.has_scenario_editor = state_.edited_document == workspace.document;
+  if (!is_available(workspace, "edit", section_names[static_cast<std::size_t>(state_.section)]))
+    state_.section = Section::lesson;
+  if (!is_available(workspace, "checks") && (state_.check_open || state_.sheet == Sheet::check)) {
+    state_.check_open = false;
+    state_.sheet = Sheet::time;
+  }
+  workspace.refresh();
+}
+
+void LabScreen::leave(Workspace& workspace) {
+  state_.edited_document.reset();
+  if (workspace.stage.has_scenario_editor) state_.edited_document = workspace.document;
+}
+
+// When a lesson's step or a violation stops playback, a phone shows the tab that says why.
+void LabScreen::advance(Workspace& workspace, double dt_s) {
+  const bool was_playing = workspace.playing;
+  Screen::advance(workspace, dt_s);
+  if (was_playing && !workspace.playing && holds_up(workspace, step_index(workspace)))
+    state_.sheet = Sheet::lesson;
+  const bool is_at_violation = is_paused_at_violation(workspace);
+  if (!std::exchange(was_at_violation_, is_at_violation) && is_at_violation &&
+      workspace.scenario.lesson.empty() && !shows_code(workspace))
+    state_.sheet = Sheet::lesson;
+}
+
+// Escape closes a panel after it has cancelled a gesture or a seek, and before it deselects a node.
+std::optional<Status> LabScreen::command(Workspace& workspace, std::string_view name,
+                                         std::string_view /*argument*/) {
+  if (name != "let_go" || !workspace.marked.empty() || workspace.selected_message != 0 ||
+      workspace.pending_seek)
+    return std::nullopt;
+  if (state_.drawer_open || state_.check_open)
+    state_.drawer_open = state_.check_open = false;
+  else if (!std::exchange(state_.legend_open, false))
+    return std::nullopt;
+  return Done{};
+}
+
+void LabScreen::show_editor(Workspace& workspace, bool is_shown) {
+  if (is_shown) state_.sheet = Sheet::lesson;  // a phone shows the editor in this tab
+  Screen::show_editor(workspace, is_shown);
+}
+
+bool LabScreen::shows_panel(const Workspace& workspace, Panel panel) const {
+  if (panel == Panel::details) return state_.details_open;
+  if (panel == Panel::legend) return state_.legend_open;
+  NETSPLIT_ASSERT(panel == Panel::checks);  // the other panels cannot be toggled
+  const Places& at = workspace.places;
+  if (at.form == Form::narrow) return state_.sheet == Sheet::check;
+  return state_.check_open && (at.form == Form::wide || at.right.w > 0 || state_.drawer_open);
+}
+
+void LabScreen::show_panel(Workspace& workspace, Panel panel, bool is_shown) {
+  const Form form = workspace.places.form;
+  const auto choose_tab = [&](Sheet sheet) {
+    if (form == Form::narrow) state_.sheet = sheet;
+  };
+  switch (panel) {
+    case Panel::time:
+      return choose_tab(Sheet::time);
+    case Panel::data:
+      return choose_tab(Sheet::data);
+    case Panel::legend:
+      state_.legend_open = is_shown;
+      return;
+    case Panel::details:
+      state_.details_open = is_shown;
+      if (!is_shown) return;
+      if (form == Form::medium) state_.drawer_open = true;
+      return choose_tab(Sheet::inspect);
+    case Panel::inspector:
+      if (form == Form::medium && workspace.places.right.w <= 0) state_.drawer_open = true;
+      return choose_tab(Sheet::inspect);
+    case Panel::checks:
+      workspace.stage.has_scenario_editor = false;  // the editor covers the same place
+      state_.check_open = is_shown;
+      if (form == Form::medium) state_.drawer_open = is_shown;
+      if (is_shown && state_.right_share < 0.25f) state_.right_share = 1;
+      return choose_tab(is_shown ? Sheet::check : Sheet::time);
+  }
+}
+
+void LabScreen::reset_editor_for_new_run(const Workspace& workspace) {
+  if (std::exchange(edited_run_, workspace.opened) != workspace.opened) panels_.editor = {};
+}
+
+void LabScreen::open_editor(Workspace& workspace, Section section, std::string_view field) {
+  reset_editor_for_new_run(workspace);
+  workspace.stage.has_scenario_editor = true;
+  state_.section = section;
+  if (!field.empty()) panels_.editor.fields.asked = field;
+}
+
+EditorStatus LabScreen::editor_status(const Workspace& workspace) const {
+  EditorStatus status;
+  if (workspace.stage.has_scenario_editor)
+    status.section = section_names[static_cast<std::size_t>(state_.section)];
+  for (const auto& [name, refusal] : panels_.editor.fields.refused)
+    status.refused.emplace_back(name, refusal.sentence);
+  return status;
+}
 
 TopBar LabScreen::location(const Workspace& workspace) const {
   const std::string_view title = translated(workspace.scenario, workspace.scenario.title);
@@ -174,7 +281,7 @@ TopBar LabScreen::location(const Workspace& workspace) const {
 void LabScreen::draw(Workspace& workspace, const Rect& window) {
   note_withheld(workspace);
   panels_.compare.follow(workspace);
-  workspace.places = arrange(workspace, window.w, window.h);
+  workspace.places = arrange(workspace, state_, window.w, window.h);
   std::string command;
   if (workspace.places.form == Form::embedded) {
     embedded_frame(workspace, panels_);
@@ -183,18 +290,16 @@ void LabScreen::draw(Workspace& workspace, const Rect& window) {
     const std::string title(bar.title);  // the seed's field may replace the run
     bar.title = title;
     bar.own_controls = [&](const Rect& room) {
-      return run_controls(workspace, panels_.seed_field, room);
+      return run_controls(workspace, state_, panels_.seed_field, room);
     };
     command = top_bar(workspace, workspace.places.top, bar);
     if (workspace.places.form == Form::narrow)
-      narrow_frame(workspace, panels_);
+      narrow_frame(workspace, state_, panels_);
     else
-      wide_frame(workspace, panels_);
+      wide_frame(workspace, state_, panels_);
   }
-  editor_drawer(workspace, panels_.editor, window.w, window.h);
-  workspace.refused.clear();
-  for (const auto& [name, refusal] : panels_.editor.fields.refused)
-    workspace.refused.emplace_back(name, refusal.sentence);
+  reset_editor_for_new_run(workspace);
+  editor_drawer(workspace, panels_.editor, state_.section, window.w, window.h);
   if (!command.empty()) workspace.command(command, {});
 }
 

@@ -2,6 +2,7 @@
 // only the network and its time.
 #pragma once
 
+#include "ui/lab/lab_state.h"
 #include "ui/panels/panels.h"
 #include "ui/panels/top_bar.h"
 #include "ui/workspace/screen.h"
@@ -10,10 +11,20 @@ namespace netsplit::ui {
 
 class LabScreen : public Screen {
  public:
-  explicit LabScreen(ScreenKind kind = ScreenKind::lab) : Screen(kind) {}
+  explicit LabScreen(LabState& state, ScreenKind kind = ScreenKind::lab)
+      : Screen(kind), state_(state) {}
 
   void enter(Workspace& workspace) override;
+  void leave(Workspace& workspace) override;
+  void advance(Workspace& workspace, double dt_s) override;
   void draw(Workspace& workspace, const Rect& window) override;
+  std::optional<Status> command(Workspace& workspace, std::string_view name,
+                                std::string_view argument) override;
+  void show_editor(Workspace& workspace, bool is_shown) override;
+  bool shows_panel(const Workspace& workspace, Panel panel) const override;
+  void show_panel(Workspace& workspace, Panel panel, bool is_shown) override;
+  void open_editor(Workspace& workspace, Section section, std::string_view field) override;
+  EditorStatus editor_status(const Workspace& workspace) const override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
   std::vector<Scene*> compared_scenes() const override { return panels_.compare.scenes(); }
   bool is_moving(const Workspace& workspace) const override;
@@ -22,7 +33,12 @@ class LabScreen : public Screen {
   virtual TopBar location(const Workspace& workspace) const;
 
  private:
+  void reset_editor_for_new_run(const Workspace& workspace);
+
+  LabState& state_;
   Panels panels_;
+  std::uint64_t edited_run_ = 0;  // whose fields the scenario editor holds
+  bool was_at_violation_ = false;
 };
 
 }  // namespace netsplit::ui

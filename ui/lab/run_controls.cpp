@@ -154,13 +154,13 @@ float verdict_counts(Workspace& workspace, float right, const Rect& row) {
     draw::text_in(list, {x + px(16), r.y, px(40), r.h}, Type::strong, ink, text);
     x += px(22) + draw::text_width(Type::strong, text);
   }
-  if (touch.pressed) workspace.drawer_open = true;
+  if (touch.pressed) workspace.show_panel(Panel::inspector);
   return r.x;
 }
 
 }  // namespace
 
-float run_controls(Workspace& workspace, Inputs& fields, const Rect& room) {
+float run_controls(Workspace& workspace, LabState& lab, Inputs& fields, const Rect& room) {
   const Form form = workspace.places.form;
   float right = room.right();
   if (form == Form::narrow) return right;
@@ -179,7 +179,7 @@ float run_controls(Workspace& workspace, Inputs& fields, const Rect& room) {
                                       : t("Verify"),
         .tip = t("Find out whether the properties hold under faults, not only in this run"),
         .tip_key = key_of("verify"),
-        .on = workspace.check_open};
+        .on = lab.check_open};
     // The same width whether it works or not: what stands beside it must not move.
     ButtonLook other = look;
     other.label = running ? t("Verify") : t("Searching");
@@ -191,8 +191,8 @@ float run_controls(Workspace& workspace, Inputs& fields, const Rect& room) {
       list->AddCircleFilled({right + w - px(7), y + px(7)}, px(3), p.sky);
     }
   }
-  const bool has_drawer = form == Form::medium && has_left_column(workspace);
-  if (has_drawer && !workspace.drawer_open)
+  const bool has_drawer = form == Form::medium && has_left_column(workspace, lab);
+  if (has_drawer && !lab.drawer_open)
     right = verdict_counts(workspace, right - px(8), {0, y, 0, h});
   if (has_drawer) {
     right -= px(6) + px(34);
@@ -200,8 +200,8 @@ float run_controls(Workspace& workspace, Inputs& fields, const Rect& room) {
                {.icon = Icon::panel,
                 .tip = t("Properties, inspector, clients"),
                 .plain = true,
-                .on = workspace.drawer_open})) {
-      workspace.drawer_open = !workspace.drawer_open;
+                .on = lab.drawer_open})) {
+      lab.drawer_open = !lab.drawer_open;
     }
   }
   if (form == Form::wide && is_available(workspace, "seed")) {

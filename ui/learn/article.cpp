@@ -11,6 +11,7 @@
 #include "ui/learn/practice_links.h"
 #include "ui/learn/step_pictures.h"
 #include "ui/lesson/evidence.h"
+#include "ui/lesson/lesson_guide.h"
 
 namespace netsplit::ui {
 namespace {
@@ -129,13 +130,11 @@ Status visit_steps(const Scenario& scenario, Visit visit) {
   scene.scenario = scenario;
   scene.generation = 1;
   scene.timeline.emplace(std::move(opened).value());
-  open_guide(scene, 0);
+  LessonGuide guide(scene, 0);
   for (const LessonStep& step : scenario.lesson) {
-    guide_next(scene);
-    while (is_guide_moving(scene)) {
-      scene.guide.animated = false;
-      advance_guide(scene, 0);
-    }
+    guide.next();
+    guide.skip_animation();
+    while (guide.is_moving()) guide.advance(0);
     scene.now_s += 1;  // lets the flash of a changed node fade
     if (scene.toast.tone == Tone::bad) return Error{scenario.id + ": " + scene.toast.text()};
     visit(scene, step);

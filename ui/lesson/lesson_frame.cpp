@@ -91,7 +91,7 @@ std::string page_keys(Scene& scene, const Controls& controls, const NextAction& 
     return next.command;
   if (pressed(ImGuiKey_LeftArrow) || pressed(ImGuiKey_PageUp)) return "lesson_previous";
   if (pressed(ImGuiKey_Home)) return "lesson_restart";
-  if (pressed(ImGuiKey_Escape)) scene.guide.term.clear();
+  if (pressed(ImGuiKey_Escape)) scene.lesson.term.clear();
   for (int i = 0; i < 9; ++i) {
     if (pressed(static_cast<ImGuiKey>(ImGuiKey_1 + i))) return "answer:" + std::to_string(i);
   }

@@ -14,19 +14,20 @@
 namespace netsplit::ui {
 namespace {
 
-void draw_time_line(Scene& scene, Controls& controls, const Rect& rect) {
+void draw_time_line(const Scene& scene, LessonGuide& guide, Controls& controls, const Rect& rect) {
   begin_region("lesson time line", rect, palette().ground);
-  const bool can_replay = scene.guide.replay_from_us < scene.guide.shown.time_us;
+  const PageTransition& transition = scene.stage.transition;
+  const bool can_replay = transition.from_us < transition.to_us;
   if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
              {.icon = Icon::restart,
               .tip = t("Play this step again"),
               .plain = true,
               .enabled = can_replay}))
-    guide_replay(scene);
+    guide.replay();
   const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
-  if (const auto time_us = draw_time_track(scene, controls, track, scene.guide.shown.time_us,
-                                           lesson_length_us(scene)))
-    guide_rewind(scene, *time_us);
+  if (const auto time_us =
+          draw_time_track(scene, controls, track, transition.to_us, lesson_length_us(scene)))
+    guide.rewind(*time_us);
   end_region();
 }
 
@@ -36,20 +37,18 @@ void LessonScreen::enter(Workspace& workspace) {
   std::size_t page = first_page_.value_or(0);
   if (!first_page_) {
     const Time now_us = workspace.timeline->cursor_us();
-    const bool is_unmoved =
-        workspace.lesson.opened == workspace.opened && workspace.guide.shown.time_us == now_us;
     if (now_us > 0) page = workspace.lesson.page;
-    if (is_unmoved) page = workspace.guide.reached;
+    if (bookmark_.opened == workspace.opened && bookmark_.time_us == now_us) page = bookmark_.page;
     if (workspace.embedded) page = 0;
     back_to_lesson(workspace);
   }
-  open_guide(workspace, page);
+  guide_.emplace(workspace, page, bookmark_);
 }
 
-void LessonScreen::leave(Workspace& workspace) { close_guide(workspace); }
+void LessonScreen::leave(Workspace& /*workspace*/) { bookmark_ = guide_->close(); }
 
 void LessonScreen::advance(Workspace& workspace, double dt_s) {
-  advance_guide(workspace, dt_s);
+  guide_->advance(dt_s);
   if (std::exchange(page_in_address_, workspace.lesson.page) != workspace.lesson.page)
     workspace.changed();
 }
@@ -61,20 +60,18 @@ std::optional<Status> LessonScreen::command(Workspace& workspace, std::string_vi
     if (!number) return number.failure();
     const auto index = static_cast<std::size_t>(number.value());
     if (name == "answer")
-      guide_answer(workspace, index);
+      guide_->answer(index);
     else
-      guide_jump(workspace, std::min(index, last_page(workspace)) + 1);
+      guide_->jump(std::min(index, last_page(workspace)) + 1);
   } else if (name == "lesson_next") {
-    guide_next(workspace);
+    guide_->next();
   } else if (name == "lesson_previous") {
-    guide_jump(workspace, std::max<std::size_t>(workspace.lesson.page, 1) - 1);
+    guide_->jump(std::max<std::size_t>(workspace.lesson.page, 1) - 1);
   } else if (name == "lesson_restart") {
-    workspace.lesson.picked.clear();
-    workspace.guide.moves.clear();
-    guide_jump(workspace, 0);
+    guide_->restart();
   } else if (name == "lesson_show") {
     const LessonStep* step = step_told(workspace);
-    if (step != nullptr && step->wait) guide_next(workspace);
+    if (step != nullptr && step->wait) guide_->next();
   } else {
     return std::nullopt;
   }
@@ -97,18 +94,16 @@ ShareLink LessonScreen::link(const Workspace& workspace) const {
 
 void LessonScreen::share(Workspace& workspace) { workspace.copy_address(); }
 
-bool LessonScreen::is_moving(const Workspace& workspace) const {
-  return is_guide_moving(workspace);
-}
+bool LessonScreen::is_moving(const Workspace& /*workspace*/) const { return guide_->is_moving(); }
 
-bool LessonScreen::is_seeking(const Workspace& workspace) const {
-  return is_guide_moving(workspace) && !workspace.guide.animated;
+bool LessonScreen::is_seeking(const Workspace& /*workspace*/) const {
+  return guide_->is_moving() && !guide_->is_animated();
 }
 
 void LessonScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
   out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
-  out.key("moving").flag(is_guide_moving(workspace));
+  out.key("moving").flag(guide_->is_moving());
   write_lesson(out, workspace, [&] { write_lesson_page(out, workspace, next_action(workspace)); });
 }
 
@@ -135,15 +130,15 @@ std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect
 // A lesson offers only the action that its task asks for.
 std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rect& rect) {
   const LessonStep* step = step_told(scene);
-  const bool has_task = step != nullptr && step->wait && !is_guide_moving(scene);
+  const bool has_task = step != nullptr && step->wait && !guide_->is_moving();
   Offers offers;
   if (has_task && step->wait->input) offers = listed_offers(scene, {*step->wait->input});
   if (has_task) offers.hint = phrase("Your task: {}", {task_words(scene, *step)});
   offers.are_ringed = true;
   const LessonStage::Drawn drawn = stage_.draw(scene, controls, rect, offers);
-  draw_time_line(scene, controls, drawn.time_line);
+  draw_time_line(scene, *guide_, controls, drawn.time_line);
   if (drawn.chosen.empty()) return {};
-  scene.guide.moves[scene.lesson.page] = drawn.chosen.front();
+  guide_->choose_move(drawn.chosen.front());
   return "lesson_show";
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "ui/lesson/lesson_guide.h"
 #include "ui/lesson/lesson_stage.h"
 #include "ui/workspace/screen.h"
 
@@ -14,7 +15,8 @@ namespace netsplit::ui {
 // Requires: the open scenario has a lesson.
 class LessonScreen : public Screen {
  public:
-  explicit LessonScreen(to::Lesson where) : Screen(ScreenKind::lesson), first_page_(where.page) {}
+  LessonScreen(to::Lesson where, LessonBookmark& bookmark)
+      : Screen(ScreenKind::lesson), first_page_(where.page), bookmark_(bookmark) {}
 
   void enter(Workspace& workspace) override;
   void leave(Workspace& workspace) override;
@@ -35,6 +37,8 @@ class LessonScreen : public Screen {
   std::string draw_stage(Scene& scene, Controls& controls, const Rect& rect);
 
   std::optional<std::size_t> first_page_;
+  LessonBookmark& bookmark_;
+  std::optional<LessonGuide> guide_;  // from enter() on
   LessonStage stage_;
   float text_height_ = 0;  // of the last frame's text, in pixels
   std::optional<std::size_t> scrolled_for_page_;

@@ -98,7 +98,7 @@ class PageText {
     if (!step.answers.empty()) question(step);
     if (!step.wait) return;
     const std::string label = task_words(scene_, step);
-    const bool is_ready = !is_arriving(scene_);
+    const bool is_ready = !scene_.stage.transition.is_arriving;
     const ButtonLook look{
         .icon = Icon::hand, .label = label, .loud = is_ready, .enabled = is_ready, .left = true};
     if (choice("guide.task", look, 0)) command_ = "lesson_show";
@@ -167,7 +167,7 @@ class PageText {
 
 void draw_linked_text(Scene& scene, Controls& controls, Column& column, std::string_view text,
                       const std::vector<std::string>& terms, float zoom, bool compact) {
-  std::string& open = scene.guide.term;
+  std::string& open = scene.lesson.term;
   {
     const Zoom large(zoom);
     const std::string pressed = linked_paragraph(controls, column, text, terms);

@@ -16,7 +16,7 @@ NextAction next_action(const Scene& scene) {
   };
   const LessonPage kind = page_kind(scene);
   const LessonStep* step = step_told(scene);
-  if (is_arriving(scene)) return action(t("Next"), "lesson_next", false);
+  if (scene.stage.transition.is_arriving) return action(t("Next"), "lesson_next", false);
   if (kind == LessonPage::introduction) return action(t("Start"), "lesson_next");
   if (step != nullptr && !step->answers.empty()) return action(t("Skip"), "lesson_next", false);
   if (step != nullptr)

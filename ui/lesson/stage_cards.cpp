@@ -75,7 +75,7 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
   const std::vector<Card> cards = by_importance(scene);
   const std::tuple layout{scene.opened, step_told(scene), rect.w, rect.h};
   const std::tuple content{cards.size(), !cards.empty() && cards.front() == nullptr,
-                           is_guide_moving(scene)};
+                           scene.stage.transition.is_moving};
   const bool is_new_layout = std::exchange(arranged_for_, layout) != layout;
   if (is_new_layout) ImGui::SetScrollY(0);
   if (std::exchange(counted_for_, content) != content || is_new_layout) in_sight_max_ = SIZE_MAX;

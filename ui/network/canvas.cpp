@@ -75,9 +75,9 @@ Canvas::Hit Canvas::hit(const Scene& scene, ImVec2 mouse) const {
       return {.node = nobody, .message = rows_[i].message, .row = static_cast<std::int64_t>(i)};
   }
   const Offers offers = offers_of(scene);
-  if (scene.tool == Tool::select) return hit_of(target_at(scene, *this, offers, mouse));
+  if (scene.stage.tool == Tool::select) return hit_of(target_at(scene, *this, offers, mouse));
   // A clock belongs to its node.
-  if (scene.tool == Tool::clock && scene.moment.detailed()) {
+  if (scene.stage.tool == Tool::clock && scene.moment.detailed()) {
     for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
       if (length(clock_at(scene, i) - mouse) < px(15))
         return hit_of(NetworkTarget{ToolTarget::node, i});

@@ -76,9 +76,9 @@ void Canvas::draw_offer_row(Workspace& workspace) {
 }
 
 bool Canvas::offers_new_nodes(const Scene& scene) const {
-  return scene.tool == Tool::select && !scene.embedded && head <= 0 && !scene.is_recording() &&
-         scene.selected_node == nobody && scene.scenario.id.empty() && scene.is_unplayed() &&
-         !scene.coding;
+  return scene.stage.tool == Tool::select && !scene.embedded && head <= 0 &&
+         !scene.is_recording() && scene.selected_node == nobody && scene.scenario.id.empty() &&
+         scene.is_unplayed() && !scene.stage.has_code_editor;
 }
 
 // One button for each role. The buttons fill rows from the bottom up, and each row is centred.

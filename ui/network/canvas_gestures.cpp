@@ -51,7 +51,7 @@ void Canvas::act(Workspace& workspace, const Rect& rect) {
   hot_ = hovered_ && dragging_ == Drag::none ? hit(workspace, io.MousePos) : Hit{};
   if (hovered_ && io.MouseWheel != 0) zoom_by(std::pow(1.12f, io.MouseWheel), io.MousePos);
   const bool on_nothing = hot_.node == nobody && hot_.link < 0 && hot_.message < 0 && hot_.row < 0;
-  const bool draws = workspace.tool == Tool::cut || workspace.tool == Tool::partition;
+  const bool draws = workspace.stage.tool == Tool::cut || workspace.stage.tool == Tool::partition;
   if (hovered_ && dragging_ == Drag::none && (draws || !on_nothing))
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (hovered_ && on_nothing && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left))
@@ -75,7 +75,7 @@ void Canvas::begin_drag(Scene& scene) {
   moved_ = false;
   dragging_ = Drag::none;
   if (ImGui::IsMouseDown(ImGuiMouseButton_Right)) return;
-  if (ImGui::IsMouseDown(ImGuiMouseButton_Left) && scene.tool == Tool::select &&
+  if (ImGui::IsMouseDown(ImGuiMouseButton_Left) && scene.stage.tool == Tool::select &&
       pressed_on_.row < 0)
     row_.aim_at_pointer(scene, *this, offers_of(scene));
   else
@@ -87,14 +87,14 @@ void Canvas::begin_drag(Scene& scene) {
     return;
   const bool prefers_panning =
       zoom_ > 1.01f || quiet_link_strength(scene) == 0 || scene.is_recording();
-  if (scene.tool == Tool::cut || !prefers_panning) dragging_ = Drag::knife;
-  if (scene.tool == Tool::partition) {
+  if (scene.stage.tool == Tool::cut || !prefers_panning) dragging_ = Drag::knife;
+  if (scene.stage.tool == Tool::partition) {
     dragging_ = Drag::lasso;
     lasso_.assign(1, pressed_at_);
   }
   if (dragged_ == nobody) return;
-  if (scene.tool == Tool::select) dragging_ = Drag::node;
-  if (scene.tool == Tool::clock) dragging_ = Drag::clock;
+  if (scene.stage.tool == Tool::select) dragging_ = Drag::node;
+  if (scene.stage.tool == Tool::clock) dragging_ = Drag::clock;
 }
 
 void Canvas::go_on_dragging(Workspace& workspace) {
@@ -187,14 +187,10 @@ void Canvas::press(Workspace& workspace, const Hit& at) {
       press_row(workspace, InboxRow(rows_[static_cast<std::size_t>(at.row)]));
     return;
   }
-  switch (workspace.tool) {
+  switch (workspace.stage.tool) {
     case Tool::select:
       row_.open(workspace);
-      if (at.node != nobody && workspace.places.form == Form::narrow)
-        workspace.sheet = Sheet::inspect;
-      if (at.node != nobody && workspace.places.form == Form::medium &&
-          workspace.places.right.w <= 0)
-        workspace.drawer_open = true;
+      if (at.node != nobody) workspace.show_panel(Panel::inspector);
       if (at.node != nobody) workspace.lesson.panel_due = false;  // the reader looks elsewhere
       break;
     case Tool::cut:
@@ -301,7 +297,7 @@ void Canvas::enter_selection(Workspace& workspace) {
 void Canvas::enter(Workspace& workspace, const NetworkTarget& target) {
   if (target.kind != ToolTarget::node) return row_.open_by_key(workspace, target);
   const NodeId id = target.node();
-  switch (workspace.tool) {
+  switch (workspace.stage.tool) {
     case Tool::select:
       return row_.open_by_key(workspace, target);
     case Tool::cut:
@@ -321,7 +317,7 @@ void Canvas::enter(Workspace& workspace, const NetworkTarget& target) {
 // a marked node takes all that are marked.
 void Canvas::mark(Workspace& workspace, NodeId id) {
   const auto known = std::find(workspace.marked.begin(), workspace.marked.end(), id);
-  if (workspace.tool == Tool::partition) {
+  if (workspace.stage.tool == Tool::partition) {
     if (workspace.marked.empty() && opens_island_of(workspace, id, true)) return;
     if (known == workspace.marked.end()) return workspace.marked.push_back(id);
     return workspace.partition(std::exchange(workspace.marked, {}), Apart::both_ways);

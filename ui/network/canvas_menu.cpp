@@ -168,7 +168,7 @@ void Canvas::node_menu(Workspace& workspace) {
   menu_title(session.node_name(menu_node_));
   if (entry(workspace, "select", Icon::pointer, t("Inspect"))) {
     workspace.selected_node = menu_node_;
-    workspace.drawer_open = true;
+    workspace.show_panel(Panel::inspector);
   }
   if (workspace.is_recording()) return;
   request_entries(workspace);

@@ -46,7 +46,7 @@ void draw_recording_label(const Scene& scene, const Rect& rect) {
 }
 
 void draw_tools(Workspace& workspace, const Rect& rect) {
-  const std::vector<Tool> shown = shown_tools(workspace.tool);
+  const std::vector<Tool> shown = shown_tools(workspace.stage.tool);
   const std::size_t tools = shown.size();
   std::vector<const Command*> commands(tools);
   std::vector<std::string> keys(tools);
@@ -67,7 +67,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
                   .tip = t(commands[i]->tip),
                   .tip_key = keys[i],
                   .plain = true,
-                  .on = workspace.tool == shown[i]};
+                  .on = workspace.stage.tool == shown[i]};
       width += button_width(looks[i]) + (i == 0 ? 0 : px(2));
     }
   };
@@ -114,7 +114,7 @@ void draw_tools(Workspace& workspace, const Rect& rect) {
     }
     const bool pressed = small ? stacked_button(workspace.controls, name, r, looks[i])
                                : button(workspace.controls, name, r, looks[i]);
-    if (pressed) workspace.tool = shown[i];
+    if (pressed) workspace.stage.tool = shown[i];
     x += w + (small ? 0 : px(2));
   }
   end_region();
@@ -159,7 +159,7 @@ std::vector<Canvas::ViewButton> Canvas::view_buttons(const Scene& scene) const {
     buttons.push_back({name, command, look, side});
   };
   add("view.legend", find_command("legend"));
-  buttons.back().look.on = scene.legend.open;
+  buttons.back().look.on = scene.places.legend.w > 0;
   if (is_available(scene, "manual")) add("view.by_hand", find_command("manual", "toggle"));
   if (by_hand) {  // while it is on, it says so
     buttons.back().look.on = true;
@@ -284,7 +284,7 @@ void Canvas::draw_long_seek(Workspace& workspace, const Rect& rect) const {
 void Canvas::draw_narration(const Scene& scene, const Rect& rect) const {
   const LessonStep* step = step_told(scene);
   if (scene.places.form != Form::narrow || step == nullptr) return;
-  if (scene.places.view.w > 0 && scene.sheet == Sheet::lesson && !scene.legend.open) return;
+  if (scene.places.is_lesson_beside) return;
   const Palette& p = palette();
   const float sign = px(26);
   const float room = rect.w - px(32) - sign;

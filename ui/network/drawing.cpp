@@ -195,7 +195,7 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
       continue;
     }
     if (strength == 0 && !hot) continue;
-    const bool threatened = hot && scene.tool == Tool::cut;
+    const bool threatened = hot && scene.stage.tool == Tool::cut;
     const float share = spoken_.strength(link.a, link.b, count);
     surface.path(route.points(),
                  threatened ? p.vermilion
@@ -263,7 +263,7 @@ void NetworkDrawing::draw_node(const Scene& scene, std::size_t index) {
     draw::dashed(surface_, draw::Path::closed, ring, p.vermilion, px(2), px(4), px(3));
   }
   if (hot) {
-    const bool harm = scene.tool == Tool::crash;
+    const bool harm = scene.stage.tool == Tool::crash;
     const std::vector<ImVec2> halo = symbols::outline(node.shape, c, r + px(4));
     surface_.outline(halo, with_alpha(harm ? p.vermilion : p.text, 0.8f), px(1.4f));
   }

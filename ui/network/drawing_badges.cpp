@@ -234,7 +234,7 @@ ImVec2 NetworkDrawing::clock_at(const Scene& scene, std::size_t index) const {
 }
 
 bool NetworkDrawing::shows_clock(const Scene& scene, const NodeShown& node) const {
-  if (scene.tool == Tool::clock) return true;
+  if (scene.stage.tool == Tool::clock) return true;
   if (scene.stage.is_simplified || !scene.views.shown().stamps.empty())
     return false;  // views show clocks
   return node.drift_ppm != 0 || node.has_wrong_clock();

@@ -533,8 +533,9 @@ NetworkDrawing::Caption NetworkDrawing::caption_below(const Scene& scene, std::s
                                              : duration_text((wrong_us + 500) / 1000 * 1000)}),
           p.orange);
     }
-    if (node.drift_ppm != 0 && scene.tool == Tool::clock) add(drift_text(node.drift_ppm), p.orange);
-    if (node.ntp && scene.tool == Tool::clock) add(t("synchronized by NTP"), p.muted);
+    if (node.drift_ppm != 0 && scene.stage.tool == Tool::clock)
+      add(drift_text(node.drift_ppm), p.orange);
+    if (node.ntp && scene.stage.tool == Tool::clock) add(t("synchronized by NTP"), p.muted);
   }
   for (const auto& line : words.lines)
     words.width = std::max(words.width, draw::text_width(Type::small, line.text));

@@ -26,7 +26,7 @@ const PropertyState* recent_violation(const Scene& scene) {
   if (scene.stage.follows_lesson()) {  // a lesson's step shows only the violation that it is about
     for (const PropertyState& state : scene.session().properties()) {
       const bool of_this_step =
-          judged_at_end(state) || state.first_us >= scene.guide.replay_from_us;
+          judged_at_end(state) || state.first_us >= scene.stage.transition.from_us;
       if (state.standing == PropertyStatus::violated && of_this_step &&
           points_at(scene, Highlight::Kind::property, state.name))
         return &state;

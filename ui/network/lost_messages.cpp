@@ -52,7 +52,7 @@ std::vector<LostMessage> recent_losses(const OpenRun& run) {
     const Event& event = trace[i];
     const double age = by_hand ? static_cast<double>(step - event.step)
                                : static_cast<double>(now_us - event.at_us) / us_per_second;
-    const bool of_earlier_step = run.stage.follows_lesson() && event.step < run.guide.first_step;
+    const bool of_earlier_step = event.step < run.stage.transition.first_step;
     if (age >= mark_life || of_earlier_step) break;
     if (event.kind != EventKind::lost || event.node == nobody || event.peer == nobody) continue;
     if (is_outdated(run, event)) continue;

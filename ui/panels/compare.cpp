@@ -232,7 +232,7 @@ void Compare::follow(Workspace& workspace) {
     Workspace& other = variant->workspace;
     other.now_s = workspace.now_s;
     other.touched_s = workspace.touched_s;
-    other.tool = workspace.tool;
+    other.stage.tool = workspace.stage.tool;
     other.places = workspace.places;
     other.effects.clear();
     other.views.set_plotted(workspace.views.plotted());

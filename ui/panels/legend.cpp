@@ -174,13 +174,13 @@ float draw_parts(ImDrawList* list, const Legend& legend, const Rect& area) {
 }
 
 // The title, and what folds it up again.
-void head(Playback& playback, const Rect& rect) {
+void head(Workspace& workspace, const Rect& rect) {
   draw::text_in(ImGui::GetWindowDrawList(), rect, Type::strong, palette().text, t("Legend"));
-  const float side = px(playback.touch ? 44 : 28);
-  if (button(playback.controls, "legend.close",
+  const float side = px(workspace.touch ? 44 : 28);
+  if (button(workspace.controls, "legend.close",
              {rect.right() - side, rect.center().y - side / 2, side, side},
              {.icon = Icon::close, .tip = t("Close"), .plain = true})) {
-    playback.legend.open = false;
+    workspace.show_panel(Panel::legend, false);
   }
 }
 
@@ -197,37 +197,37 @@ float legend_width(const Legend& legend) {
   return std::round(std::min(text, px(134)) + px(sign_width_css + 8 + 2 * margin_css + 14));
 }
 
-void legend_beside(Playback& playback, const Rect& strip) {
+void legend_beside(Workspace& workspace, const Rect& strip) {
   begin_region("legend ground", strip, palette().ground);
   end_region();
   const Rect inner{strip.x + px(margin_css + 12), 0, strip.w - px(2 * margin_css + 12), 0};
-  const float rows = draw_parts(nullptr, playback.legend, inner);
+  const float rows = draw_parts(nullptr, workspace.legend, inner);
   const float top = strip.y + px(66);
   const float height = std::min(rows + px(head_css + 2), strip.bottom() - px(12) - top);
   const Rect card{strip.x + px(margin_css), top, strip.w - px(margin_css), height};
-  playback.controls.add("legend", card);
+  workspace.controls.add("legend", card);
   begin_region("legend card", card, IM_COL32(0, 0, 0, 0), Region::floats);
   draw::card(ImGui::GetWindowDrawList(), card, palette().line, palette().panel, px(9));
-  head(playback, {card.x + px(12), card.y + px(2), card.w - px(16), px(head_css - 4)});
+  head(workspace, {card.x + px(12), card.y + px(2), card.w - px(16), px(head_css - 4)});
   end_region();
   const Rect body{card.x + px(1), card.y + px(head_css - 2), card.w - px(2),
                   card.h - px(head_css + 2)};
   begin_region("legend", body, IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
   const float y = body.y - ImGui::GetScrollY();
-  draw_parts(ImGui::GetWindowDrawList(), playback.legend, {inner.x, y, inner.w, 0});
+  draw_parts(ImGui::GetWindowDrawList(), workspace.legend, {inner.x, y, inner.w, 0});
   ImGui::SetCursorScreenPos({body.x, y + rows - px(4)});
   ImGui::Dummy({1, 1});
   end_region();
 }
 
-void legend_below(Playback& playback, const Rect& rect) {
-  playback.controls.add("legend", rect);
+void legend_below(Workspace& workspace, const Rect& rect) {
+  workspace.controls.add("legend", rect);
   begin_region("legend", rect, palette().panel, Region::scrolls);
   const Rect inner{rect.x + px(16), rect.y - ImGui::GetScrollY(), rect.w - px(32), 0};
-  head(playback, {inner.x, inner.y + px(4), inner.w, px(44)});
+  head(workspace, {inner.x, inner.y + px(4), inner.w, px(44)});
   const float top = inner.y + px(50);
   const float rows =
-      draw_parts(ImGui::GetWindowDrawList(), playback.legend, {inner.x, top, inner.w, 0});
+      draw_parts(ImGui::GetWindowDrawList(), workspace.legend, {inner.x, top, inner.w, 0});
   ImGui::SetCursorScreenPos({rect.x, top + rows});
   ImGui::Dummy({1, 1});
   end_region();

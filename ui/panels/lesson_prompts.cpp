@@ -51,7 +51,7 @@ std::string draw_answers(const Scene& scene, Controls& controls, Column& column,
                           .label = translated(scene.scenario, step.answers[i]),
                           .key = key,
                           .on = true,
-                          .enabled = !is_arriving(scene),
+                          .enabled = !scene.stage.transition.is_arriving,
                           .left = true};
     const float height = button_height(look, column.width(), row_height);
     if (!shares_row || i == 0) row = column.take(height + gap);

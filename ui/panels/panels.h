@@ -99,8 +99,6 @@ void keys_overlay(Workspace& workspace, float width, float height);
 // The window's menu, opened by a button of the top bar. Returns the chosen command, or nothing.
 std::string main_menu(Workspace& workspace, const Rect& button_rect);
 
-// The lab's part of the top bar: playback, the seed and Verify. Returns where it begins.
-float run_controls(Workspace& workspace, Inputs& fields, const Rect& room);
 // The row of play buttons a phone has under the network.
 void play_row(Workspace& workspace, const Rect& rect);
 
@@ -150,8 +148,8 @@ void parameters_panel(RunDocument& document, Column& column);
 void costs_panel(Workspace& workspace, CostsState& state, Column& column);
 float legend_width(const Legend& legend);
 // The legend over the network's left edge, or in place of what is below the network.
-void legend_beside(Playback& playback, const Rect& strip);
-void legend_below(Playback& playback, const Rect& rect);
+void legend_beside(Workspace& workspace, const Rect& strip);
+void legend_below(Workspace& workspace, const Rect& rect);
 // True when the reader has dismissed it.
 bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas);
 

@@ -126,7 +126,8 @@ void status_line(Workspace& workspace, Column& column) {
   draw::card(surface, card, with_alpha(status.ink, 0.7f), mix(p.panel, status.ink, 0.07f), px(9));
   workspace.controls.add("status", card);
   const Rect head{card.x, card.y, card.w, status_head_height(workspace)};
-  const bool is_open = workspace.places.form != Form::narrow && workspace.details_open;
+  const bool is_open =
+      workspace.places.form != Form::narrow && workspace.shows_panel(Panel::details);
   const std::string_view label = is_open ? t("Close") : t("Details");
   const ButtonLook look{.label = label, .plain = true, .on = is_open, .type = Type::caption};
   const float inset = px(workspace.controls.touch || workspace.places.form == Form::narrow ? 0 : 4);

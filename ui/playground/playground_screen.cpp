@@ -108,8 +108,6 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   workspace.selected_message = 0;
   workspace.selected_event = no_event;
   workspace.sequence = {};
-  workspace.editing = workspace.details_open = workspace.legend.open = false;
-  workspace.tool = Tool::select;
   (void)workspace.compare_with("off");
   if (!workspace.has_exercise()) {
     workspace.stage.is_simplified = true;
@@ -117,7 +115,6 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   }
   exercise_.emplace();
   workspace.stage = {.is_simplified = true, .subject = StageSubject::exercise};
-  workspace.guide = {};
   reset_for_new_run(workspace);
   if (workspace.timeline->cursor_us() == 0) begin_playground(workspace);
   workspace.refresh();

@@ -232,7 +232,8 @@ float compact_card_height(const Scene& scene, const viz::DataView& view, float w
 
 float view_column_width(const Scene& scene, float stage_width) {
   // While the editor is open the right column is covered, so the network makes do with less.
-  if (scene.views.empty() || stage_width < px(scene.editing ? 620 : 660)) return 0;
+  if (scene.views.empty() || stage_width < px(scene.stage.has_scenario_editor ? 620 : 660))
+    return 0;
   return std::round(
       std::clamp(stage_width * 0.38f, std::min(stage_width * 0.46f, px(350)), px(560)));
 }

@@ -24,14 +24,8 @@ const JobFinding* finding_at(const Workspace& workspace, std::size_t index) {
   return &task.result->findings[index];
 }
 
-bool is_shown(const Workspace& workspace) {
-  if (workspace.places.form == Form::narrow) return workspace.sheet == Sheet::check;
-  return workspace.check_open && (workspace.places.form == Form::wide ||
-                                  workspace.places.right.w > 0 || workspace.drawer_open);
-}
-
 void tell_end(Workspace& workspace, JobKind kind, const CheckerTask& task) {
-  if (is_shown(workspace) && workspace.checker.shown == kind) return;
+  if (workspace.shows_panel(Panel::checks) && workspace.checker.shown == kind) return;
   if (!task.result) return workspace.say_toast(task.error, Tone::bad);
   if (!task.of_found && !is_of_this_run(workspace, kind))
     return workspace.say_toast(phrase("A check has finished, but its result is out of date."));
@@ -69,7 +63,8 @@ void begin(Workspace& workspace, JobRequest request) {
     return workspace.say_toast(
         phrase("Checks need Web Workers, which this browser does not support."), Tone::bad);
   if (!workspace.code_error.empty()) {
-    if (!is_shown(workspace)) workspace.say_toast(phrase("The code has an error"), Tone::bad);
+    if (!workspace.shows_panel(Panel::checks))
+      workspace.say_toast(phrase("The code has an error"), Tone::bad);
     return;
   }
   CheckerTask& task = workspace.checker.task(kind);
@@ -122,19 +117,16 @@ bool is_checking(const Workspace& workspace) {
 }
 
 void toggle_checks(Workspace& workspace) {
-  const bool show = workspace.editing || !is_shown(workspace);
-  workspace.editing = false;  // it has the same place
-  workspace.check_open = show;
-  if (workspace.places.form == Form::medium) workspace.drawer_open = show;
-  if (workspace.places.form == Form::narrow) workspace.sheet = show ? Sheet::check : Sheet::time;
-  if (show && workspace.right_share < 0.25f) workspace.right_share = 1;
+  const bool is_covered = workspace.stage.has_scenario_editor;
+  workspace.show_panel(Panel::checks, is_covered || !workspace.shows_panel(Panel::checks));
 }
 
 void toggle_verify(Workspace& workspace) {
-  if (is_shown(workspace) && !workspace.editing && needs_verifying(workspace))
+  if (workspace.shows_panel(Panel::checks) && !workspace.stage.has_scenario_editor &&
+      needs_verifying(workspace))
     return start_check(workspace, JobKind::verify);
   toggle_checks(workspace);
-  if (!is_shown(workspace) || !workspace.host.jobs) return;
+  if (!workspace.shows_panel(Panel::checks) || !workspace.host.jobs) return;
   if (workspace.checker.shown == JobKind::verify && !has_current_answer(workspace, JobKind::verify))
     start_check(workspace, JobKind::verify);
 }
@@ -281,7 +273,7 @@ Result<JobKind> check_named(const Workspace& workspace, std::string_view name) {
 
 void show_check(Workspace& workspace, JobKind kind) {
   workspace.checker.shown = kind;
-  if (!is_shown(workspace)) toggle_checks(workspace);
+  if (!workspace.shows_panel(Panel::checks)) toggle_checks(workspace);
 }
 
 Status set_check(Workspace& workspace, std::string_view argument) {

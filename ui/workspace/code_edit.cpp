@@ -77,7 +77,9 @@ bool has_twin(const Scene& scene) {
          script::twins.end();
 }
 
-bool shows_code(const Scene& scene) { return scene.coding && code_of(scene) != nullptr; }
+bool shows_code(const Scene& scene) {
+  return scene.stage.has_code_editor && code_of(scene) != nullptr;
+}
 
 Status change_code(Workspace& workspace, const std::string& source, CodeChange change) {
   bool lost = false;
@@ -113,7 +115,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
 
 Status write_code(Workspace& workspace, std::string_view what) {
   if (what == "close") {
-    if (workspace.coding) workspace.screen->show_editor(workspace, false);
+    if (workspace.stage.has_code_editor) workspace.screen->show_editor(workspace, false);
     return Done{};
   }
   const bool is_template = !what.empty();

@@ -129,7 +129,7 @@ Status toggle_plot(Workspace& w, std::string_view argument) {
   const Result<PlottedValue> value = parse_plotted_value(w.session(), argument);
   if (!value) return value.failure();
   w.views.toggle_plot(value.value());
-  if (w.places.form == Form::narrow && w.views.is_plotted(value.value())) w.sheet = Sheet::data;
+  if (w.views.is_plotted(value.value())) w.show_panel(Panel::data);
   return Done{};
 }
 
@@ -163,7 +163,7 @@ Status compare_branches(Workspace& w, std::string_view argument) {
 }
 
 void ask_what_if(Workspace& w, std::size_t property) {
-  w.details_open = true;  // the answer appears on the property's card
+  w.show_panel(Panel::details);  // the answer appears on the property's card
   w.ask_what_if(property);
 }
 void show_verdict(Workspace& w, std::size_t property) { w.withheld.show(property); }
@@ -388,19 +388,19 @@ Status return_to_run(Workspace& w, std::string_view) {
 }
 
 Status edit(Workspace& w, std::string_view argument) {
-  if (argument == "close") return w.editing = false, Done{};
+  if (argument.empty() || argument == "close") {
+    w.stage.has_scenario_editor = argument.empty() && !w.stage.has_scenario_editor;
+    return Done{};
+  }
   const auto at = std::find(section_names.begin(), section_names.end(), argument);
-  if (!argument.empty() && at == section_names.end())
+  if (at == section_names.end())
     return Error{phrase("There is no section \"{}\".", {argument.substr(0, 60)})};
-  w.editing = argument.empty() ? !w.editing : true;
-  if (!argument.empty()) w.section = static_cast<Section>(at - section_names.begin());
+  w.screen->open_editor(w, static_cast<Section>(at - section_names.begin()), {});
   return Done{};
 }
 
 Status edit_parameter(Workspace& w, std::string_view argument) {
-  w.editing = true;
-  w.section = Section::parameters;
-  w.edit_asked = "parameter." + std::string(argument) + ".value";
+  w.screen->open_editor(w, Section::parameters, "parameter." + std::string(argument) + ".value");
   return Done{};
 }
 
@@ -408,7 +408,7 @@ Status select_tool(Workspace& w, std::string_view argument) {
   const auto at = std::find(tool_names.begin(), tool_names.end(), argument);
   if (at == tool_names.end())
     return Error{phrase("There is no tool \"{}\".", {argument.substr(0, 60)})};
-  return w.tool = static_cast<Tool>(at - tool_names.begin()), Done{};
+  return w.stage.tool = static_cast<Tool>(at - tool_names.begin()), Done{};
 }
 
 }  // namespace netsplit::ui::actions

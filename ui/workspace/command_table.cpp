@@ -566,7 +566,7 @@ const Command table[] = {
      .key_does = translatable("Verify")},
     {.name = "legend",
      .act = [](Workspace& w, std::string_view) -> Status {
-       return w.legend.open = !w.legend.open, Done{};
+       return w.show_panel(Panel::legend, !w.shows_panel(Panel::legend)), Done{};
      },
      .keys = {on(ImGuiKey_D)},
      .icon = Icon::legend,

@@ -7,7 +7,7 @@
 #include "ui/workspace/lesson_edit.h"
 #include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
-#include "ui/workspace/run_document.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 
@@ -18,7 +18,7 @@ Scenario RunDocument::edited() const {
   return all;
 }
 
-void RunDocument::add_lesson_step() {
+void Workspace::add_lesson_step() {
   playing = false;
   Scenario changed = edited();
   if (lesson.left && &original_of(scenario) == find_scenario(scenario.id)) {
@@ -29,15 +29,13 @@ void RunDocument::add_lesson_step() {
     changed.lesson_view = {};
   }
   written = opened;
-  editing = true;
-  section = Section::lesson;
   make_own(changed);
   LessonStep step;
   step.at_us = timeline->cursor_us();
   if (selected_node != nobody)
     step.highlight.push_back({Highlight::Kind::node, session().node(selected_node).name, {}, {}});
   const std::size_t place = insert_step(changed.lesson, std::move(step));
-  edit_asked = "lesson." + std::to_string(place) + ".title";
+  screen->open_editor(*this, Section::lesson, "lesson." + std::to_string(place) + ".title");
   const Status done = edit(std::move(changed));
   if (!done) say_toast(done.error_phrase(), Tone::bad);
 }

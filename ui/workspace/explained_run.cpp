@@ -121,7 +121,7 @@ Status show_sequence(Workspace& workspace, std::string_view argument) {
   if (argument == "off" || (argument.empty() && workspace.sequence.is_open)) {
     workspace.sequence.is_open = false;
     workspace.selected_event = no_event;
-    if (workspace.places.form == Form::narrow) workspace.sheet = Sheet::time;
+    workspace.show_panel(Panel::time);
     return Done{};
   }
   workspace.sequence.property = argument == "on" ? std::string_view() : argument;

@@ -64,7 +64,6 @@ struct LegendPart {
 
 class Legend {
  public:
-  bool open = false;
   // Looks at the moment that is shown; what has once been drawn stays listed.
   void follow(const Scene& scene);
   const std::vector<LegendPart>& parts() const { return parts_; }

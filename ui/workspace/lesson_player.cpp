@@ -207,7 +207,6 @@ void follow_lesson(Playback& playback) {
   }
   if (!playback.playing || !holds_up(playback, place)) return;
   playback.play(false);
-  playback.sheet = Sheet::lesson;  // a phone shows why it stopped
   if (!step.when) return;
   const auto begun = step_of(*step.when, step.at_us, playback.session(), timeline.trace());
   if (begun && *begun < timeline.cursor_step()) playback.seek_step(*begun);

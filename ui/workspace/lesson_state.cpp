@@ -25,6 +25,13 @@ std::size_t last_page(const Scene& scene) {
   return scene.scenario.lesson.size() + (ends_course ? 2 : 1);
 }
 
+Time lesson_length_us(const Scene& scene) {
+  const Time length_us = std::max<Time>(scene.timeline->cursor_us(), scene.stage.transition.to_us);
+  const LessonStep& last = scene.scenario.lesson.back();
+  if (last.when) return std::max(length_us, scene.session().setup().until_us);
+  return std::max<Time>({length_us, last.at_us, 1});
+}
+
 std::size_t step_index(const Scene& scene) {
   return std::max<std::size_t>(std::min(scene.lesson.page, scene.scenario.lesson.size()), 1) - 1;
 }

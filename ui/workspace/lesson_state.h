@@ -1,6 +1,6 @@
 // Where the reader is in the lesson, and what the reader has answered. Both views share this state.
-// In the lesson view the page moves the run (lesson_guide.h); in the lab the run moves the page
-// (lesson_player.h).
+// In the lesson view the page moves the run (lesson/lesson_guide.h); in the lab the run moves the
+// page (lesson_player.h).
 #pragma once
 
 #include <cstddef>
@@ -22,6 +22,7 @@ struct Scene;
 struct LessonState {
   std::size_t page = 0;    // 0 is the introduction; the steps, the takeaway and the recap follow
   std::size_t passed = 0;  // the steps before this index no longer stop playback
+  std::string term;        // the glossary entry that is open
 
   // By the index of the step.
   std::map<std::size_t, std::size_t> picked;
@@ -55,6 +56,8 @@ enum class LessonPage : std::uint8_t { introduction, step, takeaway, recap, clos
 
 LessonPage page_kind(const Scene& scene);
 std::size_t last_page(const Scene& scene);
+// The end of the lesson's time line: the last moment that it names, or the cursor if that is later.
+Time lesson_length_us(const Scene& scene);
 // The index of the page's step, or of the nearest step if the page is not a step.
 std::size_t step_index(const Scene& scene);
 // The step that is shown, or the prompt of a closing stage. Null on other pages, and when the

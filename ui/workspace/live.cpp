@@ -190,7 +190,6 @@ void follow_live(RunDocument& document, std::uint64_t from_step) {
 void pause_at_violation(RunDocument& document) {
   document.play(false);
   document.live.stopped_step = document.timeline->cursor_step();
-  if (document.scenario.lesson.empty() && !document.coding) document.sheet = Sheet::lesson;
 }
 
 bool is_paused_at_violation(const OpenRun& run) {

@@ -60,11 +60,9 @@ Status rewind(Workspace& w, std::string_view) {
 }
 
 Status show_details(Workspace& w, std::string_view argument) {
-  const Result<bool> on = on_or_off(argument, w.details_open);
+  const Result<bool> on = on_or_off(argument, w.shows_panel(Panel::details));
   if (!on) return on.failure();
-  w.details_open = on.value();
-  if (w.details_open && w.places.form == Form::medium) w.drawer_open = true;
-  if (w.details_open && w.places.form == Form::narrow) w.sheet = Sheet::inspect;
+  w.show_panel(Panel::details, on.value());
   return Done{};
 }
 

@@ -31,7 +31,7 @@ void Workspace::leave_screen() {
   screen->leave(*this);
   stage = {};
   withheld.clear();
-  coding = is_held = false;
+  is_held = false;
   overlay = Overlay::none;
 }
 

@@ -24,23 +24,17 @@ std::vector<NodeId> all_but(const Session& session, const std::vector<NodeId>& i
 }  // namespace
 
 bool RunDocument::apply(Input input, Time for_us) {
-  pending_seek.reset();
-  input.at_us = timeline->cursor_us();
-  input.by_hand = true;
   const auto before = timeline->branches().size();
   UndoState was = work();
   const std::uint64_t from = timeline->cursor_step();
-  const Status pushed = timeline->push(std::move(input), for_us);
+  const Status pushed = add_input(std::move(input), for_us);
   if (!pushed) {
     say_toast(pushed.error_phrase(), Tone::bad);
     return false;
   }
   undo_stack.push(std::move(was));
-  if (timeline->branches().size() != before) {
-    selected_event = no_event;
-    if (!scenario.playground)
-      say_toast(phrase("Created a new branch. The previous run is still available."));
-  }
+  if (timeline->branches().size() != before && !scenario.playground)
+    say_toast(phrase("Created a new branch. The previous run is still available."));
   note_effects(from);
   refresh();
   changed();

@@ -10,7 +10,6 @@
 #include "core/library/share_link.h"
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
-#include "ui/workspace/lesson_guide.h"
 #include "ui/workspace/lesson_player.h"
 #include "ui/workspace/run_state.h"
 #include "ui/workspace/stage_options.h"
@@ -35,7 +34,6 @@ struct OpenRun : RunState {
 
   double speed = 1;  // simulated seconds per second
   LessonState lesson;
-  LessonGuide guide;
   StageOptions stage;
 
   // False only before the first start(). The window starts a run before it draws or takes commands.

@@ -35,7 +35,7 @@ struct RunDocument : Playback {
   // Back to the run from which a counterexample was opened.
   void leave_found();
 
-  // Adds the user's input at the cursor; the functions below only build such inputs. A fault ends
+  // add_input() as a step that can be undone; the functions below only build inputs. A fault ends
   // after `for_us`, unless that is 0. Returns false if the input is refused; a toast says why.
   bool apply(Input input, Time for_us = 0);
   void cut_link(NodeId a, NodeId b, bool cut);
@@ -70,8 +70,6 @@ struct RunDocument : Playback {
   // A run of the changed scenario, as a branch of its own, looked at where one looked before.
   // Errors: what does not fit; nothing changes then.
   Status edit(Scenario changed);
-  // A step of the lesson at the present moment, about the selected node; its title is asked for.
-  void add_lesson_step();
 
  protected:
   void continue_questions();

@@ -38,6 +38,14 @@ bool Scene::shows_clients_chart() const {
   return is_live() && scenario.lesson.empty() && feed.has_clients();
 }
 
+Status Scene::add_input(Input input, Time for_us) {
+  pending_seek.reset();
+  const BranchId before = timeline->branch();
+  Status pushed = timeline->push(std::move(input), for_us);
+  if (timeline->branch() != before) selected_event = no_event;
+  return pushed;
+}
+
 void Scene::leave_run() {
   pending_seek.reset();
   selected_message = 0;

@@ -20,12 +20,16 @@ struct Scene : OpenRun, ViewState {
   bool shows_clients_chart() const;
   bool shows_heartbeats() const { return heartbeats_shown.value_or(!scenario.lesson.empty()); }
 
+  // Adds an input at the cursor, on a new branch if the cursor is in the past. All inputs reach the
+  // run through this function. Errors: as Timeline::push.
+  Status add_input(Input input, Time for_us = 0);
+
   // Drops the seek, the selection and the effects that refer to the run that was shown before.
   void leave_run();
 
   void say_toast(Phrase message, Tone tone = Tone::plain);
   // Whether the reader is writing a lesson. Changes to the run then become part of that lesson.
-  bool writes_lesson() const { return editing && written == opened; }
+  bool writes_lesson() const { return stage.has_scenario_editor && written == opened; }
 };
 
 }  // namespace netsplit::ui

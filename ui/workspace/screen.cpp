@@ -39,7 +39,6 @@ Status Screen::change_code(Workspace& workspace, const std::string& source, Code
 }
 
 void Screen::show_editor(Workspace& workspace, bool is_shown) {
-  if (is_shown) workspace.sheet = Sheet::lesson;  // a phone shows the editor in this tab
   if (is_shown == (kind_ == ScreenKind::design)) return;
   workspace.go_to(is_shown ? Destination(to::Design{}) : Destination(to::Lab{}));
 }

@@ -2,11 +2,13 @@
 // and owns its state. The open run belongs to the workspace, so it outlives a change of screen.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -37,6 +39,19 @@ constexpr bool is_page(ScreenKind kind) {
 }
 
 enum class CatalogueSection : std::uint8_t { topics, course, challenges, designs, free_play };
+
+// The panels that commands and gestures can ask a screen for. Only the lab has them.
+enum class Panel : std::uint8_t { time, inspector, data, details, checks, legend };
+
+// The sections of the scenario editor.
+enum class Section : std::uint8_t { parameters, network, nodes, script, lesson, run };
+inline constexpr std::array<std::string_view, 6> section_names{"parameters", "network", "nodes",
+                                                               "script",     "lesson",  "run"};
+
+struct EditorStatus {
+  std::string_view section;  // empty while the scenario editor is closed
+  std::vector<std::pair<std::string, std::string>> refused;  // fields with invalid text, and why
+};
 
 // A screen to open, and what it needs besides the open run.
 namespace to {
@@ -104,6 +119,13 @@ class Screen {
   virtual Status change_code(Workspace& workspace, const std::string& source, CodeChange change);
   // Shows or hides the host's code editor.
   virtual void show_editor(Workspace& workspace, bool is_shown);
+
+  virtual bool shows_panel(const Workspace& /*workspace*/, Panel /*panel*/) const { return false; }
+  virtual void show_panel(Workspace& /*workspace*/, Panel /*panel*/, bool /*is_shown*/) {}
+  // Opens the scenario editor. The field of this name, if any, takes the keyboard.
+  virtual void open_editor(Workspace& /*workspace*/, Section /*section*/,
+                           std::string_view /*field*/) {}
+  virtual EditorStatus editor_status(const Workspace& /*workspace*/) const { return {}; }
 
   // The variants that are drawn beside the run, for a saved picture.
   virtual std::vector<Scene*> compared_scenes() const { return {}; }

@@ -34,12 +34,6 @@ void Playback::let_go() {
     selected_message = 0;
   } else if (pending_seek) {
     pending_seek.reset();
-  } else if (drawer_open) {
-    drawer_open = check_open = false;
-  } else if (check_open) {
-    check_open = false;
-  } else if (legend.open) {
-    legend.open = false;
   } else if (selected_event != no_event) {
     selected_event = no_event;
   } else {

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,10 +18,27 @@ namespace netsplit::ui {
 // The drawing highlights its subject, and dims the rest.
 enum class StageSubject : std::uint8_t { whole_run, lesson_page, exercise };
 
+enum class Tool : std::uint8_t { select, cut, partition, pause, crash, clock };
+inline constexpr std::array<std::string_view, 6> tool_names{"select", "cut",   "partition",
+                                                            "pause",  "crash", "clock"};
+
+// The part of the run that leads from the previous page of a lesson to the current page.
+struct PageTransition {
+  Time from_us = 0;
+  Time to_us = 0;
+  std::uint64_t first_step = 0;
+  bool is_moving = false;    // the transition is being simulated, played or replayed
+  bool is_arriving = false;  // the same, but for the first time
+};
+
 struct StageOptions {
   // Omits unused links, clocks, and whatever the scenario's `lesson_view` hides.
   bool is_simplified = false;
   StageSubject subject = StageSubject::whole_run;
+  PageTransition transition = {};
+  Tool tool = Tool::select;
+  bool has_code_editor = false;      // the host's editor takes the place of the lesson
+  bool has_scenario_editor = false;  // changes to the run can then become part of its lesson
   // If set, only these properties get a violation mark.
   std::optional<std::vector<std::string>> marked_properties = {};
   // A simplified stage draws these links even if they carry no message.

@@ -24,7 +24,7 @@ void Workspace::bring_back(const UndoState& what) {
     if (!again) return say_toast(again.error_phrase(), Tone::bad);
     // Undoing typed code keeps the screen and its entry in the history.
     const bool is_same_document = what.document == document;
-    const bool keeps_editor = coding && what.scenario.setup.code.text != nullptr;
+    const bool keeps_editor = stage.has_code_editor && what.scenario.setup.code.text != nullptr;
     if (!is_same_document) leave_screen();
     show_run(what.scenario, std::move(again).value());
     document = what.document;

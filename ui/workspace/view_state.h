@@ -19,10 +19,6 @@
 
 namespace netsplit::ui {
 
-enum class Tool : std::uint8_t { select, cut, partition, pause, crash, clock };
-inline constexpr std::array<std::string_view, 6> tool_names{"select", "cut",   "partition",
-                                                            "pause",  "crash", "clock"};
-
 inline constexpr double toast_life_s = 4.5;
 struct Toast {
   Phrase message;  // translated when it is shown, because the page may still be fetching German
@@ -38,7 +34,6 @@ struct Toast {
 // Wide: four regions. Medium: the right column is a drawer. Narrow: a sheet with tabs, below the
 // network or beside it. Embedded: the network and its time alone.
 enum class Form : std::uint8_t { wide, medium, narrow, embedded };
-enum class Sheet : std::uint8_t { time, lesson, inspect, check, data };
 
 struct Places {
   Form form = Form::wide;
@@ -46,6 +41,7 @@ struct Places {
   Rect play, tabs;   // narrow: the play buttons, and the sheet's tabs
   Rect tools, view;  // a phone on its side: beside the canvas, where else they float over it
   float higher = 0;  // … and how much of the canvas's top is free that else tools and story take
+  bool is_lesson_beside = false;  // … and its sheet shows the lesson's step
   Rect views;   // the part of the canvas that the data views take; no width: they are elsewhere
   Rect code;    // left free for the host's editor, while nothing lies over it
   Rect legend;  // while it is open: at the canvas's left, or in place of what is below
@@ -56,9 +52,6 @@ enum class TextSize : std::uint8_t { usual, large };
 
 // What lies over the window and takes the keyboard.
 enum class Overlay : std::uint8_t { none, palette, keys, share };
-enum class Section : std::uint8_t { parameters, network, nodes, script, lesson, run };
-inline constexpr std::array<std::string_view, 6> section_names{"parameters", "network", "nodes",
-                                                               "script",     "lesson",  "run"};
 // The theme that was asked for; the system's may change meanwhile.
 enum class ThemeChoice : std::uint8_t { system, dark, light };
 inline constexpr std::array<std::string_view, 3> theme_names{"system", "dark", "light"};
@@ -90,7 +83,6 @@ struct NetworkWish {
 };
 
 struct ViewState {
-  Tool tool = Tool::select;
   TimeView time_view;
   Toast toast;
   Hints hints;
@@ -104,22 +96,12 @@ struct ViewState {
   bool embeds_lesson = false;  // … which shows the lesson view
   TextSize text_size = TextSize::usual;
   Overlay overlay = Overlay::none;
-  bool editing = false;        // the editor is open
-  bool coding = false;         // the host's editor of code stands in place of the lesson
-  std::string listed_handler;  // whose calls it lists
-  Section section = Section::parameters;
-  // Fields whose text was refused, and why: for who does not see the window.
-  std::vector<std::pair<std::string, std::string>> refused;
-  std::string edit_asked;  // a field of the editor that shall take the keyboard
+  // The handler at the cursor of the host's code editor, which outlives any one screen.
+  std::string listed_handler;
   ThemeChoice theme_choice = ThemeChoice::system;
   ReadingPace reading_pace = ReadingPace::usual;
 
   std::optional<bool> heartbeats_shown;  // unless the user chooses, only a lesson shows them
-  bool details_open = false;    // the right column lists all properties, parameters and costs
-  bool drawer_open = false;     // medium: the right column, beside a left one
-  bool check_open = false;      // the right column shows the checks
-  Sheet sheet = Sheet::lesson;  // narrow
-  float left_share = 1, time_share = 1, right_share = 1;  // of the usual size; 0 is shut
 
   bool touch = false;           // fingers need larger targets
   bool reduced_motion = false;  // nothing flies

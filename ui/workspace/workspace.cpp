@@ -15,7 +15,6 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/challenge_progress.h"
-#include "ui/workspace/commands.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/live.h"
 
@@ -24,22 +23,6 @@ namespace netsplit::ui {
 void Workspace::show_run(const Scenario& what, Timeline run) {
   load(what, std::move(run));
   forget_checks(*this);
-  close_unavailable();
-}
-
-// The previous run may have left a tool chosen or a panel open that does not apply to this run.
-void Workspace::close_unavailable() {
-  if (!is_available(*this, "select_tool", tool_names[static_cast<std::size_t>(tool)]))
-    tool = Tool::select;
-  if (!is_available(*this, "edit", section_names[static_cast<std::size_t>(section)])) {
-    editing = false;
-    section = Section::lesson;
-  }
-  if (!is_available(*this, "checks")) {
-    check_open = false;
-    if (sheet == Sheet::check) sheet = Sheet::time;
-  }
-  if (!is_available(*this, "compare")) (void)compare_with("off");
 }
 
 bool Workspace::defers_opening(std::function<Status()> again) {

@@ -42,6 +42,8 @@ struct Workspace : RunDocument {
 
   // Shows another screen, and keeps the run. The host gets a new entry in its history.
   void go_to(const Destination& where);
+  bool shows_panel(Panel panel) const { return screen->shows_panel(*this, panel); }
+  void show_panel(Panel panel, bool is_shown = true) { screen->show_panel(*this, panel, is_shown); }
   // Shows the open run on this screen. Errors: the run has no lesson or challenge to return to.
   Status show_run_on(ScreenKind kind);
   // Opens any address of address.h, and shows the screen that it names.
@@ -84,6 +86,8 @@ struct Workspace : RunDocument {
   void tell_link();  // to the host, if it is due to learn of a change
   // The run that the lesson is about, in place of the changed one.
   void show_original();
+  // A step of the lesson at the present moment, about the selected node; its title is asked for.
+  void add_lesson_step();
   void undo();
   void redo();
 
@@ -128,7 +132,6 @@ struct Workspace : RunDocument {
   Status return_to_challenge();
   Status open_screen_address(ScreenKind kind, std::string_view rest);
   void note_finished_lesson();
-  void close_unavailable();
   void bring_back(const UndoState& what);
   void hand_out_link();
 
