@@ -224,6 +224,7 @@ void start_imgui() {
 }
 
 void after_scripts(const char* command, std::string_view id);
+bool open_or_wait(std::function<bool()> open);
 
 ui::Host host() {
   ui::Host host;
@@ -234,6 +235,7 @@ ui::Host host() {
   host.link_changed = [](const std::string& link) { js_link(link.c_str()); };
   host.other_run = js_other_run;
   host.go_back = js_go_back;
+  host.restore_work = [] { open_or_wait([] { return page.app->restore(); }); };
   host.designs = [] {
     js_designs();
     return page.designs;

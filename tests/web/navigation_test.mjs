@@ -90,3 +90,15 @@ lab.test('a seeded walk with Back, Forward and reload always finds the design’
   }
   assert.equal((await at.page.evaluate(() => netsplit.designs_text())).trim().split('\n').length, 1);
 }, { closed: true, limit_ms: 240_000 });
+
+lab.test('after a reload of the first screen, Continue opens the last run, also one with code', async (at) => {
+  await visit(at);
+  await at.command('code', 'checkout');
+  await has_address(at, /^#\/design\/v1\./);
+  await at.press('home');
+  await has_address(at, /^#\/$/);
+  await reload(at);
+  await shows_screen(at, 'home');
+  await at.press('start.lab');
+  await at.shows((state) => state.screen === 'design' && state.scenario.title === 'Checkout', 'the design is open again');
+}, { closed: true });

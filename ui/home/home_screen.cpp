@@ -70,6 +70,9 @@ void HomeScreen::earlier_work(Workspace& workspace, Column& column) {
   if (workspace.run_screen &&
       offer("start.lab", Icon::play, t("Continue: {}", {title.empty() ? t("Untitled") : title})))
     command_ = "continue";
+  if (workspace.can_restore_work() &&
+      offer("start.lab", Icon::play, std::string(t("Continue where you left off"))))
+    command_ = "continue";
   if (!workspace.host.designs || workspace.run_screen == ScreenKind::design) return;
   const std::vector<SavedDesign> designs = workspace.host.designs();
   if (!designs.empty() &&

@@ -411,7 +411,12 @@ const Command navigation_commands[] = {
      .in_palette = false},
     {.name = "open", .act = [](Workspace& w, std::string_view id) { return w.open_scenario(id); }},
     {.name = "start", .act = show_start, .icon = Icon::play, .title = translatable("First screen")},
-    {.name = "continue", .act = return_to_run},
+    {.name = "continue",
+     .act = [](Workspace& w, std::string_view) -> Status {
+       if (!w.can_restore_work()) return return_to_run(w, {});
+       w.host.restore_work();
+       return Done{};
+     }},
     {.name = "back",
      .act = [](Workspace& w, std::string_view) -> Status {
        if (!w.host.go_back || w.embedded) return return_to_run(w, {});

@@ -32,6 +32,8 @@ struct Host {
   std::function<void()> other_run;            // the next such link gets a new entry in the history
   std::function<std::string()> page_address;  // before a link's "#"; may return ""
   std::function<void()> go_back;
+  // Calls App::restore, after loading whatever the saved work needs.
+  std::function<void()> restore_work;
   // Set by a host without a browser's Back button, which then gets one in the top bar.
   std::function<bool()> can_go_back;
   // The designs that the host's editor has saved, the latest first. `open_design` takes an id.

@@ -80,6 +80,8 @@ struct Workspace : RunDocument {
   void choose_theme(ThemeChoice choice);
   // Hands what outlasts this visit to the host, with the work as it stands.
   void keep();
+  // The user has opened no run yet, and the host can open the run of the last visit.
+  bool can_restore_work() const { return !run_screen && !saved.work.empty() && host.restore_work; }
   void merge_progress_of_other_tabs();
   // Tells the host the address at once, because the user is about to leave it.
   void flush_address();
