@@ -40,6 +40,24 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
   return named;
 }
 
+// Draws nothing after a violation, because the view that explains the violation needs the room.
+void draw_open_verdict(const std::vector<Evidence>& lines, Column& column) {
+  const Evidence* shown = nullptr;
+  for (const Evidence& line : lines) {
+    if (line.tone == Tone::bad) return;
+    if (line.verdict && (shown == nullptr || line.tone == Tone::plain)) shown = &line;
+  }
+  if (shown == nullptr) return;
+  const bool holds = shown->tone == Tone::good;
+  const ImU32 ink = holds ? palette().green : palette().orange;
+  const Rect row = column.take(px(20));
+  ImDrawList* list = ImGui::GetWindowDrawList();
+  draw_icon(list, holds ? Icon::check : Icon::question, {row.x + px(8), row.center().y}, px(11),
+            ink);
+  draw::text_in(list, Rect::between({row.x + px(20), row.y}, row.max()), Type::caption_strong, ink,
+                shown->label);
+}
+
 }  // namespace
 
 // The views that the step names come first. If it names none, the last view with a finding does.
@@ -88,6 +106,9 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     const Zoom zoom(evidence_zoom);
     return evidence_height(evidence_, column.width());
   }();
+  // A phone has room for only one card, so a live run's verdict gets a line above that card.
+  if (!wide && scene.is_live() && !cards.empty() && cards.front() != nullptr)
+    draw_open_verdict(evidence_, column);
   const float room = top + rect.h - column.y();
 
   // The first card is in sight in any case, with smaller type and fewer rows if need be. A large
@@ -139,8 +160,9 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     draw_group(cards.begin(), fold, in_sight_, room);
   }
   if (fold != cards.end()) {
-    // In a live run the next card begins in sight, so that the reader knows to scroll.
-    if (!scene.is_live()) column.advance(std::max(px(4), top + rect.h + px(2) - column.y()));
+    // In a live run the next card begins in sight if its title fits, so that the reader scrolls.
+    const float rest = top + rect.h + px(2) - column.y();
+    if (!scene.is_live() || rest < px(36)) column.advance(std::max(px(4), rest));
     draw_group(fold, cards.end(), below_, std::max(room, needed));
   }
   ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});
