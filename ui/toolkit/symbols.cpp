@@ -223,10 +223,13 @@ float token_radius(std::string_view number, bool small) {
 void token(Surface surface, ImVec2 at, std::string_view number, bool small, bool filled) {
   const Palette& p = palette();
   const Type type = Type::caption_strong;
-  draw::hexagon(surface, at, token_radius(number, small), filled ? p.yellow : p.panel,
+  // The light theme's yellow is dark enough for text, and would look brown as a fill.
+  const bool is_light = theme() == Theme::light;
+  const ImU32 yellow = is_light ? IM_COL32(0xF0, 0xE4, 0x42, 0xFF) : p.yellow;
+  draw::hexagon(surface, at, token_radius(number, small), filled ? yellow : p.panel,
                 filled ? p.yellow : p.muted, px(1.5f));
-  draw::text(surface, at.x, at.y + face(type).cap / 2, type, filled ? p.ground : p.text, number,
-             draw::Align::center);
+  draw::text(surface, at.x, at.y + face(type).cap / 2, type,
+             filled && !is_light ? p.ground : p.text, number, draw::Align::center);
 }
 
 ImU32 epoch_color(std::int64_t number) {
