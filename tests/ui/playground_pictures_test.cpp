@@ -211,7 +211,7 @@ TEST_CASE("playground pictures: under chaos, a bad mark appears exactly when a c
     std::vector<Scenario> variants{*find_scenario(id)};
     if (variants[0].playground->remedy) variants.push_back(with_remedy(variants[0]).value());
     for (Scenario& scenario : variants) {
-      INFO(std::string(id), &scenario == &variants[0] ? "" : " with its remedy");
+      INFO(std::string(id), scenario == variants.front() ? "" : " with its remedy");
       scenario.setup.script.push_back(switch_input(Action::chaos, {15, minutes(1)}));
       Played played(scenario);
       bool was_marked = false;
@@ -261,6 +261,7 @@ TEST_CASE("playground pictures: their text is whole and inside the rectangle, in
       played.seek(played.now_us());
       check_fits(played, {10, 20, 980, 290}, 14.8f);
       check_fits(played, {10, 20, 480, 270}, 11);
+      check_fits(played, {10, 20, 400, 350}, 9);
       check_fits(played, {10, 20, 360, 170}, 9);
     }
   }

@@ -19,45 +19,48 @@ constexpr float group_label_css = 20;
 constexpr float group_padding_css = 6;
 constexpr float group_offset_css = 5;  // keeps the edges of overlapping outlines apart
 constexpr float sets_line_css = 138;
+constexpr std::size_t members_unwrapped_max = 6;
 
-std::size_t members_per_line(const viz::DataView& view, float width) {
-  const auto fitting = static_cast<std::size_t>(std::max(1.f, width / px(member_pitch_min_css)));
-  return std::clamp<std::size_t>(view.rows.size(), 1, fitting);
+std::size_t divided_up(std::size_t count, std::size_t by) {
+  return std::max<std::size_t>(1, (count + by - 1) / by);
 }
 
-float member_lines(const viz::DataView& view, float width) {
-  const std::size_t per_line = members_per_line(view, width);
-  return static_cast<float>(std::max<std::size_t>(1, (view.rows.size() + per_line - 1) / per_line));
+std::size_t member_lines_min(const viz::DataView& view, float width) {
+  const auto fitting = static_cast<std::size_t>(std::max(1.f, width / px(member_pitch_min_css)));
+  return divided_up(view.rows.size(), fitting);
 }
 
 Size measure_sets(const Subject& subject, float width) {
-  return {px(250), member_lines(subject.view(), width) * px(sets_line_css)};
+  return {px(250), static_cast<float>(member_lines_min(subject.view(), width)) * px(sets_line_css)};
 }
 
 struct SetsLayout {
   Rect rect;
-  std::size_t per_line;
+  std::size_t lines, per_line;
   float pitch, line, radius;
   float notes = 0;  // their height; 0 if there are none or they would not fit
 
-  SetsLayout(const viz::DataView& view, const Rect& room)
+  SetsLayout(const viz::DataView& view, const Rect& room, std::size_t line_count)
       : rect(room),
-        per_line(members_per_line(view, room.w)),
+        lines(line_count),
+        per_line(divided_up(view.rows.size(), lines)),
         pitch(std::min(room.w / static_cast<float>(per_line), px(member_pitch_max_css))),
-        line(room.h / member_lines(view, room.w)) {
+        line(room.h / static_cast<float>(lines)) {
     const bool has_notes = std::any_of(view.rows.begin(), view.rows.end(),
                                        [](const viz::Row& row) { return !row.note.empty(); });
     if (has_notes && pitch >= px(60)) notes = px(member_note_css);
     const float margins = 2 * px(group_label_css + group_padding_css + group_offset_css) + notes;
     radius = std::min({pitch * 0.39f, (line - margins) / 2, px(member_radius_max_css)});
     radius = std::max(radius, 1.f);
+    line = std::min(line, 2 * radius + margins);
   }
 
   ImVec2 center(std::size_t member) const {
-    const auto column = static_cast<float>(member % per_line);
-    const std::size_t row = member / per_line;
-    return {rect.center().x + (column + 0.5f - static_cast<float>(per_line) / 2) * pitch,
-            rect.y + (static_cast<float>(row) + 0.5f) * line - notes / 2};
+    const auto from_middle = [](std::size_t place, std::size_t count) {
+      return static_cast<float>(place) + 0.5f - static_cast<float>(count) / 2;
+    };
+    return rect.center() + ImVec2(from_middle(member % per_line, per_line) * pitch,
+                                  from_middle(member / per_line, lines) * line - notes / 2);
   }
 
   // One outline for each run of neighbouring members, the widest first.
@@ -155,7 +158,11 @@ void draw_member(const Subject& subject, const viz::Row& row, Surface surface, I
 
 void draw_sets(const Subject& subject, Surface surface, const Rect& rect) {
   const viz::DataView& view = subject.view();
-  const SetsLayout layout(view, rect);
+  SetsLayout layout(view, rect, member_lines_min(view, rect.w));
+  // Many members take another line if that makes them much larger.
+  const SetsLayout wrapped(view, rect, layout.lines + 1);
+  if (view.rows.size() > members_unwrapped_max && wrapped.radius > layout.radius * 1.3f)
+    layout = wrapped;
   draw_groups(view, layout, surface);
   for (std::size_t i = 0; i < view.rows.size(); ++i) {
     const viz::Row& row = view.rows[i];
@@ -171,6 +178,6 @@ void draw_sets(const Subject& subject, Surface surface, const Rect& rect) {
 
 }  // namespace
 
-const Painter sets_painter{measure_sets, draw_sets, 1.5f};
+const Painter sets_painter{measure_sets, draw_sets, 3};
 
 }  // namespace netsplit::ui::views

@@ -96,7 +96,7 @@ constexpr std::size_t picture_rows_min = 4;
 float draw_picture_note(const viz::DataView& view, Surface surface, const Rect& rect) {
   if (view.note.empty()) return 0;
   const float indent = note_indent(view);
-  const float width = rect.w * 0.96f - indent;
+  const float width = rect.w * 0.97f - indent;
   std::vector<std::string_view> lines = draw::lines(Type::body, view.note, width);
   if (lines.size() == 2) {  // two lines of similar length read better than a line and a word
     const float half = draw::text_width(Type::body, view.note) / 2 + px(45);
@@ -211,11 +211,15 @@ float ViewStack::draw(const Scene& scene, std::span<const viz::DataView* const> 
 
 void draw_view_picture(const Scene& scene, const viz::DataView& view, Surface surface,
                        const Rect& rect) {
-  const float fitting = std::min(rect.w / px(picture_width_css), rect.h / px(picture_height_css));
+  // Sets can trade width for height, by wrapping.
+  const bool wraps = view.kind == viz::Kind::sets && rect.h > rect.w * 0.75f;
+  const float width_css = picture_width_css * (wraps ? 0.8f : 1);
+  const float fitting = std::min(rect.w / px(width_css), rect.h / px(picture_height_css));
   const Zoom zoom(std::clamp(std::round(fitting * 20) / 20, 0.9f, 1.8f));
   surface.clip(rect);
-  Rect room = rect;
-  room.h -= draw_picture_note(view, surface, rect);
+  const float margin = fitting >= 1 ? px(7) : 0;
+  Rect room{rect.x + margin, rect.y, rect.w - 2 * margin, rect.h - margin};
+  room.h -= draw_picture_note(view, surface, room);
   if (room.w > px(40) && room.h > px(20))
     draw_picture_body({scene, view, stack_layouts[0].rows_max, {}}, surface, room);
   surface.unclip();

@@ -56,7 +56,7 @@ void add_present_sides(const View<P>& world, const std::vector<ReplicaValue>& re
 template <class P>
 void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& replicas,
                     const OperationRecord& read, viz::Views& views, viz::DataView& view) {
-  const OperationRecord& write = *write_before(world, read);
+  const OperationRecord& write = *write_before(world, read.operation.key, read.invoked_us);
   const NodeId asked = replica_of(read.client, replicas);
   const std::int64_t written = write.operation.argument;
   NodeSet writer{views.text(phrase("{} wrote {}", {world.name(write.client), written})),

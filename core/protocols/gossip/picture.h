@@ -34,8 +34,8 @@ void add_overdue_bars(const View<P>& world, viz::Views& views) {
     for (std::int64_t i = published.size() - 1; i >= 0 && published[i].key > held; --i)
       from_us = published[i].at_us + patience;
     if (from_us >= std::min(to_us, world.now_us())) return;
-    const Phrase sentence = phrase("Version {} has not reached {} within {}.",
-                                   {held + 1, world.name(node), format_time_for_people(patience)});
+    const Phrase sentence = phrase("Version {} has not reached {} within {} s.",
+                                   {held + 1, world.name(node), patience / seconds(1)});
     views.bars.push_back({node, from_us, to_us, viz::Status::bad, views.text(phrase("out of date")),
                           views.text(sentence)});
   };
@@ -67,20 +67,25 @@ void add_overdue_bars(const View<P>& world, viz::Views& views) {
   });
 }
 
-// Requires: there is a source.
-inline viz::Group cut_off_from(const RunView& world, NodeId source, const viz::DataView& view) {
+// Moves the nodes to which no path of links leads from `source` to the end, and outlines them.
+inline void group_cut_off(const RunView& world, NodeId source, viz::Views& views,
+                          viz::DataView& view) {
   const LinkView links(world);
-  viz::Group apart{{}, {}, viz::Status::warning};
-  for (std::size_t i = 0; i < view.rows.size(); ++i) apart.rows.push_back(i);
   std::vector<NodeId> reached{source};
+  const auto is_reached = [&](const viz::Row& row) {
+    return std::find(reached.begin(), reached.end(), row.node) != reached.end();
+  };
   for (std::size_t next = 0; next < reached.size(); ++next) {
-    std::erase_if(apart.rows, [&](std::size_t row) {
-      if (!links.connects(reached[next], view.rows[row].node)) return false;
-      reached.push_back(view.rows[row].node);
-      return true;
-    });
+    for (const viz::Row& row : view.rows)
+      if (!is_reached(row) && links.connects(reached[next], row.node)) reached.push_back(row.node);
   }
-  return apart;
+  const auto first = std::stable_partition(view.rows.begin(), view.rows.end(), is_reached);
+  if (first == view.rows.end()) return;
+  viz::Group& apart = view.groups.emplace_back();
+  apart.label = views.text(phrase("cut off from {}", {world.name(source)}));
+  apart.status = viz::Status::warning;
+  for (auto row = first; row != view.rows.end(); ++row)
+    apart.rows.push_back(static_cast<std::size_t>(row - view.rows.begin()));
 }
 
 template <class P>
@@ -118,18 +123,15 @@ void add_spread_picture(const View<P>& world, viz::Views& views) {
                                {version, informed, last_round})),
              viz::Status::good);
   } else if (overdue > 0) {
-    view.say(views.text(phrase("Version {} is stuck at {} of {} nodes, because gossip does not "
-                               "reach the others.",
-                               {version, informed, view.rows.size()})),
-             viz::Status::bad);
+    view.say(
+        views.text(phrase("Gossip has not reached {} of the {} nodes for far longer than usual.",
+                          {overdue, view.rows.size()})),
+        viz::Status::bad);
   } else {
     view.say(views.text(phrase("Version {} has reached {} of {} nodes so far.",
                                {version, informed, view.rows.size()})));
   }
-  viz::Group apart = cut_off_from(world, wanted.source, view);
-  if (apart.rows.empty()) return;
-  apart.label = views.text(phrase("cut off from {}", {world.name(wanted.source)}));
-  view.groups.push_back(std::move(apart));
+  group_cut_off(world, wanted.source, views, view);
 }
 
 }  // namespace netsplit::gossip

@@ -122,16 +122,30 @@ void explain_rebalance(const View<P>& world, viz::Views& views, viz::DataView& v
   });
 }
 
+template <class Role, class P>
+void name_role(const View<P>& world, Phrase role, viz::Views& views) {
+  const viz::Cell name = viz::muted(views.text(std::move(role)));
+  world.template for_each<Role>([&](NodeId id, const Role&) {
+    views.states.push_back({id, name});
+  });
+}
+
 // `is_lost(event)` says whether a committed event will never be applied.
 template <class P, class IsLost>
 void add_cursors_picture(const View<P>& world, IsLost is_lost, viz::Views& views) {
   viz::DataView& view = views.add(viz::Kind::log, views.text(phrase("Partitions and consumers")));
   view.say(views.text(
       phrase("Each consumer reads its partition in order; a filled event has been applied.")));
+  name_role<Producer>(world, phrase("producer"), views);
+  name_role<Partition>(world, phrase("log partition"), views);
+  name_role<Consumer>(world, phrase("consumer"), views);
+  name_role<Coordinator>(world, phrase("coordinator"), views);
+  name_role<Tracking>(world, phrase("target service"), views);
   PerEvent applied;
   for (const Event& event : viz::recent_items(effects(world))) ++applied[key_of(event)];
   const std::vector<Redelivery> redeliveries = mark_redeliveries(world, applied, views);
   std::vector<NotableCase> cases;
+  cases.reserve(redeliveries.size());
   for (const Redelivery& one : redeliveries) cases.push_back({one.at_us, 1, std::ssize(cases)});
   const auto subject = shown_subject(cases, world.now_us());
   const Redelivery* shown = subject ? &redeliveries[static_cast<std::size_t>(*subject)] : nullptr;

@@ -27,14 +27,14 @@ inline std::string value_text(std::int64_t value) {
   return value == nothing ? "–" : std::to_string(value);
 }
 
-// Of the writes to the same key that completed before `later` began, the one that began last. Null
-// if there is none.
-inline const OperationRecord* write_before(const RunView& world, const OperationRecord& later) {
+// Of the writes to the key that completed before `before_us`, the one that began last. Null if
+// there is none.
+inline const OperationRecord* write_before(const RunView& world, std::int64_t key, Time before_us) {
   const auto& history = world.history();
   for (std::int64_t i = history.size() - 1; i >= history.first(); --i) {
     const OperationRecord& write = history[i];
-    if (write.operation.name == "write" && write.operation.key == later.operation.key &&
-        write.outcome == Outcome::ok && write.completed_us < later.invoked_us)
+    if (write.operation.name == "write" && write.operation.key == key &&
+        write.outcome == Outcome::ok && write.completed_us < before_us)
       return &write;
   }
   return nullptr;
@@ -52,7 +52,7 @@ std::vector<NotableCase> mark_stale_reads(const View<P>& world, viz::Views& view
     if (!recent.miss(read)) continue;
     if (!all) all.emplace(world);
     if (!all->miss(read)) continue;
-    const OperationRecord& missed = *write_before(world, read);
+    const OperationRecord& missed = *write_before(world, read.operation.key, read.invoked_us);
     const Phrase sentence = phrase("{} read {}, although {} had already written {}.",
                                    {world.name(read.client), value_text(read.result),
                                     world.name(missed.client), missed.operation.argument});
@@ -79,8 +79,11 @@ inline void group_rows(const std::vector<NodeSet>& sets, viz::DataView& view) {
   const NodeSet& last = sets.back();
   const bool overlap = std::any_of(first.nodes.begin(), first.nodes.end(),
                                    [&](NodeId node) { return last.has(node); });
+  // The first row stays at the left, where the network usually has it too.
+  const bool flips =
+      !view.rows.empty() && !first.has(view.rows[0].node) && last.has(view.rows[0].node);
   const auto place = [&](const viz::Row& row) {
-    if (first.has(row.node) != last.has(row.node)) return first.has(row.node) ? 0 : 2;
+    if (first.has(row.node) != last.has(row.node)) return first.has(row.node) != flips ? 0 : 2;
     return first.has(row.node) || !overlap ? 1 : 3;
   };
   std::stable_sort(view.rows.begin(), view.rows.end(),

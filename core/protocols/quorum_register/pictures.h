@@ -81,7 +81,7 @@ std::vector<NotableCase> mark_operations(const View<P>& world, viz::Views& views
     const OperationRecord& record = world.history()[i];
     if (record.outcome == Outcome::ok) {
       // A read that saw a concurrent write would not match the write set beside it.
-      const OperationRecord* write = write_before(world, record);
+      const OperationRecord* write = write_before(world, record.operation.key, record.invoked_us);
       if (record.operation.name == "read" && write && write->operation.argument == record.result)
         cases.push_back({record.completed_us, 0, i});
       continue;
@@ -93,7 +93,7 @@ std::vector<NotableCase> mark_operations(const View<P>& world, viz::Views& views
         phrase("{}'s request reached no quorum, so it timed out instead of risking a stale read.",
                {world.name(record.client)});
     views.marks.push_back({record.completed_event, viz::Status::good,
-                           views.text(phrase("no quorum")), views.text(sentence)});
+                           views.text(phrase("no stale read")), views.text(sentence)});
   }
   return cases;
 }
@@ -187,7 +187,10 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
   const Params& params = world.params();
   NodeSet stored;
   std::map<NodeId, std::int64_t> values;
-  if (const OperationRecord* write = write_before(world, shown)) {
+  // A stuck request is compared with the writes that the other replicas accepted meanwhile.
+  const bool is_ok = shown.outcome == Outcome::ok;
+  const Time before_us = is_ok ? shown.invoked_us : shown.completed_us;
+  if (const OperationRecord* write = write_before(world, shown.operation.key, before_us)) {
     stored.label = views.text(
         phrase("{} wrote {} (W = {})",
                {world.name(write->client), write->operation.argument, params.write_quorum}));
@@ -205,7 +208,6 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
     asked.nodes.push_back(id);
     values[id] = m.cell.value.value_or(nothing);
   }
-  const bool is_ok = shown.outcome == Outcome::ok;
   if (!is_ok) {
     asked = stuck_set(world, shown, asked, views, view);
   } else if (verdict == viz::Status::good) {
