@@ -13,7 +13,20 @@ Phrase names_phrase(const std::vector<std::string>& names) {
   return joined(std::vector<Phrase>(names.begin(), names.end()), ", ");
 }
 
-Phrase fault_kinds_phrase(check::FaultSet kinds) { return names_phrase(fault_names(kinds)); }
+// The English names are those that --faults accepts.
+Phrase fault_kinds_phrase(check::FaultSet kinds) {
+  const std::vector<Phrase> all{
+      phrase("partition"),      phrase("one_way"),   phrase("isolate"),    phrase("cut"),
+      phrase("pause"),          phrase("crash"),     phrase("clock_step"), phrase("clock_drift"),
+      phrase("loss"),           phrase("duplicate"), phrase("reorder"),    phrase("lost_disk"),
+      phrase("unsynced_writes")};
+  NETSPLIT_ASSERT(all.size() == check::fault_kinds);
+  std::vector<Phrase> names;
+  for (std::size_t kind = 0; kind < all.size(); ++kind) {
+    if ((kinds >> kind & 1) != 0) names.push_back(all[kind]);
+  }
+  return joined(names, ", ");
+}
 
 std::vector<Phrase> check_omissions(const Scenario& scenario, const check::CheckOptions& options,
                                     const check::CheckReport& report) {

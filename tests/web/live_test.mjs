@@ -7,7 +7,7 @@ const laptop = { viewport: { width: 1366, height: 768 }, closed: true };
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, closed: true };
 
 // A visitor who sees the first screen, and counts clicks. Only the waiting is shortened.
-async function visit(at, touch) {
+async function visit(at, touch, clicks_max = 5) {
   await at.page.goto(at.url);
   await at.started({ first_screen: true });
   const client = await at.context.newCDPSession(at.page);
@@ -15,7 +15,7 @@ async function visit(at, touch) {
   let clicks = 0;
 
   async function scroll(distance) {
-    const from = height - 20;
+    const from = height - 20 + Math.min(distance, 0);
     const send = (type, touchPoints) => client.send('Input.dispatchTouchEvent', { type, touchPoints });
     await send('touchStart', [{ x: width / 2, y: from }]);
     for (let step = 1; step <= 6; ++step) {
@@ -26,9 +26,12 @@ async function visit(at, touch) {
   }
 
   async function press(name) {
-    assert.ok(++clicks <= 5, 'at most five clicks');
+    assert.ok(++clicks <= clicks_max, `at most ${clicks_max} clicks`);
     const is_visible = async () => (await at.mirror()).controls.some((one) => one.name === name && one.y + one.h <= height);
     for (let swipe = 0; touch && swipe < 8 && !await is_visible(); ++swipe) await scroll(150);
+    // The panel below a playground's stage may have been scrolled past the control.
+    const is_above = ({ controls, playground }) => playground && controls.find((one) => one.name === name)?.y < height - 290;
+    for (let swipe = 0; touch && swipe < 8 && is_above(await at.mirror()); ++swipe) await scroll(-150);
     const { x, y } = await at.control(name);
     await (touch ? at.page.touchscreen.tap(x, y) : at.page.mouse.click(x, y));
   }
@@ -61,9 +64,9 @@ async function five_tasks(at, touch) {
 
   await visitor.open('play-fencing');
   await visitor.press('suggestion.0');
-  const stale = await violation('no_stale_write');
-  await visitor.press('set.fencing');
-  const fenced = await at.shows((state) => state.playing && state.time_us > stale.time_us + 2e6, 'the run goes on');
+  await violation('no_stale_write');
+  await visitor.press('status.replay');
+  const fenced = await at.shows(({ playground }) => playground.status === 'prevented', 'the remedy holds');
   assert.notEqual(status_of(fenced, 'no_stale_write'), 'violated');
   assert.match(fenced.live.feed.join('\n'), /is paused/);
 
@@ -85,6 +88,43 @@ async function five_tasks(at, touch) {
 
 lab.test('five things to break take at most five clicks each', (at) => five_tasks(at, false), laptop);
 lab.test('five things to break take at most five taps each', (at) => five_tasks(at, true), phone);
+
+// Takes each suggestion and follows the status card's main button, until every goal is met.
+async function reach_all_goals(at, touch) {
+  const visitor = await visit(at, touch, Infinity);
+  const ids = (await at.mirror()).outline.map(({ name }) => name).filter((name) => name.startsWith('start.play-'));
+  assert.equal(ids.length, 13);
+  const is_complete = ({ playground }) => playground.goals.every(({ met }) => met);
+  async function follow_status() {
+    const until_us = (await at.mirror()).time_us + 35e6;
+    await at.until(async () => {
+      const state = await at.mirror();
+      const has = (name) => state.controls.some((control) => control.name === name);
+      if (is_complete(state) || state.time_us > until_us) return true;
+      if (has('status.replay') && state.playground.trial === '') await visitor.press('status.replay');
+      else if (has('status.continue')) await visitor.press('status.continue');
+      return false;
+    }, 'the fault has run its course', 90_000);
+  }
+  const more_moves = { 'play-fencing': [['set.check_lease', 'suggestion.1']], 'play-clocks': [['suggestion.0', 'suggestion.2']] };
+  for (const id of ids.map((name) => name.replace('start.', ''))) {
+    for (const moves of [['suggestion.0'], ...more_moves[id] ?? [['suggestion.1'], ['suggestion.2']]]) {
+      await at.command('open', id);
+      const state = await at.shows(({ scenario, playing }) => scenario.id === id && playing, `${id} plays`);
+      if (is_complete(state) || !state.controls.some(({ name }) => name === moves[0])) continue;
+      await at.command('speed', 8_000_000);
+      for (const move of moves) {
+        await visitor.press(move);
+        if (move.startsWith('suggestion')) await follow_status();
+      }
+    }
+    assert.deepEqual((await at.mirror()).playground.goals.filter(({ met }) => !met), [], id);
+  }
+}
+
+const campaign = { repeats: true, limit_ms: 550_000 };
+lab.test('every goal of every playground is reached with the mouse', (at) => reach_all_goals(at, false), { ...laptop, ...campaign });
+lab.test('every goal of every playground is reached by touch', (at) => reach_all_goals(at, true), { ...phone, ...campaign });
 
 lab.test('on the first screen, a sideways swipe cuts a link, and an upward swipe only scrolls', async (at) => {
   await at.page.goto(at.url);

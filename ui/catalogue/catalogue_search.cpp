@@ -65,7 +65,8 @@ std::vector<CatalogueTile> search_catalogue(const Workspace& workspace, LiveSear
   }
   for (const CatalogueTopic& topic : catalogue_topics()) {
     for (const Scenario* playground : topic.playgrounds)
-      add_if_matching(t("Playground"), topic, *playground, playground_tile(*playground));
+      add_if_matching(t("Playground"), topic, *playground,
+                      playground_tile(workspace.saved, *playground));
   }
   for (const SearchHit& hit : experiments.find(query)) {
     CatalogueTile tile = experiment_tile(workspace.saved, *hit.scenario);

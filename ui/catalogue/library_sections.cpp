@@ -97,7 +97,7 @@ void topic_contents(CataloguePage& page, const CatalogueTopic& topic, const std:
   std::vector<CatalogueTile> tiles;
   tiles.reserve(topic.experiments.size());
   for (const Scenario* playground : topic.playgrounds)
-    tiles.push_back(playground_tile(*playground));
+    tiles.push_back(playground_tile(saved, *playground));
   page.group(t("Playgrounds"), tiles);
   page.group(t("Lessons"), lesson_tiles(saved, topic.lessons));
   page.group(t("Challenges"), challenge_tiles(saved, topic));
@@ -138,10 +138,15 @@ void course_completed(CataloguePage& page) {
 
 }  // namespace
 
-CatalogueTile playground_tile(const Scenario& playground) {
+CatalogueTile playground_tile(const SavedSession& saved, const Scenario& playground) {
   CatalogueTile tile = scenario_tile("start.", playground);
   tile.about = tile.hint.substr(0, tile.hint.find(". "));
   tile.playground = &playground;
+  const std::size_t goals = playground.playground->goals.size();
+  std::size_t met = 0;
+  for (std::size_t i = 0; i < goals; ++i) met += saved.has_read(goal_key(playground.id, i)) ? 1 : 0;
+  if (met > 0) tile.about += " · " + t("{} of {} goals met", {met, goals});
+  tile.is_done = met == goals;
   return tile;
 }
 

@@ -10,7 +10,7 @@
 
 namespace netsplit::ui {
 
-CatalogueTile playground_tile(const Scenario& playground);
+CatalogueTile playground_tile(const SavedSession& saved, const Scenario& playground);
 // A lesson of the course gets its number.
 CatalogueTile experiment_tile(const SavedSession& saved, const Scenario& experiment);
 CatalogueTile challenge_tile(const SavedSession& saved, const Scenario& challenge);

@@ -45,10 +45,6 @@ Time latest_user_input_us(const Scene& scene) {
 
 }  // namespace
 
-std::string goal_key(const Scenario& scenario, std::size_t index) {
-  return scenario.id + "/goal" + std::to_string(index + 1);
-}
-
 Story::RunKey Story::key_of(const Scene& scene) {
   return {scene.generation, scene.timeline->branch(), scene.timeline->head().setup().script.size()};
 }
@@ -269,7 +265,7 @@ void Story::check_goals(Workspace& workspace, const RunMoment& moment) {
     met_[i] = true;
     latest_goal_ = i;
     const Scenario* listed = find_scenario(workspace.scenario.id);
-    const std::string key = goal_key(workspace.scenario, i);
+    const std::string key = goal_key(workspace.scenario.id, i);
     if (listed == nullptr || listed->playground != workspace.scenario.playground ||
         workspace.saved.has_read(key))
       continue;
@@ -280,7 +276,7 @@ void Story::check_goals(Workspace& workspace, const RunMoment& moment) {
 
 bool Story::is_goal_met(const Workspace& workspace, std::size_t index) const {
   return (index < met_.size() && met_[index]) ||
-         workspace.saved.has_read(goal_key(workspace.scenario, index));
+         workspace.saved.has_read(goal_key(workspace.scenario.id, index));
 }
 
 }  // namespace netsplit::ui

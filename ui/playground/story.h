@@ -26,9 +26,6 @@ struct Outcomes {
   std::array<Side, 2> sides;
 };
 
-// The name under which a goal that was met is saved.
-std::string goal_key(const Scenario& scenario, std::size_t index);
-
 // Every function requires that the open scenario is a playground.
 class Story {
  public:

@@ -28,16 +28,27 @@ struct OperationChart {
   Time longest_us = 1;
 };
 
+// An operation that its client lost in a crash has no time of completion.
+Time abandoned_at_us(const OperationRecord& record, const std::vector<FaultSpan>& faults) {
+  for (const FaultSpan& span : faults) {
+    if (span.kind == FaultSpan::Kind::crash && span.from_us >= record.invoked_us &&
+        std::find(span.nodes.begin(), span.nodes.end(), record.client) != span.nodes.end())
+      return span.from_us;
+  }
+  return record.invoked_us;
+}
+
 // A pending operation is drawn at `known_us`, and grows. Only operations that have ended by
 // `now_us` are counted.
-OperationChart chart_operations(const Session& head, Time from_us, Time to_us, Time known_us,
+OperationChart chart_operations(const Scene& scene, Time from_us, Time to_us, Time known_us,
                                 Time now_us, Time slot_us) {
+  const Session& head = scene.timeline->head();
   OperationChart chart;
   for (const OperationRecord& record : head.history_since(from_us - 3 * (to_us - from_us))) {
     const bool has_ended = record.completed_us <= known_us;
     const bool is_abandoned = record.outcome == Outcome::unknown && record.completed_us == never_us;
     const Time end_us = has_ended      ? record.completed_us
-                        : is_abandoned ? record.invoked_us
+                        : is_abandoned ? abandoned_at_us(record, scene.views.faults())
                                        : known_us;
     if (record.invoked_us > known_us || end_us < from_us || end_us > to_us) continue;
     const Outcome outcome = has_ended || is_abandoned ? record.outcome : Outcome::pending;
@@ -102,9 +113,8 @@ void SpaceTimeDrawing::draw_clients(const Scene& scene) {
   // Rounding keeps the slots in place while the axis scrolls.
   const Time slot =
       std::max<Time>(1, static_cast<Time>(std::pow(2.0, std::round(std::log2(slot_us) * 8) / 8)));
-  const OperationChart chart =
-      chart_operations(scene.timeline->head(), static_cast<Time>(view_->from),
-                       static_cast<Time>(view_->to), known_us, now_us_, slot);
+  const OperationChart chart = chart_operations(
+      scene, static_cast<Time>(view_->from), static_cast<Time>(view_->to), known_us, now_us_, slot);
   clients_summary_ = summary_of_operations(chart);
   draw::line(surface_, {plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()}, p.strong_line,
              px(1));

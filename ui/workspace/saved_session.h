@@ -50,6 +50,11 @@ struct SavedSession {
   void merge_progress(const SavedSession& other);
 };
 
+// What `done` lists for a playground's goal that was met.
+inline std::string goal_key(const std::string& id, std::size_t index) {
+  return id + "/goal" + std::to_string(index + 1);
+}
+
 std::string write_saved_session(const SavedSession& saved);
 // Errors: one sentence, in the window's language; damaged, or of a newer version.
 Result<SavedSession> read_saved_session(std::string_view text);
