@@ -1,6 +1,7 @@
 #include "core/scenario/live_status.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <utility>
 
@@ -104,7 +105,7 @@ void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>
     }
     if (!is_ok || !outage || end_us < outage->from_us) continue;
     outage->to_us = end_us;
-    if (end_us > startup_end_us(run.scenario)) incidents.push_back(*outage);
+    if (outage->from_us > startup_end_us(run.scenario)) incidents.push_back(*outage);
     outage.reset();
   }
   if (outage) incidents.push_back(*outage);
@@ -178,12 +179,31 @@ LiveReport assess(const RunMoment& run) {
   return report;
 }
 
+bool has_lasting_fault(const Session& session) {
+  constexpr Time clock_error_max_us = milliseconds(100);
+  constexpr std::int32_t nodes_searched_max = 60;
+  const std::int32_t count = std::min(session.node_count(), nodes_searched_max);
+  for (NodeId node{0}; node.value < count; ++node.value) {
+    const Condition condition = session.node_condition(node);
+    if (condition == Condition::paused || condition == Condition::down) return true;
+    if (std::abs(session.node_excerpt(node, 0).wall_error_us) >= clock_error_max_us) return true;
+    for (NodeId other{0}; other.value < count; ++other.value) {
+      if (other != node && session.link(node, other) == LinkState::cut) return true;
+    }
+  }
+  return false;
+}
+
 bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,
                 bool is_prevented) {
   if (!has_settings(run.session.setup(), run.session.protocol(), goal.with)) return false;
   if (goal.status == LiveStatus::prevented) {
     if (!is_prevented) return false;
-  } else if (goal.status == LiveStatus::working || goal.status == LiveStatus::recovered) {
+  } else if (goal.status == LiveStatus::working) {
+    const bool is_calm =
+        report.status == LiveStatus::working || report.status == LiveStatus::recovered;
+    if (!is_calm || report.incidents.empty() || has_lasting_fault(run.session)) return false;
+  } else if (goal.status == LiveStatus::recovered) {
     if (report.status != goal.status) return false;
   } else if (goal.status && report.latest(*goal.status) == nullptr) {
     return false;

@@ -16,6 +16,7 @@ constexpr Time lead_in_s = 2;
 constexpr Time lead_in_without_fault_s = 6;
 constexpr Time settling_after_violation_s = 4;
 constexpr Time settling_after_blocking_s = 10;
+constexpr Time horizon_s = 60;  // past the end of a case
 
 viz::Views views_at_head(const Scenario& scenario, const Timeline& timeline) {
   const std::vector<std::string>& of_stage = scenario.lesson_view.views;
@@ -46,16 +47,19 @@ Time story_start_us(const Timeline& timeline, Time harm_us, Time second_us) {
 
 struct Service {
   std::int64_t failed = 0;
+  std::int64_t pending = 0;
   Time mean_latency_us = 0;
 };
 
-// Failures count from `from_us` on. The latency is that of the undisturbed requests before.
-Service service_of(const Session& session, Time from_us) {
+// Counts the requests that overlap the case. The latency is that of the undisturbed ones before it.
+Service service_of(const Session& session, const TrialCase& trial) {
   Service service;
   std::int64_t timed = 0;
   for (const OperationRecord& operation : session.history()) {
-    if (operation.outcome == Outcome::pending) continue;
-    if (operation.completed_us >= from_us) {
+    if (operation.invoked_us > trial.to_us) continue;
+    if (operation.outcome == Outcome::pending) {
+      ++service.pending;
+    } else if (operation.completed_us >= trial.from_us) {
       service.failed += operation.outcome == Outcome::ok ? 0 : 1;
     } else if (operation.outcome == Outcome::ok) {
       service.mean_latency_us += operation.completed_us - operation.invoked_us;
@@ -150,18 +154,19 @@ Result<RemedyTrial> RemedyTrial::open(Scenario without, Scenario with, Time sinc
 // The views report only recent marks, so both runs are assessed at least once a second.
 bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
   const auto is_done = [&] {
-    return judged_us_ >= now_us || (found_ && found_->verdict != TrialVerdict::pending);
+    return found_ ? found_->verdict != TrialVerdict::pending : judged_us_ >= now_us;
   };
   if (is_done()) return true;
-  Time next_us = std::min(now_us, judged_us_ + playback_second_us(without_.scenario));
-  if (found_) next_us = std::min(next_us, std::max(found_->to_us, judged_us_));
+  const Time second_us = playback_second_us(without_.scenario);
+  const Time next_us = found_ ? judged_us_ + second_us : std::min(now_us, judged_us_ + second_us);
   const std::uint64_t steps_before = without_.timeline.head().steps();
   const bool is_first_there = without_.timeline.run_ahead_to(next_us, steps_max);
   const bool is_second_there = with_.timeline.run_ahead_to(next_us, steps_max);
   if (!is_first_there || !is_second_there) return false;
   judged_us_ = next_us;
   if (!found_ && without_.timeline.head().steps() != steps_before) find_harm();
-  if (found_ && judged_us_ >= found_->to_us) judge();
+  if (found_) watch_remedy();
+  if (!is_done() && found_ && judged_us_ >= found_->to_us + horizon_s * second_us) judge();
   return is_done();
 }
 
@@ -180,35 +185,52 @@ void RemedyTrial::find_harm() {
       against == LiveStatus::blocked ? settling_after_blocking_s : settling_after_violation_s;
   TrialCase& found = found_.emplace();
   found.harm = *harm;
+  is_harm_marked_ = harm->node != nobody;
   found.harm.sentence = source_of(views, harm->sentence);
   found.from_us = story_start_us(timeline, harm->from_us, second_us);
   found.to_us = std::max(judged_us_, harm->from_us + settling_s * second_us);
 }
 
-// A property reports only its first violation, so any violation up to the end of the case counts
-// against the remedy, however early it was.
-void RemedyTrial::judge() {
+// A property reports only its first violation, so any violation counts against the remedy, however
+// early it was. A block that begins after the case has another cause.
+void RemedyTrial::watch_remedy() {
   TrialCase& found = *found_;
   const Timeline& timeline = with_.timeline;
+  const Trace& trace = timeline.trace();
   const viz::Views views = views_at_head(with_.scenario, timeline);
-  const LiveReport report =
-      assess({with_.scenario, timeline.head(), timeline.trace(), views, judged_us_});
-  found.verdict = TrialVerdict::held;
+  const LiveReport report = assess({with_.scenario, timeline.head(), trace, views, judged_us_});
   for (const Incident& incident : report.incidents) {
-    const bool is_same_harm = incident.kind == found.harm.kind && incident.to_us >= found.from_us;
+    const bool is_same_harm = incident.kind == found.harm.kind && incident.to_us >= found.from_us &&
+                              incident.from_us <= found.to_us;
     if (!is_same_harm && incident.kind != LiveStatus::violated) continue;
     found.verdict = TrialVerdict::failed;
     found.sentence = source_of(views, incident.sentence);
+    found.to_us = std::max(found.to_us, judged_us_);
+    return;
   }
-  if (found.verdict == TrialVerdict::failed) return;
   for (const viz::Mark& mark : views.marks) {
-    const bool is_kept = mark.event >= timeline.trace().first();
-    if (mark.status == viz::Status::good && is_kept && found.sentence.empty() &&
-        timeline.trace()[mark.event].at_us >= found.from_us)
-      found.sentence = source_of(views, mark.sentence);
+    if (has_remedy_acted_ || mark.status != viz::Status::good || mark.event < trace.first() ||
+        mark.event >= trace.size() || trace[mark.event].at_us < found.from_us)
+      continue;
+    has_remedy_acted_ = true;
+    found.sentence = source_of(views, mark.sentence);
   }
-  const Service without = service_of(without_.timeline.head(), found.from_us);
-  const Service with = service_of(timeline.head(), found.from_us);
+}
+
+void RemedyTrial::judge() {
+  TrialCase& found = *found_;
+  const Service without = service_of(without_.timeline.head(), found);
+  const Service with = service_of(with_.timeline.head(), found);
+  if (with.pending > without.pending) {
+    found.verdict = TrialVerdict::failed;
+    found.sentence =
+        phrase("A request is still waiting a minute later, so the harm may only be postponed.");
+    return;
+  }
+  const bool is_other_design = !without_.scenario.playground->remedy->changes.empty();
+  found.verdict = is_other_design && is_harm_marked_ && !has_remedy_acted_
+                      ? TrialVerdict::unaffected
+                      : TrialVerdict::held;
   found.failed_requests = std::max<std::int64_t>(0, with.failed - without.failed);
   found.latency_without_us = without.mean_latency_us;
   found.latency_with_us = with.mean_latency_us;

@@ -25,13 +25,14 @@ Settings settings_changed_by(const Remedy& remedy, const Setup& setup,
 // Requires: the scenario is a playground with a remedy. Errors: the remedy's changes do not fit.
 Result<Scenario> with_remedy(Scenario scenario);
 
-enum class TrialVerdict : std::uint8_t { pending, held, failed };
+// Another design is `unaffected` if the faults never made its defence act.
+enum class TrialVerdict : std::uint8_t { pending, held, failed, unaffected };
 
 // One harm in the run without the remedy, and what the run with the remedy does meanwhile.
 struct TrialCase {
   Incident harm;
   Time from_us = 0;  // shortly before the faults that led to the harm
-  Time to_us = 0;    // the remedy must hold until then
+  Time to_us = 0;    // shortly after the harm, or after the remedy has failed
   TrialVerdict verdict = TrialVerdict::pending;
   Phrase sentence;  // how the remedy held or failed; may be empty
 
@@ -48,7 +49,8 @@ class RemedyTrial {
   static Result<RemedyTrial> open(Scenario without, Scenario with, Time since_us);
 
   // Simulates both runs towards `now_us`, for at most `steps_max` steps each, and stops at a
-  // verdict. Returns false if there is more to do.
+  // verdict. A remedy might only postpone the harm, so the runs continue a minute past it. Returns
+  // false if there is more to do.
   bool follow(Time now_us, std::uint64_t steps_max);
   const std::optional<TrialCase>& found() const { return found_; }
 
@@ -63,6 +65,7 @@ class RemedyTrial {
 
   RemedyTrial(Run without, Run with, Time since_us);
   void find_harm();
+  void watch_remedy();
   void judge();
 
   Run without_;
@@ -70,6 +73,8 @@ class RemedyTrial {
   Time since_us_;
   Time judged_us_;  // both runs have been simulated and assessed up to here
   std::optional<TrialCase> found_;
+  bool is_harm_marked_ = false;  // so the protocol would also mark a defence
+  bool has_remedy_acted_ = false;
 };
 
 }  // namespace netsplit

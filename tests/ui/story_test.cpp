@@ -75,7 +75,8 @@ void press(Harness& window, const std::string& name) {
 void follow_status(Harness& window, int duration_s) {
   for (int second = 0; second < duration_s; ++second) {
     const json seen = window.seen();
-    if (seen["playground"]["can_replay"] == true && seen["playground"]["trial"] == "")
+    const std::string trial = seen["playground"]["trial"];
+    if (seen["playground"]["can_replay"] == true && trial.empty())
       press(window, "status.replay");
     else if (!Harness::named(seen["controls"], "status.continue").is_null())
       press(window, "status.continue");
@@ -200,6 +201,51 @@ TEST_CASE("story: a remedy that does not help is not green") {
   press(window, "status.replay");
   REQUIRE(within(window, 14, [](const json& story) { return story["trial"] == "failed"; }));
   CHECK(story_of(window)["headline"] == "Not stopped by cooperative termination");
+  CHECK(story_of(window)["goals"][2]["met"] == false);
+}
+
+TEST_CASE("story: in a user's own playground, a remedy that only postpones the harm is not green") {
+  const auto verdict_with = [](const json& settings) {
+    json file = json::parse(write_scenario(*find_scenario("play-idempotency")));
+    file["id"] = "mine";
+    file["playground"]["remedy"] = {{"name", "my idea"}, {"with", settings}};
+    Harness window(1366, 768);
+    REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
+    window.frames(3);
+    press(window, "suggestion.0");
+    REQUIRE(has_status_within(window, 10, "violated"));
+    press(window, "status.replay");
+    REQUIRE(within(window, 30, [](const json& story) {
+      return story["trial"] == "held" || story["trial"] == "failed";
+    }));
+    CHECK(met_count(window) == (story_of(window)["trial"] == "held" ? 2 : 1));
+    return story_of(window)["headline"];
+  };
+  CHECK(verdict_with({{"key", "intent"}}) == "Stopped by my idea");
+  CHECK(verdict_with({{"retry_after", "8s"}}) == "Not stopped by my idea");
+  CHECK(verdict_with({{"retry_after", "5min"}}) == "Not stopped by my idea");
+}
+
+TEST_CASE("story: faults that do not affect the other design are no test of it") {
+  Harness window(1366, 768);
+  open(window, "play-ap");
+  window.app->command("cut:s1,s2");
+  window.app->command("cut:s1,s3");
+  REQUIRE(has_status_within(window, 60, "violated"));
+  press(window, "status.replay");
+  REQUIRE(within(window, 20, [](const json& story) { return story["trial"] == "unaffected"; }));
+  CHECK(met_count(window) == 1);
+}
+
+TEST_CASE("story: the clocks are not repaired while one of them is wrong") {
+  Harness window(1366, 768);
+  open(window, "play-clocks");
+  press(window, "suggestion.0");
+  window.app->command("ntp:lima=on");
+  for (int second = 0; second < 60; ++second) {
+    window.app->command("play");
+    play_for(window, 1);
+  }
   CHECK(story_of(window)["goals"][2]["met"] == false);
 }
 

@@ -92,8 +92,15 @@ Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event&
     return supplied(session.protocol().messages[one.label].name);
   };
   if (event.kind == EventKind::lost) {
-    return phrase("The message {} from {} to {} is lost",
+    return phrase("The message “{}” from {} to {} is lost",
                   {type_of(event), session.node_name(event.node), session.node_name(event.peer)});
+  }
+  const auto action = static_cast<Action>(event.label);
+  if (event.kind == EventKind::tampered &&
+      (action == Action::delay || action == Action::duplicate)) {
+    const std::vector<Phrase> ends{session.node_name(event.node), session.node_name(event.peer)};
+    return action == Action::delay ? phrase("A message from {} to {} is delayed", ends)
+                                   : phrase("A message from {} to {} is duplicated", ends);
   }
   if (cause != nullptr && (event.kind == EventKind::network || event.kind == EventKind::clock)) {
     Phrase sentence = short_sentence_of(session, cause->input);

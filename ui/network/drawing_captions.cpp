@@ -114,7 +114,7 @@ void NetworkDrawing::draw_rings(const Scene& scene) {
       const auto at = static_cast<std::size_t>(timer.node.value);
       const auto whole = static_cast<double>(std::max<Time>(1, timer.due_us - timer.set_us));
       const auto left = static_cast<float>((static_cast<double>(timer.due_us) - now_us) / whole);
-      if (lease) leases.emplace_back(&timer, rings[at]);
+      if (lease && !is_calm) leases.emplace_back(&timer, rings[at]);
       const float radius = scene.network.node_radius * 1.06f + px(6) +
                            px(ring_gap_css) * static_cast<float>(rings[at]++);
       symbols::ring(surface_of(at), scene.network.nodes[at], radius, left, lease);

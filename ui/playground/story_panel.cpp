@@ -100,18 +100,22 @@ std::vector<StatusButton> status_buttons(const Scene& scene, const Story& story)
   return buttons;
 }
 
+// The second button shrinks to its icon if the main button needs the room.
 std::string draw_status_buttons(Controls& controls, const std::vector<StatusButton>& buttons,
-                                Rect row) {
+                                const Rect& row) {
+  if (buttons.empty()) return {};
+  ButtonLook first{.label = buttons.front().label, .loud = true};
+  ButtonLook second{.label = buttons.back().label};
+  if (button_width(first) + px(6) + button_width(second) > row.w)
+    second = {.icon = Icon::play, .tip = buttons.back().label};
+  const float aside = std::max(row.h, button_width(second));
+  const Rect main{row.x, row.y, buttons.size() > 1 ? row.w - aside - px(6) : row.w, row.h};
+  if (button_width(first) > main.w) first.type = Type::small;
   std::string command;
-  for (std::size_t i = buttons.size(); i-- > 1;)
-    row.w -= button_width({.label = buttons[i].label}) + px(6);
-  for (const StatusButton& one : buttons) {
-    ButtonLook look{.label = one.label, .loud = &one == &buttons.front()};
-    if (!look.loud) row.w = button_width(look);
-    if (button_width(look) > row.w) look.type = Type::small;
-    if (button(controls, one.name, row, look)) command = one.command;
-    row.x += row.w + px(6);
-  }
+  if (button(controls, buttons.front().name, main, first)) command = buttons.front().command;
+  if (buttons.size() > 1 &&
+      button(controls, buttons.back().name, {row.right() - aside, row.y, aside, row.h}, second))
+    command = buttons.back().command;
   return command;
 }
 

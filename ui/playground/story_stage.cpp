@@ -77,9 +77,9 @@ Rect draw_picture_card(Controls& controls, const Rect& card, const std::string& 
 
 void draw_outcomes(Workspace& workspace, Outcomes& outcomes, const std::array<Rect, 2>& cards) {
   const TrialCase& trial = outcomes.trial;
-  const viz::Status verdict = trial.verdict == TrialVerdict::pending ? viz::Status::plain
-                              : trial.verdict == TrialVerdict::held  ? viz::Status::good
-                                                                     : viz::Status::bad;
+  viz::Status verdict = viz::Status::plain;
+  if (trial.verdict == TrialVerdict::held) verdict = viz::Status::good;
+  if (trial.verdict == TrialVerdict::failed) verdict = viz::Status::bad;
   const std::array titles{std::string(t("Without the remedy")),
                           t("The same faults, with {}", {remedy_name(workspace)})};
   const std::array tones{viz::Status::bad, verdict};
@@ -201,6 +201,11 @@ std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, co
     const Offers offers =
         fault_offers(workspace, shows_clock_faces(workspace) ? clock_faults : common_faults());
     chosen = picker_.frame(workspace, workspace.controls, network_, at.network, offers);
+    if (outcomes != nullptr && !workspace.scenario.playground->remedy->changes.empty()) {
+      const Rect corner{at.network.x, at.network.bottom() - px(24), at.network.w - px(16), px(20)};
+      draw::text_in(ImGui::GetWindowDrawList(), corner, Type::body, palette().muted,
+                    t("This network runs without the remedy."), Align::right);
+    }
     end_region();
   }
   const Rect& last = at.cards[outcomes != nullptr ? 1 : 0];

@@ -30,9 +30,9 @@ void SpaceTimeDrawing::draw_bars(const Scene& scene) {
     const float right = std::min(x_at(bar.to_us), plot_.right() + px(8)) - px(1);
     if (right <= left) continue;
     const Rect area{left, y_of(bar.node) - height / 2, right - left, height};
-    const ImU32 color = cells::ink(bar.status, p.sky);
-    const ImU32 plate = mix(p.panel, color, 0.18f);
-    draw::card(surface_, area, color, plate, px(4));
+    const ImU32 border = cells::ink(bar.status, p.sky);
+    const ImU32 plate = mix(p.panel, border, 0.18f);
+    draw::card(surface_, area, border, plate, px(4));
     thin_bars_.push_back(area);
     if (height < px(14)) continue;
     const ImU32 ink = bar.status == viz::Status::muted ? p.muted : p.text;
@@ -52,7 +52,7 @@ viz::Status SpaceTimeDrawing::outcome_of(const Scene& scene, const Flight& fligh
   return viz::Status::plain;
 }
 
-// Later and graver marks get their room first. A good or bad mark may cover a message's line.
+// Later and graver marks get their room first. A mark with a status may cover a message's line.
 void SpaceTimeDrawing::draw_marks(const Scene& scene) {
   if (pitch_ < px(22)) return;
   const Palette& p = palette();
@@ -96,7 +96,7 @@ void SpaceTimeDrawing::draw_marks(const Scene& scene) {
           trace[previous->event].node == trace[mark->event].node)
         continue;
       previous = &*mark;
-      if (!place(*mark, false) && verdicts) place(*mark, true);
+      if (!place(*mark, false) && mark->status != viz::Status::plain) place(*mark, true);
     }
   }
 }

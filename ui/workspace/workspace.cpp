@@ -133,7 +133,11 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
     return screen->change_code(*this, std::string(text), CodeChange::typed);
   const Result<Scenario> parsed = parse_scenario(text, name);
   if (!parsed) return parsed.failure();
-  const Status started = start(parsed.value());
+  const std::optional<Playground>& playground = parsed.value().playground;
+  const bool has_goals = playground && !playground->goals.empty();
+  const Status started =
+      start(parsed.value(),
+            destination_of(has_goals ? ScreenKind::playground : ScreenKind::lab, parsed.value()));
   if (!started || parsed.value().challenge) return started;
   begin_playground(*this);
   open_on_violation(*this);

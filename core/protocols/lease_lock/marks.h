@@ -64,7 +64,7 @@ void add_write_marks(const View<P>& world, viz::Views& views) {
         {event.index, viz::Status::good,
          views.text(phrase("rejected: token {} < {}", {m.token.value, m.highest.value})),
          views.text(phrase(
-             "{} had already seen token {}, so it rejected the late write of {} with token {}.",
+             "{} had seen token {}, so it rejected the late write of {} (token {}).",
              {world.name(event.node), m.highest.value, world.name(event.peer), m.token.value}))});
   });
 }

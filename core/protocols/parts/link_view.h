@@ -2,7 +2,7 @@
 // check have no links.
 #pragma once
 
-#include "core/sim/run_view.h"
+#include "core/sim/view.h"
 
 namespace netsplit {
 

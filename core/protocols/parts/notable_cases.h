@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/run/data_view.h"
+#include "core/sim/data_views.h"
 
 namespace netsplit {
 
