@@ -355,8 +355,8 @@ interface CacheHandle {
   get(key: Key, options?: Timeout): Promise<any>;
   /** Returns false if `ifAbsent` is set and the key exists, or if the key does not hold `ifValue`. Without `ttl`, the key no longer expires. */
   set(key: Key, value: unknown, options?: Timeout & { ttl?: Duration; ifAbsent?: boolean; ifValue?: unknown }): Promise<boolean>;
-  /** Returns the new value. A missing key counts as 0. */
-  increment(key: Key, by?: number, options?: Timeout): Promise<number>;
+  /** Returns the new value. A missing key counts as 0. In the same step, `ttl` gives the key an expiry if it has none. */
+  increment(key: Key, by?: number, options?: Timeout & { ttl?: Duration }): Promise<number>;
   /** Sets the key's expiry. With `ifValue`, only if the key has that value. */
   expire(key: Key, ttl: Duration, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
   /** Deletes the key. With `ifValue`, only if the key has that value. */
@@ -481,6 +481,15 @@ declare module "netsplit/parts" {
     get options(): Record<string, any>;
   }
   export function requester(link: Link): (message: string, fields: object, options?: object, names?: string[]) => Promise<any>;
+
+  /** Each check returns the value, or throws a TypeError that says what was expected of `what`. */
+  export const checked: {
+    that<Value>(what: string, value: Value, isValid: boolean, expected: string): Value;
+    key<Value>(what: string, value: Value): Value;
+    count(what: string, value: number): number;
+    fields<Value>(what: string, value: Value): Value;
+    duration<Value>(what: string, value: Value, limits?: { min?: Duration; max?: Duration }): Value;
+  };
 
   type Configurable<Options> = Role<Part> & { with(options: Options): Configurable<Options> };
   type ApiOptions = { keyLifetime?: Duration; processing?: Duration; errors?: boolean; declines?: boolean; reorders?: boolean; duplicates?: boolean };

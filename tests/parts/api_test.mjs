@@ -2,7 +2,7 @@
 /* global Api, Email, Payments, Failure, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { simulate } from './harness.mjs';
+import { assert_mistake, simulate } from './harness.mjs';
 
 const run = (options, drive, more) => simulate({
   given: options, nodes: () => ({ api: Payments.with(given) }), drive, inspect: ({ api }) => api.charged, ...more,
@@ -99,24 +99,47 @@ test('each change has a webhook', () => {
     await api.put('a', { x: 1 });
     await api.put('a', { y: 2 });
     await api.perform('ship', 7);
-  }, with_webhook).log, [
-    { event: 1, type: 'created', id: 'a', object: { x: 1 } },
-    { event: 2, type: 'updated', id: 'a', object: { x: 1, y: 2 } },
-    { event: 3, type: 'ship', id: 7, object: { action: 'ship', id: 7 } },
+  }, with_webhook).log.map(({ type, id, object }) => ({ type, id, object })), [
+    { type: 'created', id: 'a', object: { x: 1 } },
+    { type: 'updated', id: 'a', object: { x: 1, y: 2 } },
+    { type: 'ship', id: 7, object: { action: 'ship', id: 7 } },
   ]);
+});
+
+test('event ids are unique, also between providers, and are not ordered', () => {
+  const ids = run(regular, async (parts) => {
+    for (const name of ['api', 'email']) for (let id = 0; id < 20; ++id) await parts[name].perform('ship', id);
+  }, {
+    nodes: () => ({ api: Api.with(given), email: Email.with(given), shop: class Shop { Webhook(ctx, from, { event }) { log(event); } } }),
+    inspect: undefined,
+  }).log;
+  assert.deepEqual([ids.length, new Set(ids).size], [40, 40]);
+  assert.deepEqual([1, 2, 3].map((i) => ids[i] > ids[i - 1]), [false, false, true]);
+});
+
+test('every service gets every event on one instance, and only a failed endpoint gets it again', () => {
+  const { entries } = run(regular, ({ api }) => api.perform('ship', 1), {
+    nodes: () => ({
+      api: Api.with(given),
+      mail: [class Mail { Webhook() { log('mail'); } }, 2],
+      ship: class Ship { Webhook() { log('ship'); throw new Failure('broken'); } },
+    }),
+    inspect: undefined, until: '40s',
+  });
+  assert.deepEqual(entries.map(({ ms, value }) => `${ms} ${value}`).sort(), ['100 mail', '100 ship', '30200 ship']);
 });
 
 test('a failed webhook is repeated after 30 s', () => {
   const { entries } = run(regular, ({ api }) => api.perform('ship', 'flaky'), with_webhook);
-  assert.deepEqual(entries.map(({ ms, value }) => [ms, value.event]), [[100, 1], [30_200, 1]]);
+  assert.deepEqual(entries.map(({ ms, value }) => [ms, value.event]), [100, 30_200].map((ms) => [ms, entries[0].value.event]));
 });
 
 test('webhooks are reordered and duplicated, unless the options forbid it', () => {
   for (const options of [{}, { reorders: false }, { duplicates: false }]) {
-    const events = run(options, async ({ api }) => { for (let id = 0; id < 40; ++id) await api.perform('ship', id); },
-      with_webhook).log.map(({ event }) => event);
-    const firsts = [...new Set(events)];
-    assert.deepEqual({ count: firsts.length, reorders: firsts.some((event, i) => event !== i + 1), duplicates: events.length > 40 },
+    const ids = run(options, async ({ api }) => { for (let id = 0; id < 40; ++id) await api.perform('ship', id); },
+      with_webhook).log.map(({ id }) => id);
+    const firsts = [...new Set(ids)];
+    assert.deepEqual({ count: firsts.length, reorders: firsts.some((id, i) => id !== i), duplicates: ids.length > 40 },
       { count: 40, reorders: true, duplicates: true, ...options });
   }
 });
@@ -125,4 +148,24 @@ test('some duplicate webhooks arrive together with the original, and some later'
   const { entries } = run({ reorders: false }, async ({ api }) => { for (let id = 0; id < 80; ++id) await api.perform('ship', id); }, with_webhook);
   const first = (entry) => entries.find(({ value }) => value.event === entry.value.event);
   assert.deepEqual(new Set(entries.filter((entry) => first(entry) !== entry).map((entry) => entry.ms === first(entry).ms)), new Set([true, false]));
+});
+
+test('a key or an id is the same as a number and as a string', () => {
+  const result = run({}, async ({ api }) => {
+    for (const idempotencyKey of [1, '1']) await api.charge(1, 50, { idempotencyKey });
+    log(await api.put(2, { x: 1 }).then(() => api.get('2')));
+  });
+  assert.deepEqual([result.log, result.state], [[{ x: 1 }], [1]]);
+});
+
+test('what Stripe rejects is refused', () => {
+  for (const [drive, message] of [
+    [({ api }) => api.charge(1, 0), /amount in api.charge is 0: expected a positive integer/],
+    [({ api }) => api.refund(1, -5), /amount in api.refund is -5/],
+    [({ api }) => api.charge(1, { idempotencyKey: 1 }), /amount in api.charge/],
+    [({ api }) => api.charge(1, 5, { idempotencyKey: [1, 2] }), /idempotencyKey in api.charge is \[1,2\]: expected a string or an integer/],
+    [({ api }) => api.charge(1, 5, { idempotencyKey: 'k'.repeat(256) }), /expected 1 to 255 characters/],
+    [({ api }) => api.put(1, 'active'), /second argument of api.put is "active"/],
+    [({ api }) => api.perform('ship', 1, { id: 2 }), /no other action or id/],
+  ]) assert_mistake({ nodes: () => ({ api: Payments }), drive }, message);
 });

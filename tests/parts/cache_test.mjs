@@ -1,7 +1,7 @@
-/* global Cache, given, log, outcome */
+/* global Cache, Client, Failure, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { outcomes, reboot, simulate } from './harness.mjs';
+import { assert_mistake, netsplit, outcomes, reboot, simulate } from './harness.mjs';
 
 const run = (options, drive, more) => simulate({
   given: options, nodes: () => ({ cache: Cache.with(given) }), drive,
@@ -42,6 +42,21 @@ test('a key expires after its ttl, which set removes and increment keeps', () =>
   assert.deepEqual([result.log, result.state], [[[1, null]], { set: 2 }]);
 });
 
+test('increment sets a ttl only if the key has none', () => {
+  assert.deepEqual(run({}, async ({ cache }, ctx) => {
+    for (const time of [0, '1s', '1s', '1s']) log(await ctx.sleep(time).then(() => cache.increment('n', 1, { ttl: '2s' })));
+  }).log, [1, 2, 1, 2]);
+});
+
+test('arguments that would be misread are refused', () => {
+  for (const [drive, message] of [
+    [({ cache }) => cache.get({ user: 1 }), /key in cache.get is {"user":1}: expected a string or an integer/],
+    [({ cache }) => cache.increment('n', { ttl: '1s' }), /as in increment\(key, 1, { ttl/],
+    [({ cache }) => cache.delete('n', { ifValue: undefined }), /ifValue in cache.delete is undefined/],
+    [({ cache }) => cache.set('n', 1, { ifValue: 0, ifAbsent: true }), /either ifAbsent or ifValue/],
+  ]) assert_mistake({ nodes: () => ({ cache: Cache }), drive }, message);
+});
+
 test('a crash loses every key, even the initial ones', () => {
   assert.deepEqual(run({ entries: { a: 1 } }, ({ cache }) => cache.set('b', 1), { script: reboot('cache', 1000) }).state, {});
 });
@@ -64,4 +79,34 @@ for (const [eviction, expected] of [
 test('a write fails if no key is expiring', () => {
   assert.deepEqual(run({ capacity: 1, eviction: 'expiring', entries: { a: 1 } },
     async ({ cache }) => log(await outcome(cache.increment('b')))).log, ['failed: out of memory']);
+});
+
+// A gateway admits one call in each window. `count` returns the number of calls so far.
+const verify_rate_limiter = (count) => netsplit('verify', {
+  source: `const count = ${count};`,
+  nodes: () => ({
+    user: Client.with({ calls: 2, attempts: 1, call: ({ gateway }) => gateway.Request({}) }),
+    gateway: class Gateway {
+      async Request(ctx) { if (await count(ctx.parts.cache) > 1) throw new Failure('too many requests'); }
+    },
+    cache: class Counters extends Cache { static crashes = false; },
+  }),
+  always: () => ({ limited: ({ parts: { user } }) => user.confirmed.length > 1 ? 'Two calls were admitted.' : undefined }),
+  eventually: () => ({ reset: ({ parts: { cache } }) => cache.value('calls') ? 'The counter never expires.' : undefined }),
+  longestFault: '5s',
+}, '--runs', '200', '--threads', '1');
+
+test('verify finds the bugs of a rate limiter, and passes an increment with a ttl', () => {
+  assert.match(verify_rate_limiter(async (cache) => {
+    const calls = await cache.get('calls') + 1;
+    await cache.set('calls', calls, { ttl: '30s' });
+    return calls;
+  }).stdout, /Two calls were admitted/);
+  assert.match(verify_rate_limiter(async (cache) => {
+    const calls = await cache.increment('calls');
+    if (calls === 1) await cache.expire('calls', '30s');
+    return calls;
+  }).stdout, /The counter never expires/);
+  const { status, stdout } = verify_rate_limiter((cache) => cache.increment('calls', 1, { ttl: '30s' }));
+  assert.equal(status, 0, stdout);
 });

@@ -1,7 +1,7 @@
 /* global Locks, log */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { reboot, simulate } from './harness.mjs';
+import { assert_mistake, reboot, simulate } from './harness.mjs';
 
 const run = (drive, more) => simulate({ nodes: () => ({ locks: Locks }), drive, ...more });
 
@@ -30,4 +30,12 @@ test('a restart grants the whole ttl again', () => {
     for (const time of ['3500ms', '1s']) log(await ctx.sleep(time).then(() => locks.acquire('a')));
   }, { nodes: () => ({ locks: Locks.with({ ttl: '2s' }) }), script: reboot('locks', 1900) }).log,
   [null, { name: 'a', token: 2 }]);
+});
+
+test('arguments that would be misread are refused', () => {
+  for (const [drive, message] of [
+    [({ locks }) => locks.acquire(['order', 1]), /name in locks.acquire .* expected a string or an integer/],
+    [({ locks }) => locks.release('a'), /lease in locks.release is "a"/],
+    [({ locks }) => locks.renew(null), /lease in locks.renew is null/],
+  ]) assert_mistake({ nodes: () => ({ locks: Locks }), drive }, message);
 });

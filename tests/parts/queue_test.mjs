@@ -78,23 +78,25 @@ test('by default, a standard queue reorders messages and repeats deleted ones', 
 });
 
 test('a FIFO queue neither reorders nor repeats', () => {
-  assert.deepEqual(run({}, send_many, remove, { given: { fifo: true } }).log, many);
+  assert.deepEqual(run({}, ({ queue }) => Promise.all(Array.from({ length: 40 }, (unused, i) =>
+    queue.send('Job', i, { group: 1, deduplicationId: i }))), remove, { given: { fifo: true } }).log, many);
 });
 
 test('a FIFO queue delivers one message of each group at a time', () => {
   assert.deepEqual(timeline(run({ fifo: true }, async ({ queue }) => {
-    for (const body of ['a1', 'a2', 'b1']) await queue.send('Job', body, { group: body[0] });
+    for (const body of ['a1', 'a2', 'b1']) await queue.send('Job', body, { group: body[0], deduplicationId: body });
   }, (queue, receipt, body, ctx) => ctx.sleep('2s').then(() => queue.delete(receipt)))), ['0s a1', '0s b1', '2s a2']);
 });
 
 test('a FIFO queue discards a repeated deduplicationId for five minutes', () => {
   assert.deepEqual(run({ fifo: true }, async ({ queue }, ctx) => {
-    for (const time of ['1s', '299s', '2s']) await ctx.sleep(time).then(() => queue.send('Job', time, { deduplicationId: 7 }));
+    for (const [time, deduplicationId] of [['1s', 7], ['299s', '7'], ['2s', 7]])
+      await ctx.sleep(time).then(() => queue.send('Job', time, { group: 1, deduplicationId }));
   }, remove).log, ['1s', '2s']);
 });
 
 test('a FIFO queue refuses an old receipt', () => {
-  const result = run({ fifo: true, visibility: '2s' }, send_one,
+  const result = run({ fifo: true, visibility: '2s' }, ({ queue }) => queue.send('Job', 'a', { group: 1, deduplicationId: 1 }),
     async (queue, receipt, body, ctx) => log(await ctx.sleep('3s').then(() => outcome(queue.delete(receipt)))), { until: '3500ms' });
   assert.deepEqual([result.log, result.state], [['a', 'a', 'failed: expired receipt'], [1, 0]]);
 });
@@ -109,4 +111,20 @@ test('mistakes are explained', () => {
   assert_mistake(queue_design({}, ({ queue }) => queue.send('Jop', 1), remove), /no service in the scenario has a handler named Jop/);
   assert_mistake(queue_design({}, ({ queue }) => queue.send('Job', 1, { group: 1 }), remove), /queue.send .*group/);
   assert_mistake(queue_design({ fifo: true }, ({ queue }) => queue.send('Job', 1, { delay: 1 }), remove), /queue.send .*delay/);
+});
+
+test('what SQS rejects is refused, with the line of the call', () => {
+  for (const [options, drive, message] of [
+    [{}, ({ queue }) => queue.send('Job', 1, { delay: '901s' }), /driver, line \d+, column \d+: the delay in queue.send is "901s": expected at most 15min/],
+    [{}, ({ queue }) => queue.extend('1.1', '13h'), /duration in queue.extend is "13h": expected at most 12h/],
+    [{}, ({ queue }) => queue.delete({ order: 1 }), /receipt in queue.delete .* expected the receipt of a delivery/],
+    [{}, ({ queue }) => queue.send('Job', ''), /body in queue.send/],
+    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { deduplicationId: 1 }), /group in queue.send is undefined/],
+    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { group: 1 }), /deduplicationId in queue.send is undefined/],
+    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { group: 'a b', deduplicationId: 1 }), /without spaces/],
+    [{ visibility: '13h' }, send_one, /option visibility of Queue is "13h"/],
+    [{ maxReceives: 0 }, send_one, /option maxReceives of Queue is 0/],
+    [{ maxReceives: 1001 }, send_one, /expected at most 1000/],
+  ]) assert_mistake(queue_design(options, drive, remove), message);
+  assert.deepEqual(timeline(run({}, ({ queue }) => queue.send('Job', 'a', { delay: '15min' }), remove, { until: '1h' })), ['900s a']);
 });

@@ -1,7 +1,7 @@
 /* global Topic, Failure, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { assert_mistake, simulate } from './harness.mjs';
+import { assert_mistake, outcomes, reboot, simulate } from './harness.mjs';
 
 // Two readers log the values of each batch, and then call `handle(records, is_first_reader, ctx)`.
 const topic_design = (options, drive, handle = () => {}) => ({
@@ -49,20 +49,41 @@ test('every service with the handler gets every record', () => {
   })).sort(), ['0s audit 0,0,0', '0s mail 0,1,2']);
 });
 
+const append_slowly = async ({ topic }, ctx) => {
+  for (const value of ['a', 'b', 'c']) await topic.append('Event', value).then(() => ctx.sleep('1s'));
+};
+// The batches that the second reader gets, for some seeds.
+const repeated = (options, handle, more) => outcomes(16, (seed) => run(options, append_slowly, handle, { seed, ...more })
+  .entries.filter(({ node }) => node === 'reader2').flatMap(({ value }) => value).join('')).map((text) => JSON.parse(text));
+
 test('a failed batch is repeated on the next reader, unless it was committed before', () => {
-  const drive = async ({ topic }, ctx) => {
-    await topic.append('Event', 'a');
-    await ctx.sleep('1s');
-    await topic.append('Event', 'b');
-  };
-  const fail = ([{ value }], first) => { if (first && value === 'b') throw new Failure('broken'); };
-  assert.deepEqual(timeline(run({}, drive, fail)), ['0s reader1 a', '1s reader1 b', '4s reader2 b']);
-  assert.deepEqual(timeline(run({ autoCommit: 'before' }, drive, fail)), ['0s reader1 a', '1s reader1 b']);
+  const fail = ([{ value }], first) => { if (first && value === 'c') throw new Failure('broken'); };
+  assert.deepEqual(repeated({}, fail), ['abc', 'bc', 'c']);
+  assert.deepEqual(repeated({ autoCommit: 'before' }, fail).slice(0, 2), ['', 'abc']);
 });
 
-test('a commit covers the earlier records, and uncommitted ones move on after the session', () => {
-  assert.deepEqual(timeline(run({ autoCommit: 'off' }, append_three,
-    (records, first, ctx) => ctx.parts.topic.commit(records[first ? 1 : 0]))), ['0s reader1 a,b,c', '48s reader2 c']);
+test('the automatic commit is periodic, so a crash repeats any number of recent batches', () => {
+  assert.deepEqual(repeated({}, undefined, { script: reboot('reader1', 3000) }), ['', 'abc', 'bc', 'c']);
+  assert.deepEqual(repeated({}, undefined, { script: reboot('reader1', 8000) }), ['']);
+});
+
+test('a restarted reader gets no batch beyond the committed offset', () => {
+  assert.deepEqual(timeline(run({ autoCommit: 'off' }, append_slowly, undefined, { script: reboot('reader1', 500) })),
+    ['0s reader1 a', '4s reader2 a,b,c']);
+});
+
+test('a commit covers the earlier records, and only a rebalance repeats the others', () => {
+  const commit = (records, first, ctx) => ctx.parts.topic.commit(records[first ? 1 : 0]);
+  assert.deepEqual(timeline(run({ autoCommit: 'off' }, append_three, commit)), ['0s reader1 a,b,c']);
+  assert.deepEqual(timeline(run({ autoCommit: 'off' }, append_three, commit, { script: reboot('reader1', 60_000) })),
+    ['0s reader1 a,b,c', '64s reader2 c']);
+});
+
+test('a reader discards a delayed batch of an earlier generation', () => {
+  assert.deepEqual(timeline(run({ session: '5s' }, append_three, undefined, {
+    nodes: () => ({ topic: Topic.with(given), reader: class Reader { Event(ctx, from, { records }) { log(records.length); } } }),
+    script: [{ at: '10ms', delay: { label: 'Event' }, by: '20s' }],
+  })), ['8s reader 3']);
 });
 
 test('a slow reader is expelled and keeps running, but cannot commit', () => {
@@ -75,4 +96,6 @@ test('mistakes are explained', () => {
   assert_mistake(topic_design({}, ({ topic }) => topic.append('Evnt', 1)), /no service in the scenario has a handler named Evnt/);
   assert_mistake(topic_design({}, ({ topic }) => topic.append('Event', 1).then(() => topic.append('Other', 1))),
     /topic carries Event: use another Topic for Other/);
+  assert_mistake(topic_design({}, ({ topic }) => topic.commit({ partition: 0, offset: 0 })), /record in topic.commit .* expected one of the records/);
+  assert_mistake(topic_design({ partitions: 0 }), /option partitions of Topic is 0/);
 });

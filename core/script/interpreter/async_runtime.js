@@ -247,7 +247,8 @@
     if ("connect" in self.constructor) Object.setPrototypeOf(content, Object.prototype);
     const ticket = take_ticket(content, handler);
     try {
-      const result = handler.apply(self, given);
+      const is_for_handler = !ticket || prelude.receive(ticket["_#route"][0], content);
+      const result = is_for_handler ? handler.apply(self, given) : undefined;
       if (ticket) (result instanceof Promise ? reply_later : reply)(ticket, result);
     } catch (error) {
       fail(ticket, error);

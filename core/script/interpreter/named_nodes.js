@@ -85,6 +85,17 @@
       { value: Object.setPrototypeOf(seen_by_name, guard("the scenario")) });
   };
 
+  // A part's `receive` is its client library: it sees the part's requests before a service's
+  // handler does, and has a Map on the service's node that a crash empties.
+  /** @type {(parts: any[]) => Prelude["receive"]} */
+  const receiver_for = (parts) => (from, request) => {
+    const part = parts.find((role) => ctx.all(role).includes(from));
+    if (!part) return true;
+    const memories = prelude.call_tables()["_#memories"] ??= new Map();
+    if (!memories.has(from)) memories.set(from, new Map());
+    return part.receive(memories.get(from), request);
+  };
+
   // Two configurations of one part are two classes with one name.
   /** @param {Group[]} groups */
   const rename_namesakes = (groups) => {
@@ -105,6 +116,7 @@
       .filter(([name, value]) => !name.startsWith("role$") && native.isClass(value));
     const listed = groups.map(({ role }) => role);
     const roles = [...new Set([...listed, ...exported.map(([, role]) => role)])];
+    prelude.receive = receiver_for(roles.filter((role) => "connect" in role && "receive" in role));
     const viewed = roles.filter((role) => "connect" in role && "views" in role);
     /** @type {Views} */
     const views = () =>

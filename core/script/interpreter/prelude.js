@@ -28,6 +28,7 @@
  * @property {(what: string, options: unknown, names: string[]) => any} checked_options
  * @property {(message: unknown, fields: unknown, usage: string) => object} payload
  * @property {() => CallTables} call_tables
+ * @property {(from: NetworkNode, request: object) => boolean} receive  set by named_nodes.js
  * @property {(name: string, of: any) => {name: string, role: any, count: number}} node_entry
  */
 /**
@@ -49,6 +50,7 @@
  * @typedef {{
  *   "_#numbers": Map<NetworkNode | null, number>,
  *   "_#pending": Map<NetworkNode | null, PendingCall[]>,
+ *   "_#memories"?: Map<NetworkNode, Map<any, any>>,
  * }} CallTables
  */
 (function (/** @type {Native} */ native) {
@@ -410,5 +412,6 @@
     lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario,
     add_calls, end_call, state_with_calls,
     Promise: PromiseOfOurs, say, is_record, checked_options, payload, call_tables, node_entry,
+    receive: () => true,
   };
 })

@@ -1,12 +1,34 @@
 // External services whose effects cannot be undone. Idempotency keys and webhooks follow Stripe.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
 
-/** @typedef {{ event: number, type: string, id: Key, object: any }} WebhookEvent */
+/** @typedef {{ event: string, type: string, id: Key, object: any }} WebhookEvent */
+/** @typedef {{ endpoint: number, event: WebhookEvent }} Webhook  an endpoint is a service */
 /** @typedef {{ value: any } | { code: string, unknown: boolean }} Response */
 
 const irregular = "10%";  // the rate of each enabled irregularity in a random run
 const irregular_delay = "1s";
 const webhook_retry = "30s";
+const key_length_max = 255;
+
+// Event ids are unique, but say nothing about the order of the events. The multiplier is coprime to
+// the modulus, and makes most ids sort before the preceding id, as the second and third do.
+/** @type {(provider: NetworkNode, count: number) => string} */
+const event_id = (provider, count) =>
+  `evt_${(count * 1_226_119 % 36 ** 4).toString(36).padStart(4, "0")}${provider.id}`;
+
+// Returns a function that sends a request which takes an idempotency key.
+/** @type {(link: Link) => (message: string, fields: object, options?: object) => Promise<any>} */
+const idempotent_requester = (link) => (message, fields, options) => {
+  const method = `${link.name}.${message.toLowerCase()}`;
+  const given = checkedOptions(method, options, ["idempotencyKey", "timeout"]);
+  if (given.idempotencyKey !== undefined) {
+    const what = `the idempotencyKey in ${method}`;
+    const { length } = String(checked.key(what, given.idempotencyKey));
+    checked.that(what, given.idempotencyKey, length >= 1 && length <= key_length_max,
+      `1 to ${key_length_max} characters`);
+  }
+  return requester(link)(message, fields, given, ["idempotencyKey"]);
+};
 
 export class Api extends Part {
   static shape = "server";
@@ -16,21 +38,37 @@ export class Api extends Part {
   };
   static timers = { expiry: {} };
 
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    super.check(options);
+    checked.duration(`the option processing of ${this.name}`, options.processing);
+    checked.duration(`the option keyLifetime of ${this.name}`, options.keyLifetime ?? 0);
+  }
+
   /** @type {(link: Link) => ApiHandle} */
   static connect(link) {
-    const request = requester(link);
+    const request = idempotent_requester(link);
     return {
-      perform: (action, id, fields = {}, options) =>
-        request("Perform", { ...fields, action, id }, options, ["idempotencyKey"]),
-      put: (id, fields, options) =>
-        request("Put", { id, set: fields }, options, ["idempotencyKey"]),
-      get: (id, options) => request("Get", { id }, options),
+      perform(action, id, fields = {}, options) {
+        const what = `the third argument of ${link.name}.perform`;
+        const effect = { action, id, ...checked.fields(what, fields) };
+        checked.that(what, fields, equal([effect.action, effect.id], [action, id]),
+          "no other action or id than in the first two arguments");
+        return request("Perform", { ...fields, action, id }, options);
+      },
+      put(id, fields, options) {
+        checked.key(`the id in ${link.name}.put`, id);
+        checked.fields(`the second argument of ${link.name}.put`, fields);
+        return request("Put", { id, set: fields }, options);
+      },
+      get: (id, options) =>
+        requester(link)("Get", { id: checked.key(`the id in ${link.name}.get`, id) }, options),
     };
   }
 
   /**
-   * @type {{ effects: any[], objects: Map<Key, any>, _events: number, _undelivered: WebhookEvent[],
-   *   _keys: Map<Key, { request: unknown, response: Response | null }> }}
+   * @type {{ effects: any[], objects: Map<string, any>, _events: number, _undelivered: Webhook[],
+   *   _keys: Map<string, { request: unknown, response: Response | null }> }}
    */
   disk = { effects: [], objects: new Map(), _events: 0, _undelivered: [], _keys: new Map() };
 
@@ -38,7 +76,7 @@ export class Api extends Part {
   /** @param {string} action */
   done(action) { return this.effects.filter((one) => one.action === action).map((one) => one.id); }
   /** @param {Key} id */
-  object(id) { return this.disk.objects.get(id) ?? null; }
+  object(id) { return this.disk.objects.get(String(id)) ?? null; }
 
   /** @type {On} */
   restart(ctx) {
@@ -46,7 +84,7 @@ export class Api extends Part {
       if (saved.response) this.expireLater(ctx, key);
       else this.disk._keys.delete(key);
     }
-    for (const event of this.disk._undelivered) this.deliver(ctx, event);
+    for (const webhook of this.disk._undelivered) this.deliver(ctx, webhook);
   }
 
   /** @type {OnCall} */
@@ -58,7 +96,7 @@ export class Api extends Part {
   Put(ctx, from, { id, set, idempotencyKey }) {
     return this.once(ctx, idempotencyKey, { id, set }, () => {
       const before = this.object(id);
-      this.disk.objects.set(id, { ...before, ...set });
+      this.disk.objects.set(String(id), { ...before, ...set });
       this.announce(ctx, before ? "updated" : "created", id, this.object(id));
       return this.object(id);
     });
@@ -67,12 +105,12 @@ export class Api extends Part {
   /** @type {OnMessage} */
   Get(ctx, from, { id }) { return this.object(id); }
 
-  /** @type {(ctx: Context, key: Key) => void} */
+  /** @type {(ctx: Context, key: string) => void} */
   expireLater(ctx, key) {
     if (this.options.keyLifetime !== null) ctx.after(this.options.keyLifetime, "expiry", { key });
   }
 
-  /** @type {On<{ key: Key }>} */
+  /** @type {On<{ key: string }>} */
   expiry(ctx, { key }) { this.disk._keys.delete(key); }
 
   /** @type {(ctx: Context, key: Key | undefined, effect: any) => Promise<any>} */
@@ -93,7 +131,8 @@ export class Api extends Part {
   /**
    * @type {(ctx: Context, key: Key | undefined, request: unknown, act: () => any) => Promise<any>}
    */
-  async once(ctx, key, request, act) {
+  async once(ctx, given_key, request, act) {
+    const key = given_key === undefined ? undefined : String(given_key);
     const { processing } = this.options;
     const earlier = key === undefined ? undefined : this.disk._keys.get(key);
     if (earlier && !equal(earlier.request, request)) throw new Failure("key reused");
@@ -123,30 +162,34 @@ export class Api extends Part {
 
   /** @type {(ctx: Context, type: string, id: Key, object: any) => void} */
   announce(ctx, type, id, object) {
-    if (ctx.handlersOf("Webhook").length === 0) return;
-    const event = { event: ++this.disk._events, type, id, object };
-    this.disk._undelivered.push(event);
-    this.deliver(ctx, event);
+    const endpoints = ctx.handlersOf("Webhook");
+    if (endpoints.length === 0) return;
+    const event = event_id(ctx.self, ++this.disk._events);
+    for (const endpoint of endpoints.keys()) {
+      const webhook = { endpoint, event: { event, type, id, object } };
+      this.disk._undelivered.push(webhook);
+      this.deliver(ctx, webhook);
+    }
   }
 
-  /** @type {(ctx: Context, event: WebhookEvent) => Promise<void>} */
-  async deliver(ctx, event) {
+  /** @type {(ctx: Context, webhook: Webhook) => Promise<void>} */
+  async deliver(ctx, webhook) {
     const { reorders, duplicates } = this.options;
     if (reorders && ctx.chance(irregular)) await ctx.sleep(irregular_delay);
     const is_duplicated = duplicates && ctx.chance(irregular);
     const overlaps = is_duplicated && ctx.chance("50%");
-    if (overlaps) this.post(ctx, event);
-    while (!await this.post(ctx, event)) await ctx.sleep(webhook_retry);
-    this.disk._undelivered.splice(this.disk._undelivered.indexOf(event), 1);
+    if (overlaps) this.post(ctx, webhook);
+    while (!await this.post(ctx, webhook)) await ctx.sleep(webhook_retry);
+    this.disk._undelivered.splice(this.disk._undelivered.indexOf(webhook), 1);
     if (!is_duplicated || overlaps) return;
     await ctx.sleep(irregular_delay);
-    await this.post(ctx, event);
+    await this.post(ctx, webhook);
   }
 
-  /** @type {(ctx: Context, event: WebhookEvent) => Promise<boolean>} */
-  post(ctx, event) {
-    const endpoints = ctx.handlersOf("Webhook").flat();
-    return ctx.call(endpoints[ctx.choose(endpoints.length)], "Webhook", event)
+  /** @type {(ctx: Context, webhook: Webhook) => Promise<boolean>} */
+  post(ctx, { endpoint, event }) {
+    const instances = ctx.handlersOf("Webhook")[endpoint];
+    return ctx.call(instances[ctx.choose(instances.length)], "Webhook", event)
       .then(() => true, () => false);
   }
 
@@ -161,14 +204,13 @@ export class Api extends Part {
 export class Payments extends Api {
   /** @type {(link: Link) => PaymentsHandle} */
   static connect(link) {
-    const request = requester(link);
-    return {
-      ...super.connect(link),
-      charge: (id, amount, options) =>
-        request("Charge", { id, amount }, options, ["idempotencyKey"]),
-      refund: (id, amount, options) =>
-        request("Refund", { id, amount }, options, ["idempotencyKey"]),
+    /** @type {(message: string) => PaymentsHandle["charge"]} */
+    const transfer = (message) => (id, amount, options) => {
+      checked.that(`the amount in ${link.name}.${message.toLowerCase()}`, amount,
+        Number.isInteger(amount) && amount > 0, "a positive integer, such as a number of cents");
+      return idempotent_requester(link)(message, { id, amount }, options);
     };
+    return { ...super.connect(link), charge: transfer("Charge"), refund: transfer("Refund") };
   }
 
   get charged() { return this.done("charge"); }
@@ -176,7 +218,8 @@ export class Payments extends Api {
   /** @param {Key} id */
   net(id) {
     /** @param {string} action */
-    const total = (action) => this.effects.filter((one) => one.id === id && one.action === action)
+    const total = (action) => this.effects
+      .filter((one) => equal(one.id, id) && one.action === action)
       .reduce((sum, one) => sum + one.amount, 0);
     return total("charge") - total("refund");
   }
@@ -200,10 +243,10 @@ export class Payments extends Api {
 export class Email extends Api {
   /** @type {(link: Link) => EmailHandle} */
   static connect(link) {
-    const request = requester(link);
+    const request = idempotent_requester(link);
     return {
       ...super.connect(link),
-      send: (to, options) => request("Send", { recipient: to }, options, ["idempotencyKey"]),
+      send: (to, options) => request("Send", { recipient: to }, options),
     };
   }
 

@@ -1,5 +1,5 @@
 // A key-value cache, after Redis without persistence.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
 
 export class Cache extends Part {
   static shape = "storage";
@@ -8,16 +8,44 @@ export class Cache extends Part {
   static choices = { eviction: ["any", "expiring", "none"] };
   static timers = { expiry: {} };
 
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    super.check(options);
+    checked.fields(`the option entries of ${this.name}`, options.entries);
+    checked.count(`the option capacity of ${this.name}`, options.capacity);
+  }
+
   /** @type {(link: Link) => CacheHandle} */
   static connect(link) {
     const request = requester(link);
+    /** @type {(message: string, fields: any, options: any, names?: string[]) => Promise<any>} */
+    const command = (message, fields, options, names = []) => {
+      const method = `${link.name}.${message.toLowerCase()}`;
+      const given = checkedOptions(method, options, [...names, "timeout"]);
+      checked.key(`the key in ${method}`, fields.key);
+      if (given.ttl !== undefined)
+        checked.duration(`the ttl in ${method}`, given.ttl, { min: "1ms" });
+      // A missing value must not turn a conditional command into an unconditional one.
+      if ("ifValue" in given)
+        checked.that(`ifValue in ${method}`, given.ifValue, given.ifValue !== undefined, "a value");
+      if ("ifValue" in given && given.ifAbsent)
+        throw new TypeError(`${method} takes either ifAbsent or ifValue`);
+      return request(message, fields, given, names);
+    };
     return {
-      get: (key, options) => request("Get", { key }, options),
+      get: (key, options) => command("Get", { key }, options),
       set: (key, value, options) =>
-        request("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
-      increment: (key, by = 1, options) => request("Increment", { key, by }, options),
-      expire: (key, ttl, options) => request("Expire", { key, ttl }, options, ["ifValue"]),
-      delete: (key, options) => request("Delete", { key }, options, ["ifValue"]),
+        command("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
+      increment(key, by = 1, options) {
+        checked.that(`the amount in ${link.name}.increment`, by, Number.isInteger(by),
+          'an integer, as in increment(key, 1, { ttl: "1min" })');
+        return command("Increment", { key, by }, options, ["ttl"]);
+      },
+      expire(key, ttl, options) {
+        checked.duration(`the ttl in ${link.name}.expire`, ttl);
+        return command("Expire", { key, ttl }, options, ["ifValue"]);
+      },
+      delete: (key, options) => command("Delete", { key }, options, ["ifValue"]),
     };
   }
 
@@ -44,18 +72,21 @@ export class Cache extends Part {
     return true;
   }
 
+  // With a ttl, this is INCRBY and PEXPIRE with NX in one transaction.
   /** @type {OnRequest} */
-  Increment(ctx, from, { key, by }) {
-    const value = this.value(key) ?? 0;
+  Increment(ctx, from, { key, by, ttl }) {
+    const value = this.entries.has(String(key)) ? this.value(key) : 0;
     if (typeof value !== "number") throw new Failure("not a number");
     this.store(ctx, String(key), value + by);
+    if (!this._expiring.has(String(key))) this.setExpiry(ctx, String(key), ttl);
     return value + by;
   }
 
   /** @type {OnRequest} */
   Expire(ctx, from, { key, ttl, ifValue }) {
     if (!this.holds(String(key), ifValue)) return false;
-    this.setExpiry(ctx, String(key), ttl);
+    if (!Array.isArray(ttl) && microseconds(ttl) === 0) this.remove(ctx, String(key));
+    else this.setExpiry(ctx, String(key), ttl);
     return true;
   }
 

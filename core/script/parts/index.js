@@ -1,6 +1,7 @@
 // The module "netsplit/parts"; docs/parts.md is its reference. The parts import this module like
 // any script, so a copy of a part works unchanged. That is why part.js must come first.
 export { Part, requester } from "./part.js";
+export { checked } from "./arguments.js";
 export { Api, Email, Payments } from "./api.js";
 export { Cache } from "./cache.js";
 export { Client } from "./client.js";

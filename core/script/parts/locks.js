@@ -1,5 +1,13 @@
 // A lock service with leases and fencing tokens, after etcd.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
+
+const second_us = 1_000_000;
+const ttl_min_us = 2 * second_us;  // with etcd's default election timeout
+
+// etcd counts a lease in whole seconds, and silently lengthens one that is too short.
+/** @param {Duration} ttl */
+const granted_us = (ttl) =>
+  Math.max(ttl_min_us, Math.ceil(microseconds(ttl) / second_us) * second_us);
 
 export class Locks extends Part {
   static shape = "coordinator";
@@ -10,53 +18,66 @@ export class Locks extends Part {
   /** @type {(link: Link) => LocksHandle} */
   static connect(link) {
     const request = requester(link);
+    /** @type {(method: string, lease: Lease) => Lease} */
+    const fields_of = (method, lease) => {
+      const is_lease = typeof lease === "object" && lease !== null && "token" in lease;
+      checked.that(`the lease in ${link.name}.${method}`, lease, is_lease,
+        "the { name, token } that acquire has returned");
+      return { name: lease.name, token: lease.token };
+    };
     return {
-      acquire: (name, options) => request("Acquire", { name }, options, ["ttl"]),
-      renew: ({ name, token }, options) => request("Renew", { name, token }, options),
-      release: ({ name, token }, options) => request("Release", { name, token }, options),
+      acquire(name, options) {
+        const what = `the name in ${link.name}.acquire`;
+        checked.that(what, name, checked.key(what, name) !== "", "at least one character");
+        const given = checkedOptions(`${link.name}.acquire`, options, ["ttl", "timeout"]);
+        if (given.ttl !== undefined) granted_us(given.ttl);  // throws unless it is a duration
+        return request("Acquire", { name }, given, ["ttl"]);
+      },
+      renew: (lease, options) => request("Renew", fields_of("renew", lease), options),
+      release: (lease, options) => request("Release", fields_of("release", lease), options),
     };
   }
 
   /**
-   * @type {{ locks: Map<Key, { holder: NetworkNode, token: number, _ttl: Duration }>,
+   * @type {{ locks: Map<string, { holder: NetworkNode, token: number, _ttl_us: number }>,
    *   _grants: number }}
    */
   disk = { locks: new Map(), _grants: 0 };
 
   /** @param {Key} name */
-  holder(name) { return this.disk.locks.get(name)?.holder ?? null; }
+  holder(name) { return this.disk.locks.get(String(name))?.holder ?? null; }
 
   // A new leader does not know how much of a lease is left, so it grants the whole lease again.
   /** @type {On} */
   restart(ctx) {
-    for (const [name, { _ttl }] of this.disk.locks) ctx.after(_ttl, "lease", { name });
+    for (const [name, { _ttl_us }] of this.disk.locks) ctx.after(_ttl_us, "lease", { name });
   }
 
   /** @type {OnRequest} */
   Acquire(ctx, from, { name, ttl = this.options.ttl }) {
-    if (this.disk.locks.has(name)) return null;
+    if (this.disk.locks.has(String(name))) return null;
     const token = ++this.disk._grants;
-    this.disk.locks.set(name, { holder: from, token, _ttl: ttl });
-    ctx.after(ttl, "lease", { name });
+    this.disk.locks.set(String(name), { holder: from, token, _ttl_us: granted_us(ttl) });
+    ctx.after(granted_us(ttl), "lease", { name: String(name) });
     return { name, token };
   }
 
   /** @type {OnRequest} */
   Renew(ctx, from, { name, token }) {
-    const held = this.disk.locks.get(name);
+    const held = this.disk.locks.get(String(name));
     if (!held || held.token !== token) return false;
-    ctx.after(held._ttl, "lease", { name });
+    ctx.after(held._ttl_us, "lease", { name: String(name) });
     return true;
   }
 
   /** @type {OnRequest} */
   Release(ctx, from, { name, token }) {
-    if (this.disk.locks.get(name)?.token !== token) return false;
-    ctx.cancel("lease", { name });
-    return this.disk.locks.delete(name);
+    if (this.disk.locks.get(String(name))?.token !== token) return false;
+    ctx.cancel("lease", { name: String(name) });
+    return this.disk.locks.delete(String(name));
   }
 
-  /** @type {On<{ name: Key }>} */
+  /** @type {On<{ name: string }>} */
   lease(ctx, { name }) { this.disk.locks.delete(name); }
 
   /** @type {(locks: Seen<Locks>) => ProtocolView[]} */

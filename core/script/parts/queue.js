@@ -1,5 +1,5 @@
 // A message queue with a visibility timeout, after Amazon SQS. It pushes to its consumers.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
 
 /**
  * @typedef {object} Item
@@ -14,6 +14,10 @@ import { Part, requester } from "netsplit/parts";
 const irregular = "10%";  // of the messages of a standard queue are held back, and as many repeated
 const irregular_delay = "1s";
 const deduplication_time = "5min";
+const delay_max = "15min";
+const visibility_max = "12h";
+const receives_max = 1000;
+const id_pattern = /^[!-~]{1,128}$/;  // of a group, and of a deduplicationId
 
 export class Queue extends Part {
   static shape = "storage";
@@ -23,23 +27,56 @@ export class Queue extends Part {
   static timeouts = ["visibility"];
   static timers = { visibility: {}, duplicate: {}, deduplication: {} };
 
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    super.check(options);
+    const { visibility, maxReceives } = options;
+    checked.duration(`the option visibility of ${this.name}`, visibility, { max: visibility_max });
+    const what = `the option maxReceives of ${this.name}`;
+    checked.count(what, maxReceives);
+    checked.that(what, maxReceives, maxReceives <= receives_max || maxReceives === Infinity,
+      `at most ${receives_max}`);
+  }
+
   /** @type {(link: Link) => QueueHandle} */
   static connect(link) {
     const request = requester(link);
-    const known = this.options.fifo ? ["group", "deduplicationId"] : ["delay"];
+    const { fifo } = this.options;
+    const known = fifo ? ["group", "deduplicationId"] : ["delay"];
+    /** @type {(method: string, receipt: string) => string} */
+    const checked_receipt = (method, receipt) =>
+      checked.that(`the receipt in ${link.name}.${method}`, receipt,
+        typeof receipt === "string" && /^\d+\.\d+$/.test(receipt), "the receipt of a delivery");
     return {
       send(message, body, options) {
         if (link.ctx.handlersOf(message).length === 0)
           throw new TypeError(`no service in the scenario has a handler named ${message}`);
-        return request("Send", { name: message, body }, options, known);
+        const method = `${link.name}.send`;
+        const given = checkedOptions(method, options, [...known, "timeout"]);
+        checked.that(`the body in ${method}`, body, body !== "", "at least one character");
+        if (given.delay !== undefined)
+          checked.duration(`the delay in ${method}`, given.delay, { max: delay_max });
+        for (const name of fifo ? known : []) {
+          const what = `the ${name} in ${method}`;
+          checked.that(what, given[name], given[name] !== undefined,
+            "a value, because a FIFO queue requires { group, deduplicationId }");
+          checked.that(what, given[name], id_pattern.test(String(checked.key(what, given[name]))),
+            "1 to 128 ASCII characters, without spaces");
+        }
+        return request("Send", { name: message, body }, given, known);
       },
-      delete: (receipt, options) => request("Delete", { receipt }, options),
-      extend: (receipt, duration, options) => request("Extend", { receipt, duration }, options),
+      delete: (receipt, options) =>
+        request("Delete", { receipt: checked_receipt("delete", receipt) }, options),
+      extend(receipt, duration, options) {
+        checked_receipt("extend", receipt);
+        checked.duration(`the duration in ${link.name}.extend`, duration, { max: visibility_max });
+        return request("Extend", { receipt, duration }, options);
+      },
       redrive: (options) => request("Redrive", {}, options),
     };
   }
 
-  /** @type {{ items: Item[], dead: Item[], _sent: number, _recent: Set<Key> }} */
+  /** @type {{ items: Item[], dead: Item[], _sent: number, _recent: Set<string> }} */
   disk = { items: [], dead: [], _sent: 0, _recent: new Set() };
 
   get messages() { return this.disk.items.map((item) => item.body); }
@@ -55,9 +92,10 @@ export class Queue extends Part {
   /** @type {OnMessage} */
   Send(ctx, from, { name, body, delay, group = null, deduplicationId }) {
     if (deduplicationId !== undefined) {
-      if (this.disk._recent.has(deduplicationId)) return;
-      this.disk._recent.add(deduplicationId);
-      ctx.after(deduplication_time, "deduplication", { id: deduplicationId });
+      const id = String(deduplicationId);
+      if (this.disk._recent.has(id)) return;
+      this.disk._recent.add(id);
+      ctx.after(deduplication_time, "deduplication", { id });
     }
     const item = this.add(name, body, group);
     const { fifo, reorders } = this.options;
@@ -103,7 +141,7 @@ export class Queue extends Part {
   /** @type {On<{ id: number, name: string, body: any }>} */
   duplicate(ctx, { id, name, body }) { this.push(ctx, name, body, `${id}.0`); }
 
-  /** @type {On<{ id: Key }>} */
+  /** @type {On<{ id: string }>} */
   deduplication(ctx, { id }) { this.disk._recent.delete(id); }
 
   /** @type {(message: string, body: any, group: Key | null) => Item} */
@@ -117,7 +155,7 @@ export class Queue extends Part {
   // A receipt is the message's id and the number of its delivery.
   /** @param {string} receipt */
   find(receipt) {
-    const [id, delivery] = String(receipt).split(".").map(Number);
+    const [id, delivery] = receipt.split(".").map(Number);
     const item = this.disk.items.find((one) => one.id === id);
     return { item, is_current: item?.receives === delivery };
   }
@@ -133,8 +171,8 @@ export class Queue extends Part {
     const { fifo, duplicates, visibility } = this.options;
     const blocked = new Set();
     for (const item of this.disk.items) {
-      const waits = item._hidden || (fifo && blocked.has(item._group));
-      blocked.add(item._group);
+      const waits = item._hidden || (fifo && blocked.has(String(item._group)));
+      blocked.add(String(item._group));
       if (waits) continue;
       this.push(ctx, item.message, item.body, `${item.id}.${++item.receives}`);
       this.hide(ctx, item, visibility);

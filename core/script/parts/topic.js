@@ -1,5 +1,5 @@
 // A partitioned log with consumer groups, after Kafka. It pushes batches to its consumers.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
 
 /**
  * @typedef {object} Cursor  one consumer group's progress in one partition
@@ -8,10 +8,12 @@ import { Part, requester } from "netsplit/parts";
  * @property {number} committed  the offset at which a new owner resumes
  * @property {number} generation  counts the rebalances, and selects the owner
  * @property {number} _position  the next offset that the owner gets
- * @property {boolean} _busy  a batch or a rebalance is in progress
+ * @property {boolean} _joined  the owner has acknowledged a batch of this generation
+ * @property {boolean} _busy  a poll or a rebalance is in progress
  */
 
 const rebalance_time = "3s";
+const poll_interval = "5s";  // as auto.commit.interval.ms
 
 export class Topic extends Part {
   static shape = "storage";
@@ -20,19 +22,50 @@ export class Topic extends Part {
   static timeouts = ["session"];
   static timers = { session: {} };
 
+  /** @param {Record<string, any>} options */
+  static check(options) {
+    super.check(options);
+    const { partitions, session } = options;
+    checked.that(`the option partitions of ${this.name}`, partitions,
+      Number.isInteger(partitions) && partitions >= 1, "a positive integer");
+    checked.duration(`the option session of ${this.name}`, session, { min: "1ms" });
+  }
+
   /** @type {(link: Link) => TopicHandle} */
   static connect(link) {
     const request = requester(link);
     return {
-      append(message, values, options) {
+      append(message, value, options) {
         if (link.ctx.handlersOf(message).length === 0)
           throw new TypeError(`no service in the scenario has a handler named ${message}`);
-        const fields = { name: message, values: Array.isArray(values) ? values : [values] };
-        return request("Append", fields, options, ["partitionKey"]);
+        if (value === undefined)
+          throw new TypeError(`the value in ${link.name}.append is undefined`);
+        const values = Array.isArray(value) ? value : [value];
+        return request("Append", { name: message, values }, options, ["partitionKey"]);
       },
-      commit: ({ partition, offset, _owner }, options) =>
-        request("Commit", { partition, offset: offset + 1, _owner }, options),
+      commit(record, options) {
+        const is_record = typeof record === "object" && record !== null && "_owner" in record;
+        checked.that(`the record in ${link.name}.commit`, record, is_record,
+          "one of the records that the handler has received");
+        const { partition, offset, _owner } = record;
+        return request("Commit", { partition, offset: offset + 1, _owner }, options);
+      },
     };
+  }
+
+  // The consumer's client library. It remembers the generation in which it got each partition, so a
+  // consumer that has restarted refuses to continue, and resumes at the committed offset instead.
+  /** @type {(generations: Map<number, number>, poll: any) => boolean} */
+  static receive(generations, poll) {
+    if (!("records" in poll)) return true;  // a request that a subclass has added
+    const { records } = poll;
+    const _continues = "_continues" in poll ? poll._continues : undefined;
+    const [partition, generation] = _continues ?? [records[0].partition, records[0]._owner[1]];
+    const known = generations.get(partition) ?? -1;
+    if (generation < known) throw new Failure("rebalanced");
+    if (generation > known && _continues) throw new Failure("restarted");
+    generations.set(partition, generation);
+    return records.length > 0;
   }
 
   /** @type {{ partitions: any[][], cursors: Cursor[], _message: string | null }} */
@@ -58,8 +91,9 @@ export class Topic extends Part {
     }
     if (cursors.length === 0) {
       cursors.push(...ctx.handlersOf(name).flatMap((members, group) =>
-        partitions.map((log, partition) =>
-          ({ group, partition, committed: 0, generation: 0, _position: 0, _busy: false }))));
+        partitions.map((log, partition) => ({
+          group, partition, committed: 0, generation: 0, _position: 0, _joined: false, _busy: false,
+        }))));
     }
     const key = partitionKey ?? ctx.choose(partitions.length);
     const partition = Math.abs(typeof key === "number" ? key : hash(key)) % partitions.length;
@@ -77,43 +111,54 @@ export class Topic extends Part {
   }
 
   /** @type {On<{ group: number, partition: number }>} */
-  session(ctx, { group, partition }) { this.rebalance(ctx, this.cursorOf(group, partition)); }
+  session(ctx, { group, partition }) { this.poll(ctx, this.cursorOf(group, partition)); }
 
   /** @type {(group: number, partition: number) => Cursor} */
   cursorOf(group, partition) {
     return this.disk.cursors[group * this.options.partitions + partition];
   }
 
+  /** @type {(ctx: Context, cursor: Cursor) => void} */
+  deliver(ctx, cursor) {
+    const has_more = cursor._position < this.disk.partitions[cursor.partition].length;
+    if (has_more && !cursor._busy) this.poll(ctx, cursor);
+  }
+
+  // Sends the owner its next batch. An empty batch is a heartbeat, which no handler sees.
   /** @type {(ctx: Context, cursor: Cursor) => Promise<void>} */
-  async deliver(ctx, cursor) {
+  async poll(ctx, cursor) {
     const { autoCommit, session } = this.options;
     const { group, partition, generation } = cursor;
     const message = String(this.disk._message);
-    while (!cursor._busy && cursor._position < this.disk.partitions[partition].length) {
-      const records = this.records
-        .filter((record) => record.partition === partition && record.offset >= cursor._position)
-        .map((record) => ({ ...record, _owner: [group, generation] }));
-      const members = ctx.handlersOf(message)[group];
-      cursor._position += records.length;
-      cursor._busy = true;
-      if (autoCommit === "before") cursor.committed = cursor._position;
-      ctx.cancel("session", { group, partition });
-      try {
-        await ctx.call(members[(partition + generation) % members.length], message, { records },
-          { timeout: session });
-      } catch {
-        return this.rebalance(ctx, cursor);
-      }
-      cursor._busy = false;
-      if (autoCommit === "after") cursor.committed = cursor._position;
-      this.watch(ctx, cursor);
+    const records = this.records
+      .filter((record) => record.partition === partition && record.offset >= cursor._position)
+      .map((record) => ({ ...record, _owner: [group, generation] }));
+    const members = ctx.handlersOf(message)[group];
+    const is_heartbeat = records.length === 0;
+    // The automatic commit runs on a timer of its own, which may or may not fire during a batch.
+    const commits = autoCommit !== "off" && (is_heartbeat || ctx.chance("50%"));
+    cursor._position += records.length;
+    cursor._busy = true;
+    if (commits && autoCommit === "before" && !is_heartbeat) cursor.committed = cursor._position;
+    ctx.cancel("session", { group, partition });
+    const _continues = cursor._joined ? [partition, generation] : undefined;
+    try {
+      await ctx.call(members[(partition + generation) % members.length], message,
+        { records, _continues }, { timeout: session });
+    } catch {
+      return this.rebalance(ctx, cursor);
     }
+    cursor._joined = true;
+    cursor._busy = false;
+    if (commits) cursor.committed = cursor._position;
+    this.watch(ctx, cursor);
+    this.deliver(ctx, cursor);
   }
 
-  // There are no heartbeats. A consumer that leaves records uncommitted counts as dead instead.
+  // A crash of the owner matters only while records are uncommitted, so heartbeats stop otherwise.
   /** @type {(ctx: Context, cursor: Cursor) => void} */
   watch(ctx, { group, partition, committed, _position }) {
-    if (committed < _position) ctx.after(this.options.session, "session", { group, partition });
+    if (committed < _position) ctx.after(poll_interval, "session", { group, partition });
     else ctx.cancel("session", { group, partition });
   }
 
@@ -123,6 +168,7 @@ export class Topic extends Part {
     cursor._busy = true;
     await ctx.sleep(rebalance_time);
     cursor._busy = false;
+    cursor._joined = false;
     cursor._position = cursor.committed;
     this.deliver(ctx, cursor);
   }
