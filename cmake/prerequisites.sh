@@ -38,7 +38,9 @@ tests    package                     fonts-dejavu-core    -                    t
 tests    package                     fonts-wqy-microhei   -                    a Chinese font
 tests    package                     -                    coreutils            GNU coreutils
 tests    package                     -                    gnu-sed              GNU sed
-postgres package                     postgresql           -                    PostgreSQL
+servers  package                     postgresql           -                    PostgreSQL
+servers  command:redis-server        redis-server         -                    Redis
+servers  command:etcd                etcd-server          -                    etcd
 lint     command:clang-tidy          clang-tidy           llvm                 clang-tidy
 lint     command:shellcheck          shellcheck           shellcheck           ShellCheck
 lint     package                     pyflakes3            flake8               Pyflakes
@@ -119,16 +121,26 @@ missing() {
   done < <(prerequisites)
 }
 
+has_service() { [[ -e /etc/init.d/$1 ]]; }
+
+# Debian starts a server when its package is installed, and at every boot. The tests start their own servers, so a service
+# that this installation adds is stopped and disabled. A service that the machine already had is left alone.
 install_with_apt() {
-  local as_root=(env)
+  local as_root=(env) name absent_services='' status=0
+  for name in postgresql redis-server etcd; do has_service $name || absent_services+=" $name"; done
   if [[ $(id -u) != 0 ]]; then
     has_command sudo || die "these packages are missing. As root, run: apt-get install $*"
     as_root=(sudo env)
   fi
   "${as_root[@]}" apt-get -qq update || die "apt-get could not be run. As root, run: apt-get install $*"
   "${as_root[@]}" DEBIAN_FRONTEND=noninteractive apt-get -q -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" 2>&1 |
-    tee "$(log apt)" | awk '/^(Get:|Unpacking |Setting up )/ && ++n % 20 == 0 { printf "."; fflush() } END { print "" }' ||
-    die "the packages could not be installed: see $(log apt)."
+    tee "$(log apt)" | awk '/^(Get:|Unpacking |Setting up )/ && ++n % 20 == 0 { printf "."; fflush() } END { print "" }' || status=$?
+  for name in $absent_services; do
+    has_service "$name" || continue
+    { "${as_root[@]}" service "$name" stop && "${as_root[@]}" update-rc.d "$name" disable; } >>"$(log apt)" 2>&1 ||
+      die "the new service $name could not be stopped and disabled: see $(log apt)."
+  done
+  ((status == 0)) || die "the packages could not be installed: see $(log apt)."
 }
 
 # require_version NAME MINIMUM OUTPUT: OUTPUT is what the program's --version printed.

@@ -42,6 +42,7 @@ needs() {
     log() { echo "$work/log"; }
     has_header() { [ "$1" != CLI/CLI.hpp ]; }
     has_font() { :; }
+    has_service() { [ -e "$bin/$1.service" ]; }
     need "${@:2}"
   ) >"$work/out" 2>&1
   [ $? = "$1" ] || fail "need ${*:2} ends with status $1"
@@ -59,6 +60,17 @@ called '^apt-get .*install --no-install-recommends libcli11-dev emscripten$'
 machine Linux 1000 && with_apt
 needs 1 build web
 prints 'As root, run: apt-get install libcli11-dev emscripten'
+
+# The installation adds the services of Redis and etcd; the service of PostgreSQL was there before.
+machine Linux 0 && with_apt && records service && records update-rc.d && : >"$bin/postgresql.service"
+records apt-get ": >'$bin/redis-server.service'; : >'$bin/etcd.service'"
+needs 0 servers
+called '^apt-get .*install --no-install-recommends redis-server etcd-server$'
+for name in redis-server etcd; do
+  called "^service $name stop$"
+  called "^update-rc.d $name disable$"
+done
+if grep -q postgresql "$work/calls"; then fail "an existing service is left alone"; fi
 
 machine Linux 0 && with_apt && stand_in cmake 'echo cmake version 3.22.1'
 needs 1 build

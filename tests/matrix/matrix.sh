@@ -1,7 +1,7 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(current clang node fetch sources wasm fixes browsers screens sanitizers packages)
+matrix_entries=(current clang node fetch sources wasm fixes servers browsers screens sanitizers packages)
 toolchains=$PWD/.cache/toolchains
 current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
 
@@ -93,6 +93,17 @@ matrix_wasm() {
 matrix_fixes() {
   build dev --target netsplit
   NETSPLIT_REPETITIONS=1 run_ctest dev -R '^challenges/mutations_test$'
+}
+
+# Node runs the tests directly, because a long run can exceed ctest's time limit.
+matrix_servers() {
+  local name
+  need servers
+  build dev --target netsplit
+  for name in redis etcd postgres; do
+    NETSPLIT_LONG=1 NETSPLIT=$PWD/build/dev/netsplit node "tests/parts/${name}_test.mjs" | tee "$(log servers)"
+    note_skipped servers "$(log servers)"
+  done
 }
 
 matrix_browsers() {
