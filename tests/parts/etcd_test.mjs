@@ -19,31 +19,32 @@ if (!program) console.log('SKIPPED: the comparison with etcd needs its server (D
 const url = (port) => `http://127.0.0.1:${port}`;
 let server;
 
-async function etcd(path, request) {
-  const response = await fetch(`${url(server.ports[0])}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
-  return response.json();
-}
+const etcd = (path, request) =>
+  fetch(`${url(server.ports[0])}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) })
+    .then((response) => response.json()).catch((error) => ({ error: String(error) }));
 
-// A server that has just started, or that is short of processor time, may have no leader.
-async function successful(path, request) {
+// Repeats a request that fails because the server has just started, or is short of processor time.
+// Returns the response, or { error } if the request's lease does not exist.
+async function retried(path, request) {
   for (const deadline = Date.now() + 2 * minute_ms; ; await setTimeout(100)) {
     const response = await etcd(path, request);
-    if (!response.error) return response;
-    assert.ok(Date.now() < deadline && !/not found/.test(response.error), `${path}: ${JSON.stringify(response.error)}`);
+    if (!response.error || /lease not found/.test(response.error)) return response;
+    assert.ok(Date.now() < deadline, `${path}: ${JSON.stringify(response.error)}`);
   }
 }
 
-const seconds_left = async (ID) => Number((await successful('lease/timetolive', { ID })).TTL ?? 0);
+const seconds_left = async (ID) => Number((await retried('lease/timetolive', { ID })).TTL ?? 0);
 const key_of = (text) => Buffer.from(text).toString('base64');
-const exists = async (key) => 'kvs' in await successful('kv/range', { key });
+const exists = async (key) => 'kvs' in await retried('kv/range', { key });
 
 // A lease is recognized by its id, so that a repeated transaction finds its own key.
 async function try_lock(key, lease) {
-  const { responses } = await successful('kv/txn', {
+  const { responses, error } = await retried('kv/txn', {
     compare: [{ key, target: 'CREATE', create_revision: 0 }],
     success: [{ request_put: { key, lease } }, { request_range: { key } }],
     failure: [{ request_range: { key } }],
   });
+  if (error) return null;  // the lease has already expired
   const [holder] = responses.at(-1).response_range.kvs;
   return holder.lease === lease ? Number(holder.create_revision) : null;
 }
@@ -57,7 +58,7 @@ class EtcdLocks {
 
   async acquire(name, { ttl }) {
     const key = key_of(`${this.prefix}/${name}`);
-    const { ID, TTL } = await successful('lease/grant', { TTL: ttl / 1_000_000 });
+    const { ID, TTL } = await retried('lease/grant', { TTL: ttl / 1_000_000 });
     const token = await try_lock(key, ID);
     if (token === null) return null;
     this.leases.set(token, { ID, key, expiry_ms: this.now_ms + TTL * 1000 });
@@ -66,15 +67,17 @@ class EtcdLocks {
 
   async renew({ token }) {
     const lease = this.leases.get(token);
-    const { TTL = 0 } = (await successful('lease/keepalive', { ID: lease.ID })).result;
+    const { TTL = 0 } = (await retried('lease/keepalive', { ID: lease.ID })).result;
     lease.expiry_ms = this.now_ms + TTL * 1000;
     return TTL > 0;
   }
 
+  // A repeated revocation finds no lease, so the result comes from a read before it.
   async release({ token }) {
-    const { error } = await etcd('lease/revoke', { ID: this.leases.get(token).ID });
-    if (error) assert.match(error, /lease not found/);
-    return !error;
+    const { ID } = this.leases.get(token);
+    const is_valid = await seconds_left(ID) > 0;
+    await retried('lease/revoke', { ID });
+    return is_valid;
   }
 
   async wait(ms) {
@@ -134,7 +137,7 @@ test('the Locks part and etcd', { skip: !program }, async (t) => {
   const restart = async () => {
     await server.kill();
     await server.start();
-    await successful('lease/grant', { TTL: 3600 });  // needs a leader
+    await retried('lease/grant', { TTL: 3600 });  // needs a leader
   };
   try {
     await restart();
@@ -159,7 +162,7 @@ test('the Locks part and etcd', { skip: !program }, async (t) => {
 
     await t.test('a short lease is lengthened', async () => {
       for (const seconds of [0, 1, 2, 3]) {
-        const { TTL } = await successful('lease/grant', { TTL: seconds });
+        const { TTL } = await retried('lease/grant', { TTL: seconds });
         const { events } = simulate({
           nodes, given: seconds, drive: ({ part }) => part.acquire('a', { ttl: `${given}s` }),
         });
@@ -174,7 +177,7 @@ test('the Locks part and etcd', { skip: !program }, async (t) => {
       // On a slow machine, the lease can expire before its key is stored.
       for (let ttl = 2_000_000; !lease; ttl *= 2) {
         assert.ok(ttl < 1e9, 'etcd grants no lock');
-        lease = await locks.acquire('a', { ttl }).catch(() => null);
+        lease = await locks.acquire('a', { ttl });
       }
       while (await exists(locks.leases.get(lease.token).key)) await setTimeout(100);
       const results = [lease, null, await locks.renew(lease), await locks.release(lease), await locks.acquire('a', { ttl: hour_ms * 1000 })];
@@ -183,7 +186,7 @@ test('the Locks part and etcd', { skip: !program }, async (t) => {
     });
 
     await t.test('a restart grants the whole ttl again', async () => {
-      const { ID, TTL } = await successful('lease/grant', { TTL: 3600 });
+      const { ID, TTL } = await retried('lease/grant', { TTL: 3600 });
       while (await seconds_left(ID) > TTL - 3) await setTimeout(100);
       const before_ms = Date.now();
       await restart();
