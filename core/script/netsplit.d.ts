@@ -91,6 +91,12 @@ declare function microseconds(time: Duration): number;
 declare function checkedOptions(what: string, options: unknown, names: string[]): Record<string, any>;
 /** Tells `verify` that a property's helper exists, or whether its selector has found any data. A selector that never does leaves the property untested. */
 declare function noteSelector(name: string, hasData?: boolean): void;
+/** Prints a warning, at the script's line that is running, or else at the first occurrence of `word`. */
+declare function noteMistake(text: string, word?: string): void;
+/** Records that the design reads a table or column, or that it exists. A name that is read, and exists in no run, gets a warning. */
+declare function noteSchema(kind: "table" | "column", name: string, exists?: boolean): void;
+/** Returns a copy of a row. Reading a column that the copy lacks calls `noteSchema`, or throws if the table's columns are declared. */
+declare function watchedRow(row: TableRow, isDeclared: boolean): TableRow;
 
 interface Timeout {
   /** How long to wait for the reply: by default 1 s for a part, and 3 s for a service. */
@@ -346,6 +352,7 @@ interface Handles {
   readonly queue: QueueHandle;
   readonly topic: TopicHandle;
   readonly locks: LocksHandle;
+  readonly bucket: ObjectStoreHandle;
   readonly payments: PaymentsHandle;
   readonly email: EmailHandle;
   readonly [name: string]: any;
@@ -363,15 +370,18 @@ interface CacheHandle {
   delete(key: Key, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
 }
 type TableRow = { id: any; [column: string]: any };
-/** An id, or for each column a value or a condition: { above }, { below }, { atLeast }, { atMost } or { not }. */
+/** An id, an array of ids, or for each column a value or a condition: { above }, { below }, { atLeast }, { atMost }, { in } or { not }. */
 type Where = Key | Record<string, any>;
-type ReadOptions = Timeout & { forUpdate?: boolean; replica?: boolean; after?: number };
+type ReadOptions = Timeout & { forUpdate?: boolean; skipLocked?: boolean; replica?: boolean; after?: number };
+/** A column, such as "id" or "priority desc", or an array of them. */
+type OrderBy = string | string[];
+type SelectOptions = ReadOptions & { orderBy?: OrderBy; limit?: number };
 type Isolation = "read committed" | "snapshot" | "repeatable read" | "serializable";
 interface Statements {
   /** Returns the row, or null. */
   get(table: string, id: Key, options?: ReadOptions): Promise<any>;
-  /** Returns the matching rows, ordered by id. */
-  select(table: string, where?: Where, options?: ReadOptions): Promise<TableRow[]>;
+  /** Returns the matching rows, ordered by `orderBy` and then by id. `skipLocked` needs `forUpdate`. */
+  select(table: string, where?: Where, options?: SelectOptions): Promise<TableRow[]>;
   /** Returns the row's id, or null if a conflict was ignored. Otherwise a conflict fails with "duplicate key". */
   insert(table: string, row: object, options?: Timeout & { onConflict?: "ignore" | "update" }): Promise<Key | null>;
   /** Returns the number of changed rows. A change is a value, or { add: n }. */
@@ -413,6 +423,16 @@ interface LocksHandle {
   /** Returns whether the lease was still valid. */
   release(lease: Lease, options?: Timeout): Promise<boolean>;
 }
+interface ObjectStoreHandle {
+  /** Stores the object. Fails with "precondition failed" if `ifNoneMatch` is "*" and the key exists, or if `ifMatch` is not the object's ETag. */
+  put(key: Key, body: unknown, options?: Timeout & { ifNoneMatch?: "*"; ifMatch?: string | null }): Promise<{ etag: string }>;
+  /** Returns the object, or null. */
+  get(key: Key, options?: Timeout): Promise<{ body: any; etag: string } | null>;
+  /** Deletes the object. Without `ifMatch`, deleting a missing object succeeds. */
+  delete(key: Key, options?: Timeout & { ifMatch?: string | null }): Promise<void>;
+  /** Returns the keys that begin with the prefix, in order. */
+  list(prefix?: string, options?: Timeout & { startAfter?: string; limit?: number }): Promise<string[]>;
+}
 type Idempotent = Timeout & { idempotencyKey?: Key };
 interface ApiHandle {
   /** Has an effect that cannot be undone. */
@@ -447,6 +467,7 @@ interface SeenPart extends SeenNode {
   readonly dead: any[];
   readonly records: TopicRecord[];
   holder(name: Key): NetworkNode | null;
+  readonly keys: string[];
   readonly effects: any[];
   done(action: string): Key[];
   object(id: Key): any;
@@ -500,7 +521,9 @@ declare module "netsplit/parts" {
   }>;
   /** A database with transactions and row locks, after PostgreSQL. */
   export const Database: Configurable<{
-    tables?: Record<string, TableRow[]>; unique?: Record<string, string[]>; isolation?: Isolation; idleTimeout?: Duration;
+    tables?: Record<string, TableRow[]>; columns?: Record<string, string[]>;
+    unique?: Record<string, (string | string[] | { columns: string | string[]; where?: Record<string, any> })[]>;
+    isolation?: Isolation; idleTimeout?: Duration; abortedCommit?: "either" | "fails" | "succeeds";
     replica?: boolean; lag?: Duration; synchronous?: "off" | "on" | "remote apply"; failover?: boolean;
   }>;
   /** A cache that loses its keys in a crash, after Redis. */
@@ -511,6 +534,8 @@ declare module "netsplit/parts" {
   export const Topic: Configurable<{ partitions?: number; autoCommit?: "after" | "before" | "off"; session?: Duration }>;
   /** Leases with fencing tokens, after etcd. */
   export const Locks: Configurable<{ ttl?: Duration }>;
+  /** A bucket with conditional writes, after Amazon S3. */
+  export const ObjectStore: Configurable<{ objects?: object; errors?: boolean }>;
   /** An external API with idempotency keys and webhooks, after Stripe. */
   export const Api: Configurable<ApiOptions>;
   export const Payments: Configurable<ApiOptions>;

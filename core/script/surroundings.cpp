@@ -31,6 +31,10 @@ void EngineSurroundings::warn(const Fault& warning) {
   if (params().warnings != nullptr) params().warnings->add(warning);
 }
 
+void EngineSurroundings::refute_warning(const std::string& text) {
+  if (params().warnings != nullptr) params().warnings->refute(text);
+}
+
 void EngineSurroundings::observe(const Observation& observation) {
   if (in_routine()) routine_->observations.push_back(observation);
   notify_probe(context_ != nullptr ? context_->self() : nobody, observation);

@@ -43,6 +43,7 @@ class Surroundings {
   virtual std::vector<NodeId> nodes_of(std::int32_t role) = 0;
   virtual const Parameters& params() = 0;
   virtual void warn(const Fault& warning) = 0;
+  virtual void refute_warning(const std::string& text) = 0;  // see Warnings::refute
   virtual void observe(const Observation& observation) = 0;
 
   // For handlers: as in core/sim/context.h.
@@ -136,6 +137,7 @@ class EngineSurroundings final : public Surroundings {
   std::vector<NodeId> nodes_of(std::int32_t role) override { return topology_->nodes_of(role); }
   const Parameters& params() override;
   void warn(const Fault& warning) override;
+  void refute_warning(const std::string& text) override;
   void observe(const Observation& observation) override;
 
   NodeId self() override { return context_->self(); }

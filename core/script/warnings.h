@@ -2,6 +2,8 @@
 #pragma once
 
 #include <mutex>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "core/script/declaration.h"
@@ -11,12 +13,15 @@ namespace netsplit::script {
 class Warnings {
  public:
   void add(Fault warning);
+  // Drops the warnings that begin with this text, including those that are added later.
+  void refute(const std::string& text);
   // In the order of the source, each once.
   std::vector<Fault> all() const;
 
  private:
   mutable std::mutex guard_;
   std::vector<Fault> found_;
+  std::set<std::string> refuted_;
 };
 
 }  // namespace netsplit::script

@@ -27,7 +27,8 @@ export default [
     files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js', 'tests/designs/**/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
     languageOptions: {
       globals: Object.fromEntries(
-        ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector'].map((name) => [name, 'readonly'])),
+        ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector',
+          'noteMistake', 'noteSchema', 'watchedRow'].map((name) => [name, 'readonly'])),
     },
   },
   {

@@ -1,8 +1,8 @@
 // The Database part. postgres_test.mjs covers more interleavings, against a real server.
-/* global Database, Failure, given, log, outcome */
+/* global Database, Failure, equal, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { assert_mistake, outcomes, reboot, simulate } from './harness.mjs';
+import { assert_mistake, netsplit, outcomes, reboot, simulate } from './harness.mjs';
 
 // A database whose table t has two rows, with these further options.
 const database = (options, description) => ({
@@ -30,6 +30,75 @@ test('conditions select rows, and a missing value matches no comparison', () => 
     for (const n of [10, null, { above: 10 }, { below: 20 }, { atLeast: 10 }, { atMost: 10 }, { not: 10 }, { above: 10, below: 20 }])
       log((await db.select('t', { n })).map(({ id }) => id));
   }).log, [[1], [3], [2], [1], [1, 2], [1], [2], []]);
+});
+
+test('a list selects any of its values, unless the column holds an array', () => {
+  assert.deepEqual(run({}, async ({ db }) => {
+    await db.insert('t', { id: 3, tags: [1, 2] });
+    for (const where of [[2, 9], { id: [1, 2] }, { n: { in: [20, null] } }, { n: { in: [] } }, { n: { not: [10] } }, { tags: [1, 2] }, { tags: [1] }])
+      log((await db.select('t', where)).map(({ id }) => id));
+  }).log, [[2], [1, 2], [2], [], [2], [3], []]);
+});
+
+test('orderBy and limit work on the primary and the replica, with nulls last', () => {
+  assert.deepEqual(run({ replica: true, synchronous: 'remote apply' }, async ({ db }) => {
+    for (const row of [{ id: 3 }, { id: 4, n: 10 }]) await db.insert('t', row);
+    for (const options of [{ orderBy: 'n' }, { orderBy: ['n desc', 'id DESC'] }, { limit: 0 }, { orderBy: 'id desc', limit: 2, replica: true }])
+      log((await db.select('t', {}, options)).map(({ id }) => id));
+  }).log, [[1, 4, 2, 3], [3, 2, 4, 1], [], [4, 3]]);
+});
+
+test('skipLocked gives each transaction another row, without waiting', () => {
+  assert.deepEqual(run({}, async ({ db }, ctx) => log(await Promise.all([1, 2, 3].map(() => db.transaction(async (tx) => {
+    const rows = await tx.select('t', {}, { forUpdate: true, skipLocked: true, limit: 1 });
+    await ctx.sleep('5s');
+    return rows.map(({ id }) => id);
+  }))))).log, [[[1], [2], []]]);
+});
+
+test('adding to null or to a missing value gives null', () => {
+  assert.deepEqual(run({}, async ({ db }) => {
+    await db.update('t', 1, { n: null });
+    await db.update('t', 1, { n: { add: 5 }, m: { add: 5 } });
+    log(await db.get('t', 1));
+  }).log, [{ id: 1, n: null, m: null }]);
+});
+
+test('a composite key and a partial key refuse only the rows that they cover', () => {
+  assert.deepEqual(run({ unique: { pairs: [['a', 'b']], jobs: [{ columns: ['user'], where: { state: 'active' } }] } }, async ({ db }) => {
+    for (const [a, b] of [[1, 1], [1, 2], [1, 1], [1, null], [1, null]]) log(await outcome(db.insert('pairs', { a, b })));
+    for (const state of ['active', 'done', 'active']) log(await outcome(db.insert('jobs', { user: 1, state })));
+    log(await outcome(db.update('jobs', 2, { state: 'active' })));
+  }).log, [1, 2, 'failed: duplicate key', 4, 5, 1, 2, 'failed: duplicate key', 'failed: duplicate key']);
+});
+
+test('a row has all declared columns, and is ordinary data', () => {
+  const result = run({ columns: { t: ['n', 'note'] } }, async ({ db }, ctx) => {
+    await db.insert('t', { id: 3 });
+    const row = await db.get('t', 3);
+    await ctx.sleep('1s');
+    await db.insert('copies', row);
+    log([await db.get('t', 1), equal(row, await db.get('copies', 3))]);
+  }, { inspect: ({ db }) => db.row('t', 3) });
+  assert.deepEqual([result.log, result.state], [[[{ id: 1, n: 10, note: null }, true]], { id: 3, n: null, note: null }]);
+});
+
+test('a crash rewinds a sequence to the latest commit', () => {
+  assert.deepEqual(run({}, async ({ db }, ctx) => {
+    log(await db.insert('users', {}));
+    await outcome(db.transaction(async (tx) => { log(await tx.insert('users', {})); await ctx.sleep('2s'); }));
+    log(await db.insert('users', {}));
+  }, { script: reboot('db', 1000) }).log, [1, 2, 2]);
+});
+
+test('a failover rewinds a sequence to the latest replicated commit', () => {
+  assert.deepEqual(run({ replica: true, failover: true }, async ({ db }, ctx) => {
+    await db.delete('users', await db.insert('users', {}));
+    for (const wait of ['3s', '6s']) {
+      await ctx.sleep(wait);
+      log(await db.insert('users', {}, { timeout: '1min' }));
+    }
+  }, { script: [{ at: '2s', cut: ['db', 'db_replica'] }, ...reboot('db', 5000), { at: '8s', heal: 'all' }] }).log, [2, 2]);
 });
 
 test('each table has its own sequence, which never rolls back', () => {
@@ -73,11 +142,41 @@ test('a transaction returns its result, and an exception releases its locks', ()
 });
 
 test('a failed statement aborts its transaction', () => {
-  const result = run({}, async ({ db }) => log(await outcome(db.transaction(async (tx) => {
+  const result = run({ abortedCommit: 'fails' }, async ({ db }) => log(await outcome(db.transaction(async (tx) => {
     await tx.update('t', 2, { n: 0 });
     log([await outcome(tx.insert('t', { id: 1 })), await outcome(tx.get('t', 1))]);
   }))));
   assert.deepEqual([result.log, result.state], [[['failed: duplicate key', 'failed: aborted'], 'failed: aborted'], [10, 20]]);
+});
+
+test('by default, the commit of an aborted transaction may also succeed, and writes nothing', () => {
+  assert.deepEqual(outcomes(16, (seed) => {
+    const result = run({}, async ({ db }) => log(await outcome(db.transaction(async (tx) => {
+      await tx.update('t', 2, { n: 0 });
+      await outcome(tx.insert('t', { id: 1 }));
+      return 'ok';
+    }))), { seed });
+    return [...result.log, result.state];
+  }), ['["failed: aborted",[10,20]]', '["ok",[10,20]]']);
+});
+
+test('no statement or commit overtakes an earlier statement of its transaction', () => {
+  const script = [{ at: 0, delay: { from: 'driver', label: 'Delete' }, by: '500ms' }];
+  assert.deepEqual(run({}, ({ db }) => db.transaction((tx) => {
+    tx.delete('t', {});
+    tx.insert('t', { id: 3, n: 30 });
+  }), { script }).state, [30]);
+});
+
+test('a commit waits for a statement that has timed out, and never succeeds without it', () => {
+  for (const [fault, rows] of [[{ delay: { label: 'Delete' }, by: '1500ms' }, [20]], [{ drop: { label: 'Delete' } }, [10, 20]]]) {
+    const result = run({}, async ({ db }) => log(await outcome(db.transaction(async (tx) => {
+      await tx.update('t', 1, { n: 11 });
+      await outcome(tx.delete('t', 1));
+      return 'ok';
+    }))), { script: [{ at: 0, ...fault }] });
+    assert.deepEqual([result.log, result.state], [[fault.drop ? 'unknown: timeout' : 'ok'], rows]);
+  }
 });
 
 for (const [isolation, lost_update, write_skew] of [
@@ -215,7 +314,64 @@ test('mistakes in options and statements are explained', () => {
     [{}, ({ db }) => db.update('t', 1, { id: 5 }), /cannot change a row's id/],
     [{}, ({ db }) => db.insert('t', {}, { onConflict: 'skip' }), /onConflict is skip/],
     [{}, ({ db }) => db.get('t', 1, { replica: true }), /needs Database.with\(\{ replica: true/],
+    [{ tables: { t: [{ id: 1 }, { id: 1 }] } }, undefined, /two initial rows of t have the same id/],
+    [{ unique: { t: 'n' } }, undefined, /the unique keys of t are malformed/],
+    [{ unique: { t: [{ columns: ['n'], were: {} }] } }, undefined, /no option were: did you mean where/],
+    [{ columns: { t: ['m'] } }, undefined, /the table t has no column n: expected id, m/],
+    [{ columns: { t: ['n'] }, unique: { t: [['n', 'm']] } }, undefined, /has no column m/],
+    ...[({ db }) => db.select('t', { m: 1 }), ({ db }) => db.select('t', {}, { orderBy: 'm' }), ({ db }) => db.insert('t', { m: 1 }),
+      ({ db }) => db.update('t', 1, { m: 1 }), async ({ db }) => (await db.get('t', 1)).m,
+    ].map((drive) => [{ columns: { t: ['n'] } }, drive, /line \d+.* has no (column )?m/]),
+    [{}, ({ db }) => db.select('t', {}, { skipLocked: true }), /skipLocked needs a lock/],
+    [{}, ({ db }) => db.select('t', {}, { orderBy: { n: 'desc' } }), /orderBy needs a column/],
+    [{}, ({ db }) => db.select('t', {}, { limit: -1 }), /the limit is -1/],
+    [{}, ({ db }) => db.select('t', { n: { in: 1 } }), /in needs an array/],
+    [{}, ({ db }) => db.select('t', { n: { not: { in: [1] } } }), /not on n needs a constant/],
+    [{}, ({ db }) => db.delete('t', { n: {} }), /the condition on n is empty/],
+    [{}, ({ db }) => db.delete('t', new Set([1])), /where must be an id/],
+    [{}, ({ db }) => db.get('t', { n: 10 }), /an id must be a string or an integer/],
+    [{}, ({ db }) => db.insert('t', { id: null }), /an id cannot be null/],
+    [{}, ({ db }) => db.insert('t', { n: { add: 1 } }), /can add to n only with/],
+    [{}, ({ db }) => db.update('t', 1, { n: { add: '1' } }), /an addition needs one number/],
     [{}, ({ db }) => db.transaction(), /db.transaction needs a function/],
     [{}, ({ db }) => db.transaction(() => {}, { isolation: 'strict' }), /isolation of Database is "strict"/],
   ]) assert_mistake(database(options, { drive, inspect: undefined }), message);
+});
+
+const warnings_of = (options, drive, inspect) =>
+  JSON.parse(netsplit('run', database(options, { drive, inspect }), '--json').stdout).warnings?.filter((one) => !one.includes('queue')) ?? [];
+
+test('a name that exists in no run, or an id of another type, gets a warning with a line', () => {
+  for (const [options, drive, inspect, message] of [
+    [{}, ({ db }) => db.select('order'), undefined, /nothing inserted into the table order,/],
+    [{}, undefined, ({ db }) => db.rows('order'), /nothing inserted into the table order,/],
+    [{ unique: { order: ['n'] } }, undefined, undefined, /nothing inserted into the table order,/],
+    [{}, ({ db }) => db.update('t', { stat: 1 }, { n: 0 }), undefined, /no row ever had the column stat,/],
+    [{}, async ({ db }) => (await db.select('t'))[0].totl, undefined, /no row ever had the column totl,/],
+    [{}, undefined, ({ db }) => db.row('t', 1).totl, /no row ever had the column totl,/],
+    [{ unique: { t: ['emial'] } }, undefined, undefined, /no row ever had the column emial,/],
+    [{}, ({ db }) => db.update('t', 1, { count: { add: 1 } }), undefined, /a row has no count/],
+    [{}, ({ db }) => db.get('t', '1'), undefined, /"1" does not match 1/],
+    [{}, ({ db }) => db.insert('t', { id: '1' }), undefined, /"1" does not match 1/],
+    [{}, ({ db }) => db.select('t', { n: { in: ['10'] } }), undefined, /the column n of the table t/],
+    [{}, undefined, ({ db }) => db.row('t', '2'), /"1" does not match 1/],
+  ]) {
+    const warnings = warnings_of(options, drive, inspect);
+    assert.equal(warnings.length, 1, `${drive ?? inspect}: ${warnings}`);
+    assert.match(warnings[0], /line \d+/);
+    assert.match(warnings[0], message);
+  }
+});
+
+test('a name that is declared, written later, or written by code that did not run gets no warning', () => {
+  assert.deepEqual(warnings_of({ columns: { empty: ['state'] } }, async ({ db }) => {
+    const [table, column] = ['late', 'flag'];
+    await db.select('empty', { state: 1 });
+    await db.select(table, { [column]: true });
+    await db.insert(table, { [column]: true });
+    if ((await db.get('t', 1)).failedAt) {
+      await db.insert('failures', {});
+      await db.update('t', 1, { failedAt: 1 });
+    }
+  }, ({ db }) => db.rows('failures')), []);
 });

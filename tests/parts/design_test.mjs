@@ -105,11 +105,12 @@ const copy_and_consumer = () => ({ part: Copy, worker: class Worker { Job() { lo
 for (const [name, [file, ...imports], nodes, drive, expected] of [
   ['Cache', ['cache'], copy, async ({ part }) => log(await part.increment(1, 5)), 5],
   ['Locks', ['locks'], copy, async ({ part }) => log((await part.acquire(1)).token), 1],
+  ['ObjectStore', ['object_store'], copy, async ({ part }) => log((await part.list()).length), 0],
   ['Payments', ['api'], copy, async ({ part }) => log((await part.charge(1, 5)).amount), 5],
   ['Queue', ['queue'], copy_and_consumer, ({ part }) => part.send('Job', 1), 'ran'],
   ['Topic', ['topic'], copy_and_consumer, ({ part }) => part.append('Job', 1), 'ran'],
   ['Client', ['client'], () => ({ part: [Copy.with({ call: (parts, n) => log(n) }), 2] }), undefined, 1],
-  ['Database', ['database', 'database_handle', 'replica', 'tables'], () => ({ part: Copy.with({ replica: true }) }),
+  ['Database', ['database', 'database_handle', 'query', 'replica', 'schema', 'tables'], () => ({ part: Copy.with({ replica: true }) }),
     async ({ part }) => log(await part.insert('t', { id: 4 })), 4],
 ]) {
   test(`a copy of ${file}.js works beside a design`, () => {

@@ -16,8 +16,8 @@ const design_file = join(folder, 'design.js');
 const trace_file = join(folder, 'trace.jsonl');
 
 const prelude = `
-import { Api, Cache, Client, Database, Email, Locks, Part, Payments, Queue, Topic, agree,
-  atMostOnce, design, exactlyOnce, neverNegative, requester } from "netsplit/parts";
+import { Api, Cache, Client, Database, Email, Locks, ObjectStore, Part, Payments, Queue, Topic,
+  agree, atMostOnce, design, exactlyOnce, neverNegative, requester } from "netsplit/parts";
 const log = (value) => console.log(JSON.stringify(value ?? null));
 const outcome = (promise) => promise.catch((failure) => {
   if (!(failure instanceof Failure)) throw failure;

@@ -189,9 +189,10 @@ TEST_CASE("async: mistakes are reported with their line, even if the script catc
               "c, line 4: Client.data.next is a promise");
   check_error("await s.Echo({}, { timout: 1 });",
               "c, line 3, column 20: s.Echo has no option timout");
-  check_error("this.data.l = lock(); const m = this.data.l.extra = new Map([[1, 1]]);\n"
-              "for (const key of m.keys()) await pause();",
-              "c, line 4: a variable refers to an extra property");
+  check_error(
+      "this.data.l = lock(); const m = this.data.l.extra = new Map([[1, 1]]);\n"
+      "for (const key of m.keys()) await pause();",
+      "c, line 4: a variable refers to an extra property");
   check_error("return s.Echo({ value: [] }).length;",
               "c, line 3, column 30: a call without await gives a promise, which has no length");
   CHECK(outcome_of("for (;;) { try { await (async () => { for (;;); })(); } catch {} }")
@@ -223,23 +224,6 @@ export class Clock {
   const check::CheckReport report = explore_setup(setup, options).value();
   CHECK(report.exploration.stop == check::Stop::complete);
   CHECK(report.exploration.distinct <= 13);
-}
-
-TEST_CASE("designs: a table that nothing writes gets a warning") {
-  const auto warnings = [](const std::string& table) {
-    return make_session(setup_of(R"js(import { Database, design } from "netsplit/parts";
-export const scenario = design({ db: Database.with({ tables: { stock: [] } }) });
-export const sell = (db) => db.insert("orders", {});
-export const always = { none: ({ parts }) => parts.db.rows(")js" +
-                                 table + "\")[0] };"))
-        .value()
-        ->warnings();
-  };
-  CHECK(warnings("stock").empty());
-  CHECK(warnings("orders").empty());
-  REQUIRE(warnings("order").size() == 1);
-  CHECK(
-      warnings("order")[0].starts_with("line 4, column 61: nothing inserts into the table order,"));
 }
 
 TEST_CASE("designs: a queue whose messages nothing deletes gets a warning") {

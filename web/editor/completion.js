@@ -16,7 +16,7 @@ function members_of(name) {
 /** @type {Record<string, Completion[]>} */
 const members = Object.fromEntries(Object.entries({
   ctx: 'Context', world: 'World', cache: 'CacheHandle', db: 'DatabaseHandle', tx: 'Statements', queue: 'QueueHandle', topic: 'TopicHandle',
-  locks: 'LocksHandle', payments: 'PaymentsHandle', email: 'EmailHandle',
+  locks: 'LocksHandle', bucket: 'ObjectStoreHandle', payments: 'PaymentsHandle', email: 'EmailHandle',
 }).map(([name, type]) => [name, members_of(type)]));
 const owner_with_parts = new RegExp(`(?<![.\\w])(this|${Object.keys(members).join('|')})\\.\\w*$`);
 

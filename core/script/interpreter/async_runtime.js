@@ -33,6 +33,9 @@
     else native.observeHelper(has_data ? observed.something : observed.nothing, name);
   };
 
+  /** @type {typeof noteMistake} */
+  const note_mistake = (text, word = "") => native.warn(new Error().stack, word, text);
+
   // It is no real Error, whose stack trace would make equal states differ.
   class Failure {
     /** @param {string} code */
@@ -51,6 +54,9 @@
     microseconds: { value: native.microseconds },
     checkedOptions: { value: checked_options },
     noteSelector: { value: note_selector },
+    noteMistake: { value: note_mistake },
+    noteSchema: { value: prelude.note_schema },
+    watchedRow: { value: prelude.watched_row },
   });
 
   // A promise has no other members than its own, so reading one means that an await is missing.

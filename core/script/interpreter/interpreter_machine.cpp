@@ -130,6 +130,8 @@ std::optional<Fault> Machine::run_prelude_text() {
   state_with_calls = field(made.get(), "state_with_calls");
   values_.set_prototype(PackedValues::lock, field(made.get(), "lock").release());
   values_.set_prototype(PackedValues::log, field(made.get(), "log").release());
+  values_.set_prototype(PackedValues::row, field(made.get(), "row").release());
+  values_.set_prototype(PackedValues::declared_row, field(made.get(), "declared_row").release());
   const Owned watcher = field(made.get(), "watcher");
   values_.set_prototype(PackedValues::message, JS_DupValue(context_, watcher.get()));
   JS_SetPrototype(context_, values_.number_prototype(PackedKind::node), watcher.get());

@@ -33,10 +33,44 @@ void Mistakes::add_natives(JSValueConst native) {
   machine_.add_function(
       native, "warn", 3, [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
         Machine& machine = Machine::of(context);
-        machine.around->warn(machine.located(machine.text(given[0]), machine.text(given[1]),
-                                             machine.text(given[2])));
+        machine.mistakes.warn_at_word(machine.text(given[0]), machine.text(given[1]),
+                                      machine.text(given[2]));
         return JS_UNDEFINED;
       });
+  machine_.add_function(native, "schemaWarning", 3,
+                        [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                          Machine& machine = Machine::of(context);
+                          return machine.text_value(machine.mistakes.schema_warning(
+                              machine.text(given[0]) == "table", machine.text(given[1]),
+                              JS_ToBool(context, given[2]) == 1));
+                        });
+}
+
+void Mistakes::warn_at_word(std::string_view stack, const std::string& word, std::string text) {
+  if (machine_.around == nullptr) return;
+  Fault warning = machine_.located(stack, word, std::move(text));
+  // The stack of a part's handler contains no line of the script.
+  const SourceToken* token = warning.line == 0 ? machine_.source().tokens().find(word) : nullptr;
+  if (token != nullptr) warning = machine_.source().fault_at(token->begin, warning.text);
+  machine_.around->warn(warning);
+}
+
+std::string Mistakes::schema_warning(bool is_table, const std::string& name, bool exists) {
+  if (!is_new((is_table ? "table " : "column ") + std::string(exists ? "+" : "?") + name))
+    return {};
+  std::string text = is_table
+                         ? "nothing inserted into the table " + name +
+                               ", and the option tables does not list it: is the name misspelt?"
+                         : "no row ever had the column " + name +
+                               ", and the option columns does not list it: is the name misspelt?";
+  if (exists) {
+    machine_.around->refute_warning(text);
+    return {};
+  }
+  // The runs so far may not have reached the statement that writes the name.
+  const SourceText& source = machine_.source();
+  if (is_table ? may_insert_into(source, name) : may_write_column(source, name)) return {};
+  return text;
 }
 
 bool Mistakes::is_new(std::string key) {
@@ -81,11 +115,6 @@ void Mistakes::find_in_declaration() {
         queue->begin,
         "nothing deletes the queue's messages, so it delivers them again and again: end the "
         "handler with await queue.delete(receipt)"));
-  }
-  for (const SourceToken* table : unwritten_tables(machine_.source())) {
-    warnings.push_back(machine_.source().fault_at(
-        table->begin, "nothing inserts into the table " + std::string(table->text) +
-                          ", and the option tables does not list it: is the name misspelt?"));
   }
   for (const std::size_t offset : comparisons_with_seen_nodes(machine_.source())) {
     warnings.push_back(machine_.source().fault_at(

@@ -40,6 +40,10 @@ class Mistakes {
   // True only the first time, and only in a call whose warnings reach the engine.
   bool is_new(std::string key);
   void warn_at(JSValueConst function, std::string text);
+  void warn_at_word(std::string_view stack, const std::string& word, std::string text);
+  // Records that a database's table or column exists, or else that the script reads it. Returns the
+  // warning for such a read, which stays until some run finds that the name exists.
+  std::string schema_warning(bool is_table, const std::string& name, bool exists);
   Fault at_function(JSValueConst function, std::string text) const;
   // The warning for reading a field that a message or a node lacks; empty when none is due.
   std::string missing_field(JSValueConst object, const std::string& name);

@@ -425,7 +425,8 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
   const auto is_made_by = [&](Prototype which) {
     return JS_IsObject(made_by_[which]) && prototype == JS_VALUE_GET_PTR(made_by_[which]);
   };
-  if (is_made_by(plain) || is_made_by(disk) || is_made_by(message) || prototype == nullptr)
+  if (is_made_by(plain) || is_made_by(disk) || is_made_by(message) || is_made_by(row) ||
+      is_made_by(declared_row) || prototype == nullptr)
     return write_fields(value, place, bytes, depth);
   if (is_made_by(lock)) return write_lock(value, place, bytes, depth);
   if (is_made_by(log)) return write_log(value, place, bytes, depth);

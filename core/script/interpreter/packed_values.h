@@ -32,8 +32,8 @@ class PackedValues {
   static constexpr std::size_t bytes_max = std::size_t{1} << 20;
 
   // What lock() and log() make: their classes are written in the prelude. A message is
-  // a plain object that reports reads of fields that it lacks.
-  enum Prototype : std::uint8_t { plain, lock, log, disk, message, prototypes };
+  // a plain object that reports reads of fields that it lacks, and so are the two kinds of row.
+  enum Prototype : std::uint8_t { plain, lock, log, disk, message, row, declared_row, prototypes };
 
   explicit PackedValues(JSContext* context, FieldNames& names);
   ~PackedValues();

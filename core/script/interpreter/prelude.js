@@ -9,6 +9,7 @@
  * @property {(object: object) => boolean} isProxy
  * @property {(node: NetworkNode) => string} condition
  * @property {(object: object, name: string) => string} missingField  the warning, or ""
+ * @property {(kind: string, name: string, exists: boolean) => string} schemaWarning  or ""
  * @property {(stack: string | undefined, word: string, text: string) => void} warn
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => Frame} frame  throws if no handler is running
@@ -29,6 +30,8 @@
  * @property {(message: unknown, fields: unknown, usage: string) => object} payload
  * @property {() => CallTables} call_tables
  * @property {(from: NetworkNode, request: object) => boolean} receive  set by named_nodes.js
+ * @property {typeof noteSchema} note_schema
+ * @property {typeof watchedRow} watched_row
  * @property {(name: string, of: any) => {name: string, role: any, count: number}} node_entry
  */
 /**
@@ -197,16 +200,34 @@
     set(target, name, value, object) { return unknown(what, String(name), object); },
   });
 
-  // Stands behind messages and nodes. A missing field is still undefined, but may get a warning.
-  const watcher = new ProxyOfOurs({}, {
+  // Returns a prototype that reports each read of a missing field, which is still undefined.
+  /** @param {(name: string, object: object) => void} report */
+  const watching = (report) => new ProxyOfOurs({}, {
     get(target, name, object) {
       if (typeof name === "symbol" || name in target || is_probed(name))
         return Reflect.get(target, name, object);
-      const warning = native.missingField(object, name);
-      if (warning) native.warn(new Error().stack, name, warning);
+      report(name, object);
       return undefined;
     },
   });
+
+  // The prototype of messages and nodes.
+  const watcher = watching((name, object) => {
+    const warning = native.missingField(object, name);
+    if (warning) native.warn(new Error().stack, name, warning);
+  });
+
+  /** @type {typeof noteSchema} */
+  const note_schema = (kind, name, exists = false) => {
+    const warning = native.schemaWarning(kind, name, exists);
+    if (warning) native.warn(new Error().stack, name, warning);
+  };
+  // The prototypes of a database's rows, without and with a list of columns.
+  const row = watching((name) => note_schema("column", name));
+  const declared_row = watching((name, object) => unknown("the row", name, object));
+  /** @type {typeof watchedRow} */
+  const watched_row = (columns, is_declared) =>
+    Object.setPrototypeOf({ ...columns }, is_declared ? declared_row : row);
 
   // Puts a guard behind a role's methods.
   /** @type {(role: Role, name: string) => void} */
@@ -246,7 +267,7 @@
 
   /** @type {(value: unknown) => value is Record<string, any>} */
   const is_record = (value) => typeof value === "object" && value !== null &&
-    [Object.prototype, watcher, null].includes(Object.getPrototypeOf(value));
+    [Object.prototype, watcher, row, declared_row, null].includes(Object.getPrototypeOf(value));
 
   /** @type {Prelude["checked_options"]} */
   const checked_options = (what, options = {}, names) => {
@@ -410,7 +431,7 @@
 
   return {
     lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario,
-    add_calls, end_call, state_with_calls,
+    add_calls, end_call, state_with_calls, row, declared_row, note_schema, watched_row,
     Promise: PromiseOfOurs, say, is_record, checked_options, payload, call_tables, node_entry,
     receive: () => true,
   };

@@ -246,33 +246,28 @@ const SourceToken* queue_without_delete(const SourceText& source) {
   return source.has_text("netsplit/parts") ? queue : nullptr;
 }
 
-std::vector<const SourceToken*> unwritten_tables(const SourceText& source) {
+bool may_insert_into(const SourceText& source, std::string_view table) {
   const Tokens& tokens = source.tokens();
-  std::set<std::string_view> written;
-  std::vector<const SourceToken*> used;
-  bool has_database = false;
-  for (At i = 1; i + 4 < tokens.size(); ++i) {
-    const std::string_view word = tokens[i].text;
-    has_database = has_database || (word == "Database" && source.has_import());
-    const bool lists_rows = tokens[i + 1].text == ":" && tokens[i + 2].text == "[" &&
-                            (tokens[i + 3].text == "{" || tokens[i + 3].text == "]");
-    if (lists_rows) written.insert(word);
-    if (tokens[i - 1].text != "." || tokens[i + 1].text != "(") continue;
-    const SourceToken& name = tokens[i + 2];
-    const bool has_more = tokens[i + 3].text == ",";
-    const bool is_literal =
-        name.kind == SourceToken::Kind::text && (has_more || tokens[i + 3].text == ")");
-    // A cache has get() and delete() too, but with one argument beside its options.
-    const bool takes_table = word == "select" || word == "update" || word == "rows" ||
-                             word == "row" ||
-                             (word == "get" && has_more && tokens[i + 4].text != "{");
-    if (word == "insert" && !is_literal) return {};
-    if (word == "insert") written.insert(name.text);
-    if (takes_table && is_literal) used.push_back(&name);
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (tokens.is(i - 2, {"insert"}) && tokens.is_string(i) && tokens[i].text == table) return true;
   }
-  std::erase_if(
-      used, [&](const SourceToken* one) { return !has_database || written.contains(one->text); });
-  return used;
+  return false;
+}
+
+bool may_write_column(const SourceText& source, std::string_view column) {
+  const Tokens& tokens = source.tokens();
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (tokens[i].text != column || !tokens.is(i - 1, {"{", ","})) continue;
+    const At object = tokens.parent(i);
+    const At call = tokens.parent(object);
+    int argument = 0;
+    for (At at = call + 1; at < object; ++at) {
+      if (tokens.parent(at) == call && tokens.is(at, {","})) ++argument;
+    }
+    if (tokens.is(call - 1, {"insert"}) || (tokens.is(call - 1, {"update"}) && argument == 2))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace netsplit::script

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/script/interpreter/source_text.h"
@@ -27,7 +28,8 @@ std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
 // The import of the part Queue, if the script never calls a method named delete; otherwise null.
 const SourceToken* queue_without_delete(const SourceText& source);
 
-// The strings that name a table of a Database which the script neither declares nor inserts into.
-std::vector<const SourceToken*> unwritten_tables(const SourceText& source);
+// Whether a statement in the source names this table or column as one that it writes.
+bool may_insert_into(const SourceText& source, std::string_view table);
+bool may_write_column(const SourceText& source, std::string_view column);
 
 }  // namespace netsplit::script

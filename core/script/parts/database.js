@@ -2,14 +2,20 @@
 // tests/parts/postgres_test.mjs compares it with a real server.
 import { requester } from "netsplit/parts";
 import { database_handle } from "./database_handle.js";
+import { by_id, changed, is_addition, matches, selected } from "./query.js";
 import { Replica } from "./replica.js";
-import { TableStore, by_id, is_object, matches } from "./tables.js";
+import { check_schema, columns_of, key_values, unique_keys, with_nulls } from "./schema.js";
+import { TableStore } from "./tables.js";
 
+/** @typedef {import("./schema.js").UniqueKey} UniqueKey */
+/** @typedef {{ table: string, where: Record<string, any> } & SelectOptions} Query */
+/** @typedef {{ tx?: number, _after?: number }} Scope  a transaction, and a place in its order */
 /** @typedef {import("./tables.js").Write} Write */
 /**
  * @typedef {object} Transaction
  * @property {number | null} id  null for a single statement, and once the commit has begun
  * @property {string} isolation
+ * @property {number} completed  the number of its statements that have completed
  * @property {Write[]} writes
  * @property {string[]} locks
  * @property {string[]} wants  the locks that it waits for
@@ -26,36 +32,36 @@ const row_lock = (table, id) => JSON.stringify([table, id]);
 /** @type {(table: string, id: Key) => (write: Write) => boolean} */
 const is_row = (table, id) => (write) => write.table === table && write.id === id;
 
-/** @type {(old: TableRow, set: object) => TableRow} */
-const changed = (old, set) => {
-  const row = { ...old };
-  for (const [column, value] of Object.entries(set))
-    row[column] = is_object(value) && "add" in value ? (old[column] ?? 0) + value.add : value;
+// In a new row, an upsert's additions start from 0.
+/** @type {(given: TableRow) => TableRow} */
+const first_version = (given) => {
+  const row = { ...given };
+  for (const [column, value] of Object.entries(row)) if (is_addition(value)) row[column] = value.add;
   return row;
 };
 
 export class Database extends TableStore {
   static crashes = true;
   static options = {
-    tables: {}, unique: {}, isolation: "read committed", idleTimeout: "10s",
-    replica: false, lag: "1s", synchronous: "off", failover: false,
+    tables: {}, columns: {}, unique: {}, isolation: "read committed", idleTimeout: "10s",
+    abortedCommit: "either", replica: false, lag: "1s", synchronous: "off", failover: false,
   };
   static choices = {
     isolation: ["read committed", "snapshot", "repeatable read", "serializable"],
+    abortedCommit: ["either", "fails", "succeeds"],
     synchronous: ["off", "on", "remote apply"],
   };
   static timers = { idle: {} };
 
   /** @type {(link: Link) => DatabaseHandle} */
-  static connect(link) { return database_handle(link, this.check.bind(this)); }
+  static connect(link) { return database_handle(link, this.options, super.check.bind(this)); }
 
   /** @param {Record<string, any>} options */
   static check(options) {
     super.check(options);
     if (options.replica === false && (options.failover || options.synchronous !== "off"))
       throw new TypeError("the options failover and synchronous need replica: true");
-    if (Object.values(options.tables ?? {}).flat().some((row) => row?.id === undefined))
-      throw new TypeError("each initial row needs an id: tables: { stock: [{ id: 1, left: 3 }] }");
+    check_schema(options);
   }
 
   /** @type {typeof TableStore.companions} */
@@ -74,6 +80,27 @@ export class Database extends TableStore {
   _open = [];
   _recovering = false;
   _shipping = false;
+  /** @type {Map<string, number>} The sequences that have advanced since the latest commit. */
+  _serials = new Map();
+
+  start() {
+    const { tables, columns, unique } = this.options;
+    for (const table of Object.keys({ ...tables, ...columns })) {
+      const rows = this.storedRows(table);
+      this.noteWritten(table, [...columns[table] ?? [], ...rows.flatMap(Object.keys)]);
+    }
+    for (const table of Object.keys(unique)) {
+      noteSchema("table", table);
+      const names = unique_keys(this.options, table).flatMap(columns_of);
+      for (const name of names) if (name !== "id") noteSchema("column", name);
+    }
+  }
+
+  /** @type {(table: string, columns: string[]) => void} */
+  noteWritten(table, columns) {
+    noteSchema("table", table, true);
+    for (const column of columns) noteSchema("column", column, true);
+  }
 
   // --- Statements -------------------------------------------------------------------------------
   /** @type {OnCall} */
@@ -82,24 +109,24 @@ export class Database extends TableStore {
   }
 
   /** @type {OnCall} */
-  Select(ctx, from, { tx, table, where, forUpdate }) {
-    return this.statement(ctx, tx, (open) =>
-      forUpdate ? this.lockRows(ctx, open, table, where) : this.read(open, table, where));
+  Select(ctx, from, { tx, _after, ...query }) {
+    return this.statement(ctx, { tx, _after }, (open) => query.forUpdate
+      ? this.lockRows(ctx, open, query) : this.read(open, query).slice(0, query.limit));
   }
 
   /** @type {OnCall} */
-  Update(ctx, from, { tx, table, where, set }) {
-    return this.statement(ctx, tx, async (open) => {
-      const rows = await this.lockRows(ctx, open, table, where,
+  Update(ctx, from, { table, where, set, ...scope }) {
+    return this.statement(ctx, scope, async (open) => {
+      const rows = await this.lockRows(ctx, open, { table, where },
         (row) => this.change(ctx, open, table, row, set));
       return rows.length;
     });
   }
 
   /** @type {OnCall} */
-  Delete(ctx, from, { tx, table, where }) {
-    return this.statement(ctx, tx, async (open) => {
-      const rows = await this.lockRows(ctx, open, table, where, ({ id }) => {
+  Delete(ctx, from, { table, where, ...scope }) {
+    return this.statement(ctx, scope, async (open) => {
+      const rows = await this.lockRows(ctx, open, { table, where }, ({ id }) => {
         this.write(open, table, id, null);
         open.deleted.push(row_lock(table, id));
       });
@@ -108,25 +135,26 @@ export class Database extends TableStore {
   }
 
   /** @type {OnCall} */
-  Insert(ctx, from, { tx, table, row: given, onConflict }) {
-    return this.statement(ctx, tx, async (open) => {
-      const row = { ...given, id: given.id ?? this.nextId(table) };
-      for (;;) {
-        await this.waitFor(ctx, open, this.keyLocks(table, row));
-        const [rival] = this.rivals(open, table, row);
-        if (!rival) break;
-        if (!onConflict || (onConflict === "update" && rival.id !== row.id))
-          throw this.duplicate(open, table, rival);
-        if (onConflict === "update") await this.waitFor(ctx, open, [row_lock(table, row.id)]);
+  Insert(ctx, from, { table, row: given, onConflict, ...scope }) {
+    return this.statement(ctx, scope, async (open) => {
+      const id = given.id ?? this.nextId(table);
+      const row = with_nulls(this.options, table, first_version({ ...given, id }));
+      const keys = unique_keys(this.options, table);
+      for (const column of keys.flatMap(({ columns }) => columns))
+        this.checkTypes(table, { [column]: row[column] });
+      const arbiters = onConflict === "update" ? keys.slice(0, 1) : keys;
+      for (let rival; onConflict && (rival = await this.conflict(ctx, open, table, row, arbiters));) {
+        if (onConflict === "update") await this.waitFor(ctx, open, [row_lock(table, id)]);
         this.checkUnchanged(open, table, rival.id);
         if (onConflict === "ignore") return null;
-        const current = this.latest(open, table, row.id);
+        const current = this.latest(open, table, id);
         if (!current) continue;
-        await this.change(ctx, open, table, current, row);
-        return row.id;
+        await this.change(ctx, open, table, current, given);
+        return id;
       }
-      this.write(open, table, row.id, onConflict === "update" ? changed({ id: row.id }, row) : row);
-      return row.id;
+      await this.claimKeys(ctx, open, table, row, true);
+      this.write(open, table, id, row);
+      return id;
     });
   }
 
@@ -136,13 +164,11 @@ export class Database extends TableStore {
     return this.disk._position;
   }
 
-  /**
-   * @type {(ctx: Context, id: number | undefined, run: (open: Transaction) => any) => Promise<any>}
-   */
-  async statement(ctx, id, run) {
+  /** @type {(ctx: Context, scope: Scope, run: (open: Transaction) => any) => Promise<any>} */
+  async statement(ctx, { tx: id, _after }, run) {
     await this.recovered(ctx);
     const open = id === undefined ? this.begin(null, this.options.isolation)
-      : await this.resume(ctx, id);
+      : await this.resume(ctx, id, _after);
     if (open.isolation !== "read committed") open.missed ??= [];
     let result;
     try {
@@ -152,6 +178,7 @@ export class Database extends TableStore {
       throw failure;
     }
     open.vanished = [];
+    open.completed += 1;
     if (id === undefined) await this.commit(ctx, open);
     else ctx.after(this.options.idleTimeout, "idle", { tx: id });
     return result;
@@ -172,13 +199,14 @@ export class Database extends TableStore {
   /** @type {(open: Transaction, table: string, id: Key) => TableRow | null} */
   latest(open, table, id) {
     const own = open.writes.find(is_row(table, id));
-    return own ? own.row : this.row(table, id);
+    return own ? own.row : this.storedRow(table, id);
   }
 
-  /** @type {(open: Transaction, table: string, where: Record<string, any>) => TableRow[]} */
-  read(open, table, where) {
+  /** @type {(open: Transaction, query: Query) => TableRow[]} */
+  read(open, { table, where, orderBy }) {
+    this.checkTypes(table, where);
     if (open.isolation === "serializable") open.reads.push({ table, where });
-    return this.visible(open, table, true).filter((row) => matches(row, where));
+    return selected(this.visible(open, table, true), where, orderBy);
   }
 
   /** @type {(open: Transaction, table: string, id: Key) => void} */
@@ -189,15 +217,19 @@ export class Database extends TableStore {
 
   // After waiting for a row, read committed tests the condition again on the row's new version.
   // A row that was deleted and inserted again is another row, which the statement does not see.
+  // The rows are sorted before they are locked, and the limit counts only those that are returned.
   /**
-   * @type {(ctx: Context, open: Transaction, table: string, where: any,
+   * @type {(ctx: Context, open: Transaction, query: Query,
    *   visit?: (row: TableRow) => unknown) => Promise<TableRow[]>}
    */
-  async lockRows(ctx, open, table, where, visit) {
+  async lockRows(ctx, open, query, visit) {
+    const { table, where, limit, skipLocked } = query;
     const locked = [];
-    for (const { id } of this.read(open, table, where)) {
+    for (const { id } of this.read(open, query)) {
+      if (locked.length === limit) break;
       const lock = row_lock(table, id);
       this.checkUnchanged(open, table, id);
+      if (skipLocked && this.holder(open, [lock])) continue;
       if (!open.vanished.includes(lock)) await this.waitFor(ctx, open, [lock]);
       this.checkUnchanged(open, table, id);
       const row = this.latest(open, table, id);
@@ -218,48 +250,76 @@ export class Database extends TableStore {
     const row = changed(old, set);
     if (row.id !== old.id) throw new TypeError("an update cannot change a row's id");
     this.hold(open, [row_lock(table, row.id), ...this.keyLocks(table, old)]);
-    await this.waitFor(ctx, open, this.keyLocks(table, row));
-    const rival = this.rivals(open, table, row).find((other) => other.id !== row.id);
-    if (rival) throw this.duplicate(open, table, rival);
+    await this.claimKeys(ctx, open, table, row, false);
     this.write(open, table, row.id, row);
   }
 
   /** @type {(open: Transaction, table: string, id: Key, row: TableRow | null) => void} */
   write(open, table, id, row) {
+    if (row) this.noteWritten(table, Object.keys(row));
     const versions = [this.latest(open, table, id), row].flatMap((one) => one ?? []);
     this.hold(open, [row_lock(table, id), ...versions.flatMap((one) => this.keyLocks(table, one))]);
     open.writes = [...open.writes.filter((write) => !is_row(table, id)(write)), { table, id, row }];
   }
 
-  // A sequence never rolls back.
+  // A sequence ignores rollbacks, and the ids that inserts provide. It skips the initial rows' ids.
   /** @param {string} table */
   nextId(table) {
-    let id = this.disk._serials.get(table) ?? 0;
-    while (this.row(table, ++id));
-    this.disk._serials.set(table, id);
+    /** @type {TableRow[]} */
+    const initial = this.options.tables[table] ?? [];
+    let id = 1 + (this._serials.get(table) ?? this.disk._serials.get(table) ?? 0);
+    while (initial.some((row) => row.id === id)) id += 1;
+    this._serials.set(table, id);
     return id;
   }
 
   // --- Unique keys and locks --------------------------------------------------------------------
-  /** @type {(table: string, row: TableRow) => string[]} */
-  keyColumns(table, row) {
-    return ["id", ...this.options.unique[table] ?? []]
-      .filter((column) => (row[column] ?? null) !== null);
-  }
-
   // A writer locks its rows' unique values, so an insert waits for a writer but not for a reader.
-  /** @type {(table: string, row: TableRow) => string[]} */
-  keyLocks(table, row) {
-    return this.keyColumns(table, row)
-      .map((column) => JSON.stringify([table, column, row[column]]));
+  /** @type {(table: string, row: TableRow, keys?: UniqueKey[]) => string[]} */
+  keyLocks(table, row, keys = unique_keys(this.options, table)) {
+    return keys.flatMap((key) => {
+      const values = key_values(key, row);
+      return values ? JSON.stringify([table, key, values]) : [];
+    });
   }
 
-  // The rows that share a unique value with `row`, even outside the snapshot; by id first.
-  /** @type {(open: Transaction, table: string, row: TableRow) => TableRow[]} */
-  rivals(open, table, row) {
-    return this.keyColumns(table, row).flatMap((column) =>
-      this.visible(open, table, false)
-        .filter((other) => equal(other[column] ?? null, row[column])));
+  // The row that has the same values of the key as `row`, even outside the snapshot.
+  /** @type {(open: Transaction, table: string, row: TableRow, key: UniqueKey) => TableRow | void} */
+  rival(open, table, row, key) {
+    const values = key_values(key, row);
+    if (!values) return undefined;
+    return this.visible(open, table, false).find((other) => equal(key_values(key, other), values));
+  }
+
+  // Returns the first rival in these keys, after waiting for its writer. It takes no locks.
+  /**
+   * @type {(ctx: Context, open: Transaction, table: string, row: TableRow, keys: UniqueKey[]) =>
+   *   Promise<TableRow | void>}
+   */
+  async conflict(ctx, open, table, row, keys) {
+    for (const key of keys) {
+      const locks = this.keyLocks(table, row, [key]);
+      if (this.holder(open, locks)) {
+        await this.waitFor(ctx, open, locks);
+        return this.conflict(ctx, open, table, row, keys);
+      }
+      const rival = this.rival(open, table, row, key);
+      if (rival) return rival;
+    }
+    return undefined;
+  }
+
+  // A write enters one index after another, and keeps the earlier entries while it waits.
+  /**
+   * @type {(ctx: Context, open: Transaction, table: string, row: TableRow, is_new: boolean) =>
+   *   Promise<void>}
+   */
+  async claimKeys(ctx, open, table, row, is_new) {
+    for (const key of unique_keys(this.options, table)) {
+      const rival = await this.conflict(ctx, open, table, row, [key]);
+      if (rival && (is_new || rival.id !== row.id)) throw this.duplicate(open, table, rival);
+      this.hold(open, this.keyLocks(table, row, [key]));
+    }
   }
 
   // In no serial order can a transaction find a key unused, and then fail because the key is used.
@@ -273,11 +333,14 @@ export class Database extends TableStore {
   /** @type {(open: Transaction, locks: string[]) => void} */
   hold(open, locks) { open.locks = [...new Set([...open.locks, ...locks])].sort(); }
 
-  /** @param {Transaction} open */
-  blocker(open) {
+  /** @type {(open: Transaction, locks: string[]) => Transaction | undefined} */
+  holder(open, locks) {
     return this._open.find((other) =>
-      other !== open && open.wants.some((one) => other.locks.includes(one)));
+      other !== open && locks.some((one) => other.locks.includes(one)));
   }
+
+  /** @param {Transaction} open */
+  blocker(open) { return this.holder(open, open.wants); }
 
   /** @type {(ctx: Context, open: Transaction, locks: string[]) => Promise<void>} */
   async waitFor(ctx, open, locks) {
@@ -309,7 +372,9 @@ export class Database extends TableStore {
   }
 
   /** @type {OnCall} */
-  async Commit(ctx, from, { tx }) { await this.commit(ctx, await this.resume(ctx, tx)); }
+  async Commit(ctx, from, { tx, _after }) {
+    await this.commit(ctx, await this.resume(ctx, tx, _after));
+  }
 
   /** @type {OnMessage} */
   Rollback(ctx, from, { tx }) { this.idle(ctx, { tx }); }
@@ -324,17 +389,19 @@ export class Database extends TableStore {
   begin(id, isolation) {
     const open = {
       id, isolation, writes: [], locks: [], wants: [], deleted: [], vanished: [], failure: null,
-      reads: [], missed: null,
+      reads: [], missed: null, completed: 0,
     };
     this._open.push(open);
     return open;
   }
 
-  // A connection runs one statement at a time.
-  /** @type {(ctx: Context, id: number) => Promise<Transaction>} */
-  async resume(ctx, id) {
+  // A connection runs one statement at a time, in the order in which they were sent.
+  /** @type {(ctx: Context, id: number, after?: number) => Promise<Transaction>} */
+  async resume(ctx, id, after = 0) {
     const open = this._open.find((one) => one.id === id);
-    if (open && open.wants.length > 0) await ctx.until(() => open.wants.length === 0);
+    const is_ready = () =>
+      !open || open.failure || (open.wants.length === 0 && open.completed >= after);
+    if (!is_ready()) await ctx.until(is_ready);
     if (!open || open.failure || open.id !== id) throw new Failure("aborted");
     ctx.cancel("idle", { tx: id });
     return open;
@@ -368,7 +435,7 @@ export class Database extends TableStore {
   commitsOf({ writes, isolation }) {
     const serializable = isolation === "serializable";
     return writes.map((write) =>
-      ({ ...write, before: this.row(write.table, write.id), serializable }));
+      ({ ...write, before: this.storedRow(write.table, write.id), serializable }));
   }
 
   /** @type {(ctx: Context, open: Transaction) => Promise<void>} */
@@ -379,6 +446,7 @@ export class Database extends TableStore {
       throw new Failure("serialization failure");
     }
     open.id = null;
+    if (writes.length > 0) this.saveSequences();
     if (writes.length > 0 && this.options.replica) await this.replicate(ctx, writes);
     for (const other of this._open) {
       other.missed?.push(...this.commitsOf(open));
@@ -388,11 +456,19 @@ export class Database extends TableStore {
     this.close(ctx, open);
   }
 
+  // Only a commit flushes the log, so a crash can rewind a sequence to this point.
+  saveSequences() {
+    for (const [table, id] of this._serials) this.disk._serials.set(table, id);
+    this._serials.clear();
+  }
+
   // --- Replication ------------------------------------------------------------------------------
   // A synchronous commit keeps its locks, and stays invisible, until the replica has it.
   /** @type {(ctx: Context, writes: Write[]) => Promise<void>} */
   async replicate(ctx, writes) {
-    const commit = { position: ++this.disk._position, writes };
+    const { _serials } = this.disk;
+    const sequences = this.options.failover && _serials.size > 0 && { _serials: new Map(_serials) };
+    const commit = { position: ++this.disk._position, writes, ...sequences };
     this.disk._log.push(commit);
     this.ship(ctx);
     if (this.options.synchronous !== "off") await ctx.until(() => !this.disk._log.includes(commit));
@@ -425,9 +501,10 @@ export class Database extends TableStore {
     this._recovering = true;
     this.disk._epoch += 1;
     this.disk._log = [];
-    const { tables, position } = await this.callReplica(ctx, "Promote", {});
+    const { tables, position, _serials = new Map() } = await this.callReplica(ctx, "Promote", {});
     this.disk.tables = tables;
     this.disk._position = position;
+    this.disk._serials = _serials;
     this._recovering = false;
   }
 

@@ -1,64 +1,164 @@
-// The caller's side of the database: statements, and transactions around them.
+// The caller's side of the database: statements, and transactions around them. Arguments are
+// checked here, so that an error names the caller's line.
 import { requester } from "netsplit/parts";
-import { conditions_of } from "./tables.js";
+import { conditions_of, is_addition, is_record, sort_keys } from "./query.js";
+import { check_columns, check_id } from "./schema.js";
 
-// The statements of one transaction, or without `tx` those that commit by themselves.
-export class Session {
+/** @typedef {import("./schema.js").Schema} Schema */
+
+/** @type {(values: unknown, usage: string, may_add: boolean) => void} */
+const check_values = (values, usage, may_add) => {
+  if (!is_record(values)) throw new TypeError(`expected an object with columns: ${usage}`);
+  if (values.id === null) throw new TypeError("an id cannot be null: omit it to generate an id");
+  check_id(values.id);
+  for (const [column, change] of Object.entries(values)) {
+    if (!is_addition(change)) continue;
+    if (!may_add)
+      throw new TypeError(`an insert can add to ${column} only with { onConflict: "update" }`);
+    if (Object.keys(change).length > 1 || (typeof change.add !== "number" && change.add !== null))
+      throw new TypeError(`an addition needs one number: { ${column}: { add: 1 } }`);
+  }
+};
+
+// Runs statements that commit by themselves.
+class Session {
   /**
    * @param {Link} link
-   * @param {number} [tx]
+   * @param {Schema} schema
    */
-  constructor(link, tx) {
+  constructor(link, schema) {
     this.link = link;
-    this.tx = tx;
+    this.schema = schema;
   }
 
   /** @type {ReturnType<typeof requester>} */
   request(message, fields, options, names) {
-    const scope = this.tx === undefined ? {} : { tx: this.tx };
-    return requester(this.link)(message, { ...fields, ...scope }, options, names);
+    return requester(this.link)(message, fields, options, names);
   }
 
-  /** @type {(message: string, fields: object, options?: ReadOptions) => Promise<any>} */
-  read(message, fields, { replica = false, ...options } = {}) {
-    if (!replica) return this.request(message, fields, options, ["forUpdate"]);
+  /** @type {(table: string, columns: string[]) => void} */
+  checkNames(table, columns) {
+    if (typeof table !== "string")
+      throw new TypeError(`the first argument of a statement to ${this.link.name} must be a table`);
+    check_columns(this.schema, table, columns);
+  }
+
+  /** @type {(table: string, where: Where, orderBy?: OrderBy) => Record<string, any>} */
+  conditions(table, where, orderBy) {
+    const conditions = conditions_of(where);
+    const columns = [...Object.keys(conditions), ...sort_keys(orderBy).map(({ column }) => column)];
+    this.checkNames(table, columns);
+    noteSchema("table", table);
+    for (const column of columns) if (column !== "id") noteSchema("column", column);
+    return conditions;
+  }
+
+  /**
+   * @type {(message: string, fields: { table: string, [more: string]: unknown },
+   *   options?: ReadOptions, names?: string[]) => Promise<any>}
+   */
+  read(message, fields, { replica = false, ...options } = {}, names = []) {
     const { ctx, name } = this.link;
-    if (!(`${name}_replica` in ctx.parts) || this.tx !== undefined) {
+    if (options.skipLocked && !options.forUpdate)
+      throw new TypeError("skipLocked needs a lock: { forUpdate: true, skipLocked: true }");
+    if (replica && (!(`${name}_replica` in ctx.parts) || this instanceof Transaction)) {
       throw new TypeError("a read from the replica needs Database.with({ replica: true }), and " +
         "cannot be part of a transaction");
     }
-    return ctx.parts[`${name}_replica`].request(message, fields, options, ["after"]);
+    const response = replica
+      ? ctx.parts[`${name}_replica`].request(message, fields, options, [...names, "after"])
+      : this.request(message, fields, options, [...names, "forUpdate", "skipLocked"]);
+    const is_declared = fields.table in this.schema.columns;
+    return response.then((/** @type {TableRow[] | TableRow | null} */ result) =>
+      Array.isArray(result) ? result.map((row) => watchedRow(row, is_declared))
+        : result && watchedRow(result, is_declared));
   }
 
   /** @type {Statements["get"]} */
-  get(table, id, options) { return this.read("Get", { table, id }, options); }
+  get(table, id, options) {
+    check_id(id);
+    this.conditions(table, {});
+    return this.read("Get", { table, id }, options);
+  }
 
   /** @type {Statements["select"]} */
   select(table, where = {}, options) {
-    return this.read("Select", { table, where: conditions_of(where) }, options);
+    const { limit = 0, orderBy } = options ?? {};
+    if (!Number.isInteger(limit) || limit < 0)
+      throw new TypeError(`the limit is ${limit}: expected a number of rows`);
+    return this.read("Select", { table, where: this.conditions(table, where, orderBy) }, options,
+      ["orderBy", "limit"]);
   }
 
   /** @type {Statements["insert"]} */
   insert(table, row, options) {
     if (![undefined, "ignore", "update"].includes(options?.onConflict))
       throw new TypeError(`onConflict is ${options?.onConflict}: expected "ignore" or "update"`);
+    check_values(row, 'insert("orders", { id: 1 })', options?.onConflict === "update");
+    this.checkNames(table, Object.keys(row));
     return this.request("Insert", { table, row }, options, ["onConflict"]);
   }
 
   /** @type {Statements["update"]} */
   update(table, where, set, options) {
-    return this.request("Update", { table, where: conditions_of(where), set }, options);
+    check_values(set, 'update("orders", 1, { state: "paid" })', true);
+    this.checkNames(table, Object.keys(set));
+    return this.request("Update", { table, where: this.conditions(table, where), set }, options);
   }
 
   /** @type {Statements["delete"]} */
   delete(table, where, options) {
-    return this.request("Delete", { table, where: conditions_of(where) }, options);
+    return this.request("Delete", { table, where: this.conditions(table, where) }, options);
   }
 }
 
-/** @type {(link: Link, check: (options: object) => void) => DatabaseHandle} */
-export const database_handle = (link, check) => {
-  const session = new Session(link);
+class Transaction extends Session {
+  sent = 0;
+  answered = 0;
+  has_error = false;  // a statement has failed, although the connection is still open
+
+  /**
+   * @param {Session} session
+   * @param {number} tx
+   */
+  constructor({ link, schema }, tx) {
+    super(link, schema);
+    this.tx = tx;
+  }
+
+  // A connection keeps its statements in order. A statement that could overtake another therefore
+  // says how many the database must complete first.
+  /** @type {ReturnType<typeof requester>} */
+  request(message, fields, options, names) {
+    const order = this.answered < this.sent ? { _after: this.sent } : {};
+    const response = super.request(message, { ...fields, ...order, tx: this.tx }, options, names);
+    this.sent += 1;
+    return response.then((result) => {
+      this.answered += 1;
+      return result;
+    }, (failure) => {
+      if (!failure.unknown) this.answered += 1;
+      if (!failure.unknown && failure.code !== "aborted") this.has_error = true;
+      throw failure;
+    });
+  }
+
+  // If the request is lost, the idle timeout ends the transaction.
+  rollBack() { super.request("Rollback", { tx: this.tx }).catch(() => {}); }
+
+  // PostgreSQL answers the COMMIT of an aborted transaction with the tag ROLLBACK, and no error.
+  // Only some drivers turn that tag into an exception.
+  /** @param {Failure} failure  of the commit */
+  driverHides(failure) {
+    const { abortedCommit } = this.schema;
+    if (failure.code !== "aborted" || !this.has_error) return false;
+    return abortedCommit === "either" ? this.link.ctx.chance("50%") : abortedCommit === "succeeds";
+  }
+}
+
+/** @type {(link: Link, schema: Schema, check: (options: object) => void) => DatabaseHandle} */
+export const database_handle = (link, schema, check) => {
+  const session = new Session(link, schema);
   return {
     get: session.get.bind(session),
     select: session.select.bind(session),
@@ -70,16 +170,20 @@ export const database_handle = (link, check) => {
       if (typeof body !== "function")
         throw new TypeError(`${link.name}.transaction needs a function: async (tx) => { … }`);
       check(checkedOptions(`${link.name}.transaction`, options, ["isolation", "timeout"]));
-      const tx = new Session(link, await session.request("Begin", {}, options, ["isolation"]));
+      const tx =
+        new Transaction(session, await session.request("Begin", {}, options, ["isolation"]));
       let result;
       try {
         result = await body(tx);
       } catch (error) {
-        // The rollback is not awaited. If it is lost, the idle timeout ends the transaction.
-        tx.request("Rollback", {});
+        tx.rollBack();
         throw error;
       }
-      await tx.request("Commit", {}, { timeout: options.timeout });
+      try {
+        await tx.request("Commit", {}, { timeout: options.timeout });
+      } catch (error) {
+        if (!(error instanceof Failure) || !tx.driverHides(error)) throw error;
+      }
       return result;
     },
   };

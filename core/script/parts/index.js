@@ -7,6 +7,7 @@ export { Cache } from "./cache.js";
 export { Client } from "./client.js";
 export { Database } from "./database.js";
 export { Locks } from "./locks.js";
+export { ObjectStore } from "./object_store.js";
 export { Queue } from "./queue.js";
 export { Topic } from "./topic.js";
 export { design } from "./design.js";

@@ -1,14 +1,16 @@
 // A database's standby. design() adds it as the node NAME_replica.
-import { TableStore, matches } from "./tables.js";
+import { selected } from "./query.js";
+import { TableStore } from "./tables.js";
 
 export class Replica extends TableStore {
   /** @type {On} */
   restart() { this.replay(Infinity); }
 
   /** @type {OnCall} */
-  async Select(ctx, from, { table, where, after = 0 }) {
+  async Select(ctx, from, { table, where, orderBy, limit, after = 0 }) {
     if (this.applied() < after) await ctx.until(() => this.applied() >= after);
-    return this.rows(table).filter((row) => matches(row, where));
+    this.checkTypes(table, where);
+    return selected(this.storedRows(table), where, orderBy).slice(0, limit);
   }
 
   /** @type {OnCall} */
@@ -17,9 +19,10 @@ export class Replica extends TableStore {
   }
 
   /** @type {OnMessage} */
-  Replicate(ctx, from, { position, writes, _epoch }) {
+  Replicate(ctx, from, { position, writes, _epoch, _serials }) {
     if (_epoch !== this.disk._epoch || position !== this.disk._position + 1) return;
     this.disk._position = position;
+    if (_serials) this.disk._serials = _serials;
     this.disk._log.push({ position, writes });
     // With synchronous_commit = on, a standby acknowledges a commit before it applies the commit.
     if (this.options.synchronous !== "on") this.replay(position);
@@ -30,7 +33,8 @@ export class Replica extends TableStore {
   Promote(ctx, from, { _epoch }) {
     this.disk._epoch = Math.max(this.disk._epoch, _epoch);
     this.replay(Infinity);
-    return { tables: this.disk.tables, position: this.disk._position };
+    const { tables, _position: position, _serials } = this.disk;
+    return { tables, position, ..._serials.size > 0 && { _serials } };
   }
 
   applied() { return this.disk._position - this.disk._log.length; }

@@ -1,49 +1,10 @@
-// What a database and its replica share: committed rows, and the conditions that select them.
+// What a database and its replica share: the committed rows.
 import { Part } from "netsplit/parts";
+import { by_id, is_object } from "./query.js";
+import { with_nulls } from "./schema.js";
 
 /** @typedef {Map<string, Map<Key, TableRow>>} Tables */
 /** @typedef {{ table: string, id: Key, row: TableRow | null }} Write  null deletes the row */
-
-/** @type {Record<string, (value: any, operand: any) => boolean>} */
-const comparisons = {
-  above: (value, operand) => value > operand,
-  below: (value, operand) => value < operand,
-  atLeast: (value, operand) => value >= operand,
-  atMost: (value, operand) => value <= operand,
-  not: (value, operand) => !equal(value, operand),
-};
-
-/** @type {(value: unknown) => value is Record<string, any>} */
-export const is_object = (value) =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !("toJSON" in value);
-
-// Returns `where` as an object, or throws if it has an unknown condition. An undefined value is
-// usually a misspelt name, and must not select every row.
-/** @type {(where: Where) => Record<string, any>} */
-export const conditions_of = (where) => {
-  if (where === undefined)
-    throw new TypeError("where is undefined: expected an id, or conditions, or {} for all rows");
-  if (!is_object(where)) return { id: where };
-  for (const name of Object.values(where).filter(is_object).flatMap(Object.keys)) {
-    const known = Object.keys(comparisons);
-    if (!known.includes(name))
-      throw new TypeError(`there is no condition ${name}: expected ${known.join(", ")}`);
-  }
-  return where;
-};
-
-// As in SQL, a missing value is neither above nor below anything.
-/** @type {(row: TableRow | null, where: Record<string, any>) => boolean} */
-export const matches = (row, where) =>
-  row !== null && Object.entries(where).every(([column, wanted]) => {
-    const value = row[column] ?? null;
-    if (!is_object(wanted)) return equal(value, wanted);
-    return value !== null &&
-      Object.entries(wanted).every(([name, operand]) => comparisons[name](value, operand));
-  });
-
-/** @type {(a: TableRow, b: TableRow) => number} */
-export const by_id = (a, b) => a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 
 export class TableStore extends Part {
   static shape = "storage";
@@ -51,18 +12,49 @@ export class TableStore extends Part {
   /** @type {{ tables: Tables, [more: string]: any }} */
   disk = {
     tables: new Map(Object.entries(/** @type {Record<string, TableRow[]>} */ (this.options.tables))
-      .map(([table, rows]) => [table, new Map(rows.map((row) => [row.id, row]))])),
+      .map(([table, rows]) =>
+        [table, new Map(rows.map((row) => [row.id, with_nulls(this.options, table, row)]))])),
     _epoch: 0,  // counts the failovers
     _position: 0,  // counts the replicated commits
     _log: [],  // of the primary, the commits to ship; of the replica, those to apply
-    _serials: new Map(),  // the last generated id of each table
+    _serials: new Map(),  // the last generated id of each table, as of the latest commit
     _transactions: 0,
   };
 
+  // Properties use rows() and row(), which report misspelt names.
   /** @param {string} table */
-  rows(table) { return [...this.disk.tables.get(table)?.values() ?? []].sort(by_id); }
+  rows(table) {
+    noteSchema("table", table);
+    return this.storedRows(table).map((row) => watchedRow(row, table in this.options.columns));
+  }
+
   /** @type {(table: string, id: Key) => TableRow | null} */
-  row(table, id) { return this.disk.tables.get(table)?.get(id) ?? null; }
+  row(table, id) {
+    noteSchema("table", table);
+    const row = this.storedRow(table, id);
+    if (!row) this.checkTypes(table, { id });
+    return row && watchedRow(row, table in this.options.columns);
+  }
+
+  /** @param {string} table */
+  storedRows(table) { return [...this.disk.tables.get(table)?.values() ?? []].sort(by_id); }
+  /** @type {(table: string, id: Key) => TableRow | null} */
+  storedRow(table, id) { return this.disk.tables.get(table)?.get(id) ?? null; }
+
+  // PostgreSQL converts "1" to the type of its column, but these columns have no types.
+  /** @type {(table: string, where: Record<string, any>) => void} */
+  checkTypes(table, where) {
+    for (const [column, wanted] of Object.entries(where)) {
+      for (const value of [is_object(wanted) ? wanted.in ?? wanted.not : wanted].flat()) {
+        const twin = typeof value === "string" ? Number(value) : String(value);
+        if (!Number.isInteger(Number(twin)) || String(twin) !== String(value)) continue;
+        const rows = [...this.disk.tables.get(table)?.values() ?? []];
+        if (!rows.some((row) => row[column] === twin)) continue;
+        noteMistake(`the column ${column} of the table ${table} is used with both numbers and ` +
+          'strings, and "1" does not match 1: convert with Number() or String()', table);
+      }
+    }
+  }
 
   /** @param {Write[]} writes */
   apply(writes) {
@@ -77,7 +69,7 @@ export class TableStore extends Part {
   /** @type {(store: Seen<TableStore>) => ProtocolView[]} */
   static views(store) {
     return [...store.disk.tables.keys()].map((table) => this.table(store,
-      store.rows(table).map(({ id, ...columns }) => ({ id, ...columns })),
+      store.storedRows(table).map(({ id, ...columns }) => ({ id, ...columns })),
       `${store.name}.${table}`));
   }
 }

@@ -75,6 +75,9 @@ class Screen final : public Surroundings {
   void warn(const Fault& warning) override {
     if (knows_nodes()) engine_.warn(warning);
   }
+  void refute_warning(const std::string& text) override {
+    if (knows_nodes()) engine_.refute_warning(text);
+  }
   void observe(const Observation& observation) override {
     if (require(observation.kind <= Observation::Kind::selected_something) &&
         (observation.peer == nobody || is_node(observation.peer)))

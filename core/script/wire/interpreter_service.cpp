@@ -60,6 +60,7 @@ class RemoteSurroundings final : public Surroundings {
   void establish(const Fact& fact) override { ask<&S::establish>(fact); }
   void print(const std::string& line) override { ask<&S::print>(line); }
   void warn(const Fault& warning) override { ask<&S::warn>(warning); }
+  void refute_warning(const std::string& text) override { ask<&S::refute_warning>(text); }
   void observe(const Observation& observation) override {
     if (observed_ != nullptr) observed_->push_back(observation);
   }

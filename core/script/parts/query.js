@@ -1,0 +1,120 @@
+// The clauses of a statement: conditions, ordering and changes. As in SQL, a missing value is null,
+// and neither a comparison nor an addition with null has a result.
+
+/** @typedef {Record<string, any>} Conditions  a constant or a condition for each column */
+
+/** @type {(value: unknown) => value is Record<string, any>} */
+export const is_object = (value) =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && !("toJSON" in value);
+
+/** @type {(value: unknown) => value is Record<string, any>} */
+export const is_record = (value) =>
+  is_object(value) && !(value instanceof Map || value instanceof Set);
+
+// An array stands for any of its elements, unless the column itself holds an array.
+/** @type {(value: unknown, operand: unknown) => unknown[]} */
+const candidates = (value, operand) =>
+  Array.isArray(operand) && !Array.isArray(value) ? operand : [operand];
+
+/** @type {Record<string, (value: any, operand: any) => boolean>} */
+const comparisons = {
+  above: (value, operand) => operand !== null && value > operand,
+  below: (value, operand) => operand !== null && value < operand,
+  atLeast: (value, operand) => operand !== null && value >= operand,
+  atMost: (value, operand) => operand !== null && value <= operand,
+  in: (value, list) => list.some((/** @type {unknown} */ one) => equal(value, one)),
+  not: (value, operand) => operand === null ||
+    candidates(value, operand).every((one) => one !== null && !equal(value, one)),
+};
+
+/** @type {(column: string, condition: Record<string, any>) => void} */
+const check_condition = (column, condition) => {
+  const known = Object.keys(comparisons);
+  if (Object.keys(condition).length === 0)
+    throw new TypeError(`the condition on ${column} is empty: expected ${known.join(", ")}`);
+  for (const [name, operand] of Object.entries(condition)) {
+    if (!known.includes(name))
+      throw new TypeError(`there is no condition ${name}: expected ${known.join(", ")}`);
+    if (name === "in" && !Array.isArray(operand))
+      throw new TypeError(`the condition in needs an array: { ${column}: { in: [1, 2] } }`);
+    if (is_object(operand) || (Array.isArray(operand) && name !== "in" && name !== "not"))
+      throw new TypeError(`the condition ${name} on ${column} needs a constant, such as a number`);
+  }
+};
+
+// Returns `where` as an object, or throws if it is malformed. An undefined value is usually a
+// misspelt name, and must not select every row.
+/** @type {(where: Where) => Conditions} */
+export const conditions_of = (where) => {
+  if (where === undefined)
+    throw new TypeError("where is undefined: expected an id, or conditions, or {} for all rows");
+  if (typeof where === "function" || (is_object(where) && !is_record(where)))
+    throw new TypeError("where must be an id, an array of ids, or an object with conditions");
+  if (!is_object(where)) return { id: where };
+  for (const [column, wanted] of Object.entries(where)) {
+    if ((is_object(wanted) ? Object.values(wanted) : [wanted]).flat().includes(undefined))
+      throw new TypeError(`the condition on ${column} is undefined: expected a value, or null`);
+    if (is_object(wanted)) check_condition(column, wanted);
+  }
+  return where;
+};
+
+/** @type {(row: TableRow | null, where: Conditions) => boolean} */
+export const matches = (row, where) =>
+  row !== null && Object.entries(where).every(([column, wanted]) => {
+    const value = row[column] ?? null;
+    if (value === null) return wanted === null;
+    if (!is_object(wanted)) return comparisons.in(value, candidates(value, wanted));
+    return Object.entries(wanted).every(([name, operand]) => comparisons[name](value, operand));
+  });
+
+/** @type {(orderBy?: OrderBy) => { column: string, sign: number }[]} */
+export const sort_keys = (orderBy = []) => [orderBy].flat().map((text) => {
+  const words = typeof text === "string" && !text.includes(",") ? text.split(" ") : [];
+  const sign = ["desc", "", "asc"].indexOf(words[1]?.toLowerCase() ?? "asc") - 1;
+  if (!words[0] || words.length > 2 || Math.abs(sign) !== 1)
+    throw new TypeError('orderBy needs a column or an array of columns: ["priority desc", "id"]');
+  return { column: words[0], sign };
+});
+
+// PostgreSQL sorts null after every value.
+/** @type {(a: any, b: any) => number} */
+const compare = (a = null, b = null) => {
+  if (a === null || b === null) return Number(a === null) - Number(b === null);
+  return Number(a > b) - Number(a < b);
+};
+
+/** @type {(a: TableRow, b: TableRow) => number} */
+export const by_id = (a, b) => compare(a.id, b.id);
+
+// Requires: the rows are ordered by id, which then breaks ties.
+/** @type {(rows: TableRow[], where: Conditions, orderBy?: OrderBy) => TableRow[]} */
+export const selected = (rows, where, orderBy) => {
+  const result = rows.filter((row) => matches(row, where));
+  for (const { column, sign } of sort_keys(orderBy).reverse())
+    result.sort((a, b) => sign * compare(a[column], b[column]));
+  return result;
+};
+
+/** @type {(change: unknown) => change is { add: number | null }} */
+export const is_addition = (change) => is_object(change) && "add" in change;
+
+/** @type {(row: TableRow, column: string, amount: number | null) => number | null} */
+const sum = (row, column, amount) => {
+  const value = row[column];
+  if (value === undefined) {
+    noteMistake(`a row has no ${column}, so adding to that column leaves it null, as in SQL: ` +
+      `insert the row with ${column}: 0`, column);
+  } else if (value !== null && typeof value !== "number") {
+    throw new TypeError(`cannot add to the column ${column}, which does not hold a number`);
+  }
+  return value === undefined || value === null || amount === null ? null : value + amount;
+};
+
+/** @type {(old: TableRow, changes: object) => TableRow} */
+export const changed = (old, changes) => {
+  const row = { ...old };
+  for (const [column, change] of Object.entries(changes))
+    row[column] = is_addition(change) ? sum(old, column, change.add) : change;
+  return row;
+};
