@@ -132,6 +132,13 @@ expect 0 verify deadline.js --runs 20
 verifies 1 orders-mark-first.js
 prints "✗ all_charged"
 prints "✗ all_mailed"
+verifies 1 job-queue.js
+prints "✗ each_job_once"
+verifies 0 job-queue.js --set 'fix=one transaction'
+verifies 1 upload.js
+prints "The row of photo 1 names a missing file."
+verifies 0 upload.js --set 'fix=keep the file'
+prints "a server error from bucket"
 for design in "$(dirname "$0")"/../designs/corpus/*.js; do
   case $design in
     *-fixed.js) expect 0 verify "$design" --runs 150 ;;
