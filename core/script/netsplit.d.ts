@@ -433,7 +433,7 @@ interface ObjectStoreHandle {
   /** Returns the keys that begin with the prefix, in order. */
   list(prefix?: string, options?: Timeout & { startAfter?: string; limit?: number }): Promise<string[]>;
 }
-type Idempotent = Timeout & { idempotencyKey?: Key };
+type Idempotent = Timeout & { idempotencyKey?: Key | null };
 interface ApiHandle {
   /** Has an effect that cannot be undone. */
   perform(action: string, id: Key, fields?: object, options?: Idempotent): Promise<any>;

@@ -169,3 +169,9 @@ test('what Stripe rejects is refused', () => {
     [({ api }) => api.perform('ship', 1, { id: 2 }), /no other action or id/],
   ]) assert_mistake({ nodes: () => ({ api: Payments }), drive }, message);
 });
+
+test('a null idempotency key is no key', () => {
+  assert.deepEqual(run({}, async ({ api }) => {
+    for (const order of [1, 1, 2]) await api.charge(order, 5, { idempotencyKey: null });
+  }).state, [1, 1, 2]);
+});

@@ -48,9 +48,15 @@ test('orderBy and limit work on the primary and the replica, with nulls last', (
   }).log, [[1, 4, 2, 3], [3, 2, 4, 1], [], [4, 3]]);
 });
 
+test('a limit without an order returns rows from either end', () => {
+  assert.deepEqual(new Set(run({}, async ({ db }) => {
+    for (let i = 0; i < 50; ++i) log((await db.select('t', {}, { limit: 1 }))[0].id);
+  }).log), new Set([1, 2]));
+});
+
 test('skipLocked gives each transaction another row, without waiting', () => {
   assert.deepEqual(run({}, async ({ db }, ctx) => log(await Promise.all([1, 2, 3].map(() => db.transaction(async (tx) => {
-    const rows = await tx.select('t', {}, { forUpdate: true, skipLocked: true, limit: 1 });
+    const rows = await tx.select('t', {}, { forUpdate: true, skipLocked: true, orderBy: 'id', limit: 1 });
     await ctx.sleep('5s');
     return rows.map(({ id }) => id);
   }))))).log, [[[1], [2], []]]);

@@ -13,7 +13,7 @@ import { find_postgres, start_postgres } from './postgres_server.mjs';
 const initial = [{ id: 1, n: 10, u: 1 }, { id: 2, n: 20, u: 2 }];
 const row = (id, n, u = id) => ({ id, n, u });
 const lock = { forUpdate: true };
-const claim = { forUpdate: true, skipLocked: true, limit: 1 };
+const claim = { forUpdate: true, skipLocked: true, orderBy: 'id', limit: 1 };
 const commits = [[0, 'commit'], [1, 'commit']];
 
 // The unique key of each table, for the part and in SQL.
@@ -230,7 +230,7 @@ const interleavings = {
   'ON CONFLICT DO UPDATE of a deleted row': [[0, 'delete', 1], [1, 'insert', row(1, 2), { onConflict: 'update' }], ...commits],
   'SKIP LOCKED': [[0, 'select', {}, claim], [1, 'select', {}, claim], [2, 'select', {}, claim], ...commits, [2, 'commit']],
   'LIMIT takes the next row after a row stops matching': [[0, 'update', 1, { n: 0 }],
-    [1, 'select', { n: { above: 5 } }, { ...lock, limit: 1 }], ...commits],
+    [1, 'select', { n: { above: 5 } }, { ...lock, orderBy: 'id', limit: 1 }], ...commits],
   'FOR UPDATE sorts the rows before it waits': [[0, 'update', 1, { n: 30 }], [1, 'select', {}, { ...lock, orderBy: 'n' }], ...commits],
   'null': [[0, 'update', 1, { n: null }], [0, 'update', {}, { n: { add: 5 } }], [0, 'select', {}, { orderBy: 'n' }],
     [0, 'select', { n: { above: null } }], [0, 'select', { n: { not: [1, null] } }], [0, 'commit']],
@@ -257,7 +257,7 @@ function random_program(seed) {
   const u = () => pick(1, 2, 3, 4, null);
   const where = () => pick(id(), id(), {}, {}, { n: { atLeast: n() } }, { n: { below: 20 } }, { n: n() },
     { id: { in: [id(), id()] } }, { u: { in: [u(), u()] } }, { n: { not: pick(n(), [n(), n()]) } });
-  const window = () => ({ orderBy: pick(undefined, 'n', 'n desc', ['u desc', 'n']), limit: pick(undefined, 0, 1, 1, 2) });
+  const window = () => ({ orderBy: pick('id', 'n', 'n desc', ['u desc', 'n']), limit: pick(undefined, 0, 1, 1, 2) });
   const new_id = () => pick(1, 3, 4, 5, 6);
   const left = pick([4, 4], [4, 4], [4, 4, 4]);
   const next = (index, waiting) => {

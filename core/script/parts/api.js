@@ -21,6 +21,7 @@ const event_id = (provider, count) =>
 const idempotent_requester = (link) => (message, fields, options) => {
   const method = `${link.name}.${message.toLowerCase()}`;
   const given = checkedOptions(method, options, ["idempotencyKey", "timeout"]);
+  if (given.idempotencyKey === null) delete given.idempotencyKey;  // the SDK omits the header
   if (given.idempotencyKey !== undefined) {
     const what = `the idempotencyKey in ${method}`;
     const { length } = String(checked.key(what, given.idempotencyKey));

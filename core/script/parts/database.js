@@ -8,7 +8,7 @@ import { check_schema, columns_of, key_values, unique_keys, with_nulls } from ".
 import { TableStore } from "./tables.js";
 
 /** @typedef {import("./schema.js").UniqueKey} UniqueKey */
-/** @typedef {{ table: string, where: Record<string, any> } & SelectOptions} Query */
+/** @typedef {import("./query.js").Query} Query */
 /** @typedef {{ tx?: number, _after?: number }} Scope  a transaction, and a place in its order */
 /** @typedef {import("./tables.js").Write} Write */
 /**
@@ -36,7 +36,8 @@ const is_row = (table, id) => (write) => write.table === table && write.id === i
 /** @type {(given: TableRow) => TableRow} */
 const first_version = (given) => {
   const row = { ...given };
-  for (const [column, value] of Object.entries(row)) if (is_addition(value)) row[column] = value.add;
+  for (const [column, value] of Object.entries(row))
+    if (is_addition(value)) row[column] = value.add;
   return row;
 };
 
@@ -111,7 +112,7 @@ export class Database extends TableStore {
   /** @type {OnCall} */
   Select(ctx, from, { tx, _after, ...query }) {
     return this.statement(ctx, { tx, _after }, (open) => query.forUpdate
-      ? this.lockRows(ctx, open, query) : this.read(open, query).slice(0, query.limit));
+      ? this.lockRows(ctx, open, query) : this.read(ctx, open, query).slice(0, query.limit));
   }
 
   /** @type {OnCall} */
@@ -143,7 +144,9 @@ export class Database extends TableStore {
       for (const column of keys.flatMap(({ columns }) => columns))
         this.checkTypes(table, { [column]: row[column] });
       const arbiters = onConflict === "update" ? keys.slice(0, 1) : keys;
-      for (let rival; onConflict && (rival = await this.conflict(ctx, open, table, row, arbiters));) {
+      while (onConflict) {
+        const rival = await this.conflict(ctx, open, table, row, arbiters);
+        if (!rival) break;
         if (onConflict === "update") await this.waitFor(ctx, open, [row_lock(table, id)]);
         this.checkUnchanged(open, table, rival.id);
         if (onConflict === "ignore") return null;
@@ -202,11 +205,12 @@ export class Database extends TableStore {
     return own ? own.row : this.storedRow(table, id);
   }
 
-  /** @type {(open: Transaction, query: Query) => TableRow[]} */
-  read(open, { table, where, orderBy }) {
+  /** @type {(ctx: Context, open: Transaction, query: Query) => TableRow[]} */
+  read(ctx, open, query) {
+    const { table, where } = query;
     this.checkTypes(table, where);
     if (open.isolation === "serializable") open.reads.push({ table, where });
-    return selected(this.visible(open, table, true), where, orderBy);
+    return selected(ctx, this.visible(open, table, true), query);
   }
 
   /** @type {(open: Transaction, table: string, id: Key) => void} */
@@ -225,7 +229,7 @@ export class Database extends TableStore {
   async lockRows(ctx, open, query, visit) {
     const { table, where, limit, skipLocked } = query;
     const locked = [];
-    for (const { id } of this.read(open, query)) {
+    for (const { id } of this.read(ctx, open, query)) {
       if (locked.length === limit) break;
       const lock = row_lock(table, id);
       this.checkUnchanged(open, table, id);
@@ -284,7 +288,9 @@ export class Database extends TableStore {
   }
 
   // The row that has the same values of the key as `row`, even outside the snapshot.
-  /** @type {(open: Transaction, table: string, row: TableRow, key: UniqueKey) => TableRow | void} */
+  /**
+   * @type {(open: Transaction, table: string, row: TableRow, key: UniqueKey) => TableRow | void}
+   */
   rival(open, table, row, key) {
     const values = key_values(key, row);
     if (!values) return undefined;

@@ -1,6 +1,6 @@
 // One bucket of an object store, after Amazon S3 without versioning. Reads and lists are strongly
 // consistent, and each write replaces a whole object.
-import { Part, requester } from "netsplit/parts";
+import { Part, checked, requester } from "netsplit/parts";
 
 /** @typedef {{ ifMatch?: string, ifNoneMatch?: string }} Preconditions */
 
@@ -10,9 +10,8 @@ const etag_of = (body) => hash(body).toString(16);
 
 /** @type {(key: unknown) => string} */
 const key_of = (key) => {
-  if (key === "" || (typeof key !== "string" && typeof key !== "number"))
-    throw new TypeError(`an object's key is ${JSON.stringify(key)}: expected a non-empty string`);
-  return String(key);
+  const text = String(checked.key("an object's key", key));
+  return checked.that("an object's key", text, text !== "", "at least one character");
 };
 
 // An SDK omits a header whose value is null, which makes the request unconditional.
@@ -40,11 +39,10 @@ export class ObjectStore extends Part {
       delete: (key, options) =>
         request("Delete", { key: key_of(key) }, with_preconditions(options), ["ifMatch"]),
       list(prefix = "", options) {
-        const { limit = 0, startAfter = "" } = options ?? {};
+        const { limit = 1, startAfter = "" } = options ?? {};
         if (typeof prefix !== "string" || typeof startAfter !== "string")
           throw new TypeError('a prefix and startAfter must be strings: list("photos/")');
-        if (!Number.isInteger(limit) || limit < 0)
-          throw new TypeError(`the limit is ${limit}: expected a number of keys`);
+        checked.count("the limit of a list", limit);
         return request("List", { prefix }, options, ["startAfter", "limit"]);
       },
     };

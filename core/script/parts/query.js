@@ -2,6 +2,7 @@
 // and neither a comparison nor an addition with null has a result.
 
 /** @typedef {Record<string, any>} Conditions  a constant or a condition for each column */
+/** @typedef {{ table: string, where: Conditions } & SelectOptions} Query */
 
 /** @type {(value: unknown) => value is Record<string, any>} */
 export const is_object = (value) =>
@@ -87,10 +88,12 @@ const compare = (a = null, b = null) => {
 /** @type {(a: TableRow, b: TableRow) => number} */
 export const by_id = (a, b) => compare(a.id, b.id);
 
-// Requires: the rows are ordered by id, which then breaks ties.
-/** @type {(rows: TableRow[], where: Conditions, orderBy?: OrderBy) => TableRow[]} */
-export const selected = (rows, where, orderBy) => {
+// Returns the matching rows in order, without applying the limit. With a limit but no order,
+// PostgreSQL may return any rows. Requires: the rows are ordered by id, which then breaks ties.
+/** @type {(ctx: Context, rows: TableRow[], query: Query) => TableRow[]} */
+export const selected = (ctx, rows, { where, orderBy, limit }) => {
   const result = rows.filter((row) => matches(row, where));
+  if (limit && !orderBy && result.length > 1 && ctx.chance("10%")) result.reverse();
   for (const { column, sign } of sort_keys(orderBy).reverse())
     result.sort((a, b) => sign * compare(a[column], b[column]));
   return result;

@@ -7,10 +7,10 @@ export class Replica extends TableStore {
   restart() { this.replay(Infinity); }
 
   /** @type {OnCall} */
-  async Select(ctx, from, { table, where, orderBy, limit, after = 0 }) {
+  async Select(ctx, from, { after = 0, ...query }) {
     if (this.applied() < after) await ctx.until(() => this.applied() >= after);
-    this.checkTypes(table, where);
-    return selected(this.storedRows(table), where, orderBy).slice(0, limit);
+    this.checkTypes(query.table, query.where);
+    return selected(ctx, this.storedRows(query.table), query).slice(0, query.limit);
   }
 
   /** @type {OnCall} */

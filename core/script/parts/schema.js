@@ -34,8 +34,8 @@ export const check_columns = (schema, table, names) => {
   if (!(table in schema.columns)) return;
   const known = [...new Set(["id", ...schema.columns[table]])];
   const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new TypeError(`the table ${table} has no column ${unknown}: expected ${known.join(", ")}`);
+  if (unknown === undefined) return;
+  throw new TypeError(`the table ${table} has no column ${unknown}: expected ${known.join(", ")}`);
 };
 
 /** @type {(id: unknown) => void} */
@@ -75,8 +75,8 @@ const check_rows = (schema, table) => {
   }
   for (const key of unique_keys(schema, table)) {
     const used = rows.map((row) => key_values(key, row)).filter((values) => values !== null);
-    if (new Set(used.map((values) => JSON.stringify(values))).size < used.length)
-      throw new TypeError(`two initial rows of ${table} have the same ${key.columns.join(" and ")}`);
+    if (new Set(used.map((values) => JSON.stringify(values))).size === used.length) continue;
+    throw new TypeError(`two initial rows of ${table} have the same ${key.columns.join(" and ")}`);
   }
 };
 
