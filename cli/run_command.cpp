@@ -156,6 +156,8 @@ int run_one(const RunOptions& options) {
       print(lesson_report(*flaws, style), style.colour);
     print("Trace  " + format_hash(session.trace_hash()) + "\n");
     if (compared) print("Replay " + compared->sentence.english() + "\n");
+    if (!reproduced)
+      print("       To search this version again, pass the link to \"netsplit verify\".\n");
     print(text ? "Link   " + text.value() + "\n" : "Link   none: " + text.error() + "\n");
   }
   const int status =

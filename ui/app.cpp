@@ -227,7 +227,7 @@ void App::frame(double dt_seconds) {
   // Over a sequence diagram, a toast stays clear of the names and the verdict.
   Rect toast_place = workspace.places.canvas;
   if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
-  if (toast_bubble(workspace, workspace.controls, toast_place)) workspace.toast = {};
+  if (toast_bubble(workspace, toast_place)) workspace.toast = {};
   workspace.controls.end_frame();
 }
 

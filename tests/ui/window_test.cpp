@@ -260,6 +260,10 @@ TEST_CASE("window: a link whose run went otherwise says between which events") {
   const std::string toast = seen["toast"];
   CHECK(toast.starts_with("Differs "));
   CHECK(toast.find("event #" + std::to_string(10 * stride - 1)) != std::string::npos);
+  REQUIRE(window.press("toast.verify"));
+  window.frames(2);
+  CHECK(window.seen()["checker"]["open"] == true);
+  CHECK(window.seen()["toast"] == "");
 }
 
 TEST_CASE("window: a damaged link is refused with a sentence and leaves the work as it is") {

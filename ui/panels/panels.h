@@ -150,7 +150,7 @@ float legend_width(const Legend& legend);
 // The legend over the network's left edge, or in place of what is below the network.
 void legend_beside(Workspace& workspace, const Rect& strip);
 void legend_below(Workspace& workspace, const Rect& rect);
-// True when the reader has dismissed it.
-bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas);
+// True when the reader has dismissed it, or has accepted its offer.
+bool toast_bubble(Workspace& workspace, const Rect& canvas);
 
 }  // namespace netsplit::ui

@@ -7,6 +7,9 @@
 #include <vector>
 
 #include "ui/panels/panels.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/background_checks.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -74,7 +77,9 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
 
 }  // namespace
 
-bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
+bool toast_bubble(Workspace& workspace, const Rect& canvas) {
+  const Scene& scene = workspace;
+  Controls& controls = workspace.controls;
   const double age_s = scene.now_s - scene.toast.born_s;
   if (!scene.toast.is_shown(scene.now_s)) return false;
   // The dialogue itself says that the link was copied.
@@ -89,8 +94,10 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
   const bool sign = scene.toast.tone != Tone::plain;
   const float lead = sign ? px(24) : 0;
   const std::string text = scene.toast.text();
-  const Bubble bubble =
-      bubble_of(scene, controls, canvas, text, lead + (scene.toast.stays ? px(24) : 0));
+  const bool offers = scene.toast.offers_verify && is_available(workspace, "verify");
+  const std::string offer(t("Verify again"));
+  const Bubble bubble = bubble_of(scene, controls, canvas, offers ? text + "\n" + offer : text,
+                                  lead + (scene.toast.stays ? px(24) : 0));
   const Rect& r = bubble.rect;
   ImDrawList* list = ImGui::GetForegroundDrawList();
   const ImU32 edge = scene.toast.tone == Tone::good  ? p.green
@@ -106,13 +113,21 @@ bool toast_bubble(const Scene& scene, Controls& controls, const Rect& canvas) {
                                              : Icon::cross,
               {r.x + px(24), r.y + px(20)}, px(13), with_alpha(edge, strength));
   }
-  draw::paragraph(list, r.x + px(16) + lead, r.y + px(11), bubble.text_w, Type::body,
-                  with_alpha(p.text, strength), text);
+  const ImVec2 at{r.x + px(16) + lead, r.y + px(11)};
+  const float text_h = draw::paragraph(list, at.x, at.y, bubble.text_w, Type::body,
+                                       with_alpha(p.text, strength), text);
   controls.add("toast", r);
   if (!scene.toast.stays) return false;
   draw_icon(list, Icon::cross, {r.right() - px(18), r.y + px(20)}, px(11), p.muted);
   const bool is_clicked =
       ImGui::IsMouseClicked(ImGuiMouseButton_Left) && r.contains(ImGui::GetMousePos());
+  if (offers) {
+    const Rect link{at.x, at.y + text_h, draw::text_width(Type::body, offer) + 1,
+                    r.bottom() - at.y - text_h};
+    draw::paragraph(list, link.x, link.y, link.w, Type::body, p.sky, offer);
+    controls.add("toast.verify", link);
+    if (is_clicked && link.contains(ImGui::GetMousePos())) toggle_verify(workspace);
+  }
   return is_clicked || ImGui::IsKeyPressed(ImGuiKey_Escape, false);
 }
 

@@ -188,6 +188,7 @@ bool Playback::pass_link() {
               : bad ? Tone::bad
                     : Tone::plain);
     toast.stays = bad || !dropped.empty();
+    toast.offers_verify = bad;
     const bool names_moment = goal.to_us > 0 || goal.to_step >= 0;
     if (const PropertyState* found = names_moment ? nullptr : counterexample_of(*this))
       goal.to_step = static_cast<std::int64_t>(found->first_step);
