@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/escape.h"
+#include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
@@ -20,6 +21,7 @@
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
+#include "core/search/headless_run.h"
 #include "core/search/regression.h"
 
 namespace netsplit::cli {
@@ -75,6 +77,15 @@ Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
 
 namespace {
 
+// A counterexample's file records its trace hash. A mismatch does not change the exit status.
+void note_changed_run(const Json& file, const Scenario& scenario, const std::string& where) {
+  if (!file.contains("trace_hash")) return;
+  const Result<HeadlessRun> run = run_headless(scenario, {}, 1);
+  if (!run || file["trace_hash"] == format_hash(run.value().session->trace_hash())) return;
+  note(where + ": this run differs from the counterexample that was saved, because the file or " +
+       "Netsplit has changed; run \"netsplit verify\" on the design again");
+}
+
 Result<Source> find_source(const std::string& what) {
   if (const Scenario* known = find_scenario(what)) return Source{*known, std::nullopt};
   if (what == "-" || platform::exists(what)) {
@@ -86,8 +97,8 @@ Result<Source> find_source(const std::string& what) {
           return read_input((std::filesystem::path(what).parent_path() / name).string());
         });
     if (!text) return text.failure();
-    if (const Result<Json> json = parse_json(text.value(), where);
-        json && json.value().contains("regression")) {
+    const Result<Json> json = parse_json(text.value(), where);
+    if (json && json.value().contains("regression")) {
       const Result<RegressionTest> test = regression_of_json(json.value(), where);
       if (!test) return test.failure();
       return Source{test.value().saved, std::nullopt,
@@ -95,6 +106,7 @@ Result<Source> find_source(const std::string& what) {
     }
     Result<Scenario> scenario = parse_scenario(text.value(), where);
     if (!scenario) return scenario.failure();
+    if (json) note_changed_run(json.value(), scenario.value(), where);
     return Source{std::move(scenario).value(), std::nullopt};
   }
   if (Result<ShareLink> link = decode_share_link(what); link || looks_like_link(what)) {

@@ -7,6 +7,7 @@
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
+#include "cli/regression_file.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/status_line.h"
@@ -99,7 +100,8 @@ int fuzz_command(const FuzzOptions& options) {
 
   const FuzzOutcome& outcome = searched.value();
   if (file.is_open() && outcome.counterexample) {
-    const Status saved = file.save_or_print(write_scenario(outcome.counterexample->found.scenario));
+    const Status saved =
+        file.save_or_print(text_with_trace_hash(outcome.counterexample->found.scenario));
     if (!saved) return refuse(saved.error());
   }
   const std::vector<std::string> warnings = warning_lines(options.what, scenario.setup);

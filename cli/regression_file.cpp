@@ -5,8 +5,10 @@
 #include <map>
 
 #include "cli/common.h"
+#include "core/base/hash.h"
 #include "core/base/plain_text.h"
 #include "core/platform/files.h"
+#include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
 #include "core/search/regression.h"
 
@@ -100,15 +102,23 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
   return fs::proximate(fs::absolute(code, fault), folder, fault).generic_string();
 }
 
+std::string text_with_trace_hash(const Scenario& found) {
+  Json json = scenario_json(found);
+  if (const Result<HeadlessRun> run = run_headless(found, {}, 1))
+    json["trace_hash"] = format_hash(run.value().session->trace_hash());
+  return pretty_json(json);
+}
+
 std::string counterexample_text(const Scenario& design, const Scenario& found,
                                 const std::string& property, const std::string& code_file) {
-  if (code_file.empty() || found.setup.protocol != script_protocol) return write_scenario(found);
+  if (code_file.empty() || found.setup.protocol != script_protocol)
+    return text_with_trace_hash(found);
   const RegressionTest test = regression_test_of(design, found, property);
   const Result<RegressionResult> result = run_regression_test(test);
   if (!result || result.value().failed_in == RegressionResult::Stage::none) {
     note("--regression: the test would pass, because no timed run keeps violating " + property +
          "; an ordinary counterexample is written instead");
-    return write_scenario(found);
+    return text_with_trace_hash(found);
   }
   Json json = regression_json(test);
   json["code"] = {{"file", code_file}};

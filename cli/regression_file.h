@@ -10,6 +10,9 @@
 
 namespace netsplit::cli {
 
+// The file of an ordinary counterexample, which records the trace hash of its run.
+std::string text_with_trace_hash(const Scenario& found);
+
 // The path of the JavaScript file that `what` is or names, relative to the folder of `out`.
 // Errors: there is no such file, or no `out`.
 Result<std::string> code_file_for(const std::string& what, const std::string& out);

@@ -20,6 +20,7 @@ struct MessageAddress {
   // The same without the fields. It is used if no message has the text any more.
   std::string type;
   std::int64_t type_number = 1;
+  friend bool operator==(const MessageAddress&, const MessageAddress&) = default;
 };
 
 struct FaultAddress {
@@ -27,6 +28,7 @@ struct FaultAddress {
   MessageAddress message;
   bool follows_arrival = false;  // otherwise it follows the sending of the message
   Time offset_us = 0;
+  friend bool operator==(const FaultAddress&, const FaultAddress&) = default;
 };
 
 // The addresses of the faults that `run` adds to the scenario's setup `own`. A fault that precedes

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/error_text.h"
-#include "core/base/hash.h"
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
 #include "core/scenario/registry.h"
@@ -36,11 +35,10 @@ class RegressionRunner {
     result_.shown = test.saved;
   }
 
-  Result<RegressionResult> run(const std::string& trace_hash) {
+  Result<RegressionResult> run() {
     const Setup& saved = test_.saved.setup;
     // A manual run is a path of the untimed checker for any code, but it never fires a new timer.
-    const bool is_valid =
-        saved.manual ? kind_ == PropertyKind::always : trace_hash == test_.trace_hash;
+    const bool is_valid = saved.manual ? kind_ == PropertyKind::always : strikes_same_messages();
     if (is_valid && fails(saved, Stage::saved_run)) return result_;
     Setup replay = saved.manual ? test_.design.setup : with_moved_faults();
     if (!replay.manual && replay_fails(replay)) return result_;
@@ -59,6 +57,11 @@ class RegressionRunner {
   }
 
  private:
+  // Whether the saved schedule still means what it meant, so that it can be replayed unchanged.
+  bool strikes_same_messages() const {
+    return addresses_of_faults(test_.saved.setup, test_.design.setup) == test_.faults;
+  }
+
   bool is_allowed(const Setup& run) const {
     return test_.is_outside_model || is_inside_model_of(test_, run);
   }
@@ -155,7 +158,6 @@ RegressionTest regression_test_of(Scenario design, Scenario found, const std::st
   });
   Setup& run = test.saved.setup;
   run = check::without_late_entries(std::move(run));
-  test.trace_hash = format_hash(run_headless(test.saved, {}, 1).value().session->trace_hash());
   if (run.manual) return test;
   test.faults = addresses_of_faults(run, test.design.setup);
   test.is_outside_model = !is_inside_model_of(test, run);
@@ -175,8 +177,7 @@ Result<RegressionResult> run_regression_test(const RegressionTest& test,
   if (index == names.size())
     return Error{"regression.property: " + unknown_name(phrase("property"), test.property, names)};
   const PropertyKind kind = session.properties()[index].kind;
-  Result<RegressionResult> result =
-      RegressionRunner(test, kind, control).run(format_hash(session.trace_hash()));
+  Result<RegressionResult> result = RegressionRunner(test, kind, control).run();
   if (!result) return result;
 
   // The test judges no other property, and a replay that passes may end before it has recovered.

@@ -14,9 +14,8 @@ namespace netsplit {
 
 struct RegressionTest {
   std::string property;
-  Scenario saved;          // the counterexample, with the current code
-  std::string trace_hash;  // of the counterexample when it was saved
-  Scenario design;         // the scenario in which the counterexample was found
+  Scenario saved;   // the counterexample, with the current code
+  Scenario design;  // the scenario in which the counterexample was found
   std::vector<FaultAddress> faults;
   bool is_outside_model = false;  // the counterexample already was when it was saved
 };

@@ -64,7 +64,7 @@ Json regression_json(const RegressionTest& test) {
   Json json = scenario_json(test.saved);
   if (declared.contains("nodes") && json["nodes"] == declared["nodes"]) json.erase("nodes");
   json.erase("positions");
-  Json regression = {{"property", test.property}, {"trace_hash", test.trace_hash}};
+  Json regression = {{"property", test.property}};
   Json changes = merge_patch_between(declared, searched_keys_json(test.design));
   if (!changes.empty()) regression["scenario"] = std::move(changes);
   for (const FaultAddress& one : test.faults)
@@ -83,9 +83,9 @@ Result<RegressionTest> regression_of_json(const Json& json, std::string_view whe
   const JsonCursor root(json, "", fault);
   const std::optional<JsonCursor> at = root.require("regression");
   if (!at || !root.require("code")) return Error{fault.message};
+  // Earlier versions wrote trace_hash, which is ignored.
   at->only_keys({"property", "trace_hash", "scenario", "faults", "outside_model"});
   if (const auto key = at->require("property")) test.property = key->text(json_bytes_max);
-  if (const auto key = at->find("trace_hash")) test.trace_hash = key->text(json_bytes_max);
   if (const auto key = at->find("outside_model")) test.is_outside_model = key->flag();
   if (const auto key = at->find("faults")) {
     for (const JsonCursor& item : key->items(test.saved.setup.script.size()))

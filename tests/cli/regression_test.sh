@@ -27,6 +27,14 @@ expect 0 shrink found.json --out tests/shrunk.json --regression --code shop.js
 expect 1 run tests
 prints "4 of 4 scenarios did not run as expected"
 
+# Only an ordinary counterexample records its trace hash, and a mismatch is only a notice.
+if grep -q trace_hash tests/*.json; then fail "a regression test records a trace hash"; fi
+expect 0 run found.json --quiet
+if grep -q differs "$work/err"; then fail "an unchanged counterexample gets a notice"; fi
+sed 's/"trace_hash": "[0-9a-f]*"/"trace_hash": "0000000000000000"/' found.json >changed.json
+expect 0 run changed.json --quiet
+notes "this run differs from the counterexample that was saved"
+
 # The edit adds a node, renumbers the messages and shifts the times.
 shop "await ctx.parts.cache.get(1); await ctx.sleep('2s'); $bug" "cache: Cache,"
 expect 1 run tests
