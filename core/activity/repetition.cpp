@@ -23,8 +23,8 @@ constexpr std::uint64_t steps_in_flight_max = 64;  // overlapping loops may neve
 
 // These fields number calls, transactions and leases. Only the order of the numbers
 // matters. They are defined in core/script/interpreter and core/script/parts.
-constexpr std::array<std::string_view, 4> serial_fields{"_#numbers", "_#call", "_transactions",
-                                                        "_grants"};
+constexpr std::array<std::string_view, 5> serial_fields{"_#numbers", "_#call", "_#ids",
+                                                        "_transactions", "_grants"};
 
 void hash_without_serials(Hasher& hasher, const PackedTree& tree) {
   encode(hasher, tree.kind);

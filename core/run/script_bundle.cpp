@@ -82,7 +82,8 @@ Result<std::string> with_imported_files(
   const std::vector<BundledFile> files = bundled_files(script);
   std::vector<std::string> paths;
   std::vector<FileImport> imports;
-  add_file_imports({}, files.empty() ? script : script.substr(0, files[0].marker), imports);
+  const std::string entry = files.empty() ? script : script.substr(0, files[0].marker);
+  add_file_imports({}, entry, imports);
   for (const BundledFile& file : files) {
     paths.push_back(file.path);
     add_file_imports(file.path, script.substr(file.begin, file.end - file.begin), imports);
@@ -98,7 +99,9 @@ Result<std::string> with_imported_files(
     const Result<std::string> text = read(path);
     if (!text) return Error{place + text.error_phrase()};
     paths.push_back(path);
-    const std::string code = plain_text(text.value());
+    std::string code = plain_text(text.value());
+    // A file may import the script itself, which must not be evaluated twice.
+    if (code == entry) code = "export * from \"netsplit/entry\";\n";
     script.append(file_marker).append(path).append("\n").append(code);
     add_file_imports(path, code, imports);
   }

@@ -31,7 +31,7 @@ const std::vector<std::string>& scenario_keys() {
       "seed",     "until",     "manual",      "script",     "expect",      "lesson",
       "stagings", "positions", "compare",     "next",       "speed",       "original",
       "views",    "takeaway",  "lesson_view", "claims",     "fault_model", "zones",
-      "workload", "challenge", "recording",   "playground", "regression"};
+      "workload", "challenge", "recording",   "playground", "regression",  "trace_hash"};
   return keys;
 }
 
@@ -324,7 +324,13 @@ Json scenario_json(const Scenario& scenario) {
 
 Result<Scenario> parse_scenario(std::string_view json, std::string_view where, int format) {
   const std::string text = plain_text(json);
-  if (is_javascript(text)) return scenario_of_script(text, where);
+  const std::size_t first = text.find_first_not_of(" \t\r\n");
+  const bool is_named_as_script =
+      where.ends_with(".js") || where.ends_with(".mjs") || where.ends_with(".ts");
+  if (is_named_as_script && first == std::string::npos)
+    return Error{std::string(where) + ": " + phrase("the file is empty")};
+  if (is_javascript(text) || (is_named_as_script && text[first] != '{'))
+    return scenario_of_script(text, where);
   const Result<Json> parsed = parse_json(text, where);
   if (!parsed) return parsed.failure();
   return scenario_of_json(parsed.value(), where, format);

@@ -22,8 +22,9 @@ namespace netsplit::script {
 struct Fault {
   std::int32_t line = 0;
   std::int32_t column = 0;
-  std::string text;  // one sentence: what, and what to write instead
-  FIELDS(line, column, text)
+  std::string text;          // one sentence: what, and what to write instead
+  std::string in_file = {};  // "shop.js:5", if the line belongs to an imported file
+  FIELDS(line, column, text, in_file)
 };
 
 struct Declaration {
@@ -86,8 +87,8 @@ struct Declaration {
   std::string scenario;     // as JSON, with nodes, script, lesson …; empty where it has none
   std::vector<Link> links;  // empty: all roles talk
   bool tells_effects = false;
-  bool value_is_node = false;  // of a client's operation
-  std::vector<Fault> warnings;  // the mistakes that show without a run
+  bool value_is_node = false;                // of a client's operation
+  std::vector<Fault> warnings;               // the mistakes that show without a run
   std::vector<std::string> built_in_events;  // the messages and timers that only Netsplit handles
   DesignInfo design;
   FIELDS(title, sentence, roles, messages, timers, requests, parameters, properties, meters,

@@ -54,6 +54,8 @@ declare function log<Entry = any>(): Log<Entry>;
 declare function equal(a: unknown, b: unknown): boolean;
 /** Returns a 53-bit integer hash of a value. The hash is the same in every run and on every platform. */
 declare function hash(value: unknown): number;
+/** Returns a deep copy of data. */
+declare function structuredClone<Value>(value: Value): Value;
 
 interface Console {
   /** Prints the values. Output from a handler is shown with the event that called the handler. */
@@ -77,9 +79,9 @@ type OnCall<Fields = any> = (ctx: Context, from: NetworkNode, message: Fields) =
 /** An async handler for a timer or request. Use plain `OnAsync` for `start` and `restart`. */
 type OnAsync<Fields = void> = (ctx: Context, fields: Fields) => Promise<void>;
 
-/** A call has failed or timed out. Throw one to refuse a request. It exists in scripts that use async or import, like the next two functions. */
+/** A call has failed or timed out. Throw one to refuse a request. It exists in scripts that use async or import, like the functions that follow. */
 declare class Failure extends Error {
-  constructor(code: string, options?: { unknown?: boolean });
+  constructor(code: string, options?: { unknown?: boolean; cause?: unknown });
   /** "timeout", or the code that the receiver threw. */
   readonly code: string;
   /** Whether the call may have taken effect, or may still take effect. */
@@ -89,6 +91,8 @@ declare class Failure extends Error {
 declare function microseconds(time: Duration): number;
 /** Returns a copy of the options, or throws if they have a key that `names` lacks. `what` names their function in the error. */
 declare function checkedOptions(what: string, options: unknown, names: string[]): Record<string, any>;
+/** Returns a deep copy in which, as in JSON, undefined fields are omitted and undefined elements are null. */
+declare function withoutUndefined(value: any): any;
 /** Tells `verify` that a property's helper exists, or whether its selector has found any data. A selector that never does leaves the property untested. */
 declare function noteSelector(name: string, hasData?: boolean): void;
 /** Prints a warning, at the script's line that is running, or else at the first occurrence of `word`. */
@@ -148,6 +152,8 @@ interface Context {
   sleep(time: Duration | [Duration, Duration]): Promise<void>;
   /** Waits until the condition is true. It is tested after each handler of this node. */
   until(condition: () => unknown): Promise<void>;
+  /** Runs `task` in the background until the node crashes, and waits for `interval` before each run. A Failure ends only the current run. */
+  every(interval: Duration | [Duration, Duration], task: () => unknown): void;
   /** Repeats `attempt`, with exponential backoff, while it fails with an unknown outcome. */
   retry<Result>(attempt: () => Result | Promise<Result>, options?: RetryOptions): Promise<Result>;
   /** Returns the first `count` results of the calls. Throws a Failure when too many have failed. */
@@ -163,6 +169,8 @@ interface Context {
   choose(n: number): number;
   /** Returns true with the given probability, which is a string such as "10%" or a number in parts per million. */
   chance(probability: number | string): boolean;
+  /** Returns a new string, such as "shop-3", that no node has returned before, even before a crash. Use it in place of `crypto.randomUUID()`. */
+  uniqueId(): string;
   /** Keeps the node busy for `time`. Messages sent after this call leave when the work is done. */
   work(time: Duration): void;
   /** Makes `disk`, as this handler leaves it, durable before the handler's messages are sent. Needed only under the `unsynced_writes` fault. */

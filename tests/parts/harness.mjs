@@ -45,12 +45,16 @@ export const eventually = {
 };`);
 }
 
-export function netsplit(command, description, ...options) {
-  write_design(description);
-  const result = spawnSync(program, [command, design_file, ...options],
+export function run_program(...words) {
+  const result = spawnSync(program, words,
     { encoding: 'utf8', timeout: 20_000, killSignal: 'SIGKILL', maxBuffer: 1 << 26 });
   assert.ifError(result.error);
   return result;
+}
+
+export function netsplit(command, description, ...options) {
+  write_design(description);
+  return run_program(command, design_file, ...options);
 }
 
 function report_of(command, description, ...options) {
@@ -64,7 +68,7 @@ const violations_of = ({ properties }) => Object.fromEntries(properties
   .filter(({ standing }) => standing === 'violated').map(({ name, why }) => [name, why]));
 
 // Returns the logged values (`log`), the same with their node and time in ms (`entries`), the
-// result of `inspect` (`state`), the events and the violations.
+// result of `inspect` (`state`), the events, the violations and the warnings.
 export function simulate({ seed = 1, ...description }) {
   const report = report_of('run', { until: '10min', ...description },
     '--seed', String(seed), '--trace', trace_file);
@@ -76,7 +80,8 @@ export function simulate({ seed = 1, ...description }) {
   const entries = printed.filter(({ value }) => value !== 'driver finished');
   if (description.drive) assert.equal(printed.length, entries.length + 1, 'the driver must finish');
   const log = entries.map(({ value }) => value);
-  return { log, entries, state: inspected && JSON.parse(inspected), events, violations };
+  const state = inspected && JSON.parse(inspected);
+  return { log, entries, state, events, violations, warnings: report.warnings ?? [] };
 }
 
 // Asserts that the design is refused, or that its run reports a mistake, with this message.

@@ -226,19 +226,6 @@ export class Clock {
   CHECK(report.exploration.distinct <= 13);
 }
 
-TEST_CASE("designs: a queue whose messages nothing deletes gets a warning") {
-  const auto warnings = [](const std::string& body) {
-    const std::string source = R"js(import { Queue, design } from "netsplit/parts";
-export const scenario = design({ queue: Queue });
-export const handle = (queue, receipt) => )js";
-    return make_session(setup_of(source + body)).value()->warnings();
-  };
-  CHECK(warnings("queue.delete(receipt);").empty());
-  REQUIRE(warnings("null;").size() == 1);
-  CHECK(
-      warnings("null;")[0].starts_with("line 1, column 10: nothing deletes the queue's messages"));
-}
-
 TEST_CASE("imports: a bundle contains each file once, and errors name the file") {
   const std::map<std::string, std::string> files{
       {"lib/a.js",
@@ -255,7 +242,7 @@ TEST_CASE("imports: a bundle contains each file once, and errors name the file")
   CHECK(bundled_files(bundle("").value()).size() == 2);
   CHECK(outcome_of_source(bundle("").value()) == "2");
   CHECK(outcome_of_source(bundle("{ at: '1s', request: 'go', node: 'a' }").value())
-            .ends_with("there is no oops (lib/a.js:5)"));
+            .ends_with("lib/a.js:5: there is no oops (line 11, column 10 of the bundle)"));
 }
 
 TEST_CASE("imports: the interpreter reads no file, and names what is missing") {

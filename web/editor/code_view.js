@@ -62,7 +62,7 @@ export function rewrite(view, text) {
  * @param {string} sentence
  */
 export function fault_in(state, sentence) {
-  const [place = '', number, column = '0'] = sentence.match(/ \(line (\d+), column (\d+)\)$/) ??
+  const [place = '', number, column = '0'] = sentence.match(/ \(line (\d+), column (\d+)(?: of the bundle)?\)$/) ??
     sentence.match(/^.*?line (\d+)(?:, column (\d+))?: /) ?? [];
   const message = sentence.replace(place, '').replace(/^(code|run): /, '');
   if (!place) return { message };

@@ -74,27 +74,29 @@ PackedTree* disk_in(PackedTree& state) {
              : &state.parts[static_cast<std::size_t>(name - state.names.begin())];
 }
 
-// The request counters of ctx.call() (see prelude.js) must survive every kind of crash. Otherwise a
-// later call would reuse a number, and could accept the response to an earlier call.
-void keep_call_numbers(const PackedTree& before, Node& node) {
-  const auto name = std::find(before.names.begin(), before.names.end(), "_#numbers");
-  if (name == before.names.end()) return;
-  auto after = packed_tree(node.content.bytes);
-  NETSPLIT_ASSERT(after.has_value());
-  const auto place = static_cast<std::size_t>(
-      std::find(after->names.begin(), after->names.end(), *name) - after->names.begin());
-  if (place == after->names.size()) {
-    after->names.push_back(*name);
-    after->parts.emplace_back();
+// The counters of ctx.call() and ctx.uniqueId() (see prelude.js) must survive every kind of crash.
+// Otherwise an id would repeat, and a later call could accept the response to an earlier call.
+void keep_counters(const PackedTree& before, Node& node) {
+  for (const std::string_view counter : {"_#ids", "_#numbers"}) {
+    const auto name = std::find(before.names.begin(), before.names.end(), counter);
+    if (name == before.names.end()) continue;
+    auto after = packed_tree(node.content.bytes);
+    NETSPLIT_ASSERT(after.has_value());
+    const auto place = static_cast<std::size_t>(
+        std::find(after->names.begin(), after->names.end(), *name) - after->names.begin());
+    if (place == after->names.size()) {
+      after->names.push_back(*name);
+      after->parts.emplace_back();
+    }
+    after->parts[place] = before.parts[static_cast<std::size_t>(name - before.names.begin())];
+    node.content = packed_of(*std::move(after));
   }
-  after->parts[place] = before.parts[static_cast<std::size_t>(name - before.names.begin())];
-  node.content = packed_of(*std::move(after));
 }
 
 void keep_through_disk_fault(const void* before, void* after) {
   const auto tree = packed_tree(static_cast<const Node*>(before)->content.bytes);
   NETSPLIT_ASSERT(tree.has_value());
-  keep_call_numbers(*tree, *static_cast<Node*>(after));
+  keep_counters(*tree, *static_cast<Node*>(after));
 }
 
 // All but `disk` is again what the role begins with.
@@ -110,7 +112,7 @@ void forget_memory(const WorldTypes& types, void* state) {
     *place = std::move(*kept);
     node.content = packed_of(*std::move(after));
   }
-  keep_call_numbers(*before, node);
+  keep_counters(*before, node);
 }
 
 ReadInterpreter read_interpreter = nullptr;
@@ -267,8 +269,10 @@ Verdict Script::judge(std::size_t property, const RunView& view) const {
 
 std::string in_words(const Fault& fault) {
   if (fault.line == 0) return fault.text;
-  return "line " + std::to_string(fault.line) +
-         (fault.column > 0 ? ", column " + std::to_string(fault.column) : "") + ": " + fault.text;
+  const std::string place = "line " + std::to_string(fault.line) +
+                            (fault.column > 0 ? ", column " + std::to_string(fault.column) : "");
+  if (fault.in_file.empty()) return place + ": " + fault.text;
+  return fault.in_file + ": " + fault.text + " (" + place + " of the bundle)";
 }
 
 }  // namespace netsplit::script

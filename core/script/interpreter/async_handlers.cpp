@@ -108,8 +108,10 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   if (runtime_.failed()) return false;
   dispatch_ = machine_.field(runtime_.get(), "dispatch");
   wake_ = machine_.field(runtime_.get(), "wake");
+  warn_unhandled_ = machine_.field(runtime_.get(), "warn_unhandled");
   failure_class_ = machine_.field(runtime_.get(), "Failure");
-  connect_ = run_runtime_file(machine_, named_nodes_text(), "named_nodes.js", given);
+  std::array with_runtime{given[0], given[1], given[2], given[3], runtime_.get()};
+  connect_ = run_runtime_file(machine_, named_nodes_text(), "named_nodes.js", with_runtime);
   return !connect_.failed();
 }
 
@@ -126,6 +128,7 @@ bool AsyncHandlers::number_heap() {
                              machine_.world_object.get(), machine_.parameters_guard.get()};
   for (const Role& role : machine_.roles) roots.push_back(role.constructor.get());
   machine_.values().add_prototypes_to(roots);
+  roots.push_back(machine_.values().constants().all());
   heap_ = quickjs_number_heap(machine_.context(), roots.data(), static_cast<int>(roots.size()),
                               script_file_name);
   return heap_ != nullptr;
@@ -181,7 +184,9 @@ bool AsyncHandlers::run_jobs() {
       return false;
     }
     if (ran > 0) continue;
+    machine_.is_testing_condition = true;
     const Owned woke = machine_.own(JS_Call(context, wake_.get(), JS_UNDEFINED, 0, nullptr));
+    machine_.is_testing_condition = false;
     if (woke.failed()) return false;
     if (JS_ToBool(context, woke.get()) == 0) return true;
   }
@@ -198,9 +203,12 @@ bool AsyncHandlers::run(JSValueConst handler, std::span<const JSValueConst> give
   // A Failure that nobody catches only ends its function, like a failed background job.
   for (std::size_t i = 0; i < rejections_.size(); ++i) {
     Owned reason = std::move(rejections_[i].reason);
-    if (JS_IsInstanceOf(context, reason.get(), failure_class_.get()) == 1) continue;
-    JS_Throw(context, reason.release());
-    return false;
+    if (JS_IsInstanceOf(context, reason.get(), failure_class_.get()) != 1) {
+      JS_Throw(context, reason.release());
+      return false;
+    }
+    JSValueConst failure = reason.get();
+    if (machine_.call(warn_unhandled_.get(), JS_UNDEFINED, 1, &failure).failed()) return false;
   }
   return true;
 }

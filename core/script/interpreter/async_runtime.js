@@ -12,6 +12,11 @@
  * @property {Fields} [ticket]  of a call or a sleep
  * @property {() => unknown} [condition]  of ctx.until()
  */
+/**
+ * @typedef {object} Runtime  what named_nodes.js uses of this file
+ * @property {{latency_us: number}} network
+ * @property {(what: string, time: unknown) => void} check_unit
+ */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
   /** @type {Context} */ ctx) {
   "use strict";
@@ -38,16 +43,38 @@
 
   // It is no real Error, whose stack trace would make equal states differ.
   class Failure {
-    /** @param {string} code */
-    constructor(code, { unknown = false } = {}) {
+    /**
+     * @param {string} code
+     * @param {{ unknown?: boolean, cause?: unknown }} options
+     */
+    constructor(code, { unknown = false, cause } = {}) {
       if (typeof code !== "string") say('a Failure needs a code: new Failure("sold out")');
       this.code = code;
       this.unknown = unknown;
+      if (cause !== undefined) define(this, "cause", cause);
     }
     get name() { return "Failure"; }
+    set name(name) { define(this, "name", name); }
     get message() { return this.code; }
+    set message(message) { define(this, "message", message); }
   }
+  /** @type {(failure: Failure, name: string, value: unknown) => Failure} */
+  const define = (failure, name, value) =>
+    Object.defineProperty(failure, name, { value, writable: true, configurable: true });
   Object.setPrototypeOf(Failure.prototype, Error.prototype);
+
+  // As in JSON, an undefined field is omitted, and an undefined element becomes null.
+  /** @type {typeof withoutUndefined} */
+  const without_undefined = (value) => {
+    if (Array.isArray(value)) return Array.from(value, (part) => without_undefined(part) ?? null);
+    if (!is_record(value)) return value;
+    return Object.fromEntries(
+      defined_entries(value).map(([name, part]) => [name, without_undefined(part)]));
+  };
+  /** @param {Fields} record */
+  const defined_entries = (record) =>
+    Object.entries(record).filter(([, value]) => value !== undefined);
+
   Object.defineProperties(globalThis, {
     Promise: { value: Promise },
     Failure: { value: Failure },
@@ -57,6 +84,7 @@
     noteMistake: { value: note_mistake },
     noteSchema: { value: prelude.note_schema },
     watchedRow: { value: prelude.watched_row },
+    withoutUndefined: { value: without_undefined },
   });
 
   // A promise has no other members than its own, so reading one means that an await is missing.
@@ -90,17 +118,38 @@
   const timeout_fields = ({ request, to, "_#slot": slot }) =>
     ({ request, to, "_#slot": slot, "_#wait": ending.timer });
 
-  /** @param {Fields} record */
-  const without_undefined = (record) =>
-    Object.fromEntries(Object.entries(record).filter(([, value]) => value !== undefined));
+  // The scenario's shortest latency, which named_nodes.js sets. It is used only for warnings.
+  const network = { latency_us: 0 };
+
+  // JavaScript counts in milliseconds, so a very small number is probably meant as milliseconds.
+  /** @type {(what: string, time: unknown) => void} */
+  const check_unit = (what, time) => {
+    if (typeof time !== "number" || !(time > 0 && time < network.latency_us) || time % 10 !== 0)
+      return;
+    native.note(`${what} is shorter than the network's latency, because a number means ` +
+      'microseconds: write a unit, as in "500ms" or "5s"');
+  };
+
+  /** @type {(to: unknown, timeout: Duration | Duration[]) => void} */
+  const check_timeout = (to, timeout) => {
+    const timeout_us = native.microseconds(Array.isArray(timeout) ? timeout[1] : timeout);
+    if (timeout_us >= 2 * network.latency_us || to === ctx.self) return;
+    const advice = typeof timeout === "number"
+      ? ' and a number means microseconds: write a unit, as in "5s"' : ": raise its timeout";
+    native.note("this call always times out, because a round trip takes " +
+      `${2 * network.latency_us / 1000} ms${advice}`);
+  };
 
   /** @type {(to: any, message: string, fields: any, options?: object) => Promise<any>} */
   const call = (to, message, fields, options) => {
     const { timeout = default_timeout } = checked_options("an awaited call", options, ["timeout"]);
     if (Array.isArray(to))
       say("an awaited call has one receiver: use Promise.all(nodes.map(…)) to call several");
-    const request = payload(message, is_record(fields) ? without_undefined(fields) : fields,
+    const request = payload(message,
+      is_record(fields) ? Object.fromEntries(defined_entries(fields)) : fields,
       'await ctx.call(to, "Get", { key })');
+    check_timeout(to, timeout);
+    if ("ttl" in request) check_unit("the ttl", request.ttl);
     const numbers = call_tables()["_#numbers"];
     const number = (numbers.get(to) ?? 0) + 1;
     const slot = free_slot(to);
@@ -143,6 +192,8 @@
     if (index < 0) return native.observeCall(observed.late, callee, number);
     const [{ ticket = {}, resolve, reject }] = waits().splice(index, 1);
     if (!reject) return resolve();
+    if (kind === ending.timer || kind === ending.failure)
+      native.frame().failed_call = ticket.request;
     if (kind === ending.timer) {
       native.observeCall(observed.timed_out, ticket.to, ticket["_#call"]);
       return reject(new Failure("timeout", { unknown: true }));
@@ -158,11 +209,20 @@
   /** @param {Failure} failure */
   const is_unknown = (failure) => failure.unknown;
 
+  // Returns a copy if it must change the failure, which may be a constant.
+  /** @param {Failure} failure */
+  const as_unknown = (failure) => failure.unknown ? failure
+    : Object.create(Object.getPrototypeOf(failure), {
+      ...Object.getOwnPropertyDescriptors(failure),
+      unknown: { value: true, enumerable: true, writable: true },
+    });
+
   /** @type {Context["retry"]} */
   const retry = async (attempt, options) => {
     const { attempts = 3, backoff = "500ms", when = is_unknown } =
       checked_options("ctx.retry", options, ["attempts", "backoff", "when"]);
     if (typeof attempt !== "function") say("ctx.retry needs a function: () => cache.get(key)");
+    check_unit("the backoff", backoff);
     // An earlier attempt may still take effect, whatever a later attempt reports.
     let unknown = false;
     for (let left = attempts, factor = 1; ; --left) {
@@ -171,7 +231,7 @@
       } catch (error) {
         if (!(error instanceof Failure)) throw error;
         unknown ||= error.unknown;
-        if (!(left > 1) || !when(error)) throw new Failure(error.code, { unknown });
+        if (!(left > 1) || !when(error)) throw unknown ? as_unknown(error) : error;
       }
       await sleep(factor * native.microseconds(backoff));
       factor = Math.min(2 * factor, backoff_factor_max);
@@ -197,6 +257,39 @@
     });
   };
 
+  /** @param {unknown} error */
+  const ignore_failure = (error) => {
+    if (!(error instanceof Failure)) throw error;
+  };
+
+  // This is a function of its own, so that a past failure is not saved with the loop below.
+  /** @param {() => unknown} task */
+  const run_task = async (task) => {
+    try {
+      await task();
+    } catch (error) {
+      ignore_failure(error);
+    }
+  };
+
+  /** @type {(interval: Duration | [Duration, Duration], task: () => unknown) => Promise<never>} */
+  const repeat = async (interval, task) => {
+    for (;;) {
+      await sleep(interval);
+      await run_task(task);
+    }
+  };
+
+  /** @type {Context["every"]} */
+  const every = (interval, task) => {
+    if (typeof task !== "function")
+      say('ctx.every needs an interval and a function: ctx.every("1s", () => this.poll(ctx))');
+    if (native.microseconds(Array.isArray(interval) ? interval[0] : interval) === 0)
+      say('ctx.every needs an interval above zero, such as "1s"');
+    check_unit("the interval", interval);
+    repeat(interval, task);
+  };
+
   // --- Running a handler ------------------------------------------------------------------------
   /** @type {(ticket: Fields, message: string, fields: object, kind: number) => void} */
   const respond = ({ "_#route": [caller, callee], "_#call": number, awaited }, message, fields,
@@ -210,7 +303,7 @@
   const reply = (ticket, value) => {
     if (value === undefined) return respond(ticket, "Reply", {}, ending.nothing);
     if (!is_record(value) || "call" in value)
-      return respond(ticket, "Reply", { value }, ending.value);
+      return respond(ticket, "Reply", { value: without_undefined(value) }, ending.value);
     respond(ticket, "Reply", without_undefined(value), ending.record);
   };
 
@@ -218,7 +311,22 @@
   const fail = (ticket, error) => {
     if (!(error instanceof Failure)) throw error;
     const { code, unknown } = error;
-    if (ticket) respond(ticket, "Failure", unknown ? { code, unknown } : { code }, ending.failure);
+    if (!ticket) return;
+    const lost = Object.keys(error).filter((name) => name !== "code" && name !== "unknown");
+    if (lost.length > 0) {
+      native.note(`the caller receives only the code of a Failure, and not its ${lost[0]}: ` +
+        "put that into the code, or return it in a reply");
+    }
+    respond(ticket, "Failure", unknown ? { code, unknown } : { code }, ending.failure);
+  };
+
+  /** @param {Failure} failure */
+  const warn_unhandled = (failure) => {
+    const { self, failed_call } = native.frame();
+    const what = failed_call ? `a failure of its call ${failed_call}`
+      : `Failure("${failure.code}")`;
+    native.note(`${self.constructor.name} does not handle ${what}. That would end a Node.js ` +
+      "process, but here it ends only the function: use try and await, or .catch()");
   };
 
   /** @type {(ticket: Fields, result: Promise<unknown>) => Promise<void>} */
@@ -252,12 +360,16 @@
     // The options of a part's methods are optional fields, which deserve no warning.
     if ("connect" in self.constructor) Object.setPrototypeOf(content, Object.prototype);
     const ticket = take_ticket(content, handler);
+    // A server or consumer library catches the failures of the handlers that it calls.
+    const is_message = given.length > 2;
     try {
       const is_for_handler = !ticket || prelude.receive(ticket["_#route"][0], content);
       const result = is_for_handler ? handler.apply(self, given) : undefined;
       if (ticket) (result instanceof Promise ? reply_later : reply)(ticket, result);
+      else if (is_message && result instanceof Promise) result.catch(ignore_failure);
     } catch (error) {
       fail(ticket, error);
+      if (!is_message) warn_unhandled(/** @type {Failure} */ (error));
     }
   };
 
@@ -266,8 +378,13 @@
   const either_call = (to, message, fields, options) => is_record(options) && "onTimeout" in options
     ? call_with_callbacks(to, message, fields, /** @type {CallOptions} */ (options))
     : call(to, message, fields, options);
-  for (const [name, value] of Object.entries({ call: either_call, sleep, until, retry, quorum }))
-    Object.defineProperty(ctx, name, { value });
+  /** @type {Context["sleep"]} */
+  const checked_sleep = (time) => {
+    check_unit("the sleep", time);
+    return sleep(time);
+  };
+  const methods = { call: either_call, sleep: checked_sleep, until, every, retry, quorum };
+  for (const [name, value] of Object.entries(methods)) Object.defineProperty(ctx, name, { value });
 
-  return { dispatch, wake, Failure };
+  return { dispatch, wake, warn_unhandled, Failure, network, check_unit };
 })

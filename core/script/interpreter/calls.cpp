@@ -27,6 +27,8 @@ void HandlerCalls::add_natives(Machine& machine, JSValueConst native) {
   machine.response_marker = machine.names().atom("_#callee");
   machine.timeout_marker = machine.names().atom("_#slot");
   machine.wait_marker = machine.names().atom("_#wait");
+  machine.call_numbers_field = machine.names().atom("_#numbers");
+  machine.id_count_field = machine.names().atom("_#ids");
   machine.add_function(native, "frame", 0,
                        [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
                          HandlerCalls* calls = Machine::of(context).calls;
@@ -60,7 +62,9 @@ Owned HandlerCalls::end_call() {
 }
 
 Owned HandlerCalls::state() {
-  if (!frame_.exists()) return machine_.own(JS_DupValue(machine_.context(), self_));
+  const auto has = [&](JSAtom name) { return !JS_IsUndefined(quickjs_own(self_, name)); };
+  if (!frame_.exists() && !has(machine_.call_numbers_field) && !has(machine_.id_count_field))
+    return machine_.own(JS_DupValue(machine_.context(), self_));
   return machine_.call(machine_.state_with_calls.get(), JS_UNDEFINED, 0, nullptr);
 }
 

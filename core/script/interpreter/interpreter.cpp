@@ -92,7 +92,10 @@ class Call {
     machine.around = &around;
     machine.*use = &around;
   }
-  ~Call() { machine_.around = machine_.handler = machine_.view = nullptr; }
+  ~Call() {
+    machine_.around = machine_.handler = machine_.view = nullptr;
+    machine_.running_role = nullptr;
+  }
   Call(const Call&) = delete;
 
  private:
@@ -120,8 +123,10 @@ class QuickjsInterpreter final : public Interpreter {
 
 std::string with_line(const Fault& fault) {
   if (fault.line == 0) return fault.text;
-  return fault.text + " (line " + std::to_string(fault.line) + ", column " +
-         std::to_string(fault.column) + ")";
+  const std::string place =
+      " (line " + std::to_string(fault.line) + ", column " + std::to_string(fault.column);
+  if (fault.in_file.empty()) return fault.text + place + ")";
+  return fault.in_file + ": " + fault.text + place + " of the bundle)";
 }
 
 // `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
@@ -177,6 +182,8 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   const Role& role = machine.roles.at(node.kind);
   const Owned* handler = handler_of(role, happening);
   const Call call(machine, around, &Machine::handler);
+  machine.running_role = &role;
+  machine.mistakes.note_event(role, happening);
   AsyncHandlers* const async = machine.async_handlers.get();
   if (handler == nullptr && (async == nullptr || !AsyncHandlers::may_end_wait(happening))) {
     machine.mistakes.note_unhandled(role, happening);
@@ -229,14 +236,12 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
       function = JS_UNDEFINED;  // the await is to blame
       return false;
     }
-    std::vector<PackedValues::Alias> aliases;
-    if (!machine.values().write_state(saved.get(), Place{nullptr, role.name, -1}, state, aliases))
-      return false;
-    const auto alias = std::find_if(aliases.begin(), aliases.end(), [&](const auto& one) {
-      return machine.mistakes.may_change(one.object);
-    });
-    if (alias != aliases.end() && machine.is_own_function(role.constructor.get()))
-      machine.mistakes.note_alias(function, alias->first, alias->second);
+    const Place place{nullptr, role.name, -1};
+    if (!role.is_own) return machine.values().write_group(saved.get(), place, state);
+    PackedValues::StateNotes notes;
+    if (!machine.values().write_state(saved.get(), true, place, state, notes)) return false;
+    machine.mistakes.note_saved_state(role, function, notes);
+    machine.mistakes.note_deleted_fields(role, self.get());
     return true;
   }();
   machine.handler = nullptr;

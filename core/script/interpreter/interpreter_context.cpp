@@ -193,8 +193,14 @@ JSValue sync_disk(JSContext* context, JSValueConst, int, JSValueConst*, int) {
 }
 
 JSValue clock(JSContext* context, JSValueConst, int, JSValueConst*, int is_wall) {
-  Surroundings* handler = handler_of(Machine::of(context));
+  Machine& machine = Machine::of(context);
+  Surroundings* handler = handler_of(machine);
   if (handler == nullptr) return JS_EXCEPTION;
+  if (machine.is_testing_condition) {
+    machine.mistakes.note(
+        "the passing of time does not wake ctx.until, which tests its condition only after a "
+        "handler: use ctx.sleep, or Promise.race([ctx.until(…), ctx.sleep(…)])");
+  }
   return JS_NewInt64(context, is_wall != 0 ? handler->wall_clock() : handler->monotonic());
 }
 

@@ -9,6 +9,7 @@
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
 #include "core/script/interpreter/design_reader.h"
+#include "core/script/interpreter/foreign_code.h"
 #include "core/script/interpreter/modules.h"
 
 namespace netsplit::script {
@@ -75,8 +76,11 @@ int Machine::interrupt(JSRuntime*, void* machine) {
 
 std::optional<Fault> Machine::load() {
   JS_UpdateStackTop(engine_.runtime);
+  quickjs_take_unsupported_power();  // that of an earlier script
   if (auto fault = run_prelude_text()) return fault;
-  return run_script();
+  std::optional<Fault> fault = run_script();
+  if (fault) fault = with_likely_cause(source_, *std::move(fault));
+  return fault;
 }
 
 std::optional<Fault> Machine::run_prelude_text() {
@@ -103,6 +107,10 @@ std::optional<Fault> Machine::run_prelude_text() {
   add_function(native.get(), "isProxy", 1,
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                  return JS_NewBool(context, quickjs_kind(given[0]) == QUICKJS_PROXY);
+               });
+  add_function(native.get(), "isCounted", 1,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 return JS_NewBool(context, PackedValues::number_of(given[0]) != nullptr);
                });
   add_function(native.get(), "condition", 1, condition_of);
   add_function(native.get(), "print", 2,
@@ -180,6 +188,7 @@ std::optional<Fault> Machine::run_script() {
   if (JS_HasException(context_)) return at_import(*this, fault());
   if (JS_PromiseState(context_, done.get()) == JS_PROMISE_PENDING) return source_.top_level_await();
   const Owned exports = own(JS_GetModuleNamespace(context_, definition));
+  if (!end_call(true) || !values_.constants().collect()) return fault();
   if (async_handlers && !async_handlers->connect_nodes(exports.get())) return fault();
   if (auto refused = declare(*this, exports.get())) return refused;
   mistakes.find_in_declaration();
@@ -198,14 +207,21 @@ void Machine::begin_call() {
 }
 
 bool Machine::end_call(bool succeeded) {
-  const bool changed =
-      variables_ != nullptr && quickjs_restore_variables(context_, variables_) != 0;
-  if (changed && succeeded) {
-    throw_text(context_,
-               "this changes a global variable, which is not saved between handlers: "
-               "keep state in a role's fields");
+  const QuickjsChange change =
+      is_loaded() ? quickjs_restore_variables(context_, variables_) : QUICKJS_UNCHANGED;
+  if (quickjs_take_unsupported_power() != 0 && succeeded) {
+    mistakes.note(
+        "a power is NaN here unless its exponent is 0.5 or an integer up to 4096, because other "
+        "powers differ between machines: use an integer exponent");
   }
-  return succeeded && !changed;
+  if (!succeeded || change == QUICKJS_UNCHANGED) return succeeded;
+  throw_text(context_,
+             change == QUICKJS_REGEXP_CHANGED
+                 ? "a global regular expression would keep its lastIndex for the next handler: "
+                   "remove its flag g, or create it in the handler"
+                 : "this changes a global variable, which is not saved between handlers: "
+                   "keep state in a role's fields");
+  return false;
 }
 
 bool Machine::is_interrupted() const { return interrupts_ > interrupts_max; }
@@ -238,6 +254,10 @@ Fault Machine::fault(JSValueConst blamed) {
     if (fault.text != "out of memory") find_place(text(field(thrown.get(), "stack").get()), fault);
     const Owned said = field(thrown.get(), "word");
     if (said.exists()) word = text(said.get());
+    // The runtime's own errors have a word, and those of the language have other names.
+    if (async_handlers && running_role != nullptr && !said.exists() &&
+        !is_built_in_error_name(text(field(thrown.get(), "name").get())))
+      fault.text += " (nothing catches this error; to refuse a request, throw new Failure(code))";
   } else {
     // QuickJS throws null where it has no memory for an error.
     fault.text = JS_IsNull(thrown.get()) ? "out of memory" : text(thrown.get());
@@ -256,6 +276,7 @@ Fault Machine::fault(JSValueConst blamed) {
     if (JS_IsFunction(context_, blamed) != 0 && is_own_function(blamed)) {
       JS_ToInt32(context_, &fault.line, field(blamed, "lineNumber").get());
       JS_ToInt32(context_, &fault.column, field(blamed, "columnNumber").get());
+      fault.in_file = source_.place_in_file(fault.line);
     }
   }
   return fault;
@@ -289,6 +310,8 @@ std::string Machine::improved(std::string message, std::size_t offset) const {
                                       "Math",  "Map",   "Set",      "equal", "hash"};
     if (source_.has_import() && is_part_name(name))
       return "there is no " + name + ": import it from \"netsplit/parts\"";
+    if (const std::string_view advice = replacement_for_global(name); !advice.empty())
+      return "there is no " + name + ": " + std::string(advice);
     for (const std::string_view one : source_.declared()) names.emplace_back(one);
     const std::string meant = nearest_name(name, names);
     return "there is no " + name + (meant.empty() ? "" : ": did you mean " + meant + "?");

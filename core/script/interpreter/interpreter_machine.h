@@ -60,8 +60,9 @@ struct Role {
   std::string name;
   Owned constructor;
   Owned prototype;
-  Owned view;         // the prototype of what properties see
-  std::string state;  // what it begins with, packed
+  bool is_own = false;  // it is declared by the script, and is no part
+  Owned view;           // the prototype of what properties see
+  std::string state;    // what it begins with, packed
   struct Field {
     JSAtom name;
     std::string bytes;
@@ -105,6 +106,7 @@ class Machine {
 
   // Runs the prelude and the script, and reads what it declares.
   std::optional<Fault> load();
+  bool is_loaded() const { return variables_ != nullptr; }
 
   // Calls a function of the script, with steps and memory of its own.
   Owned call(JSValueConst function, JSValueConst self, int count, JSValueConst* arguments);
@@ -160,7 +162,9 @@ class Machine {
   Owned state_with_calls;
   JSAtom response_marker = JS_ATOM_NULL;  // the hidden fields of the events that end a call
   JSAtom timeout_marker = JS_ATOM_NULL;
-  JSAtom wait_marker = JS_ATOM_NULL;  // of the events that end an await instead
+  JSAtom wait_marker = JS_ATOM_NULL;         // of the events that end an await instead
+  JSAtom call_numbers_field = JS_ATOM_NULL;  // hidden fields of a node
+  JSAtom id_count_field = JS_ATOM_NULL;
 
   Owned context_object;  // `ctx`
   Owned world_object;    // `world`
@@ -188,8 +192,10 @@ class Machine {
   Surroundings* handler = nullptr;
   Surroundings* view = nullptr;
   HandlerCalls* calls = nullptr;
-  std::int32_t asked = 0;            // sends and timers of this call
-  std::string_view known_operation;  // the last name found to be one of the shared object's
+  const Role* running_role = nullptr;
+  bool is_testing_condition = false;  // of ctx.until
+  std::int32_t asked = 0;             // sends and timers of this call
+  std::string_view known_operation;   // the last name found to be one of the shared object's
 
   // The property that is being evaluated, and its use of helpers such as atMostOnce.
   struct Judged {
@@ -200,9 +206,9 @@ class Machine {
   Judged judged;
 
   Mistakes mistakes{*this};
-  bool mentions_author = false;      // the source may read who established a fact, or when
-  bool read_untracked = false;  // this call has read a value that a model checker does not have
-  bool may_rank_times = false;  // in a model checker, the times of operations are ranks
+  bool mentions_author = false;  // the source may read who established a fact, or when
+  bool read_untracked = false;   // this call has read a value that a model checker does not have
+  bool may_rank_times = false;   // in a model checker, the times of operations are ranks
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

@@ -49,8 +49,15 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
   JSContext* context = machine.context();
   const Owned made = machine.own(JS_CallConstructor(context, role.constructor.get(), 0, nullptr));
   if (made.failed()) return machine.fault(role.constructor.get());
-  if (!machine.values().write_group(made.get(), Place{nullptr, role.name, -1}, role.state))
-    return at_field(machine, role);
+  PackedValues::StateNotes notes;
+  const auto write = [&](JSValueConst value, bool is_whole, std::string& bytes) {
+    const Place place{nullptr, role.name, -1};
+    if (role.is_own) return machine.values().write_state(value, is_whole, place, bytes, notes);
+    return is_whole ? machine.values().write_group(value, place, bytes)
+                    : machine.values().write(value, place, bytes);
+  };
+  if (!write(made.get(), true, role.state)) return at_field(machine, role);
+  machine.mistakes.note_saved_state(role, role.constructor.get(), notes);
   const auto visit = [](void* to, JSAtom name, JSValueConst) {
     static_cast<Role*>(to)->fields.push_back({name, {}, false});
     return 0;
@@ -67,7 +74,7 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
       return at_member(machine, role, name.text, "names that begin with _# are reserved");
     field.name = name.atom;
     field.is_disk = name.text == "disk";
-    if (!machine.values().write(quickjs_own(made.get(), field.name), {}, field.bytes))
+    if (!write(quickjs_own(made.get(), field.name), false, field.bytes))
       return at_field(machine, role);
   }
   return std::nullopt;
@@ -225,6 +232,7 @@ std::optional<Fault> declare_role(Machine& machine, std::string name, Owned cons
   role.name = std::move(name);
   role.constructor = std::move(constructor);
   role.prototype = machine.field(role.constructor.get(), "prototype");
+  role.is_own = machine.is_own_function(role.constructor.get());
   Declaration::Role declared{role.name, {}, {}};
   if (auto fault = read_shape(machine, role, declared.shape)) return fault;
   if (auto fault = read_state(machine, role)) return fault;
@@ -233,10 +241,9 @@ std::optional<Fault> declare_role(Machine& machine, std::string name, Owned cons
   if (auto fault = read_requests(machine, role, index)) return fault;
   if (auto fault = read_timers(machine, role)) return fault;
   read_methods(machine, role);
-  const Owned text = machine.own(machine.text_value(role.name));
-  JSValueConst given[] = {role.constructor.get(), text.get()};
+  JSValueConst given[] = {role.constructor.get()};
   const Owned guarded =
-      machine.own(JS_Call(context, machine.guard_role.get(), JS_UNDEFINED, 2, given));
+      machine.own(JS_Call(context, machine.guard_role.get(), JS_UNDEFINED, 1, given));
   role.view = machine.own(JS_Call(context, machine.view_of.get(), JS_UNDEFINED, 1, given));
   if (guarded.failed() || role.view.failed()) return machine.fault();
   machine.declaration.roles.push_back(std::move(declared));

@@ -21,9 +21,33 @@ bool returns_iterator(Machine& machine, JSValueConst function) {
          machine.text(machine.field(maker.get(), "name").get()).ends_with("GeneratorFunction");
 }
 
+const char* extras_warning(QuickjsExtras extra) {
+  switch (extra) {
+    case QUICKJS_SUBCLASS:
+      return " loses its subclass when it is saved: use a plain Array, Map or Set, and functions";
+    case QUICKJS_NO_PROTOTYPE:
+      return " has no prototype, but gets Object.prototype when it is saved: use a Map";
+    case QUICKJS_FROZEN:
+      return " is frozen or sealed, but can be changed after it is saved: store it unfrozen, or "
+             "make it a top-level constant";
+    default:
+      return " has an extra or non-enumerable property, which is not saved: use a separate field";
+  }
+}
+
 }  // namespace
 
 void Mistakes::add_natives(JSValueConst native) {
+  quickjs_watch_comparisons(machine_.context(),
+                            [](JSContext* context, JSValueConst a, JSValueConst b) {
+                              Machine::of(context).mistakes.note_equal_contents(a, b);
+                            });
+  machine_.add_function(native, "note", 1,
+                        [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                          Machine& machine = Machine::of(context);
+                          machine.mistakes.note(machine.text(given[0]));
+                          return JS_UNDEFINED;
+                        });
   machine_.add_function(
       native, "missingField", 2,
       [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
@@ -78,11 +102,34 @@ bool Mistakes::is_new(std::string key) {
   return is_heard && seen_.size() < seen_keys_max && seen_.insert(std::move(key)).second;
 }
 
+void Mistakes::warn_once(const Fault& warning) {
+  std::vector<Fault>& declared = machine_.declaration.warnings;
+  if (machine_.is_loaded()) {
+    if (is_new(std::to_string(warning.line) + warning.text)) machine_.around->warn(warning);
+  } else if (declared.size() < seen_keys_max &&
+             std::count(declared.begin(), declared.end(), warning) == 0) {
+    declared.push_back(warning);
+  }
+}
+
+void Mistakes::note(const std::string& text) {
+  int column = 0;
+  const int line = quickjs_calling_line(machine_.context(), script_file_name, &column);
+  const Role* role = machine_.running_role;
+  if (line == 0 && role != nullptr && !role->is_own) return;
+  if (machine_.is_loaded() && !is_new("note " + std::to_string(line) + text)) return;
+  const SourceText& source = machine_.source();
+  if (line > 0)
+    return warn_once(source.fault_at(source.word_at(source.offset_of(line, column), {}), text));
+  warn_once(role != nullptr ? source.fault_at_member(role->name, {}, text) : Fault{0, 0, text});
+}
+
 Fault Mistakes::at_function(JSValueConst function, std::string text) const {
   Fault warning{0, 0, std::move(text)};
   if (JS_IsFunction(machine_.context(), function) == 0) return warning;
   JS_ToInt32(machine_.context(), &warning.line, machine_.field(function, "lineNumber").get());
   JS_ToInt32(machine_.context(), &warning.column, machine_.field(function, "columnNumber").get());
+  warning.in_file = machine_.source().place_in_file(warning.line);
   return warning;
 }
 
@@ -110,18 +157,26 @@ void Mistakes::find_in_declaration() {
     warnings.push_back(at_function(
         property.get(), "this property is a generator, so its body never runs: remove the *"));
   }
-  if (const SourceToken* queue = queue_without_delete(machine_.source())) {
-    warnings.push_back(machine_.source().fault_at(
-        queue->begin,
-        "nothing deletes the queue's messages, so it delivers them again and again: end the "
-        "handler with await queue.delete(receipt)"));
-  }
   for (const std::size_t offset : comparisons_with_seen_nodes(machine_.source())) {
     warnings.push_back(machine_.source().fault_at(
         offset,
         "this compares a field with a node's whole state, so the two never match: compare with "
         "its .node, as in world.first(Client).node"));
   }
+}
+
+void Mistakes::note_event(const Role& role, const Happening& happening) {
+  if (role.is_own || happening.kind != Happening::Kind::message || !is_new("sent " + role.name))
+    return;
+  const Owned options = machine_.field(role.constructor.get(), "options");
+  if (!options.exists() || !machine_.field(options.get(), "maxReceives").exists()) return;
+  const SourceTokens& tokens = machine_.source().tokens();
+  if (tokens.find("delete") != nullptr || tokens.find("maxReceives") != nullptr) return;
+  const SourceToken* queue = tokens.find("Queue");
+  warn_once(machine_.source().fault_at(
+      queue != nullptr ? queue->begin : 0,
+      "nothing deletes the queue's messages, so it delivers them again and again: end the "
+      "handler with await queue.delete(receipt)"));
 }
 
 void Mistakes::note_unhandled(const Role& role, const Happening& happening) {
@@ -150,13 +205,69 @@ bool Mistakes::may_change(JSValueConst object) {
          });
 }
 
-void Mistakes::note_alias(JSValueConst handler, const std::string& first,
-                          const std::string& second) {
-  std::string text = first + " and " + second +
-                     " are one object, but become two copies when this handler ends: store it "
-                     "once and keep its index or key, or copy it with { ...value }";
-  const Fault warning = at_function(handler, std::move(text));
-  if (is_new(std::to_string(warning.line) + warning.text)) machine_.around->warn(warning);
+void Mistakes::note_saved_state(const Role& role, JSValueConst function,
+                                const PackedValues::StateNotes& notes) {
+  for (const PackedValues::Loss& loss : notes.losses) note_loss(role, loss);
+  for (const PackedValues::Alias& alias : notes.aliases) {
+    const std::string places = alias.first + " and " + alias.second;
+    if (!may_change(alias.object)) {
+      unreported_alias_ = places;
+      continue;
+    }
+    return warn_once(at_function(
+        function, places +
+                      " are one object, but become two copies when this handler ends: store it "
+                      "once and keep its index or key, or copy it with { ...value }"));
+  }
+}
+
+void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
+  using Loss = PackedValues::Loss;
+  const std::string key = std::to_string(loss.kind) + std::to_string(loss.extra) + loss.path;
+  if (noted_losses_.size() >= seen_keys_max || !noted_losses_.insert(key).second) return;
+  const SourceText& source = machine_.source();
+  if (loss.kind == Loss::order) {
+    if (!order_uses_) order_uses_ = uses_of_order(source);
+    const auto use = order_uses_->find(loss.name);
+    if (use == order_uses_->end()) return;
+    return warn_once(source.fault_at(
+        use->second, "this depends on the order of " + loss.path +
+                         ", which is sorted when it is saved and forgets the order of insertion: "
+                         "keep the keys in an array, or sort them here"));
+  }
+  if (loss.kind == Loss::identity && !is_changed_by_method(source, loss.name)) return;
+  const std::string_view inside = std::string_view(loss.path).substr(role.name.size() + 1);
+  const std::string text =
+      loss.kind == Loss::extras
+          ? extras_warning(loss.extra)
+          : " holds a top-level constant, so changing it would change the constant in Node.js, but "
+            "here it changes a copy: store structuredClone(constant)";
+  warn_once(source.fault_at_member(role.name, inside.substr(0, inside.find_first_of(".[")),
+                                   loss.path + text));
+}
+
+void Mistakes::note_deleted_fields(const Role& role, JSValueConst self) {
+  for (const Role::Field& field : role.fields) {
+    if (!JS_IsUndefined(quickjs_own(self, field.name))) continue;
+    const std::string name = machine_.names().of(field.name).text;
+    warn_once(machine_.source().fault_at_member(
+        role.name, name,
+        role.name + "." + name + " is deleted, but gets its initial value again when the " +
+            "handler ends or awaits: set it to null"));
+  }
+}
+
+void Mistakes::note_equal_contents(JSValueConst a, JSValueConst b) {
+  const Constants& constants = machine_.values().constants();
+  const bool is_a_constant = constants.number_of(a).has_value();
+  if (is_a_constant != constants.number_of(b).has_value()) {
+    note(
+        "this compares a constant with a copy, and the two are never identical. Messages, timers "
+        "and saved arrays hold copies: use equal(a, b), or use strings as constants");
+  } else if (!is_a_constant && !unreported_alias_.empty()) {
+    note("this compares objects by identity, but " + unreported_alias_ +
+         " became two copies when they were saved: compare their ids, or use equal(a, b)");
+  }
 }
 
 void Mistakes::note_false_from(std::size_t property) {

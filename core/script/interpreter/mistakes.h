@@ -6,12 +6,14 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 
 #include "core/script/declaration.h"
+#include "core/script/interpreter/packed_values.h"
 #include "core/script/script_types.h"
 
 namespace netsplit::script {
@@ -28,10 +30,16 @@ class Mistakes {
   // Adds the mistakes that show without a run to the declaration.
   void find_in_declaration();
 
+  // Warns at the script's innermost running line, or else at the running role's class. The code of
+  // a part alone gets no warning.
+  void note(const std::string& text);
+  // Warns when a queue gets its first request, if the script cannot delete a message.
+  void note_event(const Role& role, const Happening& happening);
   void note_unhandled(const Role& role, const Happening& happening);
-  // False for a plain object none of whose fields the script ever changes: its copies stay equal.
-  bool may_change(JSValueConst object);
-  void note_alias(JSValueConst handler, const std::string& first, const std::string& second);
+  // `function` is the handler or constructor that has produced the state.
+  void note_saved_state(const Role& role, JSValueConst function,
+                        const PackedValues::StateNotes& notes);
+  void note_deleted_fields(const Role& role, JSValueConst self);
   void note_false_from(std::size_t property);
   void note_hidden_field(const std::string& message, const std::string& field);
   void note_print_outside_handler(std::string_view stack);
@@ -39,6 +47,12 @@ class Mistakes {
  private:
   // True only the first time, and only in a call whose warnings reach the engine.
   bool is_new(std::string key);
+  // Reports each warning once, also while the script is loading.
+  void warn_once(const Fault& warning);
+  // False for a plain object none of whose fields the script ever changes: its copies stay equal.
+  bool may_change(JSValueConst object);
+  void note_loss(const Role& role, const PackedValues::Loss& loss);
+  void note_equal_contents(JSValueConst a, JSValueConst b);
   void warn_at(JSValueConst function, std::string text);
   void warn_at_word(std::string_view stack, const std::string& word, std::string text);
   // Records that a database's table or column exists, or else that the script reads it. Returns the
@@ -52,6 +66,9 @@ class Mistakes {
   std::set<std::string, std::less<>> seen_;
   std::optional<std::set<std::string, std::less<>>> written_fields_;
   std::optional<std::set<std::string, std::less<>>> changed_fields_;
+  std::optional<std::map<std::string, std::size_t, std::less<>>> order_uses_;
+  std::set<std::string, std::less<>> noted_losses_;
+  std::string unreported_alias_;  // two places that have held the same unchanging object
 };
 
 }  // namespace netsplit::script

@@ -14,6 +14,7 @@ namespace netsplit::script {
 namespace {
 
 constexpr std::string_view parts_folder = "netsplit/parts/";
+constexpr std::string_view entry_module = "netsplit/entry";  // see core/run/script_bundle.cpp
 
 // The module of a bundled file is named "PATH@protocol.js", and keeps the bundle's line numbers.
 // Its errors are then located like those of the script itself.
@@ -26,6 +27,7 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
   if (name == "netsplit/parts")
     return js_strdup(context, (std::string(parts_folder) + "index.js").c_str());
   if (!from.ends_with(script_file_name)) return js_strdup(context, import_path(from, name).c_str());
+  if (name == entry_module) return js_strdup(context, script_file_name);
   const std::string quoted = "\"" + std::string(name) + "\"";
   if (!is_relative_import(name)) {
     throw_text(context, "cannot import " + quoted +

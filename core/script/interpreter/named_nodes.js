@@ -9,7 +9,7 @@
  * @property {boolean} shares_role  with another group
  */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
-  /** @type {Context} */ ctx, /** @type {World} */ world) {
+  /** @type {Context} */ ctx, /** @type {World} */ world, /** @type {Runtime} */ runtime) {
   "use strict";
 
   const { say, guard, node_entry, checked_options } = prelude;
@@ -107,9 +107,31 @@
     }
   };
 
+  // Zero if the scenario has no simple lower bound. The scenario's reader reports a bad value.
+  /** @param {any} scenario */
+  const shortest_latency_us = (scenario) => {
+    if (!scenario || scenario.links) return 0;
+    const latency = scenario.network?.latency ?? "10ms";
+    const base = latency.base ?? latency;
+    return /^\d+(us|ms|s)$/.test(base) && typeof base === "string" ? native.microseconds(base) : 0;
+  };
+
+  // An option of a part is a duration if its default is one.
+  /** @param {Group} group */
+  const check_units = ({ name, role }) => {
+    for (let base = role; "connect" in base; base = Object.getPrototypeOf(base)) {
+      for (const [option, value] of Object.entries(base.options ?? {})) {
+        if (typeof value === "string" && /^\d/.test(value))
+          runtime.check_unit(`the option ${option} of ${name}`, role.options[option]);
+      }
+    }
+  };
+
   /** @param {Record<string, any>} exports */
   return (exports) => {
     const groups = groups_of(exports.scenario);
+    runtime.network.latency_us = shortest_latency_us(exports.scenario);
+    groups.forEach(check_units);
     rename_namesakes(groups);
     add_parts(groups);
     const exported = Object.entries(exports)

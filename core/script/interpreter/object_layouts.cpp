@@ -47,7 +47,8 @@ JSValue ObjectLayouts::make(Layout& layout, const JSValue* values) {
   if (JS_IsUndefined(layout.model)) {
     const JSValue model = JS_NewObjectProto(context_, layout.prototype);
     const auto define = [&](JSAtom name) {
-      return JS_DefinePropertyValue(context_, model, name, JS_NULL, layout.flags) >= 0;
+      const int flags = flags_of_field(names_.of(name).text, layout.flags);
+      return JS_DefinePropertyValue(context_, model, name, JS_NULL, flags) >= 0;
     };
     if (JS_IsException(model) || !std::all_of(layout.names.begin(), layout.names.end(), define)) {
       JS_FreeValue(context_, model);

@@ -10,8 +10,17 @@
 #include <vector>
 
 #include "core/script/interpreter/interpreter_names.h"
+#include "core/script/script_types.h"
 
 namespace netsplit::script {
+
+// The fields that the runtime adds to a node's state are not enumerable.
+inline int flags_of_field(std::string_view name, int flags) {
+  const bool is_hidden = name == "_#numbers" || name == "_#pending" || name == "_#ids" ||
+                         name == "_#memories" || name == suspended_field ||
+                         name == awaited_lines_field;
+  return is_hidden ? flags & ~JS_PROP_ENUMERABLE : flags;
+}
 
 class ObjectLayouts {
  public:

@@ -12,6 +12,7 @@ namespace netsplit::script {
 namespace {
 
 constexpr std::size_t aliases_max = 16;
+constexpr std::size_t losses_max = 16;
 constexpr double whole_max = 9007199254740991;  // 2^53 - 1: up to here every whole number is exact
 
 JSClassID number_class() {
@@ -139,7 +140,14 @@ JSValue PackedValues::read_group(std::string_view bytes, JSValueConst prototype)
 
 // In one go as far as there is a layout, and the rest field by field.
 JSValue PackedValues::read_object(ByteReader& from, int depth, JSValueConst prototype) {
-  const std::uint64_t count = from.integer();
+  std::uint64_t count = from.integer();
+  JSValueConst constant = JS_UNDEFINED;
+  if (ByteReader ahead = from; count > 0 && ahead.text() == constant_field &&
+                               ahead.integer() == static_cast<std::uint64_t>(PackedKind::integer)) {
+    constant = constants_.at(unzigzag(ahead.integer()));
+    from = ahead;
+    --count;
+  }
   ObjectLayouts::Layout* layout = &layouts_.empty(prototype, field_flags());
   std::array<JSValue, ObjectLayouts::fields_max> values;
   std::size_t done = 0;
@@ -156,7 +164,9 @@ JSValue PackedValues::read_object(ByteReader& from, int depth, JSValueConst prot
     return JS_EXCEPTION;
   }
   const JSValue object = layouts_.make(*layout, values.data());
-  if (JS_IsException(object) || (from.ok() && read_fields(from, depth, object, count - done)))
+  if (JS_IsException(object)) return object;
+  if (from.ok() && read_fields(from, depth, object, count - done) &&
+      (!JS_IsObject(constant) || quickjs_set_identity(context_, object, constant) >= 0))
     return object;
   JS_FreeValue(context_, object);
   return JS_HasException(context_) ? JS_EXCEPTION : throw_text(context_, "unreadable bytes");
@@ -186,8 +196,8 @@ bool PackedValues::read_fields(ByteReader& from, int depth, JSValueConst object,
     if (!from.ok()) return false;
     const JSValue value = read_value(from, depth + 1, depth == 0 && name == "disk");
     if (JS_IsException(value)) return false;
-    if (JS_DefinePropertyValue(context_, object, names_.atom(name), value, field_flags()) < 0)
-      return false;
+    const int flags = flags_of_field(name, field_flags());
+    if (JS_DefinePropertyValue(context_, object, names_.atom(name), value, flags) < 0) return false;
   }
   return true;
 }
@@ -304,13 +314,30 @@ bool PackedValues::write_group(JSValueConst object, const Place& place, std::str
   return write_fields(object, place, bytes, 0);
 }
 
-bool PackedValues::write_state(JSValueConst object, const Place& place, std::string& bytes,
-                               std::vector<Alias>& aliases) {
-  aliases_ = &aliases;
-  const bool written = write_group(object, place, bytes);
-  aliases_ = nullptr;
+bool PackedValues::write_state(JSValueConst value, bool is_whole, const Place& place,
+                               std::string& bytes, StateNotes& notes) {
+  notes_ = &notes;
+  const bool written = is_whole ? write_group(value, place, bytes) : write(value, place, bytes);
+  notes_ = nullptr;
   if (!shared_.empty()) shared_.clear();
   return written;
+}
+
+void PackedValues::note_loss(Loss::Kind kind, const Place& place, QuickjsExtras extra) {
+  if (notes_ == nullptr || place.around == nullptr || notes_->losses.size() >= losses_max) return;
+  Loss loss{kind, extra, text_of(place, false), std::string(place.name)};
+  if (std::count(notes_->losses.begin(), notes_->losses.end(), loss) == 0)
+    notes_->losses.push_back(std::move(loss));
+}
+
+void PackedValues::note_sharing_and_extras(JSValueConst value, const Place& place) {
+  if (notes_->aliases.size() < aliases_max && quickjs_is_shared(value) != 0) {
+    const auto [first, is_new] =
+        shared_.try_emplace(JS_VALUE_GET_PTR(value), text_of(place, false));
+    if (!is_new) notes_->aliases.push_back({value, first->second, text_of(place, false)});
+  }
+  const QuickjsExtras extra = quickjs_extras(context_, value);
+  if (extra != QUICKJS_NO_EXTRAS) note_loss(Loss::extras, place, extra);
 }
 
 bool PackedValues::write_value(JSValueConst value, const Place& place, std::string& bytes,
@@ -398,11 +425,9 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
     add_integer(bytes, zigzag(number->number));
     return true;
   }
-  if (aliases_ != nullptr && aliases_->size() < aliases_max && quickjs_is_shared(value) != 0) {
-    const auto [first, is_new] =
-        shared_.try_emplace(JS_VALUE_GET_PTR(value), text_of(place, false));
-    if (!is_new) aliases_->push_back({value, first->second, text_of(place, false)});
-  }
+  const auto constant = notes_ != nullptr ? constants_.number_of(value) : std::nullopt;
+  if (constant && quickjs_kind(value) != QUICKJS_OBJECT) note_loss(Loss::identity, place);
+  if (notes_ != nullptr && !constant) note_sharing_and_extras(value, place);
   switch (quickjs_kind(value)) {
     case QUICKJS_ARRAY:
       add_kind(bytes, PackedKind::list);
@@ -426,16 +451,30 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
     return JS_IsObject(made_by_[which]) && prototype == JS_VALUE_GET_PTR(made_by_[which]);
   };
   if (is_made_by(plain) || is_made_by(disk) || is_made_by(message) || is_made_by(row) ||
-      is_made_by(declared_row) || prototype == nullptr)
+      is_made_by(declared_row) || prototype == nullptr) {
+    if (constant) return write_constant(value, *constant, place, bytes, depth);
     return write_fields(value, place, bytes, depth);
+  }
   if (is_made_by(lock)) return write_lock(value, place, bytes, depth);
   if (is_made_by(log)) return write_log(value, place, bytes, depth);
   return refuse(place,
                 "a class instance, which would lose its methods when stored: use a plain object");
 }
 
+bool PackedValues::write_constant(JSValueConst value, std::uint32_t number, const Place& place,
+                                  std::string& bytes, int depth) {
+  const std::size_t begin = bytes.size();
+  if (!write_fields(value, place, bytes, depth, number)) return false;
+  const JSValueConst original = quickjs_identity(value);
+  if (JS_VALUE_GET_PTR(original) == JS_VALUE_GET_PTR(value)) return true;
+  std::string unchanged;
+  if (!write_fields(original, place, unchanged, depth, number)) return false;
+  if (std::string_view(bytes).substr(begin) != unchanged) note_loss(Loss::changed_constant, place);
+  return true;
+}
+
 bool PackedValues::write_fields(JSValueConst value, const Place& place, std::string& bytes,
-                                int depth) {
+                                int depth, std::optional<std::uint32_t> constant) {
   const std::size_t begin = fields_.size();
   const auto visit = [](void* to, JSAtom name, JSValueConst field) {
     auto& self = *static_cast<PackedValues*>(to);
@@ -450,10 +489,19 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
                                           : a.name->packed < b.name->packed;
   };
   const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(begin);
-  if (!std::is_sorted(first, fields_.end(), before)) std::sort(first, fields_.end(), before);
+  if (!std::is_sorted(first, fields_.end(), before)) {
+    std::sort(first, fields_.end(), before);
+    if (!place.name.empty()) note_loss(Loss::order, place);
+  }
   const std::size_t end = fields_.size();
   add_kind(bytes, PackedKind::group);
-  add_integer(bytes, end - begin);
+  add_integer(bytes, end - begin + (constant ? 1 : 0));
+  if (constant) {
+    add_integer(bytes, constant_field.size());
+    bytes.append(constant_field);
+    add_kind(bytes, PackedKind::integer);
+    add_integer(bytes, zigzag(*constant));
+  }
   for (std::size_t i = begin; i < end; ++i) {
     const Field field = fields_[i];
     const Place inside{&place, field.name->text, -1};
@@ -499,13 +547,13 @@ bool key_before(std::string_view a, std::string_view b) {
   return unzigzag(first.integer()) < unzigzag(second.integer());
 }
 
-// The entries at the end of `bytes`, by their keys. Most are in order as they are.
-void sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
+// The entries at the end of `bytes`, by their keys. Returns whether their order has changed.
+bool sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
   const std::string_view all = bytes;
   const auto before = [&](std::size_t a, std::size_t b) {
     return key_before(all.substr(a), all.substr(b));
   };
-  if (std::is_sorted(begins.begin(), begins.end(), before)) return;
+  if (std::is_sorted(begins.begin(), begins.end(), before)) return false;
   std::vector<std::string_view> entries;
   entries.reserve(begins.size());
   for (std::size_t i = begins.size(), end = all.size(); i-- > 0; end = begins[i])
@@ -514,6 +562,7 @@ void sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
   std::string sorted;
   for (const std::string_view entry : entries) sorted += entry;
   bytes.replace(begins.front(), sorted.size(), sorted);
+  return true;
 }
 
 }  // namespace
@@ -541,7 +590,7 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
     return in.bytes->size() <= bytes_max || in.values->refuse_size(*in.place) ? 0 : 1;
   };
   if (quickjs_each_entry(value, visit, &writing) != 0) return false;
-  sort_entries(bytes, writing.begins);
+  if (sort_entries(bytes, writing.begins)) note_loss(Loss::order, place);
   return true;
 }
 

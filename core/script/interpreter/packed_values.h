@@ -5,12 +5,14 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
 
 #include "core/base/packed.h"
+#include "core/script/interpreter/constants.h"
 #include "core/script/interpreter/interpreter_names.h"
 #include "core/script/interpreter/object_layouts.h"
 
@@ -81,9 +83,25 @@ class PackedValues {
     std::string first;
     std::string second;
   };
-  // As write_group, and lists the first few aliases.
-  bool write_state(JSValueConst object, const Place& place, std::string& bytes,
-                   std::vector<Alias>& aliases);
+  // A value that will not be the same when it is read again.
+  struct Loss {
+    enum Kind : std::uint8_t { extras, order, identity, changed_constant };
+    Kind kind{};
+    QuickjsExtras extra = QUICKJS_NO_EXTRAS;
+    std::string path;
+    std::string name;  // the last name in the path; empty for an element of an array
+    friend bool operator==(const Loss&, const Loss&) = default;
+  };
+  struct StateNotes {
+    std::vector<Alias> aliases;  // the first few of each
+    std::vector<Loss> losses;
+  };
+  // Writes the state of one of the script's own roles, or one of its fields. Unlike a message, a
+  // state keeps the identity of constants.
+  bool write_state(JSValueConst value, bool is_whole, const Place& place, std::string& bytes,
+                   StateNotes& notes);
+
+  Constants& constants() { return constants_; }
 
   // A token, an epoch, a log index or a node: the same object for the same number, while it lives.
   JSValue number(PackedKind kind, std::int64_t number);
@@ -119,7 +137,12 @@ class PackedValues {
 
   bool write_value(JSValueConst value, const Place& place, std::string& bytes, int depth);
   bool write_object(JSValueConst value, const Place& place, std::string& bytes, int depth);
-  bool write_fields(JSValueConst value, const Place& place, std::string& bytes, int depth);
+  bool write_constant(JSValueConst value, std::uint32_t number, const Place& place,
+                      std::string& bytes, int depth);
+  bool write_fields(JSValueConst value, const Place& place, std::string& bytes, int depth,
+                    std::optional<std::uint32_t> constant = std::nullopt);
+  void note_sharing_and_extras(JSValueConst value, const Place& place);
+  void note_loss(Loss::Kind kind, const Place& place, QuickjsExtras extra = QUICKJS_NO_EXTRAS);
   bool write_elements(JSValueConst value, const Place& place, std::string& bytes, int depth);
   bool write_entries(JSValueConst value, const Place& place, std::string& bytes, int depth,
                      bool is_set);
@@ -135,12 +158,13 @@ class PackedValues {
   JSContext* context_;
   FieldNames& names_;
   ObjectLayouts layouts_{context_, names_};
+  Constants constants_{context_};
   std::array<JSValue, prototypes> made_by_;
   std::array<JSValue, 16> number_prototypes_;
   std::unordered_map<Number, void*, Hash> numbers_;  // those that live
   std::array<JSValue, 256> recent_numbers_;  // kept alive, since the next state has them too
   std::vector<Field> fields_;                // of the objects that are being written
-  std::vector<Alias>* aliases_ = nullptr;    // while a state is written
+  StateNotes* notes_ = nullptr;              // while a state is written
   std::unordered_map<const void*, std::string> shared_;  // its objects with several references
   JSAtom owner_;
   JSAtom entries_;

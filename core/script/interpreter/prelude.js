@@ -7,10 +7,12 @@
  * @property {(name: string, names: string[]) => string} nearest
  * @property {(name: string) => string} snake
  * @property {(object: object) => boolean} isProxy
+ * @property {(object: object) => boolean} isCounted  true for a node too
  * @property {(node: NetworkNode) => string} condition
  * @property {(object: object, name: string) => string} missingField  the warning, or ""
  * @property {(kind: string, name: string, exists: boolean) => string} schemaWarning  or ""
  * @property {(stack: string | undefined, word: string, text: string) => void} warn
+ * @property {(text: string) => void} note  warns at the script's line that is running
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => Frame} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
@@ -39,6 +41,8 @@
  * @property {Record<string, any>} self
  * @property {Record<string, any> | undefined} content  its message, timer or request
  * @property {CallTables} [tables]
+ * @property {number} [id_count]  after this handler has called ctx.uniqueId()
+ * @property {string} [failed_call]  the request whose failure this handler delivers
  * @property {Wait[]} waits  only in a script with async
  */
 /**
@@ -77,7 +81,8 @@
     'ctx.after("1s", "name")';
   for (const [name, text] of Object.entries({
     Date: "Date is not deterministic: use ctx.clock() or ctx.wallClock()",
-    Promise: wait, setTimeout: wait, setInterval: wait, queueMicrotask: wait,
+    Promise: wait, setTimeout: wait, queueMicrotask: wait,
+    setInterval: 'in an async handler, use ctx.every("1s", async () => { … })',
     eval: "eval is not supported: write the code in the file",
     Function: "Function is not supported: write the function in the file",
     WeakRef: "WeakRef depends on garbage collection: use a Map",
@@ -91,7 +96,48 @@
   for (const name of ["acos", "acosh", "asin", "asinh", "atan", "atan2", "atanh", "cbrt", "cos",
     "cosh", "exp", "expm1", "hypot", "log", "log10", "log1p", "log2", "sin", "sinh", "tan", "tanh"])
     gone(Math, name, `Math.${name} cannot be used: ${inexact}`);
-  gone(Math, "random", 'Math.random is not deterministic: use ctx.chance("10%") or ctx.choose(n)');
+  gone(Math, "random", 'Math.random is not deterministic: use ctx.chance("10%"), ctx.choose(n) ' +
+    "or ctx.uniqueId()");
+
+  // QuickJS has no locales. Its results equal those of Node.js only for plain words and numbers.
+  const { localeCompare } = String.prototype;
+  /** @type {(this: string, other: string, ...locale: any[]) => number} */
+  String.prototype.localeCompare = function (other, ...locale) {
+    if (locale.length > 0 || /[^a-z0-9 -]/.test(`${this}${other}`))
+      native.note("localeCompare ignores locales here, and orders by character code: use < and >");
+    return localeCompare.call(this, other);
+  };
+  Object.defineProperty(Number.prototype, "toLocaleString", {
+    value() {
+      native.note("toLocaleString ignores locales here: use String(number)");
+      return String(this);
+    },
+  });
+
+  /** @type {(value: any, copies: Map<object, object>) => any} */
+  const clone = (value, copies) => {
+    if (typeof value === "function" || typeof value === "symbol" || value instanceof PromiseOfOurs)
+      say("structuredClone cannot copy a function, a symbol or a promise: pass only data");
+    if (typeof value !== "object" || value === null || native.isCounted(value)) return value;
+    if (copies.has(value)) return copies.get(value);
+    if (value instanceof RegExp) return new RegExp(value);
+    if (value instanceof Lock || value instanceof Log) return native.copy(value, "the value");
+    if (value instanceof Error || ArrayBuffer.isView(value))
+      say("structuredClone cannot copy an error or a typed array here: use plain data");
+    /** @type {any} */
+    const copy = value instanceof Map ? new Map() : value instanceof Set ? new Set()
+      : Array.isArray(value) ? new Array(value.length) : {};
+    copies.set(value, copy);
+    if (value instanceof Map) {
+      for (const [key, part] of value) copy.set(clone(key, copies), clone(part, copies));
+    } else if (value instanceof Set) {
+      for (const part of value) copy.add(clone(part, copies));
+    } else {
+      for (const [name, part] of Object.entries(value)) copy[name] = clone(part, copies);
+    }
+    return copy;
+  };
+  globalThis.structuredClone = (value) => clone(value, new Map());
 
   /** @type {(value: any, depth?: number) => string} */
   const shown = (value, depth = 0) => {
@@ -182,15 +228,16 @@
     }
     return names.filter((name) => name !== "constructor");
   };
-  /** @type {(what: string, name: string, object: object) => never} */
+  /** @type {(what: string | null, name: string, object: object) => never} */
   const unknown = (what, name, object) => {
+    what ??= object.constructor.name;
     const meant = native.nearest(name, names_of(object));
     say(`${what} has no ${name}${meant ? `: did you mean ${meant}?` : ""}`, name);
   };
   // JSON.stringify and await look for these members in any object.
   /** @param {string} name */
   const is_probed = (name) => name === "toJSON" || name === "then";
-  /** @param {string} what */
+  /** @param {string | null} what  null to name the object's class */
   const guard = (what) => new ProxyOfOurs(Object.prototype, {
     get(target, name, object) {
       if (typeof name === "symbol" || name in target || is_probed(name))
@@ -229,15 +276,15 @@
   const watched_row = (columns, is_declared) =>
     Object.setPrototypeOf({ ...columns }, is_declared ? declared_row : row);
 
-  // Puts a guard behind a role's methods.
-  /** @type {(role: Role, name: string) => void} */
-  const guard_role = (role, name) => {
+  // Puts a guard behind a role's methods. Roles with a common base class share their guard.
+  /** @param {Role} role */
+  const guard_role = (role) => {
     let at = role.prototype;
     while (Object.getPrototypeOf(at) !== Object.prototype) {
       at = Object.getPrototypeOf(at);
       if (at === null || native.isProxy(at)) return;
     }
-    Object.setPrototypeOf(at, guard(name));
+    Object.setPrototypeOf(at, guard(null));
   };
 
   // What a property sees of a node: its role's fields, and these.
@@ -258,11 +305,31 @@
   /** @type {() => CallTables} */
   const call_tables = () => {
     const frame = native.frame();
-    return (frame.tables ??= { "_#numbers": new Map(), "_#pending": new Map(), ...frame.self });
+    frame.tables ??=
+      { "_#numbers": new Map(), "_#pending": new Map(), ...hidden_fields(frame.self) };
+    return frame.tables;
+  };
+  // These are not enumerable (object_layouts.h), so spreading `self` omits them.
+  /** @param {Record<string, any>} self */
+  const hidden_fields = (self) => {
+    /** @type {Record<string, any>} */
+    const fields = {};
+    for (const name of Object.getOwnPropertyNames(self)) {
+      if (name.startsWith("_#")) fields[name] = self[name];
+    }
+    return fields;
   };
   const state_with_calls = () => {
-    const { tables, self } = native.frame();
-    return { ...tables, ...self };
+    const { self, tables = hidden_fields(self), id_count } = native.frame();
+    return id_count ? { ...self, ...tables, "_#ids": id_count } : { ...self, ...tables };
+  };
+
+  // The count survives a crash like the numbers of calls.
+  /** @param {Context} ctx */
+  const unique_id = (ctx) => {
+    const frame = native.frame();
+    frame.id_count = (frame.id_count ?? hidden_fields(frame.self)["_#ids"] ?? 0) + 1;
+    return `${ctx.self.name}-${frame.id_count}`;
   };
 
   /** @type {(value: unknown) => value is Record<string, any>} */
@@ -380,6 +447,7 @@
   const add_calls = (ctx) => Object.defineProperties(ctx, {
     call: { value: start_call.bind(null, ctx), writable: true },
     reply: { value: reply.bind(null, ctx) },
+    uniqueId: { value: unique_id.bind(null, ctx) },
   });
 
   // --- The scenario, as its file has it ---------------------------------------------------------

@@ -5,13 +5,24 @@
 #include <malloc.h>
 #endif
 
+static _Thread_local int has_unsupported_power;
+
+int quickjs_take_unsupported_power(void) {
+  const int had = has_unsupported_power;
+  has_unsupported_power = 0;
+  return had;
+}
+
 /* The C library's pow differs in the last bit from one to the next. Powers of whole numbers are
    products, in the same order everywhere; of others there are square roots alone. */
 static double power(double base, double exponent) {
   double product = 1, square = base;
   double rest = fabs(exponent);
   if (exponent == 0.5) return sqrt(base);
-  if (rest != floor(rest) || rest > 4096) return NAN;
+  if (rest != floor(rest) || rest > 4096) {
+    has_unsupported_power |= !isnan(base) && !isnan(exponent);
+    return NAN;
+  }
   for (unsigned left = (unsigned)rest; left != 0; left >>= 1) {
     if (left & 1) product *= square;
     square *= square;
@@ -26,6 +37,7 @@ static void report_mistake(JSContext* ctx, JSValueConst thrown);
 static void note_rank_read(JSContext* ctx, JSValueConst value);
 static void note_equality_test(JSContext* ctx, JSValueConst a, JSValueConst b);
 static void unwrap_ordered_ranks(JSContext* ctx, JSValue* operands);
+static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b);
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
@@ -171,6 +183,69 @@ QuickjsKind quickjs_kind(JSValueConst object) {
 int quickjs_is_shared(JSValueConst object) {
   const JSObject* p = JS_VALUE_GET_OBJ(object);
   return p->header.ref_count > 1 && p->extensible;
+}
+
+QuickjsExtras quickjs_extras(JSContext* ctx, JSValueConst object) {
+  const JSObject* p = JS_VALUE_GET_OBJ(object);
+  const BOOL is_plain = p->class_id == JS_CLASS_OBJECT;
+  if (!p->shape->proto) return QUICKJS_NO_PROTOTYPE;
+  if (!is_plain && p->shape->proto != JS_VALUE_GET_OBJ(ctx->class_proto[p->class_id]))
+    return QUICKJS_SUBCLASS;
+  for (int i = p->class_id == JS_CLASS_ARRAY; i < p->shape->prop_count; i++) { /* 0 is `length` */
+    const JSShapeProperty* property = &get_shape_prop(p->shape)[i];
+    const JSAtom name = property->atom;
+    if (name == JS_ATOM_NULL || name == JS_ATOM_Private_brand) continue;
+    const BOOL is_element = p->class_id == JS_CLASS_ARRAY && __JS_AtomIsTaggedInt(name);
+    if (is_plain ? !(property->flags & JS_PROP_ENUMERABLE) : !is_element)
+      return QUICKJS_EXTRA_PROPERTY;
+  }
+  return p->extensible ? QUICKJS_NO_EXTRAS : QUICKJS_FROZEN;
+}
+
+/* The property is the one that marks objects with private methods, which scripts cannot have. No
+   script can read it, and spreading does not copy it. */
+int quickjs_set_identity(JSContext* ctx, JSValueConst copy, JSValueConst original) {
+  return JS_DefinePropertyValue(ctx, copy, JS_ATOM_Private_brand, JS_DupValue(ctx, original), 0);
+}
+
+JSValueConst quickjs_identity(JSValueConst object) {
+  if (JS_VALUE_GET_OBJ(object)->class_id != JS_CLASS_OBJECT) return object;
+  const JSValueConst original = quickjs_own(object, JS_ATOM_Private_brand);
+  return JS_IsObject(original) ? original : object;
+}
+
+void quickjs_watch_comparisons(JSContext* ctx, QuickjsOnEqualContents* callback) {
+  ctx->on_equal_contents = callback;
+}
+
+/* Compares at most `*budget` values, and only the sizes of maps and sets. */
+static BOOL seem_equal(JSContext* ctx, JSValueConst a, JSValueConst b, int* budget) {
+  if (--*budget < 0) return TRUE;
+  if (!JS_IsObject(a) || !JS_IsObject(b)) return js_strict_eq(ctx, a, b);
+  const JSObject* p = JS_VALUE_GET_OBJ(a);
+  const JSObject* q = JS_VALUE_GET_OBJ(b);
+  if (p == q || p->class_id != q->class_id) return p == q;
+  if (p->class_id == JS_CLASS_MAP || p->class_id == JS_CLASS_SET)
+    return quickjs_entries(a) == quickjs_entries(b);
+  if (p->class_id == JS_CLASS_ARRAY) {
+    if (quickjs_length(a) != quickjs_length(b)) return FALSE;
+    for (uint32_t i = 0; *budget > 0 && i < quickjs_length(a); i++)
+      if (!seem_equal(ctx, quickjs_element(a, i), quickjs_element(b, i), budget)) return FALSE;
+    return TRUE;
+  }
+  if (p->class_id != JS_CLASS_OBJECT || p->shape->prop_count != q->shape->prop_count) return FALSE;
+  for (int i = 0; *budget > 0 && i < p->shape->prop_count; i++) {
+    const JSAtom name = get_shape_prop(p->shape)[i].atom;
+    if (!seem_equal(ctx, quickjs_own(a, name), quickjs_own(b, name), budget)) return FALSE;
+  }
+  return TRUE;
+}
+
+static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b) {
+  if (JS_VALUE_GET_PTR(quickjs_identity(a)) == JS_VALUE_GET_PTR(quickjs_identity(b))) return TRUE;
+  int budget = 32;
+  if (ctx->on_equal_contents && seem_equal(ctx, a, b, &budget)) ctx->on_equal_contents(ctx, a, b);
+  return FALSE;
 }
 
 const void* quickjs_prototype(JSValueConst object) {
@@ -326,6 +401,10 @@ int quickjs_fix_heap(JSContext* ctx) {
       default:
         result = quickjs_fix(ctx, JS_MKPTR(JS_TAG_OBJECT, p));
     }
+    if (result == 0 && p->class_id == JS_CLASS_REGEXP) { /* matching assigns to lastIndex */
+      JSShapeProperty* last_index = get_shape_prop(p->shape);
+      result = js_update_property_flags(ctx, p, &last_index, JS_PROP_WRITABLE);
+    }
   }
   rt->malloc_gc_threshold = threshold;
   ctx->eval_internal = NULL;
@@ -335,10 +414,16 @@ int quickjs_fix_heap(JSContext* ctx) {
 struct QuickjsVariables {
   int count;
   struct {
-    JSVarRef* variable;
+    JSGCObjectHeader* owner; /* a variable or a regular expression */
+    JSValue* place;
     JSValue value;
   } all[];
 };
+
+static int is_regexp(const JSGCObjectHeader* header) {
+  return header->gc_obj_type == JS_GC_OBJ_TYPE_JS_OBJECT &&
+         ((const JSObject*)header)->class_id == JS_CLASS_REGEXP;
+}
 
 /* Marks the variables that some function has, and not as a constant. */
 static void mark_changeable(struct list_head* list) {
@@ -361,7 +446,8 @@ QuickjsVariables* quickjs_remember_variables(JSContext* ctx) {
   QuickjsVariables* variables;
   int count = 0;
   list_for_each(el, list) {
-    count += list_entry(el, JSGCObjectHeader, link)->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF;
+    const JSGCObjectHeader* header = list_entry(el, JSGCObjectHeader, link);
+    count += header->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF || is_regexp(header);
   }
   JS_RunGC(ctx->rt);
   variables = js_malloc(ctx, sizeof(*variables) + count * sizeof(variables->all[0]));
@@ -369,12 +455,15 @@ QuickjsVariables* quickjs_remember_variables(JSContext* ctx) {
   variables->count = 0;
   mark_changeable(list);
   list_for_each(el, list) {
-    JSVarRef* variable = (JSVarRef*)list_entry(el, JSGCObjectHeader, link);
-    if (variable->header.gc_obj_type != JS_GC_OBJ_TYPE_VAR_REF || !variable->header.mark) continue;
-    variable->header.mark = 0; /* as the collector expects it */
-    variable->header.ref_count++;
-    variables->all[variables->count].variable = variable;
-    variables->all[variables->count++].value = JS_DupValue(ctx, *variable->pvalue);
+    JSGCObjectHeader* owner = list_entry(el, JSGCObjectHeader, link);
+    const int is_variable = owner->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF && owner->mark;
+    if (!is_variable && !is_regexp(owner)) continue;
+    JSValue* place = is_variable ? ((JSVarRef*)owner)->pvalue : &((JSObject*)owner)->prop->u.value;
+    owner->mark = 0; /* as the collector expects it */
+    owner->ref_count++;
+    variables->all[variables->count].owner = owner;
+    variables->all[variables->count].place = place;
+    variables->all[variables->count++].value = JS_DupValue(ctx, *place);
   }
   return variables;
 }
@@ -393,13 +482,14 @@ static int is_same(JSValueConst a, JSValueConst b) {
   return !JS_VALUE_HAS_REF_COUNT(a) || JS_VALUE_GET_PTR(a) == JS_VALUE_GET_PTR(b);
 }
 
-int quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables) {
-  int changed = 0;
+QuickjsChange quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables) {
+  QuickjsChange changed = QUICKJS_UNCHANGED;
   for (int i = 0; i < variables->count; i++) {
-    JSValue* now = variables->all[i].variable->pvalue;
+    JSValue* now = variables->all[i].place;
     if (is_same(*now, variables->all[i].value)) continue;
     set_value(ctx, now, JS_DupValue(ctx, variables->all[i].value));
-    changed = 1;
+    const JSGCObjectHeader* owner = variables->all[i].owner;
+    changed = is_regexp(owner) ? QUICKJS_REGEXP_CHANGED : QUICKJS_VARIABLE_CHANGED;
   }
   return changed;
 }
@@ -408,7 +498,11 @@ void quickjs_free_variables(JSContext* ctx, QuickjsVariables* variables) {
   if (!variables) return;
   for (int i = 0; i < variables->count; i++) {
     JS_FreeValue(ctx, variables->all[i].value);
-    free_var_ref(ctx->rt, variables->all[i].variable);
+    JSGCObjectHeader* owner = variables->all[i].owner;
+    if (is_regexp(owner))
+      JS_FreeValue(ctx, JS_MKPTR(JS_TAG_OBJECT, owner));
+    else
+      free_var_ref(ctx->rt, (JSVarRef*)owner);
   }
   js_free(ctx, variables);
 }

@@ -29,6 +29,28 @@ const void* quickjs_prototype(JSValueConst object);
 /* Whether the object can change and has more than one reference. */
 int quickjs_is_shared(JSValueConst object);
 
+/* What an object has beside its elements, entries or enumerable fields. */
+typedef enum {
+  QUICKJS_NO_EXTRAS,
+  QUICKJS_SUBCLASS, /* of Array, Map or Set */
+  QUICKJS_EXTRA_PROPERTY,
+  QUICKJS_NO_PROTOTYPE,
+  QUICKJS_FROZEN, /* or sealed, or not extensible */
+} QuickjsExtras;
+QuickjsExtras quickjs_extras(JSContext* ctx, JSValueConst object);
+
+/* Makes a new plain object identical to `original` for ===, includes() and the keys of maps. */
+int quickjs_set_identity(JSContext* ctx, JSValueConst copy, JSValueConst original);
+/* The original of such a copy, or else the object itself. Borrowed. */
+JSValueConst quickjs_identity(JSValueConst object);
+/* The callback learns of each comparison of two distinct objects whose contents seem equal. It must
+   not run a script. */
+typedef void QuickjsOnEqualContents(JSContext* ctx, JSValueConst a, JSValueConst b);
+void quickjs_watch_comparisons(JSContext* ctx, QuickjsOnEqualContents* callback);
+
+/* Whether this thread has computed a power that is NaN only in Netsplit, since the last call. */
+int quickjs_take_unsupported_power(void);
+
 /* Borrowed; undefined for what is not there or computed. */
 JSValueConst quickjs_own(JSValueConst object, JSAtom name);
 uint32_t quickjs_length(JSValueConst array);
@@ -65,8 +87,9 @@ int quickjs_fix_heap(JSContext* ctx);
 /* The variables that functions share beyond a call: remembered once, after the heap is fixed. */
 typedef struct QuickjsVariables QuickjsVariables;
 QuickjsVariables* quickjs_remember_variables(JSContext* ctx);
-/* Puts back what was changed; returns whether anything was. */
-int quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables);
+/* Undoes all changes to them and to the lastIndex of global regular expressions, and names one. */
+typedef enum { QUICKJS_UNCHANGED, QUICKJS_VARIABLE_CHANGED, QUICKJS_REGEXP_CHANGED } QuickjsChange;
+QuickjsChange quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variables);
 void quickjs_free_variables(JSContext* ctx, QuickjsVariables* variables);
 
 /* A rank stands for a number of which only the order is known. A script may order two different

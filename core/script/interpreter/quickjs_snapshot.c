@@ -98,6 +98,20 @@ void quickjs_free_heap(JSContext* ctx, QuickjsHeap* heap) {
   js_free(ctx, heap);
 }
 
+JSValue quickjs_global_data(JSContext* ctx) {
+  QuickjsHeap* heap = quickjs_number_heap(ctx, NULL, 0, "");
+  JSValue list = heap ? JS_NewArray(ctx) : JS_EXCEPTION;
+  for (size_t i = 0; !JS_IsException(list) && i < heap_size(heap); i++) {
+    if (heap_item(heap, i)->gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT) continue;
+    const JSValue object = JS_MKPTR(JS_TAG_OBJECT, heap_item(heap, i));
+    if (quickjs_kind(object) > QUICKJS_SET) continue;
+    if (quickjs_append(ctx, list, JS_DupValue(ctx, object)) < 0)
+      set_value(ctx, &list, JS_EXCEPTION);
+  }
+  quickjs_free_heap(ctx, heap);
+  return list;
+}
+
 void quickjs_discard_jobs(JSContext* ctx) {
   while (!list_empty(&ctx->rt->job_list)) {
     JSJobEntry* job = list_entry(ctx->rt->job_list.next, JSJobEntry, link);

@@ -23,6 +23,10 @@ QuickjsHeap* quickjs_number_heap(JSContext* ctx, const JSValue* roots, int count
                                  const char* script_file);
 void quickjs_free_heap(JSContext* ctx, QuickjsHeap* heap);
 
+/* Returns an array of the objects, arrays, maps and sets that the modules and the global object can
+   reach, in the same order in every build. */
+JSValue quickjs_global_data(JSContext* ctx);
+
 /* Returns an array of a string and the leaves. A leaf is a node, a token, or an object with the
    field "_#call"; leaves stay values so that the model checkers can rename them. Appends the lines
    at which the script waits to the array `lines`, even if it fails. */

@@ -104,10 +104,21 @@ static JSObject* transfer_new_regexp(Snapshot* s, JSObject* p) {
   return JS_IsObject(made) ? JS_VALUE_GET_OBJ(made) : NULL;
 }
 
+/* A Map hashes its keys by their identity, so an object needs its identity before its contents. */
+static JSObject* transfer_new_plain_object(Snapshot* s, JSObject* p, JSObject* prototype) {
+  JSObject* original = p ? JS_VALUE_GET_OBJ(quickjs_identity(JS_MKPTR(JS_TAG_OBJECT, p))) : NULL;
+  original = transfer_object(s, original != p ? original : NULL);
+  if (p) return p;
+  p = new_object(s, prototype, JS_CLASS_OBJECT, NULL);
+  if (!p || !original) return p;
+  const JSValue copy = JS_MKPTR(JS_TAG_OBJECT, p);
+  if (quickjs_set_identity(s->ctx, copy, JS_MKPTR(JS_TAG_OBJECT, original)) < 0) s->failed = TRUE;
+  return p;
+}
+
 /* The size of a class's internal data; -1 if the class cannot be saved. */
 static int data_size_of(int class_id) {
   switch (class_id) {
-    case JS_CLASS_OBJECT:
     case JS_CLASS_ARRAY:
     case JS_CLASS_ERROR:
     case JS_CLASS_ASYNC_FUNCTION_RESOLVE:
@@ -145,6 +156,7 @@ static JSObject* transfer_new_object(Snapshot* s, JSObject* p) {
   const int class_id = transfer_number(s, p ? p->class_id : 0) % JS_CLASS_INIT_COUNT;
   JSObject* prototype = transfer_object(s, p ? p->shape->proto : NULL);
   if (s->failed) return NULL;
+  if (class_id == JS_CLASS_OBJECT) return transfer_new_plain_object(s, p, prototype);
   if (js_class_has_bytecode(class_id)) return transfer_new_function(s, p, prototype, class_id);
   if (class_id == JS_CLASS_PROMISE_RESOLVE_FUNCTION || class_id == JS_CLASS_PROMISE_REJECT_FUNCTION)
     return transfer_new_resolver(s, p, prototype, class_id);
@@ -395,6 +407,7 @@ static void transfer_internal_data(Snapshot* s, JSObject* p) {
 static BOOL is_transferred(JSContext* ctx, JSObject* p, const JSShapeProperty* property) {
   if (property->atom == JS_ATOM_NULL || (property->flags & JS_PROP_TMASK) == JS_PROP_AUTOINIT)
     return FALSE;
+  if (property->atom == JS_ATOM_Private_brand) return FALSE;
   if (p->class_id == JS_CLASS_ARRAY)
     return property->atom != JS_ATOM_length && !__JS_AtomIsTaggedInt(property->atom);
   return (property->atom != JS_ATOM_length && property->atom != JS_ATOM_name) ||

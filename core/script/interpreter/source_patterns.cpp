@@ -149,6 +149,63 @@ TokenRange operand_after(const Tokens& tokens, At begin) {
   return {begin, i};
 }
 
+bool is_changing_call(const Tokens& tokens, At dot) {
+  return tokens.is(dot, {"."}) &&
+         tokens.is(dot + 1, {"push", "pop", "shift", "unshift", "splice", "sort", "add", "set",
+                             "delete", "clear", "append"});
+}
+
+// Whether the block or statement that begins at `i` can end its loop early.
+bool leaves_loop(const Tokens& tokens, At i) {
+  const At end = tokens.is(i, {"{"}) ? tokens.partner(i) : tokens.size();
+  const bool is_block = end < tokens.size();
+  for (; i < end && (is_block || !tokens.is(i, {";"})); ++i) {
+    if (tokens.is(i, {"break", "return"})) return true;
+  }
+  return false;
+}
+
+// The field that the variable at `i` gets in `const a = this.b;` or `const { a } = this;`, if any.
+std::string_view field_bound_to(const Tokens& tokens, At i) {
+  const At pattern_end = tokens.partner(tokens.parent(i));
+  if (tokens.is(pattern_end + 1, {"="}) && tokens.is(pattern_end + 2, {"this"}))
+    return tokens[i].text;
+  if (!tokens.is(i - 1, {"const", "let"}) || !tokens.is(i + 2, {"this"})) return {};
+  const At last = operand_after(tokens, i + 2).end - 1;
+  return tokens.is_word(last) ? tokens[last].text : std::string_view();
+}
+
+// Whether the collection that `operand` names is used as a sequence.
+bool is_used_in_order(const Tokens& tokens, TokenRange operand) {
+  auto [begin, end] = operand;
+  if (tokens.is(end, {"."}) && tokens.is(end + 1, {"keys", "values", "entries"})) {
+    end += 4;
+    if (tokens.is(end, {"."}) && tokens.is(end + 1, {"next"})) return true;
+  }
+  const At open = tokens.parent(begin);
+  const bool is_spread = tokens.is(open, {"["}) && tokens.is(begin - 1, {"."});
+  const bool is_listed = open == begin - 1 && tokens.is(open, {"("}) &&
+                         tokens.is(open - 1, {"from", "keys", "values", "entries"});
+  if ((is_spread || is_listed) && tokens.is(end, {"]", ")", ","})) {
+    begin = is_spread ? open : open - 3;
+    end = tokens.partner(open) + 1;
+    while (tokens.is(end, {"."}) && tokens.is(end + 1, {"map", "filter"}))
+      end = tokens.partner(end + 2) + 1;
+    if (tokens.is(end, {"["})) return true;
+    if (tokens.is(end, {"."})) {
+      return tokens.is(end + 1, {"at", "shift", "pop", "slice", "splice", "join", "find",
+                                 "findLast", "findIndex", "indexOf", "reverse"});
+    }
+  }
+  if (tokens.is(end, {".", "["})) return false;
+  if (tokens.is(begin - 1, {"="}))
+    return tokens.is(begin - 2, {"]"}) &&
+           tokens.is(tokens.partner(begin - 2) - 1, {"const", "let"});
+  if (tokens.is(begin - 1, {"("})) return tokens.is(begin - 2, {"stringify"});
+  return tokens.is(begin - 1, {"of", "in"}) && tokens.is(tokens.parent(begin) - 1, {"for"}) &&
+         leaves_loop(tokens, end + 1);
+}
+
 }  // namespace
 
 std::set<std::string, std::less<>> written_fields(const SourceText& source) {
@@ -182,9 +239,7 @@ std::set<std::string, std::less<>> changed_fields(const SourceText& source) {
     while (tokens.is(next, {"["})) next = tokens.partner(next) + 1;
     const bool is_stepped =
         is_increment(next) || is_increment(operand_before(tokens, i + 1).begin - 2);
-    const bool is_called = tokens.is(next, {"."}) &&
-                           tokens.is(next + 1, {"push", "pop", "shift", "unshift", "splice", "sort",
-                                                "add", "set", "delete", "clear", "append"});
+    const bool is_called = is_changing_call(tokens, next);
     while (tokens.is(next, {"+", "-", "*", "/", "%", "?", "|", "&"})) ++next;
     if (is_stepped || is_called || tokens.is_assignment(next)) names.emplace(tokens[i].text);
   }
@@ -235,15 +290,34 @@ std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
   return offsets;
 }
 
-const SourceToken* queue_without_delete(const SourceText& source) {
-  const SourceToken* queue = nullptr;
-  bool is_in_import = false;
-  for (const SourceToken& token : source.tokens()) {
-    if (token.text == "delete" || token.text == "maxReceives") return nullptr;
-    is_in_import = token.text == "import" || (is_in_import && token.text != "from");
-    if (is_in_import && token.text == "Queue") queue = &token;
+bool is_changed_by_method(const SourceText& source, std::string_view field) {
+  const Tokens& tokens = source.tokens();
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (tokens.is(i - 1, {"."}) && tokens.is(i, {field}) && is_changing_call(tokens, i + 1))
+      return true;
   }
-  return source.has_text("netsplit/parts") ? queue : nullptr;
+  return false;
+}
+
+std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& source) {
+  const Tokens& tokens = source.tokens();
+  const auto [views_begin, views_end] = tokens.views_range();
+  std::map<std::string, std::size_t, std::less<>> uses;
+  std::map<std::string_view, std::string_view> fields;  // by the local variables that hold them
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_word(i) || (tokens[i].begin >= views_begin && tokens[i].begin < views_end))
+      continue;
+    if (tokens[i].depth == 1 && tokens.is(i, {"caption"}) && tokens.is(i + 3, {"{"}))
+      i = tokens.partner(i + 3);  // it is only displayed
+    if (const std::string_view field = field_bound_to(tokens, i); !field.empty())
+      fields[tokens[i].text] = field;
+    TokenRange operand = operand_before(tokens, i + 1);
+    while (tokens.is(operand.begin, {"."})) ++operand.begin;  // of a spread
+    const bool is_member = operand.begin < i;
+    if ((is_member || fields.contains(tokens[i].text)) && is_used_in_order(tokens, operand))
+      uses.emplace(is_member ? tokens[i].text : fields[tokens[i].text], tokens[i].begin);
+  }
+  return uses;
 }
 
 bool may_insert_into(const SourceText& source, std::string_view table) {

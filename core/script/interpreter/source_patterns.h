@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,8 +26,12 @@ bool may_return_text(const SourceText& function, const SourceText& source);
 // The offsets of the comparisons between a field and a node as `world` shows it. They never match.
 std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
 
-// The import of the part Queue, if the script never calls a method named delete; otherwise null.
-const SourceToken* queue_without_delete(const SourceText& source);
+// Whether the script calls a method such as push() on a field of this name.
+bool is_changed_by_method(const SourceText& source, std::string_view field);
+
+// The fields whose order of keys seems to matter, as in `this.recent.keys().next()`, each with the
+// offset of such a use.
+std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& source);
 
 // Whether a statement in the source names this table or column as one that it writes.
 bool may_insert_into(const SourceText& source, std::string_view table);

@@ -126,11 +126,15 @@ bool SourceText::has_text(std::string_view text) const {
 
 Fault SourceText::fault_at(std::size_t offset, std::string text) const {
   const auto [line, column] = source_place(source_, offset);
-  for (const BundledFile& file : files_) {
-    if (offset >= file.begin && offset <= file.end)
-      text += " (" + file.path + ":" + std::to_string(line - file.lines_before) + ")";
+  return {line, column, std::move(text), place_in_file(line)};
+}
+
+std::string SourceText::place_in_file(std::int32_t line) const {
+  for (auto file = files_.rbegin(); file != files_.rend(); ++file) {
+    if (line > file->lines_before)
+      return file->path + ":" + std::to_string(line - file->lines_before);
   }
-  return {line, column, std::move(text)};
+  return {};
 }
 
 Fault SourceText::fault_at_member(std::string_view of_class, std::string_view member,

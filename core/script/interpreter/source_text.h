@@ -41,6 +41,8 @@ class SourceText {
   bool has_text(std::string_view text) const;
 
   Fault fault_at(std::size_t offset, std::string text) const;
+  // "shop.js:5" for a line of an imported file; otherwise empty.
+  std::string place_in_file(std::int32_t line) const;
   // Where a class's field or method is written, or else the class.
   Fault fault_at_member(std::string_view of_class, std::string_view member, std::string text) const;
   // The byte at a place as QuickJS tells it: at a call's parenthesis, or at the dot before a name.

@@ -38,7 +38,7 @@ export class Client extends Part {
     const { call, attempts, backoff } = this.options;
     try {
       const result = await ctx.retry(() => call(ctx.parts, n, ctx), { attempts, backoff });
-      if (result !== undefined) this.disk._results.set(n, result);
+      if (result !== undefined) this.disk._results.set(n, withoutUndefined(result));
       return "ok";
     } catch (failure) {
       if (!(failure instanceof Failure)) throw failure;
