@@ -345,7 +345,7 @@ test('mistakes in options and statements are explained', () => {
 });
 
 const warnings_of = (options, drive, inspect) =>
-  JSON.parse(netsplit('run', database(options, { drive, inspect }), '--json').stdout).warnings?.filter((one) => !one.includes('queue')) ?? [];
+  JSON.parse(netsplit('run', database(options, { drive, inspect }), '--json').stdout).warnings ?? [];
 
 test('a name that exists in no run, or an id of another type, gets a warning with a line', () => {
   for (const [options, drive, inspect, message] of [
