@@ -73,9 +73,10 @@ TEST_CASE("timed reductions: a property that reads the messages in flight sees l
 
 TEST_CASE("timed reductions: a message with a copy of its sender's calls is no late response") {
   script::run_scripts();
-  for (const std::string fields : {"{ state: { ...this } }", "{ ...this }"}) {
+  for (const std::string fields : {"{ state: copyOf(this) }", "copyOf(this)"}) {
     CAPTURE(fields);
     const Scenario scenario = parse_scenario(R"(
+const copyOf = (node) => Object.fromEntries(Reflect.ownKeys(node).map((key) => [key, node[key]]));
 export class Primary {
   start(ctx) {
     ctx.call(ctx.first(Backup), "Ping", {}, { timeout: "1s", onTimeout: "late" });

@@ -31,11 +31,10 @@ bool is_typescript(const SourceTokens& tokens, TokenIndex i, std::size_t error_o
 }
 
 bool is_syntax_error(std::string_view text) {
-  for (const std::string_view start : {"expecting", "unexpected", "unsupported keyword", "invalid",
-                                       "missing", "variable name expected"}) {
-    if (text.starts_with(start)) return true;
-  }
-  return false;
+  const auto starts = {"expecting", "unexpected", "unsupported keyword",
+                       "invalid",   "missing",    "variable name expected"};
+  return std::any_of(starts.begin(), starts.end(),
+                     [&](const char* start) { return text.starts_with(start); });
 }
 
 }  // namespace
