@@ -95,8 +95,7 @@ void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untr
   std::map<NodeId, Time> longest_us;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     const std::string& name = run.protocol().timers[static_cast<std::size_t>(timer.second)].name;
-    if (name != "timeout" &&
-        length_us >= (name == "sleep" ? exercised.affordable_fault_us : fault_us))
+    if (name != "timeout" && length_us >= fault_us)
       longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
   }
   for (const auto& [node, length_us] : longest_us) {

@@ -75,6 +75,9 @@ after_edit 1 long-ttl.js 's/^});/}, { longestFault: "10min" });/'
 after_edit 0 long-ttl.js 's/5min/24h/; s/class Shop {/& async start(ctx) { for (;;) await ctx.sleep("1s"); }/'
 prints "the 24h timer in locks, which is too long to search"
 omits "✓"
+verifies 0 slow-sweeper.js
+prints 'the 5min expiry in sweeper: design(…, { longestFault: "10min" })'
+after_edit 1 slow-sweeper.js 's/^});/}, { longestFault: "10min" });/'
 verifies 0 key-lifetime.js
 prints 'the 5min expiry in pay'
 verifies 0 clock-skew.js

@@ -357,6 +357,7 @@ test('a name that exists in no run, or an id of another type, gets a warning wit
     [{}, undefined, ({ db }) => db.row('t', 1).totl, /no row ever had the column totl,/],
     [{ unique: { t: ['emial'] } }, undefined, undefined, /no row ever had the column emial,/],
     [{}, ({ db }) => db.update('t', 1, { count: { add: 1 } }), undefined, /a row has no count/],
+    [{}, ({ db }) => db.update('t', 1, { n: { decrement: 1 } }), undefined, /the only operator is add/],
     [{}, ({ db }) => db.get('t', '1'), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.insert('t', { id: '1' }), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.select('t', { n: { in: ['10'] } }), undefined, /the column n of the table t/],

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
-import { assert_mistake, folder, root, scenario_of, simulate } from './harness.mjs';
+import { assert_mistake, folder, netsplit, root, scenario_of, simulate } from './harness.mjs';
 
 test('by default, services crash and pause, and caches and databases crash', () => {
   const { fault_model, nodes } = scenario_of({
@@ -55,6 +55,13 @@ test('mistakes in the nodes are explained', () => {
     [() => ({ cache: Cache.with({ size: 1 }) }), /Cache .*size.*capacity/],
     [() => ({ cache: Cache.with({ eviction: 'lru' }) }), /eviction of Cache is "lru": expected one of "any", "expiring", "none"/],
   ]) assert_mistake({ nodes }, message);
+});
+
+test('a duration without a unit gets a warning', () => {
+  const warnings = (description) => JSON.parse(netsplit('run', description, '--json').stdout).warnings ?? [];
+  const cached = (ttl) => ({ nodes: () => ({ cache: Cache }), drive: `({ cache }) => cache.set('k', 1, { ttl: ${ttl} })` });
+  assert.match(warnings(cached(60000)).join(), /under a second, because a number means microseconds/);
+  assert.deepEqual(warnings(cached('"60ms"')), []);
 });
 
 // The cache has the entries `entries`, and later `changes`.

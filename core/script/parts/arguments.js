@@ -35,6 +35,8 @@ export const checked = {
     for (const bound of Array.isArray(value) ? value : [value]) {
       if (typeof bound !== "string" && typeof bound !== "number")
         refuse(what, value, 'a duration such as "5s"');
+      if (typeof bound === "number" && bound > 0 && bound < 1_000_000 && bound % 10 === 0)
+        noteMistake(`${what} is under a second, because a number means microseconds: write "5s"`);
       if (microseconds(bound) < microseconds(min)) refuse(what, value, `at least ${min}${unit}`);
       if (max !== undefined && microseconds(bound) > microseconds(max))
         refuse(what, value, `at most ${max}${unit}`);

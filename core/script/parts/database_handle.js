@@ -6,12 +6,20 @@ import { check_columns, check_id } from "./schema.js";
 
 /** @typedef {import("./schema.js").Schema} Schema */
 
+// How other database libraries change a number.
+const foreign_operators = ["increment", "decrement", "multiply", "divide", "subtract", "$inc"];
+
 /** @type {(values: unknown, usage: string, may_add: boolean) => void} */
 const check_values = (values, usage, may_add) => {
   if (!is_record(values)) throw new TypeError(`expected an object with columns: ${usage}`);
   if (values.id === null) throw new TypeError("an id cannot be null: omit it to generate an id");
   check_id(values.id);
   for (const [column, change] of Object.entries(values)) {
+    const [operator, ...others] = is_record(change) ? Object.keys(change) : [];
+    if (foreign_operators.includes(operator) && others.length === 0) {
+      noteMistake(`{ ${operator} } is stored as a value, because the only operator is add: ` +
+        `write { ${column}: { add: -1 } }`);
+    }
     if (!is_addition(change)) continue;
     if (!may_add)
       throw new TypeError(`an insert can add to ${column} only with { onConflict: "update" }`);

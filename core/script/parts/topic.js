@@ -41,6 +41,7 @@ export class Topic extends Part {
         if (value === undefined)
           throw new TypeError(`the value in ${link.name}.append is undefined`);
         const values = Array.isArray(value) ? value : [value];
+        if (values.length === 0) noteMistake(`${link.name}.append was given an empty batch`);
         return request("Append", { name: message, values }, options, ["partitionKey"]);
       },
       commit(record, options) {
