@@ -435,7 +435,7 @@
     netsplit.announce_focus(state.focused && (listed.find(({ name }) => name === state.focus) ?? state.focused), state.selected_word);
     if (view === 'start') netsplit.announce_news(state.home?.feed[0] ?? '', true);
     else if (state.playground && state.playground.status !== 'working')
-      netsplit.announce_news(`${state.playground.headline}. ${state.playground.sentence}`, false);
+      netsplit.announce_news(`${state.playground.headline}. ${state.playground.sentence}`, state.playing);
     else if (view === 'lab' || state.lesson?.closing_stage) netsplit.announce_news(state.live.feed[0] ?? '', state.playing);
   }
 

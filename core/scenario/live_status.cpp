@@ -205,8 +205,12 @@ bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report
     if (!is_calm || report.incidents.empty() || has_lasting_fault(run.session)) return false;
   } else if (goal.status == LiveStatus::recovered) {
     if (report.status != goal.status) return false;
-  } else if (goal.status && report.latest(*goal.status) == nullptr) {
-    return false;
+  } else if (goal.status) {
+    // A slow start-up is not an outage that the user has caused.
+    const Incident* incident = report.latest(*goal.status);
+    if (incident == nullptr || (incident->kind == LiveStatus::unavailable &&
+                                incident->from_us <= startup_end_us(run.scenario)))
+      return false;
   }
   if (!goal.when) return true;
   const Time from_us =

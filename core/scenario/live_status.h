@@ -4,12 +4,16 @@
 
 #include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "core/run/session.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit {
+
+// The one view of a script whose `views` function has failed. Its marks and bars are then unknown.
+inline constexpr std::string_view error_view_title = "Error in the views";
 
 // A violation, a period in which a node is blocked, or a period in which a client is not served.
 struct Incident {

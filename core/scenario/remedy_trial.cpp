@@ -45,6 +45,15 @@ Time story_start_us(const Timeline& timeline, Time harm_us, Time second_us) {
   return std::max<Time>(0, harm_us - lead_in_without_fault_s * second_us);
 }
 
+// Whether a message was dropped, delayed, duplicated or altered in this period.
+bool has_struck_message(const Trace& trace, Time from_us, Time to_us) {
+  for (EventIndex i = trace.first_after(from_us - 1); i < trace.size() && trace[i].at_us <= to_us;
+       ++i) {
+    if (trace[i].kind == EventKind::tampered || trace[i].loss == LossReason::dropped) return true;
+  }
+  return false;
+}
+
 struct Service {
   std::int64_t failed = 0;
   std::int64_t pending = 0;
@@ -198,6 +207,11 @@ void RemedyTrial::watch_remedy() {
   const Timeline& timeline = with_.timeline;
   const Trace& trace = timeline.trace();
   const viz::Views views = views_at_head(with_.scenario, timeline);
+  if (!views.all.empty() && views.all.front().title == error_view_title) {
+    found.verdict = TrialVerdict::untested;
+    found.sentence = views.all.front().note;
+    return;
+  }
   const LiveReport report = assess({with_.scenario, timeline.head(), trace, views, judged_us_});
   for (const Incident& incident : report.incidents) {
     const bool is_same_harm = incident.kind == found.harm.kind && incident.to_us >= found.from_us &&
@@ -228,9 +242,16 @@ void RemedyTrial::judge() {
     return;
   }
   const bool is_other_design = !without_.scenario.playground->remedy->changes.empty();
-  found.verdict = is_other_design && is_harm_marked_ && !has_remedy_acted_
-                      ? TrialVerdict::unaffected
-                      : TrialVerdict::held;
+  const bool has_missed =
+      has_struck_message(without_.timeline.trace(), found.from_us, found.to_us) &&
+      !has_struck_message(with_.timeline.trace(), found.from_us, judged_us_);
+  if (has_missed || (is_other_design && is_harm_marked_ && !has_remedy_acted_)) {
+    found.verdict = TrialVerdict::untested;
+    found.sentence =
+        phrase("These faults do not affect the run with the remedy. Try a fault that does.");
+    return;
+  }
+  found.verdict = TrialVerdict::held;
   found.failed_requests = std::max<std::int64_t>(0, with.failed - without.failed);
   found.latency_without_us = without.mean_latency_us;
   found.latency_with_us = with.mean_latency_us;

@@ -25,8 +25,8 @@ Settings settings_changed_by(const Remedy& remedy, const Setup& setup,
 // Requires: the scenario is a playground with a remedy. Errors: the remedy's changes do not fit.
 Result<Scenario> with_remedy(Scenario scenario);
 
-// Another design is `unaffected` if the faults never made its defence act.
-enum class TrialVerdict : std::uint8_t { pending, held, failed, unaffected };
+// A remedy is `untested` if the faults missed its run, or if that run could not be judged.
+enum class TrialVerdict : std::uint8_t { pending, held, failed, untested };
 
 // One harm in the run without the remedy, and what the run with the remedy does meanwhile.
 struct TrialCase {

@@ -9,6 +9,7 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
 
 namespace netsplit::ui::story_test {
@@ -233,8 +234,76 @@ TEST_CASE("story: faults that do not affect the other design are no test of it")
   window.app->command("cut:s1,s3");
   REQUIRE(has_status_within(window, 60, "violated"));
   press(window, "status.replay");
-  REQUIRE(within(window, 20, [](const json& story) { return story["trial"] == "unaffected"; }));
+  REQUIRE(within(window, 20, [](const json& story) { return story["trial"] == "untested"; }));
   CHECK(met_count(window) == 1);
+}
+
+TEST_CASE("story: a script's remedy is not tested if its views fail, or if the fault misses it") {
+  script::run_scripts();
+  const auto verdict_with = [](int mode) {
+    const std::string code = R"(
+export const parameters = { mode: 0 };
+export class Client {
+  static requests = { pay: {} };
+  order = 0;
+  paid = 0;
+  pay(ctx) { if (this.paid === this.order) { this.order += 1; this.retry(ctx); } }
+  retry(ctx) {
+    if (this.paid === this.order) return;
+    ctx.send(ctx.first(Bank), "Pay", { order: this.order });
+    ctx.after("2s", "retry");
+  }
+  Paid(ctx, from, { order }) { this.paid = order; }
+}
+export class Bank {
+  mode = 0;
+  last = 0;
+  repeats = 0;
+  Pay(ctx, from, { order }) {
+    this.mode = ctx.parameters.mode;
+    if (this.mode === 2) return;
+    if (order === this.last && this.mode === 0) this.repeats += 1;
+    this.last = order;
+    ctx.send(from, "Paid", { order });
+  }
+}
+export const always = { once: (world) => world.first(Bank).repeats > 0 && "Charged twice." };
+export const views = (world) => {
+  if (world.first(Bank).mode === 3) throw new Error("broken");
+  return [];
+};
+)";
+    json file = json::parse(R"({"netsplit": 2, "until": "1min",
+      "nodes": [{"name": "ada", "role": "client"}, {"name": "bank", "role": "bank"}],
+      "network": {"latency": "300ms"},
+      "script": [{"at": "0", "traffic": "15/min", "requests": [{"request": "pay"}]}],
+      "playground": {
+        "suggestions": [{"title": "Lose", "then": [{"drop": {"label": "Paid"}}]}],
+        "goals": [{"title": "Stop it", "status": "prevented", "confirmation": "Done."}]}})");
+    file["code"] = code;
+    file["playground"]["remedy"] = {{"name", "my idea"}, {"with", {{"mode", mode}}}};
+    Harness window(1366, 768);
+    const Status opened = window.app->open_file(file.dump(), "mine.json");
+    REQUIRE_MESSAGE(opened.ok(), opened.error());
+    window.frames(3);
+    press(window, "suggestion.0");
+    REQUIRE(has_status_within(window, 20, "violated"));
+    press(window, "status.replay");
+    play_for(window, 20);
+    return story_of(window)["trial"];
+  };
+  CHECK(verdict_with(1) == "held");
+  CHECK(verdict_with(2) == "untested");
+  CHECK(verdict_with(3) == "untested");
+}
+
+TEST_CASE("story: N and Enter offer the actions of the next node") {
+  Harness window(1366, 768);
+  open(window, "play-fencing");
+  window.key(ImGuiKey_N);
+  window.key(ImGuiKey_Enter);
+  window.frames(2);
+  CHECK(window.press("action.crash"));
 }
 
 TEST_CASE("story: the clocks are not repaired while one of them is wrong") {

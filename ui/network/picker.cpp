@@ -24,6 +24,16 @@ void mark_hovered_target(const Scene& scene, const NetworkDrawing& network,
   }
 }
 
+std::optional<NetworkTarget> selected_target(const Scene& scene) {
+  for (std::size_t i = 0; i < std::min(scene.moment.messages.size(), scene.network.messages.size());
+       ++i) {
+    if (scene.moment.messages[i].id == scene.selected_message)
+      return NetworkTarget{ToolTarget::message, i};
+  }
+  if (scene.selected_node == nobody) return std::nullopt;
+  return NetworkTarget{ToolTarget::node, static_cast<std::size_t>(scene.selected_node.value)};
+}
+
 float angle_around(ImVec2 center, ImVec2 point) {
   return std::atan2(point.y - center.y, point.x - center.x);
 }
@@ -103,6 +113,9 @@ std::vector<Input> NetworkPicker::frame(Scene& scene, Controls& controls,
   std::vector<Input> chosen = follow_pointer(scene, network, rect, offers);
   if (const auto pressed = target_controls(scene, controls, network, offers))
     row_.open_by_key(scene, *pressed);
+  if (std::exchange(scene.network_wish.press, false)) {
+    if (const auto selected = selected_target(scene)) row_.open_by_key(scene, *selected);
+  }
   if (const auto target = row_.follow(scene, controls)) {
     std::vector<Input> inputs = offers.on(*target);
     if (inputs.empty() && !offers.hint.empty()) scene.say_toast(offers.hint);

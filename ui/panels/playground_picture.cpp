@@ -40,6 +40,7 @@ std::unique_ptr<Thumbnail> make_thumbnail(const Scenario& playground) {
 }  // namespace
 
 bool pictures_diagram(const Scene& scene) {
+  if (scene.views.index_of(error_view_title)) return false;
   const std::string& picture = scene.scenario.playground->picture;
   return picture == diagram_picture || (picture.empty() && scene.views.empty());
 }

@@ -46,10 +46,9 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
   const Time since_us = scene.timeline->cursor_us() - trial.to_us;
   if (since_us > shown_us || (since_us > second_us / 2 && cause && cause->from_us > trial.to_us))
     return std::nullopt;
-  if (trial.verdict == TrialVerdict::unaffected) {
-    return StoryStatus{
-        story.report().status, viz::Status::plain, std::string(t("Not tested")),
-        std::string(t("These faults do not affect the other design. Try a fault that does."))};
+  if (trial.verdict == TrialVerdict::untested) {
+    return StoryStatus{story.report().status, viz::Status::plain, std::string(t("Not tested")),
+                       translated(trial.sentence)};
   }
   if (trial.verdict == TrialVerdict::failed) {
     return StoryStatus{trial.harm.kind, viz::Status::bad,
@@ -79,7 +78,7 @@ FaultHistory fault_history(Scene& scene) {
     faults.sentence = t("Fault: {}.", {fault_span_label(scene.session(), span)});
   }
   Time latest_us = 0;
-  for (const FeedEntry& entry : scene.feed.latest(*scene.timeline, 8)) {
+  for (const FeedEntry& entry : scene.feed.latest(*scene.timeline, 24)) {
     if (entry.kind != FeedEntry::Kind::fault) continue;
     faults.sentence = feed_text(scene, entry);
     latest_us = entry.at_us;

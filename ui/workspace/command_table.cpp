@@ -254,27 +254,32 @@ const Command network_commands[] = {
        return w.select_next_node(false), Done{};
      },
      .keys = {on(ImGuiKey_N, Shift::without, true)},
-     .key_does = translatable("Select the next node or message (Shift: previous)")},
+     .key_does = translatable("Select the next node or message (Shift: previous)"),
+     .views = in_playground},
     {.name = "previous_node",
      .act = [](Workspace& w, std::string_view) -> Status {
        return w.select_next_node(true), Done{};
      },
-     .keys = {on(ImGuiKey_N, Shift::with, true)}},
+     .keys = {on(ImGuiKey_N, Shift::with, true)},
+     .views = in_playground},
     {.name = "next_message",
      .act = [](Workspace& w, std::string_view) -> Status {
        return w.select_next_message(false), Done{};
      },
      .keys = {on(ImGuiKey_M, Shift::without, true)},
-     .key_does = translatable("Select the next node or message (Shift: previous)")},
+     .key_does = translatable("Select the next node or message (Shift: previous)"),
+     .views = in_playground},
     {.name = "previous_message",
      .act = [](Workspace& w, std::string_view) -> Status {
        return w.select_next_message(true), Done{};
      },
-     .keys = {on(ImGuiKey_M, Shift::with, true)}},
+     .keys = {on(ImGuiKey_M, Shift::with, true)},
+     .views = in_playground},
     {.name = "press_selected",
      .act = press_selected,
      .keys = {Key{.key = ImGuiKey_Enter, .on_pad = ImGuiKey_KeypadEnter}},
-     .key_does = translatable("Activate the focused item")},
+     .key_does = translatable("Activate the focused item"),
+     .views = in_playground},
     {.name = "zoom",
      .argument = "in",
      .act = zoom_network,

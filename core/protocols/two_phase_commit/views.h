@@ -49,9 +49,9 @@ void add_doubt(const View<P>& world, NodeId shard, const Doubt& doubt, viz::View
   bar.label =
       views.text(doubt.end != nullptr && !is_blocked ? phrase("in doubt")
                                                      : phrase("in doubt, holding its lock"));
-  bar.sentence = views.text(phrase(
-      "{} voted yes, so it cannot decide alone, and no node that it asks knows the decision.",
-      {world.name(shard)}));
+  bar.sentence = views.text(
+      phrase("{} voted yes, so it cannot decide alone, and nobody has told it the decision.",
+             {world.name(shard)}));
   views.bars.push_back(bar);
   if (doubt.end == nullptr) return;
   const Phrase outcome = doubt.committed ? phrase("committed") : phrase("aborted");

@@ -8,6 +8,7 @@
 
 #include "core/base/names.h"
 #include "core/scenario/json_reader.h"
+#include "core/scenario/live_status.h"
 
 namespace netsplit::script {
 namespace {
@@ -243,7 +244,7 @@ void add_script_views(const ViewsJson& returned, const Session& session, viz::Vi
   views.stamps.clear();
   views.marks.clear();
   views.bars.clear();
-  views.table("Error in the views").say(std::move(error), viz::Status::bad);
+  views.table(std::string(error_view_title)).say(std::move(error), viz::Status::bad);
 }
 
 }  // namespace netsplit::script
