@@ -314,6 +314,10 @@ std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& 
     TokenRange operand = operand_before(tokens, i + 1);
     while (tokens.is(operand.begin, {"."})) ++operand.begin;  // of a spread
     const bool is_member = operand.begin < i;
+    // A property reads another object's fields, and their order cannot change the run.
+    if (is_member && !tokens.is(operand.begin, {"this"}) &&
+        !fields.contains(tokens[operand.begin].text))
+      continue;
     if ((is_member || fields.contains(tokens[i].text)) && is_used_in_order(tokens, operand))
       uses.emplace(is_member ? tokens[i].text : fields[tokens[i].text], tokens[i].begin);
   }
