@@ -169,7 +169,7 @@ test('times that cannot mean what they say get a warning', () => {
   for (const [drive, message] of [
     [({ cache }) => outcome(cache.get(1, { timeout: 5000 })), /line \d+.*always times out.*microseconds/],
     [({ cache }) => outcome(cache.get(1, { timeout: '80ms' })), /a round trip takes 100 ms/],
-    [({ cache }) => cache.set(1, 2, { ttl: 30000 }), /the ttl is shorter/],
+    [({ cache }) => cache.set(1, 2, { ttl: 30000 }), /the ttl in cache.set is under a second/],
     [(parts, ctx) => ctx.sleep(1000), /the sleep is shorter/],
     [(parts, ctx) => { ctx.until(() => ctx.clock() > 5); }, /does not wake ctx.until/],
   ]) assert_warning({ nodes, drive }, message);

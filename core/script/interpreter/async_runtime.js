@@ -149,7 +149,6 @@
       is_record(fields) ? Object.fromEntries(defined_entries(fields)) : fields,
       'await ctx.call(to, "Get", { key })');
     check_timeout(to, timeout);
-    if ("ttl" in request) check_unit("the ttl", request.ttl);
     const numbers = call_tables()["_#numbers"];
     const number = (numbers.get(to) ?? 0) + 1;
     const slot = free_slot(to);

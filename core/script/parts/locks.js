@@ -30,7 +30,7 @@ export class Locks extends Part {
         const what = `the name in ${link.name}.acquire`;
         checked.that(what, name, checked.key(what, name) !== "", "at least one character");
         const given = checkedOptions(`${link.name}.acquire`, options, ["ttl", "timeout"]);
-        if (given.ttl !== undefined) granted_us(given.ttl);  // throws unless it is a duration
+        if (given.ttl !== undefined) checked.duration(`the ttl in ${link.name}.acquire`, given.ttl);
         return request("Acquire", { name }, given, ["ttl"]);
       },
       renew: (lease, options) => request("Renew", fields_of("renew", lease), options),
