@@ -87,7 +87,7 @@ void follow_status(Harness& window, int duration_s) {
 
 void reach_every_goal(Harness& window, const Scenario& scenario) {
   const Playground& playground = *scenario.playground;
-  const auto try_suggestions = [&](const Settings& switches) {
+  const auto try_suggestions = [&](const netsplit::Settings& switches) {
     for (std::size_t i = 0; i < playground.suggestions.size() && !unmet_goals(window).empty();
          ++i) {
       // A repair needs the fault of the first suggestion.

@@ -72,8 +72,8 @@ class Story {
 
   RunKey run_{0, -1, 0};
   std::uint64_t opened_ = 0;
-  std::optional<Setup> settings_;  // of the run that was last followed
-  Settings without_remedy_;        // the remedy's settings, as they were while it was off
+  std::optional<Setup> settings_;      // of the run that was last followed
+  netsplit::Settings without_remedy_;  // the remedy's settings, as they were while it was off
 
   LiveReport report_;
   std::tuple<std::uint64_t, Time, bool, int> assessed_{0, -1, false, 0};

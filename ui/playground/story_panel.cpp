@@ -15,7 +15,7 @@
 namespace netsplit::ui {
 namespace {
 
-constexpr float card_padding_css = 11;
+constexpr float status_padding_css = 11;
 
 struct StatusButton {
   std::string name;
@@ -125,7 +125,7 @@ std::string draw_status(Workspace& workspace, const Story& story, Column& column
   const Palette& p = palette();
   const StoryStatus status = story_status(workspace, story);
   const std::vector<StatusButton> buttons = status_buttons(workspace, story);
-  const float padding = px(card_padding_css);
+  const float padding = px(status_padding_css);
   const float width = column.width() - 2 * padding;
   const float button_height = control_row_height(workspace);
   const ImU32 ink = cells::ink(status.tone, p.text);
