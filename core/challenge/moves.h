@@ -8,15 +8,14 @@
 #include <vector>
 
 #include "core/base/phrase.h"
+#include "core/run/fault_end.h"
 #include "core/run/session.h"
 #include "core/scenario/challenge.h"
 
 namespace netsplit::challenge {
 
 // Resuming, restarting and healing end one of the player's own faults and cost nothing.
-constexpr bool is_free(Action action) {
-  return action == Action::resume || action == Action::restart || action == Action::heal;
-}
+constexpr bool is_free(Action action) { return ends_a_fault(action); }
 
 // The free move that ends the fault, if there is one.
 std::optional<Input> repair_of(const Input& move, const Session& session);

@@ -8,6 +8,10 @@
 
 namespace netsplit {
 
+constexpr bool ends_a_fault(Action action) {
+  return action == Action::resume || action == Action::restart || action == Action::heal;
+}
+
 // The input that ends this fault, at time 0; nothing if the fault has no end.
 std::optional<Input> end_of_fault(const Input& fault, std::int32_t node_count);
 

@@ -145,6 +145,22 @@ void decide_status(const RunMoment& run, LiveReport& report) {
   report.cause = *cause;
 }
 
+// Whether a node is paused or down, a link is cut, or a wall clock is wrong by a tenth of a second.
+bool has_lasting_fault(const Session& session) {
+  constexpr Time clock_error_max_us = milliseconds(100);
+  constexpr std::int32_t nodes_searched_max = 60;
+  const std::int32_t count = std::min(session.node_count(), nodes_searched_max);
+  for (NodeId node{0}; node.value < count; ++node.value) {
+    const Condition condition = session.node_condition(node);
+    if (condition == Condition::paused || condition == Condition::down) return true;
+    if (std::abs(session.node_excerpt(node, 0).wall_error_us) >= clock_error_max_us) return true;
+    for (NodeId other{0}; other.value < count; ++other.value) {
+      if (other != node && session.link(node, other) == LinkState::cut) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 const Incident* LiveReport::latest(LiveStatus kind) const {
@@ -177,21 +193,6 @@ LiveReport assess(const RunMoment& run) {
   report.is_total_outage = clients > 0 && static_cast<std::size_t>(unserved) == clients;
   decide_status(run, report);
   return report;
-}
-
-bool has_lasting_fault(const Session& session) {
-  constexpr Time clock_error_max_us = milliseconds(100);
-  constexpr std::int32_t nodes_searched_max = 60;
-  const std::int32_t count = std::min(session.node_count(), nodes_searched_max);
-  for (NodeId node{0}; node.value < count; ++node.value) {
-    const Condition condition = session.node_condition(node);
-    if (condition == Condition::paused || condition == Condition::down) return true;
-    if (std::abs(session.node_excerpt(node, 0).wall_error_us) >= clock_error_max_us) return true;
-    for (NodeId other{0}; other.value < count; ++other.value) {
-      if (other != node && session.link(node, other) == LinkState::cut) return true;
-    }
-  }
-  return false;
 }
 
 bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,

@@ -53,9 +53,6 @@ inline Time playback_second_us(const Scenario& scenario) { return scenario.speed
 // usual, or two requests in a row fail.
 LiveReport assess(const RunMoment& run);
 
-// Whether a node is paused or down, a link is cut, or a wall clock is wrong by a tenth of a second.
-bool has_lasting_fault(const Session& session);
-
 // The status `working` requires that some trouble has ended, and that no fault lasts.
 // `is_prevented` says that a trial of the remedy has held; see remedy_trial.h.
 bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/run/fault_end.h"
 #include "core/run/generator_switch.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
@@ -29,17 +30,12 @@ Phrase source_of(const viz::Views& views, const Phrase& text) {
   return source == views.phrases.end() ? text : *source;
 }
 
-bool ends_a_fault(const Input& input) {
-  return input.action == Action::resume || input.action == Action::restart ||
-         input.action == Action::heal;
-}
-
 Time story_start_us(const Timeline& timeline, Time harm_us, Time second_us) {
   for (const AppliedInput& applied : timeline.journal().inputs()) {
     const Input& input = applied.input;
     const bool is_recent = input.at_us >= harm_us - cause_age_max_s * second_us;
     if (is_recent && input.at_us <= harm_us + lead_in_s * second_us && !is_switch(input) &&
-        !ends_a_fault(input))
+        !ends_a_fault(input.action))
       return std::max<Time>(0, std::min(input.at_us, harm_us) - lead_in_s * second_us);
   }
   return std::max<Time>(0, harm_us - lead_in_without_fault_s * second_us);
@@ -194,7 +190,6 @@ void RemedyTrial::find_harm() {
       against == LiveStatus::blocked ? settling_after_blocking_s : settling_after_violation_s;
   TrialCase& found = found_.emplace();
   found.harm = *harm;
-  is_harm_marked_ = harm->node != nobody;
   found.harm.sentence = source_of(views, harm->sentence);
   found.from_us = story_start_us(timeline, harm->from_us, second_us);
   found.to_us = std::max(judged_us_, harm->from_us + settling_s * second_us);
@@ -242,10 +237,12 @@ void RemedyTrial::judge() {
     return;
   }
   const bool is_other_design = !without_.scenario.playground->remedy->changes.empty();
+  // Only a mark or a bar names a node. A protocol that marks the harm would also mark a defence.
+  const bool is_harm_marked = found.harm.node != nobody;
   const bool has_missed =
       has_struck_message(without_.timeline.trace(), found.from_us, found.to_us) &&
       !has_struck_message(with_.timeline.trace(), found.from_us, judged_us_);
-  if (has_missed || (is_other_design && is_harm_marked_ && !has_remedy_acted_)) {
+  if (has_missed || (is_other_design && is_harm_marked && !has_remedy_acted_)) {
     found.verdict = TrialVerdict::untested;
     found.sentence =
         phrase("These faults do not affect the run with the remedy. Try a fault that does.");

@@ -73,7 +73,6 @@ class RemedyTrial {
   Time since_us_;
   Time judged_us_;  // both runs have been simulated and assessed up to here
   std::optional<TrialCase> found_;
-  bool is_harm_marked_ = false;  // so the protocol would also mark a defence
   bool has_remedy_acted_ = false;
 };
 

@@ -242,7 +242,7 @@ void Story::assess_run(Workspace& workspace) {
                          workspace.views.shown(), now_us};
   report_ = assess(moment);
   pause_at_new_violation(workspace, std::exchange(assessed_us_, now_us));
-  check_goals(workspace, moment);
+  check_goals(workspace, moment, is_prevented);
 }
 
 // The run pauses once for each thing that the user does, however many violations follow.
@@ -256,9 +256,8 @@ void Story::pause_at_new_violation(Workspace& workspace, Time since_us) const {
   if (first != report_.incidents.end() && first->from_us > since_us) pause_at_violation(workspace);
 }
 
-void Story::check_goals(Workspace& workspace, const RunMoment& moment) {
+void Story::check_goals(Workspace& workspace, const RunMoment& moment, bool is_prevented) {
   const std::vector<Goal>& goals = workspace.scenario.playground->goals;
-  const bool is_prevented = outcomes_ && outcomes_->trial.verdict == TrialVerdict::held;
   met_.resize(goals.size());
   for (std::size_t i = 0; i < goals.size(); ++i) {
     if (met_[i] || !meets_goal(goals[i], moment, report_, is_prevented)) continue;

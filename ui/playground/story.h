@@ -68,7 +68,7 @@ class Story {
   void follow_replay(Workspace& workspace);
   void assess_run(Workspace& workspace);
   void pause_at_new_violation(Workspace& workspace, Time since_us) const;
-  void check_goals(Workspace& workspace, const RunMoment& moment);
+  void check_goals(Workspace& workspace, const RunMoment& moment, bool is_prevented);
 
   RunKey run_{0, -1, 0};
   std::uint64_t opened_ = 0;

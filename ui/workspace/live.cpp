@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/run/fault_end.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/text/translation.h"
 
@@ -201,10 +202,8 @@ void rewind_before_fault(RunDocument& document) {
   const Time second_us = document.scenario.speed_ppm;
   Time fault_us = document.timeline->cursor_us() - 4 * second_us;
   for (const AppliedInput& applied : document.timeline->journal().inputs()) {
-    const Action action = applied.input.action;
-    const bool is_repair =
-        action == Action::resume || action == Action::restart || action == Action::heal;
-    if (applied.step <= document.timeline->cursor_step() && !is_repair && !is_switch(applied.input))
+    if (applied.step <= document.timeline->cursor_step() && !ends_a_fault(applied.input.action) &&
+        !is_switch(applied.input))
       fault_us = applied.input.at_us;
   }
   document.playing = false;
