@@ -11,6 +11,7 @@ import { classHighlighter } from '@lezer/highlight';
 import { complete_protocol } from './completion.js';
 import { words } from './elements.js';
 import { handler_mark } from './handlers.js';
+import { line_marks } from './line_marks.js';
 
 const phrases = ['Find', 'Replace', 'next', 'previous', 'all', 'match case', 'regexp', 'by word', 'replace', 'replace all'];
 
@@ -31,13 +32,13 @@ export function code_state(doc, ...more) {
   return EditorState.create({
     doc,
     extensions: [
-      more, lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), indentOnInput(), bracketMatching(),
+      more, line_marks, lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), indentOnInput(), bracketMatching(),
       closeBrackets(), autocompletion({ icons: false }), javascript(), syntaxHighlighting(classHighlighter), handler_mark,
       javascriptLanguage.data.of({ autocomplete: complete_protocol }),
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap, ...lintKeymap,
         { key: 'Tab', run: acceptCompletion }, indentWithTab]),
       EditorView.lineWrapping, typing_over_selection,
-      EditorView.contentAttributes.of({ 'aria-label': words('The protocol\'s code'), 'aria-description': words('Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.'), tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': words('The protocol\'s code'), tabindex: '0' }),
       EditorState.phrases.of(Object.fromEntries(phrases.map((phrase, i) => [phrase, said[i]]))),
     ],
   });

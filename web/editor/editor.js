@@ -9,6 +9,7 @@ import { beginning } from './first_protocol.js';
 import { find_handler, mark_handler, methods_in } from './handlers.js';
 import { current_entry, record_of, save_record } from './history_entries.js';
 import { LessonPanel } from './lesson_panel.js';
+import { show_line_marks, text_accepted } from './line_marks.js';
 
 /** @type {DesignStore} */
 const designs = netsplit.designs;
@@ -17,6 +18,7 @@ const templates = { ...BUNDLED.sources, lesson: beginning };
 
 const change = { typed: 0, forked: 1, begun: 2 };  // CodeChange in ui/workspace/code_edit.h
 const rest_ms = 600;  // half a word is no fault yet
+const small_screen = matchMedia('(max-width: 699px), (max-height: 499px)');  // as in editor.css
 
 // In a shadow tree styles are objects, which the page's security policy allows.
 const host = /** @type {HTMLElement} */ (document.getElementById('editor'));
@@ -49,6 +51,8 @@ let run_timer = 0;
 let rest_timer = 0;     // runs while somebody types
 let wants_focus = false;
 let shown = { run: -1, ran: '', fault: '', place: '', open: false };
+let beside_result = false;
+let revealed = { has_fault: false, step: '' };  // the marks that have been scrolled into view
 /** @type {Mirror['challenge']} */
 let challenge;          // as the window showed it last
 
@@ -78,7 +82,10 @@ function run(how = change.typed) {
   const is_known = source === running && how === change.typed && !refusal;
   refusal = is_known ? '' : hand_over(source, how);
   run_took_ms = performance.now() - begun_ms;
-  if (!refusal) running = source;
+  if (!refusal) {
+    running = source;
+    view.dispatch({ effects: text_accepted.of(null) });
+  }
   keep();
 }
 
@@ -135,6 +142,7 @@ function list_calls() {
 }
 
 function play() {
+  if (beside_result) return verify();
   run();
   netsplit.command('home');
   netsplit.command('play');
@@ -143,6 +151,9 @@ function play() {
 
 function verify() {
   run();
+  clearTimeout(rest_timer);  // typing has ended, so an error or a finding may show at once
+  rest_timer = 0;
+  shown.fault = '?';
   if (netsplit.mirror().view === 'challenge') {
     netsplit.command('challenge', 'test');
   } else {
@@ -175,17 +186,19 @@ function take(source, saved = designs.create()) {
   running = source;
   refusal = shown.ran = shown.fault = '';
   edited = false;
+  revealed = { has_fault: false, step: '' };
   lesson.go_to(-1);
-  view.setState(code_state(source, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download }]),
+  const has_draft = saved.text !== undefined && saved.text !== source;
+  // The window may have an older version. It gets the last working one first, because it may refuse the text.
+  const { running: working = source } = saved;
+  if (has_draft && working !== source && working !== saved.text && !hand_over(working, change.typed)) running = working;
+  view.setState(code_state(running, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download }]),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) typed(update);
       if (update.selectionSet) list_calls();
     })));
-  if (saved.text !== undefined && saved.text !== source) {
-    // The window may have an older version. It gets the last working one first, because it may refuse the text.
-    const { running: working = source } = saved;
-    if (working !== source && working !== saved.text && !hand_over(working, change.typed)) running = working;
-    rewrite(view, saved.text);
+  if (has_draft) {
+    rewrite(view, saved.text ?? '');
     run();
   }
   const editable = text().indexOf('// BEGIN your code');
@@ -253,8 +266,27 @@ function resume(address) {
 function show_bar() {
   const reference = running.includes('netsplit/parts')
     ? [button('reference', words('Reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
-  fill(bar, ...reference,
-    button('download', words('Download'), download, 'plain'), button('close', words('Close'), close, 'plain'));
+  fill(bar, ...reference, button('download', words('Download'), download, 'plain'),
+    ...beside_result ? [] : [button('close', words('Close'), close, 'plain')]);
+  // On a phone, the buttons follow the last line of code, where they take no room from it.
+  const follows_code = beside_result && small_screen.matches;
+  if (follows_code === (bar.parentNode === view.scrollDOM)) return;
+  if (follows_code) view.scrollDOM.append(bar);
+  else root.prepend(bar);
+}
+
+const keys_hint = () => words(beside_result ? 'Ctrl+Enter verifies. Escape, then Tab, leaves the editor.' :
+  'Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.');
+
+/** @param {LineMark[]} marks */
+function show_marks(marks) {
+  const fault = marks.find(({ kind }) => kind === 'fault');
+  const step = marks.find(({ kind }) => kind === 'step');
+  const now = { has_fault: Boolean(fault), step: JSON.stringify(step) ?? '' };
+  const news = (revealed.has_fault ? undefined : fault) ?? (revealed.step === now.step ? undefined : step);
+  // The text does not move under somebody who is typing. A hidden editor cannot scroll, so it scrolls when it appears.
+  show_line_marks(view, marks, rest_timer || host.hidden ? undefined : news);
+  if (!host.hidden) revealed = now;
 }
 
 /** @type {(sentence: string, name: string) => HTMLElement} The sentence, with a link to the place that it names. */
@@ -304,7 +336,7 @@ function show_calls(marks) {
   const method = method_at_cursor();
   if (!method || method.handlers.join() !== marks.listed) {
     return fill(calls, element('p', {}, challenge ? '' : `${words('The run updates as you type. Click a handler for its events.')} `,
-      element('span', { className: 'keys' }, words('Ctrl+Enter plays, and Ctrl+I verifies. Escape, then Tab, leaves the editor.'))));
+      element('span', { className: 'keys' }, keys_hint())));
   }
   const count = words(marks.count === 0 ? '{} has not run yet.' : marks.count === 1 ? '{} ran once:' : '{} ran {} times:',
     method.name, marks.count);
@@ -329,11 +361,16 @@ function follow(state) {
   design.is_attempt = Boolean(challenge);
   own_entry = entry ?? own_entry;
   record_entry();
-  const ran = [marks.ran, ...marks.waiting].join();
+  beside_result = Boolean(marks.beside_result);
+  host.classList.toggle('beside-result', beside_result);
+  view.contentDOM.ariaDescription = keys_hint();
+  show_marks(marks.marks ?? []);
+  const ran = beside_result ? '' : [marks.ran, ...marks.waiting].join();
   if (shown.run !== marks.run || shown.ran !== ran) {
     // The lines at which async handlers wait say more than the whole handler.
     const waiting = marks.waiting.filter((line) => line >= 1 && line <= view.state.doc.lines).map((line) => view.state.doc.line(line));
-    const marked = waiting.length > 0 ? waiting : [find_handler(view.state, marks.ran) ?? []].flat();
+    const active = waiting.length > 0 ? waiting : [find_handler(view.state, marks.ran) ?? []].flat();
+    const marked = beside_result ? [] : active;
     const [method] = marked;
     // The text does not move under somebody who is writing it.
     const scroll = method && shown.run === marks.run && (!view.hasFocus || Boolean(state.sequence));
@@ -352,7 +389,9 @@ function follow(state) {
 function place(x, y, width, height, zoom) {
   const style = `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px; font-size: ${13 * zoom}px`;
   if (shown.place !== style) host.style.cssText = shown.place = style;
+  const appears = host.hidden && width > 0;
   host.hidden = width === 0;
+  if (appears) queueMicrotask(() => follow(netsplit.mirror()));  // once the window has finished its frame
   if (!wants_focus || host.hidden) return;
   wants_focus = false;
   view.focus();

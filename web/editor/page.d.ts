@@ -26,6 +26,22 @@ interface CodeMarks {
   listed: string;
   count: number;
   calls: { event: number; at: string; node: string; now: boolean }[];
+  /** What the finding or the pass says about single lines. */
+  marks?: LineMark[];
+  /** The window shows Verify's result beside the code, so the editor omits a run's events and output, and Ctrl+Enter verifies. */
+  beside_result?: boolean;
+}
+
+interface LineMark {
+  /** A line of the source that the window is running, counted from 1. */
+  line: number;
+  /**
+   * `fault`: the finding's faults strike this line. `step`: the line of the selected step. `tried`: Verify exercised this call.
+   * `not_run` and `no_success`: the call never ran, or never succeeded.
+   */
+  kind: 'fault' | 'step' | 'tried' | 'not_run' | 'no_success';
+  /** Short and translated: the tooltip and the accessible name. For `not_run` and `no_success`, it also follows the code. */
+  text: string;
 }
 
 /** A design in the editor. It has no text until it is saved for the first time. */
