@@ -316,7 +316,8 @@ Phrase ending_of(const Session& run) {
 }  // namespace
 
 Explanation explain_run(const Session& run, const Trace& trace, const PropertyState* violated,
-                        std::uint64_t last_step, const SessionBefore& session_before) {
+                        std::uint64_t last_step, const SessionBefore& session_before,
+                        const ExplainOptions&) {
   const bool has_moment = violated != nullptr && violated->kind == PropertyKind::always;
   if (violated != nullptr) last_step = has_moment ? violated->first_step : run.steps();
   std::vector<RunStep> steps =
@@ -332,16 +333,19 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
     add_handler_error(steps, trace, *error);
   Explanation explanation =
       ExplanationWriter(run, trace, steps, explain::select_steps(steps, trace, first)).write();
+  explanation.headline = phrase("No violation in this run");
   if (violated == nullptr) return explanation;
   explanation.property = violated->name;
   explanation.why =
       violated->witness.why.empty() ? supplied(violated->sentence) : violated->witness.why_phrase();
+  explanation.headline = explanation.why;
   if (has_moment) explanation.decided_us = violated->first_us;
   if (!has_moment) explanation.ending = ending_of(run);
   return explanation;
 }
 
-Explanation explain_run(const Session& initial, std::string_view property) {
+Explanation explain_run(const Session& initial, std::string_view property,
+                        const ExplainOptions& options) {
   const std::unique_ptr<Session> run = initial.clone();
   Trace trace(run->node_count());
   const std::vector<PropertyState>& states = run->properties();
@@ -354,9 +358,9 @@ Explanation explain_run(const Session& initial, std::string_view property) {
   while (!has_status(is_goal ? PropertyStatus::holds : PropertyStatus::violated) &&
          run->step(&trace)) {
   }
-  Explanation explanation =
-      explain_run(*run, trace, has_status(PropertyStatus::violated) ? &*state : nullptr,
-                  run->steps(), [&](Time) { return initial.clone(); });
+  Explanation explanation = explain_run(
+      *run, trace, has_status(PropertyStatus::violated) ? &*state : nullptr, run->steps(),
+      [&](Time) { return initial.clone(); }, options);
   if (is_goal && has_status(PropertyStatus::holds)) explanation.decided_us = state->first_us;
   return explanation;
 }

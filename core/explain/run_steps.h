@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/row_text.h"
+#include "core/explain/explanation.h"
 #include "core/run/session.h"
 
 namespace netsplit::explain {
@@ -15,18 +16,7 @@ inline constexpr std::size_t no_step = SIZE_MAX;
 inline constexpr std::size_t short_run_steps_max = 24;
 
 struct RunStep {
-  enum class Kind : std::uint8_t {
-    message,    // is received
-    lost,       // a message
-    in_flight,  // a message that others have long waited for, and that never arrives
-    timer,
-    request,
-    operation,  // a recorded client invokes an operation
-    fault,      // of a node
-    recovery,   // a node resumes, restarts or joins
-    network,
-    silent,  // a start, or a recorded send with an unknown cause; it only orders other steps
-  };
+  using Kind = ExplainedStep::Kind;
   Kind kind{};
   EventIndex event = no_event;
   NodeId node;                  // whose state the step can change, or nobody
