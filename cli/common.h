@@ -16,7 +16,7 @@
 
 namespace netsplit {
 struct CoverageLine;
-struct RegressionTest;
+struct SavedFinding;
 }  // namespace netsplit
 
 namespace netsplit::cli {
@@ -36,8 +36,8 @@ int refuse(std::string_view sentence);
 
 struct Source {
   Scenario scenario;
-  std::optional<ShareLink> link;  // when it came from one
-  std::shared_ptr<RegressionTest> regression = nullptr;  // when its file is one
+  std::optional<ShareLink> link;                       // when it came from one
+  std::shared_ptr<SavedFinding> regression = nullptr;  // when its file is a regression test
 };
 
 // A scenario of the library by its id, a file ("-" is standard input), or a link; with the

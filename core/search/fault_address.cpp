@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -53,6 +54,7 @@ class MessageLog {
 
   const Session& run() const { return *run_; }
   const std::vector<LoggedMessage>& messages() const { return messages_; }
+  const LoggedMessage& in_flight(MessageId id) const { return messages_[in_flight_.at(id)]; }
 
  private:
   MessageAddress address_of(const MessageView& message) {
@@ -66,8 +68,8 @@ class MessageLog {
       requests_[{message.from, message.to, call.number}] = address;
     } else if (call.role == check::CallRole::response) {
       const MessageAddress& request = requests_[{message.to, message.from, call.number}];
-      address.text = "response to " + request.text;
-      address.type = "response to " + request.type;
+      address.text = std::string(response_prefix) + request.text;
+      address.type = std::string(response_prefix) + request.type;
     }
     address.text_number = ++text_counts_[{message.from, message.to, address.text}];
     address.type_number = ++type_counts_[{message.from, message.to, address.type}];
@@ -84,23 +86,14 @@ class MessageLog {
   Counts type_counts_;
 };
 
-bool is_injected_entry(Input entry, const Setup& own) {
-  return entry.action != Action::request &&
-         std::none_of(own.script.begin(), own.script.end(), [&](const Input& one) {
-           entry.after_step = one.after_step;
-           entry.choices = one.choices;
-           return entry == one;
-         });
-}
-
 // Such an entry orders the events of one run. In another run, it could fire a timer too early.
 bool prescribes_event(const Input& entry) {
   return entry.action == Action::fire || entry.action == Action::deliver;
 }
 
-bool is_outage_end(const Input& entry) {
-  return entry.action == Action::restart || entry.action == Action::resume ||
-         entry.action == Action::heal;
+bool is_message_fault(const Input& entry) {
+  return entry.action == Action::drop || entry.action == Action::duplicate ||
+         entry.action == Action::delay || entry.action == Action::alter;
 }
 
 bool entry_names_node(const Input& entry, NodeId node) {
@@ -146,57 +139,165 @@ std::optional<FaultAddress> address_of_entry(const MessageLog& log, std::size_t 
   return address;
 }
 
-std::optional<LoggedMessage> find_addressed(const Setup& run, const MessageAddress& wanted) {
-  MessageLog log(run);
-  std::optional<std::size_t> by_text;
-  std::optional<std::size_t> by_type;
-  std::size_t seen = 0;
-  while (!(by_text && log.messages()[*by_text].arrived.step != 0) && log.step()) {
-    for (; seen < log.messages().size(); ++seen) {
-      const MessageAddress& one = log.messages()[seen].address;
-      if (one.from != wanted.from || one.to != wanted.to) continue;
-      if (one.text == wanted.text && one.text_number == wanted.text_number) by_text = seen;
-      if (one.type == wanted.type && one.type_number == wanted.type_number) by_type = seen;
+// Such an entry names a type of message, and waits for the next one if none is in flight.
+bool waits_for_message(const Input& entry) {
+  return is_message_fault(entry) && entry.message.id == 0;
+}
+
+// A dropped message is never in flight, so this replaces the fault with a recognizable delay.
+std::optional<LoggedMessage> message_awaited_by(Setup run, std::size_t index) {
+  run.script[index].action = Action::delay;
+  run.script[index].duration_us = check::search_end_max_us;
+  run.script[index].arguments.clear();
+  run.script[index].name.clear();
+  for (MessageLog log(run); log.step();) {
+    for (const MessageView& message : log.run().messages()) {
+      if (message.due_us >= check::search_end_max_us) return log.in_flight(message.id);
     }
   }
-  if (by_text) return log.messages()[*by_text];
-  if (by_type) return log.messages()[*by_type];
   return std::nullopt;
 }
 
-std::optional<Input> moved_to_address(Input entry, const FaultAddress& address, const Setup& run) {
-  const std::optional<LoggedMessage> message = find_addressed(run, address.message);
-  if (!message) return std::nullopt;
-  const StepTime time = address.follows_arrival ? message->arrived : message->sent;
+// "Put(key=1, row={id=2})" has the fields "key=1" and "id=2".
+std::set<std::string_view> fields_in(std::string_view text) {
+  std::set<std::string_view> fields;
+  while (!text.empty()) {
+    const std::string_view field = text.substr(0, text.find_first_of(" ,(){}"));
+    if (field.find('=') != field.npos && !field.ends_with('=')) fields.insert(field);
+    text.remove_prefix(std::min(field.size() + 1, text.size()));
+  }
+  return fields;
+}
+
+struct Counterpart {
+  LoggedMessage message;
+  bool is_guess = false;
+};
+
+bool is_same_message(const MessageAddress& a, const MessageAddress& b) {
+  return std::tie(a.from, a.to, a.text, a.text_number) ==
+         std::tie(b.from, b.to, b.text, b.text_number);
+}
+
+// The message with the wanted text. Otherwise the one of its type that has kept most of the fields,
+// as a call does that has gained an idempotency key or a transaction.
+std::optional<Counterpart> counterpart_in(const MessageLog& log, const MessageAddress& wanted) {
+  const std::set<std::string_view> fields = fields_in(wanted.text);
+  std::vector<const LoggedMessage*> most_similar;
+  std::size_t most_kept = fields.size() == 1 ? 0 : (fields.size() + 1) / 2;
+  std::optional<Counterpart> guess;
+  for (const LoggedMessage& message : log.messages()) {
+    const MessageAddress& one = message.address;
+    if (is_same_message(one, wanted)) return Counterpart{message};
+    if (one.from != wanted.from || one.to != wanted.to || one.type != wanted.type) continue;
+    if (one.type_number == wanted.type_number) guess = {message, true};
+    std::size_t kept = 0;
+    for (const std::string_view field : fields_in(one.text)) kept += fields.count(field);
+    if (kept > most_kept) most_similar.clear();
+    if (kept >= most_kept) most_similar.push_back(&message);
+    most_kept = std::max(most_kept, kept);
+  }
+  if (wanted.text_number > std::ssize(most_similar)) return guess;
+  return Counterpart{*most_similar[static_cast<std::size_t>(wanted.text_number - 1)]};
+}
+
+struct MovedFault {
+  std::size_t address = 0;  // index into the addresses
+  Input entry;
+  bool is_guess = false;
+};
+
+std::optional<Input> moved_to(Input entry, const FaultAddress& address,
+                              const LoggedMessage& message) {
+  const StepTime time = address.follows_arrival ? message.arrived : message.sent;
   if (time.step == 0) return std::nullopt;
   entry.at_us = time.at_us + address.offset_us;
-  if (entry.after_step >= 0) entry.after_step = static_cast<std::int64_t>(time.step);
-  if (entry.message.id != 0) entry.message.id = message->id;
+  bool needs_step = entry.after_step >= 0 && !waits_for_message(entry);
+  if (is_message_fault(entry)) {
+    entry.message = {message.id, nobody, nobody, {}};
+    if (message.arrived.step != 0 && message.arrived.at_us <= entry.at_us) {
+      entry.at_us = time.at_us;
+      needs_step = true;
+    }
+  }
+  entry.after_step = needs_step ? static_cast<std::int64_t>(time.step) : -1;
   return entry;
+}
+
+// A fault renumbers all later messages, so the earliest fault must be placed first. An edit that
+// reorders two calls changes which one that is. Returns nothing if no fault has a counterpart.
+std::optional<MovedFault> earliest_fault(const Setup& run, const std::vector<Input>& schedule,
+                                         const std::vector<FaultAddress>& addresses,
+                                         std::uint64_t search_steps) {
+  MessageLog log(run);
+  std::optional<std::size_t> first;  // the message of the first address
+  std::size_t seen = 0;
+  while (!(first && log.messages()[*first].arrived.step != 0) && log.run().steps() < search_steps &&
+         log.step()) {
+    for (; seen < log.messages().size(); ++seen) {
+      if (is_same_message(log.messages()[seen].address, addresses.front().message)) first = seen;
+    }
+  }
+  std::optional<MovedFault> earliest;
+  for (std::size_t i = 0; i < addresses.size(); ++i) {
+    const std::optional<Counterpart> found = counterpart_in(log, addresses[i].message);
+    if (!found || (earliest && found->is_guess)) continue;
+    std::optional<Input> entry =
+        moved_to(schedule[addresses[i].entry], addresses[i], found->message);
+    if (entry && (!earliest || entry->at_us < earliest->entry.at_us))
+      earliest = {i, std::move(*entry), found->is_guess};
+  }
+  return earliest;
 }
 
 }  // namespace
 
+bool is_injected_entry(Input entry, const Setup& own) {
+  return entry.action != Action::request &&
+         std::none_of(own.script.begin(), own.script.end(), [&](const Input& one) {
+           entry.after_step = one.after_step;
+           entry.choices = one.choices;
+           return entry == one;
+         });
+}
+
+bool prescribes_steps(const Setup& run, const Setup& own) {
+  return std::any_of(run.script.begin(), run.script.end(), [&](const Input& entry) {
+    return (prescribes_event(entry) || !entry.choices.empty()) &&
+           std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
+  });
+}
+
 std::vector<FaultAddress> addresses_of_faults(const Setup& run, const Setup& own) {
-  std::vector<FaultAddress> addresses;
+  std::multimap<std::uint64_t, FaultAddress> by_step;
   MessageLog log(run);
   for (std::size_t i = 0; i < run.script.size(); ++i) {
-    while (log.run().script_applied() <= static_cast<std::int64_t>(i)) {
-      if (!log.step()) return addresses;
+    while (log.run().script_applied() <= static_cast<std::int64_t>(i) && log.step()) {
     }
+    if (log.run().script_applied() <= static_cast<std::int64_t>(i)) break;
     const Input& entry = run.script[i];
-    if (!is_injected_entry(entry, own) || is_outage_end(entry) || prescribes_event(entry) ||
+    if (!is_injected_entry(entry, own) || ends_a_fault(entry.action) || prescribes_event(entry) ||
         entry.action == Action::link)
       continue;
-    if (auto address = address_of_entry(log, i)) addresses.push_back(std::move(*address));
+    if (!waits_for_message(entry)) {
+      if (auto address = address_of_entry(log, i))
+        by_step.emplace(log.run().steps(), std::move(*address));
+    } else if (const std::optional<LoggedMessage> message = message_awaited_by(run, i)) {
+      by_step.emplace(std::max(log.run().steps(), message->sent.step),
+                      FaultAddress{i, message->address, false,
+                                   std::max<Time>(entry.at_us - message->sent.at_us, 0)});
+    }
   }
+  std::vector<FaultAddress> addresses;
+  for (auto& [step, address] : by_step) addresses.push_back(std::move(address));
   return addresses;
 }
 
 PlacedFaults place_faults(const Setup& saved, const Setup& own,
-                          const std::vector<FaultAddress>& addresses, Time more_us) {
+                          const std::vector<FaultAddress>& addresses, Time more_us,
+                          std::uint64_t search_steps) {
   const std::vector<Input>& schedule = saved.script;
-  PlacedFaults placed{saved, {}};
+  PlacedFaults placed{saved, {}, {}};
   Setup& run = placed.run;
   run.script.clear();
   run.workload.clear();
@@ -214,23 +315,27 @@ PlacedFaults place_faults(const Setup& saved, const Setup& own,
   for (std::size_t i = 0; i < schedule.size(); ++i) {
     if (moves[i] || (prescribes_event(schedule[i]) && is_injected_entry(schedule[i], own)))
       continue;
-    add(schedule[i]);
+    Input entry = schedule[i];
+    entry.after_step = -1;  // the steps are no longer the same
+    add(std::move(entry));
     moves[index_of_outage_end(schedule, i)] = false;  // several outages may share their end
   }
-  for (const FaultAddress& address : addresses) {
-    const std::optional<Input> moved = moved_to_address(schedule[address.entry], address, run);
-    if (!moved) {
-      placed.missing.push_back(address.message);
-      continue;
-    }
-    add(*moved);
-    if (const std::size_t end = index_of_outage_end(schedule, address.entry);
-        end < schedule.size()) {
+  std::vector<FaultAddress> left = addresses;
+  while (!left.empty()) {
+    const std::optional<MovedFault> moved = earliest_fault(run, schedule, left, search_steps);
+    if (!moved) break;
+    const std::size_t begin = left[moved->address].entry;
+    if (moved->is_guess) placed.guessed.push_back(left[moved->address].message);
+    left.erase(left.begin() + static_cast<std::ptrdiff_t>(moved->address));
+    add(moved->entry);
+    if (const std::size_t end = index_of_outage_end(schedule, begin); end < schedule.size()) {
       Input ending = schedule[end];
-      ending.at_us += moved->at_us - schedule[address.entry].at_us;
+      ending.after_step = -1;
+      ending.at_us += moved->entry.at_us - schedule[begin].at_us;
       add(std::move(ending));
     }
   }
+  for (const FaultAddress& address : left) placed.missing.push_back(address.message);
   return placed;
 }
 

@@ -5,11 +5,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/run/setup.h"
 
 namespace netsplit {
+
+inline constexpr std::string_view response_prefix = "response to ";
 
 struct MessageAddress {
   std::string from;
@@ -17,7 +20,7 @@ struct MessageAddress {
   std::string
       text;  // "Get(key=1)"; a response is named after its request: "response to Get(key=1)"
   std::int64_t text_number = 1;  // counts the messages on this link that have this text
-  // The same without the fields. It is used if no message has the text any more.
+  // The same without the fields. It is used if no message has a similar text any more.
   std::string type;
   std::int64_t type_number = 1;
   friend bool operator==(const MessageAddress&, const MessageAddress&) = default;
@@ -31,20 +34,31 @@ struct FaultAddress {
   friend bool operator==(const FaultAddress&, const FaultAddress&) = default;
 };
 
-// The addresses of the faults that `run` adds to the scenario's setup `own`. A fault that precedes
-// all messages of its nodes has no address. Requires: `run` is valid, and not in manual mode.
+// Whether a search has added the entry to the scenario's setup `own`, and it is not a request.
+bool is_injected_entry(Input entry, const Setup& own);
+
+// Whether added entries pick a timer's duration, a handler's choices or the order of simultaneous
+// events. Such entries are valid only in the run that they were written for.
+bool prescribes_steps(const Setup& run, const Setup& own);
+
+// The addresses of the faults that `run` adds to `own`, in the order in which the faults strike. A
+// fault that precedes all messages of its nodes has no address.
+// Requires: `run` is valid, and not in manual mode.
 std::vector<FaultAddress> addresses_of_faults(const Setup& run, const Setup& own);
 
 struct PlacedFaults {
   Setup run;
   std::vector<MessageAddress> missing;  // these messages are no longer sent
+  std::vector<MessageAddress> guessed;  // these neither, but their faults hit the same type
 };
 
 // Moves the faults of `saved`, whose code may have changed, to their addresses. Outages keep their
-// lengths, and the run continues for `more_us` beyond its old end and its last fault.
+// lengths, and the run continues for `more_us` beyond its old end and its last fault. A message is
+// looked for in the first `search_steps` steps.
 // Requires: `saved` is valid, and not in manual mode.
 PlacedFaults place_faults(const Setup& saved, const Setup& own,
-                          const std::vector<FaultAddress>& addresses, Time more_us);
+                          const std::vector<FaultAddress>& addresses, Time more_us,
+                          std::uint64_t search_steps);
 
 // Ends the injected outages that last until the end of `run`, so that the run can continue.
 Setup with_ended_outages(Setup run, const Setup& own, bool crashes_are_permanent);

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/error_text.h"
-#include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
 #include "core/scenario/registry.h"
 
@@ -15,16 +14,6 @@ namespace {
 constexpr std::uint64_t regression_search_runs = 200;
 constexpr std::uint64_t regression_search_states = 10'000;
 constexpr std::uint64_t regression_replay_seeds = 100;
-
-bool is_inside_model_of(const RegressionTest& test, const Setup& run) {
-  const Scenario& design = test.design;
-  if (run.nodes != design.setup.nodes || run.links.size() != design.setup.links.size())
-    return false;
-  if (!design.fault_model || !design.fault_model->covers(test.property)) return true;
-  const std::unique_ptr<Session> replay = make_session(run).value();
-  replay->run_unrecorded(std::make_shared<const Setup>(run));
-  return !check::FaultRules(*design.fault_model, design.setup).exceeded_by(run, replay->counters());
-}
 
 class RegressionRunner {
  public:
@@ -36,14 +25,17 @@ class RegressionRunner {
   }
 
   Result<RegressionResult> run() {
-    const Setup& saved = test_.saved.setup;
-    // A manual run is a path of the untimed checker for any code, but it never fires a new timer.
-    const bool is_valid = saved.manual ? kind_ == PropertyKind::always : strikes_same_messages();
-    if (is_valid && fails(saved, Stage::saved_run)) return result_;
-    Setup replay = saved.manual ? test_.design.setup : with_moved_faults();
-    if (!replay.manual && replay_fails(replay)) return result_;
+    const auto fails = [&](const Setup& run) {
+      return fuzz::is_confirmed({test_.property, kind_, run}, make_session, control_);
+    };
+    FaultReplay replayed = replay_faults(test_, kind_, {regression_replay_seeds, steps_max}, fails);
+    Setup& replay = replayed.placed.run;
     result_.shown.setup = replay;
-    if (replay.manual) return result_;
+    result_.missing = std::move(replayed.placed.missing);
+    result_.has_left_model = replayed.has_left_model;
+    if (replayed.fails)
+      result_.failed_in = replayed.has_moved ? Stage::moved_faults : Stage::saved_run;
+    if (replayed.fails || replay.manual) return result_;
 
     if (const Status searched = search(test_.design.setup); !searched) return searched.failure();
     // A fix that only survives the saved faults, such as one more retry, fails with further faults.
@@ -57,62 +49,6 @@ class RegressionRunner {
   }
 
  private:
-  // Whether the saved schedule still means what it meant, so that it can be replayed unchanged.
-  bool strikes_same_messages() const {
-    return addresses_of_faults(test_.saved.setup, test_.design.setup) == test_.faults;
-  }
-
-  bool is_allowed(const Setup& run) const {
-    return test_.is_outside_model || is_inside_model_of(test_, run);
-  }
-
-  void fail(const Setup& run, Stage stage) {
-    result_.failed_in = stage;
-    result_.shown.setup = run;
-    result_.why_not_tested = {};
-  }
-
-  bool fails(const Setup& run, Stage stage) {
-    if (!fuzz::is_confirmed({test_.property, kind_, run}, make_session, control_) ||
-        !(run.manual || is_allowed(run)))
-      return false;
-    fail(run, stage);
-    return true;
-  }
-
-  bool has_changed_links(const Setup& run) const {
-    return run.network != test_.design.setup.network || run.links != test_.design.setup.links;
-  }
-
-  // A raised loss rate or latency strikes at random, so its faults have no address.
-  bool replay_fails(Setup replay) {
-    const std::uint64_t seeds = has_changed_links(replay) ? regression_replay_seeds : 1;
-    for (std::uint64_t i = 0; i < seeds; ++i, ++replay.seed) {
-      if (fails(replay, Stage::moved_faults)) return true;
-    }
-    return false;
-  }
-
-  Setup with_moved_faults() {
-    const Setup& own = test_.design.setup;
-    const std::optional<check::FaultModel>& model = test_.design.fault_model;
-    Setup saved = test_.saved.setup;
-    if (kind_ == PropertyKind::always) {
-      saved = with_ended_outages(std::move(saved), own,
-                                 model && model->bounds(check::FaultKind::crash).permanent);
-    }
-    if (has_changed_links(saved) && saved.nodes == own.nodes) {
-      for (Input& entry : check::entries_restoring_links(own, saved.until_us))
-        saved.script.push_back(std::move(entry));
-    }
-    // A budget is stated for a run of a given length.
-    const Time more_us = kind_ == PropertyKind::budget ? 0 : own.until_us;
-    PlacedFaults placed = place_faults(saved, own, test_.faults, more_us);
-    result_.missing = std::move(placed.missing);
-    result_.has_left_model = !is_allowed(placed.run);
-    return result_.has_left_model ? own : placed.run;
-  }
-
   Status search(const Setup& start) {
     Scenario scenario = test_.design;
     scenario.setup = start;
@@ -127,8 +63,10 @@ class RegressionRunner {
     for (const VerifiedProperty& property : report.value().properties) {
       // The search takes the faults in `start` for the scenario's own, which no bound limits.
       if (property.fails() && property.counterexample &&
-          is_allowed(property.counterexample->found.scenario.setup)) {
-        fail(property.counterexample->found.scenario.setup, Stage::search);
+          test_.allows(property.counterexample->found.scenario.setup)) {
+        result_.failed_in = Stage::search;
+        result_.shown.setup = property.counterexample->found.scenario.setup;
+        result_.why_not_tested = {};
         break;
       }
       // The saved faults may keep every call from succeeding, so only the design must be testable.
@@ -147,20 +85,12 @@ class RegressionRunner {
 }  // namespace
 
 RegressionTest regression_test_of(Scenario design, Scenario found, const std::string& property) {
-  RegressionTest test;
-  test.property = property;
-  test.design = std::move(design);
-  test.saved = std::move(found);
+  RegressionTest test = saved_finding_of(std::move(design), std::move(found), property);
   for (Expectation& one : test.saved.expect)
     one.standing = one.property == property ? PropertyStatus::holds : PropertyStatus::open;
   std::erase_if(test.saved.expect, [&](const Expectation& one) {
     return one.property == "no_fault" && one.property != property;
   });
-  Setup& run = test.saved.setup;
-  run = check::without_late_entries(std::move(run));
-  if (run.manual) return test;
-  test.faults = addresses_of_faults(run, test.design.setup);
-  test.is_outside_model = !is_inside_model_of(test, run);
   return test;
 }
 

@@ -7,18 +7,12 @@
 #include <vector>
 
 #include "core/scenario/json_reader.h"
-#include "core/search/fault_address.h"
+#include "core/search/saved_finding.h"
 #include "core/search/verify.h"
 
 namespace netsplit {
 
-struct RegressionTest {
-  std::string property;
-  Scenario saved;   // the counterexample, with the current code
-  Scenario design;  // the scenario in which the counterexample was found
-  std::vector<FaultAddress> faults;
-  bool is_outside_model = false;  // the counterexample already was when it was saved
-};
+using RegressionTest = SavedFinding;
 
 struct RegressionResult {
   enum class Stage : std::uint8_t { none, saved_run, moved_faults, search };

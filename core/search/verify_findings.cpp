@@ -26,16 +26,6 @@ bool is_simpler(const Counterexample& a, const Counterexample& b) {
          std::pair(b.faults, b.explanation.run_steps);
 }
 
-// Such entries pick a timer's duration, a handler's choices or the order of simultaneous events.
-// They are valid only in the run that they were written for, so that run cannot be shrunk.
-bool prescribes_steps(const Setup& run, const Setup& own) {
-  return std::any_of(run.script.begin(), run.script.end(), [&](const Input& entry) {
-    const bool prescribes =
-        entry.action == Action::fire || entry.action == Action::deliver || !entry.choices.empty();
-    return prescribes && std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
-  });
-}
-
 }  // namespace
 
 VerifyFindings::VerifyFindings(const Scenario& scenario, VerifyReport& report,

@@ -22,6 +22,8 @@ Arguments:
             scenario, a JavaScript protocol or a recorded history
 
 Options:
+  --finding FINDING    Show this counterexample, a file or a share link, and
+                       replay it whenever the design in SCENARIO is saved
   --theme THEME        Use dark or light colours [default: dark]
   --language LANGUAGE  Use en or de [default: the system's language]
   --size WIDTHxHEIGHT  Size of the window [default: 1440x900]
@@ -63,6 +65,9 @@ Result<Options> read_options(int argc, char** argv) {
     const auto value = [&]() -> std::string { return i + 1 < argc ? argv[++i] : ""; };
     if (word == "--screenshot") {
       options.screenshot = value();
+    } else if (word == "--finding") {
+      options.finding = value();
+      if (options.finding.empty()) return Error{"--finding takes a file or a share link"};
     } else if (word == "--at") {
       options.at = value();
     } else if (word == "--do") {
@@ -95,6 +100,8 @@ Result<Options> read_options(int argc, char** argv) {
       options.what = word;
     }
   }
+  if (!options.finding.empty() && options.what.empty())
+    return Error{"--finding also needs the design's file, as in: mine.js --finding bug.json"};
   if (!options.page.empty() && page_address_of(options.page).empty())
     return Error{"--page and NETSPLIT_PAGE take a URL, such as https://example.org/netsplit/"};
   if (options.settings.empty() && !options.is_headless())

@@ -11,6 +11,7 @@ namespace netsplit::ui {
 
 struct Options {
   std::string what;
+  std::string finding;  // a file or share link with a counterexample to the design in `what`
   std::string screenshot;
   std::string at;
   std::string theme;
