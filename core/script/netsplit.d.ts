@@ -365,25 +365,37 @@ interface Handles {
   readonly email: EmailHandle;
   readonly [name: string]: any;
 }
+type IfValue = { /** Changes the key only if it holds this value. */ ifValue?: unknown };
 interface CacheHandle {
   /** Returns the value, or null. */
   get(key: Key, options?: Timeout): Promise<any>;
   /** Returns false if `ifAbsent` is set and the key exists, or if the key does not hold `ifValue`. Without `ttl`, the key no longer expires. */
-  set(key: Key, value: unknown, options?: Timeout & { ttl?: Duration; ifAbsent?: boolean; ifValue?: unknown }): Promise<boolean>;
+  set(key: Key, value: unknown, options?: Timeout & IfValue & {
+    /** The key expires after this time. */ ttl?: Duration;
+    /** Sets the key only if it does not exist. */ ifAbsent?: boolean;
+  }): Promise<boolean>;
   /** Returns the new value. A missing key counts as 0. In the same step, `ttl` gives the key an expiry if it has none. */
-  increment(key: Key, by?: number, options?: Timeout & { ttl?: Duration }): Promise<number>;
+  increment(key: Key, by?: number, options?: Timeout & { /** The expiry of a key that has none. */ ttl?: Duration }): Promise<number>;
   /** Sets the key's expiry. With `ifValue`, only if the key has that value. */
-  expire(key: Key, ttl: Duration, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
+  expire(key: Key, ttl: Duration, options?: Timeout & IfValue): Promise<boolean>;
   /** Deletes the key. With `ifValue`, only if the key has that value. */
-  delete(key: Key, options?: Timeout & { ifValue?: unknown }): Promise<boolean>;
+  delete(key: Key, options?: Timeout & IfValue): Promise<boolean>;
 }
 type TableRow = { id: any; [column: string]: any };
 /** An id, an array of ids, or for each column a value or a condition: { above }, { below }, { atLeast }, { atMost }, { in } or { not }. */
 type Where = Key | Record<string, any>;
-type ReadOptions = Timeout & { forUpdate?: boolean; skipLocked?: boolean; replica?: boolean; after?: number };
+type ReadOptions = Timeout & {
+  /** Locks the returned rows until the transaction ends. */ forUpdate?: boolean;
+  /** Omits locked rows instead of waiting for them. Needs `forUpdate`. */ skipLocked?: boolean;
+  /** Reads from the replica, which may lag. */ replica?: boolean;
+  /** Makes the replica wait until it has reached this `db.position()`. */ after?: number;
+};
 /** A column, such as "id" or "priority desc", or an array of them. */
 type OrderBy = string | string[];
-type SelectOptions = ReadOptions & { orderBy?: OrderBy; limit?: number };
+type SelectOptions = ReadOptions & {
+  /** A column, such as "priority desc", or an array of them. */ orderBy?: OrderBy;
+  /** The maximum number of rows. */ limit?: number;
+};
 type Isolation = "read committed" | "snapshot" | "repeatable read" | "serializable";
 interface Statements {
   /** Returns the row, or null. */
@@ -391,7 +403,7 @@ interface Statements {
   /** Returns the matching rows, ordered by `orderBy` and then by id. `skipLocked` needs `forUpdate`. */
   select(table: string, where?: Where, options?: SelectOptions): Promise<TableRow[]>;
   /** Returns the row's id, or null if a conflict was ignored. Otherwise a conflict fails with "duplicate key". */
-  insert(table: string, row: object, options?: Timeout & { onConflict?: "ignore" | "update" }): Promise<Key | null>;
+  insert(table: string, row: object, options?: Timeout & { /** Handles a duplicate key instead of failing. */ onConflict?: "ignore" | "update" }): Promise<Key | null>;
   /** Returns the number of changed rows. A change is a value, or { add: n }. */
   update(table: string, where: Where, changes: object, options?: Timeout): Promise<number>;
   /** Returns the number of deleted rows. */
@@ -399,7 +411,7 @@ interface Statements {
 }
 interface DatabaseHandle extends Statements {
   /** Runs the function in a transaction, and commits. An exception rolls the transaction back. */
-  transaction<Result>(body: (tx: Statements) => Promise<Result>, options?: Timeout & { isolation?: Isolation }): Promise<Result>;
+  transaction<Result>(body: (tx: Statements) => Promise<Result>, options?: Timeout & { /** Overrides the database's isolation level. */ isolation?: Isolation }): Promise<Result>;
   /** Returns the position of the latest commit, for a read from the replica with `after`. */
   position(options?: Timeout): Promise<number>;
 }
@@ -407,7 +419,11 @@ interface DatabaseHandle extends Statements {
 type Delivery<Body = any> = { body: Body; receipt: string };
 interface QueueHandle {
   /** Delivers { body, receipt } to a service's handler named `message`, until the message is deleted. */
-  send(message: string, body: unknown, options?: Timeout & { delay?: Duration; group?: Key; deduplicationId?: Key }): Promise<void>;
+  send(message: string, body: unknown, options?: Timeout & {
+    /** Delays the delivery. A FIFO queue takes no delay. */ delay?: Duration;
+    /** A FIFO queue delivers the messages of a group in order. */ group?: Key;
+    /** A FIFO queue discards a message whose id it has seen in the last five minutes. */ deduplicationId?: Key;
+  }): Promise<void>;
   /** Deletes the message. An old receipt may not delete it. */
   delete(receipt: string, options?: Timeout): Promise<void>;
   /** Hides the message for `duration` from now. */
@@ -418,30 +434,33 @@ interface QueueHandle {
 type TopicRecord = { partition: number; offset: number; value: any; _owner?: unknown };
 interface TopicHandle {
   /** Appends a value, or an array of values. Each service's handler named `message` gets { records }. */
-  append(message: string, value: unknown, options?: Timeout & { partitionKey?: Key }): Promise<{ partition: number; offset: number }>;
+  append(message: string, value: unknown, options?: Timeout & { /** Records with the same key share a partition. */ partitionKey?: Key }): Promise<{ partition: number; offset: number }>;
   /** Commits this record and all earlier records of its partition. */
   commit(record: TopicRecord, options?: Timeout): Promise<void>;
 }
 type Lease = { name: Key; token: number };
 interface LocksHandle {
   /** Returns a lease with a fencing token, or null if the lock is held. */
-  acquire(name: Key, options?: Timeout & { ttl?: Duration }): Promise<Lease | null>;
+  acquire(name: Key, options?: Timeout & { /** The lease expires after this time. */ ttl?: Duration }): Promise<Lease | null>;
   /** Returns whether the lease was still valid. */
   renew(lease: Lease, options?: Timeout): Promise<boolean>;
   /** Returns whether the lease was still valid. */
   release(lease: Lease, options?: Timeout): Promise<boolean>;
 }
+type IfMatch = { /** Changes the object only if it has this ETag. */ ifMatch?: string | null };
 interface ObjectStoreHandle {
   /** Stores the object. Fails with "precondition failed" if `ifNoneMatch` is "*" and the key exists, or if `ifMatch` is not the object's ETag. */
-  put(key: Key, body: unknown, options?: Timeout & { ifNoneMatch?: "*"; ifMatch?: string | null }): Promise<{ etag: string }>;
+  put(key: Key, body: unknown, options?: Timeout & IfMatch & { /** Writes only if the key does not exist. */ ifNoneMatch?: "*" }): Promise<{ etag: string }>;
   /** Returns the object, or null. */
   get(key: Key, options?: Timeout): Promise<{ body: any; etag: string } | null>;
   /** Deletes the object. Without `ifMatch`, deleting a missing object succeeds. */
-  delete(key: Key, options?: Timeout & { ifMatch?: string | null }): Promise<void>;
+  delete(key: Key, options?: Timeout & IfMatch): Promise<void>;
   /** Returns the keys that begin with the prefix, in order. */
-  list(prefix?: string, options?: Timeout & { startAfter?: string; limit?: number }): Promise<string[]>;
+  list(prefix?: string, options?: Timeout & { /** Lists only later keys. */ startAfter?: string; /** The maximum number of keys. */ limit?: number }): Promise<string[]>;
 }
-type Idempotent = Timeout & { idempotencyKey?: Key | null };
+type Idempotent = Timeout & {
+  /** A repeated key returns the first response, and has no second effect. */ idempotencyKey?: Key | null;
+};
 interface ApiHandle {
   /** Has an effect that cannot be undone. */
   perform(action: string, id: Key, fields?: object, options?: Idempotent): Promise<any>;
@@ -461,28 +480,43 @@ interface EmailHandle extends ApiHandle {
   send(to: Key, options?: Idempotent): Promise<any>;
 }
 
+interface SeenClient {
+  /** The `n` of each call that succeeded. */ readonly confirmed: number[];
+  /** The `n` of each call that failed. */ readonly refused: number[];
+  /** The `n` of each call that ended with an unknown outcome. */ readonly unknown: number[];
+  /** The value that `call` returned, by `n`. */ readonly results: Record<number, any>;
+}
+interface SeenDatabase {
+  /** Returns the committed rows. */ rows(table: string): TableRow[];
+  /** Returns one committed row. */ row(table: string, id: Key): any;
+}
+interface SeenCache {
+  /** Returns the key's value. */ value(key: Key): any;
+  /** The entries, whose keys are strings. */ readonly entries: Map<string, any>;
+}
+interface SeenQueue {
+  /** The bodies of the stored messages. */ readonly messages: any[];
+  /** The bodies of the dead letters. */ readonly dead: any[];
+}
+interface SeenTopic { /** The appended records. */ readonly records: TopicRecord[] }
+interface SeenLocks { /** Returns the node that holds the lock, or null. */ holder(name: Key): NetworkNode | null }
+interface SeenObjectStore {
+  /** The keys of the stored objects. */ readonly keys: string[];
+  /** Returns the object's body, or null. */ object(key: Key): any;
+}
+interface SeenApi {
+  /** The effects that have happened. */ readonly effects: any[];
+  /** Returns the id of each effect of this action. */ done(action: string): Key[];
+  /** Returns the object that the provider keeps. */ object(id: Key): any;
+}
+interface SeenPayments extends SeenApi {
+  /** The order of each charge. */ readonly charged: Key[];
+  /** The order of each refund. */ readonly refunded: Key[];
+  /** Returns the amount that was charged and not refunded. */ net(order: Key): number;
+}
+interface SeenEmail extends SeenApi { /** The recipient of each email. */ readonly sent: Key[] }
 /** The inspection members of all parts. A node has those of its own part, and a service has its fields. */
-interface SeenPart extends SeenNode {
-  readonly confirmed: number[];
-  readonly refused: number[];
-  readonly unknown: number[];
-  readonly results: Record<number, any>;
-  rows(table: string): TableRow[];
-  row(table: string, id: Key): any;
-  value(key: Key): any;
-  readonly entries: Map<string, any>;
-  readonly messages: any[];
-  readonly dead: any[];
-  readonly records: TopicRecord[];
-  holder(name: Key): NetworkNode | null;
-  readonly keys: string[];
-  readonly effects: any[];
-  done(action: string): Key[];
-  object(id: Key): any;
-  readonly charged: Key[];
-  readonly refunded: Key[];
-  net(order: Key): number;
-  readonly sent: Key[];
+interface SeenPart extends SeenNode, SeenClient, SeenDatabase, SeenCache, SeenQueue, SeenTopic, SeenLocks, SeenObjectStore, SeenPayments, SeenEmail {
   readonly [field: string]: any;
 }
 type SeenParts = Readonly<Record<string, SeenPart & readonly SeenPart[]>>;
@@ -496,6 +530,7 @@ interface Link {
 }
 
 declare module "netsplit/parts" {
+  /** The base class for a part of your own. */
   export class Part {
     static options: Record<string, any>;
     static choices: Record<string, unknown[]>;
@@ -509,6 +544,7 @@ declare module "netsplit/parts" {
     static table(part: SeenNode, records: Record<string, any>[], title?: string): ProtocolView;
     get options(): Record<string, any>;
   }
+  /** Returns a function that calls one of a part's handlers, for use in `connect`. */
   export function requester(link: Link): (message: string, fields: object, options?: object, names?: string[]) => Promise<any>;
 
   /** Each check returns the value, or throws a TypeError that says what was expected of `what`. */
@@ -520,41 +556,86 @@ declare module "netsplit/parts" {
     duration<Value>(what: string, value: Value, limits?: { min?: Duration; max?: Duration }): Value;
   };
 
-  type Configurable<Options> = Role<Part> & { with(options: Options): Configurable<Options> };
-  type ApiOptions = { keyLifetime?: Duration; processing?: Duration; errors?: boolean; declines?: boolean; reorders?: boolean; duplicates?: boolean };
+  type Configurable<Options> = Role<Part> & { /** Returns the part with other options. */ with(options: Options): Configurable<Options> };
+  type ApiOptions = {
+    /** After this time, a repeated idempotency key executes again. */ keyLifetime?: Duration;
+    /** How long a request runs. */ processing?: Duration;
+    /** A request may fail with "server error" and an unknown outcome. */ errors?: boolean;
+    /** An effect may be refused with "declined". */ declines?: boolean;
+    /** Whether webhooks may overtake each other without a fault. The default is true. */ reorders?: boolean;
+    /** Whether a webhook may be delivered twice without a fault. The default is true. */ duplicates?: boolean;
+  };
   /** Calls the design, and repeats a call whose outcome is unknown. `n` counts the calls from 1. */
   export const Client: Configurable<{
-    call?(parts: Handles, n: number, ctx: Context): unknown;
-    calls?: number; at?: Duration; every?: Duration; attempts?: number; backoff?: Duration; doubleSubmit?: boolean; mayAlwaysFail?: boolean;
+    /** Makes one call, or awaits several. `n` counts the calls from 1. */ call?(parts: Handles, n: number, ctx: Context): unknown;
+    /** The number of calls that each client makes. The default is 1. */ calls?: number;
+    /** The time of the first call. The default is "100ms". */ at?: Duration;
+    /** The time between the starts of two calls. The default is "1s". */ every?: Duration;
+    /** How often a call with an unknown outcome is tried. The default is 2. */ attempts?: number;
+    /** The delay before the first retry. The default is "500ms". */ backoff?: Duration;
+    /** Starts each call twice at once, like a double click. */ doubleSubmit?: boolean;
+    /** Lets `verify` pass although no call succeeds. */ mayAlwaysFail?: boolean;
   }>;
   /** A database with transactions and row locks, after PostgreSQL. */
   export const Database: Configurable<{
-    tables?: Record<string, TableRow[]>; columns?: Record<string, string[]>;
-    unique?: Record<string, (string | string[] | { columns: string | string[]; where?: Record<string, any> })[]>;
-    isolation?: Isolation; idleTimeout?: Duration; abortedCommit?: "either" | "fails" | "succeeds";
-    replica?: boolean; lag?: Duration; synchronous?: "off" | "on" | "remote apply"; failover?: boolean;
+    /** The initial rows of each table. */ tables?: Record<string, TableRow[]>;
+    /** The columns of each table. Any other column is then an error. */ columns?: Record<string, string[]>;
+    /** The unique keys of each table, in addition to `id`. */ unique?: Record<string, (string | string[] | { columns: string | string[]; where?: Record<string, any> })[]>;
+    /** The isolation level of transactions. The default is "read committed". */ isolation?: Isolation;
+    /** Aborts a transaction that has sent no statement for this long. The default is "10s". */ idleTimeout?: Duration;
+    /** What `transaction` does after its function has caught the failure of a statement. */ abortedCommit?: "either" | "fails" | "succeeds";
+    /** Adds a standby. */ replica?: boolean;
+    /** How far the replica may lag. The default is "1s". */ lag?: Duration;
+    /** Whether a commit waits until the replica has stored it ("on") or shows it ("remote apply"). */ synchronous?: "off" | "on" | "remote apply";
+    /** After a crash, the database continues with the replica's data. */ failover?: boolean;
   }>;
   /** A cache that loses its keys in a crash, after Redis. */
-  export const Cache: Configurable<{ entries?: object; capacity?: number; eviction?: "any" | "expiring" | "none" }>;
+  export const Cache: Configurable<{
+    /** The initial keys and their values. */ entries?: object;
+    /** The number of keys that fit. */ capacity?: number;
+    /** Which keys a full cache may evict. The default is "any". */ eviction?: "any" | "expiring" | "none";
+  }>;
   /** A queue with a visibility timeout, after Amazon SQS. */
-  export const Queue: Configurable<{ visibility?: Duration; maxReceives?: number; fifo?: boolean; reorders?: boolean; duplicates?: boolean }>;
+  export const Queue: Configurable<{
+    /** How long a delivered message stays hidden. The default is "30s". */ visibility?: Duration;
+    /** After this many deliveries, a message becomes a dead letter. */ maxReceives?: number;
+    /** Delivers the messages of each group in order, and discards duplicates. */ fifo?: boolean;
+    /** Whether messages may overtake each other without a fault. The default is true. */ reorders?: boolean;
+    /** Whether a message may be delivered twice without a fault. The default is true. */ duplicates?: boolean;
+  }>;
   /** A partitioned log, after Kafka. */
-  export const Topic: Configurable<{ partitions?: number; autoCommit?: "after" | "before" | "off"; session?: Duration }>;
+  export const Topic: Configurable<{
+    /** The number of partitions. The default is 1. */ partitions?: number;
+    /** Whether a batch may be committed "after" or "before" its handler runs, or only by `commit`. */ autoCommit?: "after" | "before" | "off";
+    /** The time after which a silent consumer is expelled. The default is "45s". */ session?: Duration;
+  }>;
   /** Leases with fencing tokens, after etcd. */
-  export const Locks: Configurable<{ ttl?: Duration }>;
+  export const Locks: Configurable<{ /** The length of a lease. The default is "10s". */ ttl?: Duration }>;
   /** A bucket with conditional writes, after Amazon S3. */
-  export const ObjectStore: Configurable<{ objects?: object; errors?: boolean }>;
+  export const ObjectStore: Configurable<{
+    /** The initial objects by key. */ objects?: object;
+    /** A write may fail with "server error" and an unknown outcome. */ errors?: boolean;
+  }>;
   /** An external API with idempotency keys and webhooks, after Stripe. */
   export const Api: Configurable<ApiOptions>;
+  /** An `Api` that charges and refunds orders. */
   export const Payments: Configurable<ApiOptions>;
+  /** An `Api` that sends emails. */
   export const Email: Configurable<ApiOptions>;
 
   /** Returns a scenario with these nodes, the clients' calls and a fault model. Other options replace keys of the scenario. */
-  export function design(nodes: Record<string, Role | [Role, number]>, options?: { longestFault?: Duration; clockSkew?: Duration; [key: string]: any }): object;
+  export function design(nodes: Record<string, Role | [Role, number]>, options?: {
+    /** How long a crash, pause or delay may last. The default is at least one minute. */ longestFault?: Duration;
+    /** How far a service's wall clock can jump at a time. */ clockSkew?: Duration;
+    /** The length of a run. */ until?: Duration;
+    /** Replaces the scenario's network, in which each message takes 50 ms. */ network?: object;
+    /** Replaces the faults that `verify` may inject. */ faultModel?: any;
+    /** Replaces the schedule, which includes the clients' calls. */ script?: object[];
+    [key: string]: any;
+  }): object;
 
   type Property = (world: World) => Witness | undefined;
-  /** With `mayBeEmpty`, the property counts as tested even if its selector never finds anything. */
-  type HelperOptions = { mayBeEmpty?: boolean };
+  type HelperOptions = { /** Counts the property as tested even if its selector never finds anything. */ mayBeEmpty?: boolean };
   /** For `always`: no value occurs twice in the list. */
   export function atMostOnce(list: Selector<Iterable<unknown>>, options?: HelperOptions): Property;
   /** For `always`: no number is negative. */

@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'esbuild';
+import { api_types } from './api_types.mjs';
 
 /** @param {string} path */
 const core = (path) => readFileSync(`../../core/${path}`, 'utf8');
@@ -24,6 +25,6 @@ const sources = {
 await build({
   entryPoints: ['editor.js'], outfile: process.argv[2], bundle: true, minify: true, target: 'es2022',
   define: {
-    BUNDLED: JSON.stringify({ sources, declarations: core('script/netsplit.d.ts'), style: readFileSync('editor.css', 'utf8') }),
+    BUNDLED: JSON.stringify({ sources, api: api_types('../../core/script/netsplit.d.ts'), style: readFileSync('editor.css', 'utf8') }),
   },
 });

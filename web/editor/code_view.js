@@ -2,24 +2,30 @@
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, insertBracket } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
-import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from '@codemirror/language';
 import { lintKeymap } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import { EditorState } from '@codemirror/state';
-import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { complete_protocol } from './completion.js';
 import { words } from './elements.js';
 import { handler_mark } from './handlers.js';
 import { line_marks } from './line_marks.js';
+import { cursor_in_view } from './visible_area.js';
+
+// The documentation is the last row of the list, because a narrow editor has no room beside it.
+const completion_list = autocompletion({ icons: false, positionInfo: () => ({ style: 'position: static' }) });
 
 const phrases = ['Find', 'Replace', 'next', 'previous', 'all', 'match case', 'regexp', 'by word', 'replace', 'replace all'];
 
-// Left to itself, Chromium gives such text the style of what it replaces, which the page's security policy forbids.
-const typing_over_selection = EditorView.domEventHandlers({
+// CodeMirror lets the browser insert text, and then reads the changed DOM. That fails in two cases. Chromium gives text that replaces a
+// selection the style of what it replaces, which the page's security policy forbids. For text with line breaks, as from dictation or a phone
+// keyboard's clipboard, Chromium splits the line's element, and CodeMirror misreads the result and loses a line break.
+const direct_insertion = EditorView.domEventHandlers({
   beforeinput({ inputType, data }, view) {
     const { state } = view;
-    if (inputType !== 'insertText' || !data || state.selection.main.empty) return false;
+    if (inputType !== 'insertText' || !data || (state.selection.main.empty && !/[\r\n]/.test(data))) return false;
     view.dispatch(insertBracket(state, data) ??
       state.update(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true }));
     return true;
@@ -33,11 +39,11 @@ export function code_state(doc, ...more) {
     doc,
     extensions: [
       more, line_marks, lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), indentOnInput(), bracketMatching(),
-      closeBrackets(), autocompletion({ icons: false }), javascript(), syntaxHighlighting(classHighlighter), handler_mark,
+      closeBrackets(), completion_list, javascript(), syntaxHighlighting(classHighlighter), handler_mark,
       javascriptLanguage.data.of({ autocomplete: complete_protocol }),
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap, ...lintKeymap,
         { key: 'Tab', run: acceptCompletion }, indentWithTab]),
-      EditorView.lineWrapping, typing_over_selection,
+      EditorView.lineWrapping, direct_insertion, cursor_in_view, tooltips({ tooltipSpace: (view) => view.dom.getBoundingClientRect() }),
       EditorView.contentAttributes.of({ 'aria-label': words('The protocol\'s code'), tabindex: '0' }),
       EditorState.phrases.of(Object.fromEntries(phrases.map((phrase, i) => [phrase, said[i]]))),
     ],
@@ -58,6 +64,29 @@ export function rewrite(view, text) {
 }
 
 /**
+ * The engine knows only the position of a nearby call or function. If the message names a word, this finds the nearest use of that word.
+ * @param {EditorState} state
+ * @param {string} message
+ * @param {number} near
+ */
+function named_word(state, message, near) {
+  const [, name, literal] = message.match(/(?:there is|has) no (?:\w+ )?"?([\w$]+)"?(?:$|[:;,])|^"(.+?)" is not /) ?? [];
+  const word = name ?? literal;
+  if (!word) return undefined;
+  /** @param {number} position */
+  const lines_away = (position) => Math.abs(state.doc.lineAt(position).number - state.doc.lineAt(near).number);
+  /** @type {{from: number, to: number}[]} */
+  const uses = [];
+  syntaxTree(state).iterate({
+    enter({ name: kind, from, to }) {
+      if (!/^(String|(Variable|Property)(Name|Definition))$/.test(kind) || lines_away(from) > 15) return;
+      if (state.sliceDoc(from, to).replace(/^["']|["']$/g, '') === word) uses.push({ from, to });
+    },
+  });
+  return uses.sort((a, b) => lines_away(a.from) - lines_away(b.from) || Math.abs(a.from - near) - Math.abs(b.from - near)).at(0);
+}
+
+/**
  * A sentence of the engine's, "line 3, column 9: there is no …", taken apart: the word it points at, and what it says.
  * @param {EditorState} state
  * @param {string} sentence
@@ -68,6 +97,8 @@ export function fault_in(state, sentence) {
   const message = sentence.replace(place, '').replace(/^(code|run): /, '');
   if (!place) return { message };
   const line = state.doc.line(Math.min(Math.max(Number(number), 1), state.doc.lines));
-  const from = Math.min(line.from + (Number(column) ? Number(column) - 1 : line.text.search(/\S|$/)), line.to);
-  return { message, place: { from, to: state.wordAt(from)?.to ?? from, line: line.number, column: from - line.from + 1 } };
+  const near = Math.min(line.from + (Number(column) ? Number(column) - 1 : line.text.search(/\S|$/)), line.to);
+  const { from, to } = named_word(state, message, near) ?? { from: near, to: state.wordAt(near)?.to ?? near };
+  const found = state.doc.lineAt(from);
+  return { message, place: { from, to, line: found.number, column: from - found.from + 1 } };
 }

@@ -10,6 +10,7 @@ import { find_handler, mark_handler, methods_in } from './handlers.js';
 import { current_entry, record_of, save_record } from './history_entries.js';
 import { LessonPanel } from './lesson_panel.js';
 import { show_line_marks, text_accepted } from './line_marks.js';
+import { visible_area } from './visible_area.js';
 
 /** @type {DesignStore} */
 const designs = netsplit.designs;
@@ -51,7 +52,9 @@ let run_timer = 0;
 let rest_timer = 0;     // runs while somebody types
 let wants_focus = false;
 let shown = { run: -1, ran: '', fault: '', place: '', open: false };
+let window_place = { x: 0, y: 0, width: 0, height: 0, zoom: 1 };  // what the window leaves free
 let beside_result = false;
+let is_editing = false;  // from a keystroke until the next click or Verify
 let revealed = { has_fault: false, step: '' };  // the marks that have been scrolled into view
 /** @type {Mirror['challenge']} */
 let challenge;          // as the window showed it last
@@ -117,7 +120,7 @@ function typed(update) {
     // Undoing the replacement returns to the earlier design, and does not copy it.
     design = designs.all().find((one) => one.text === source) ?? designs.create();
   }
-  edited = true;
+  edited = is_editing = true;
   clearTimeout(run_timer);
   clearTimeout(rest_timer);
   // A run that takes long waits for a gap between two keys.
@@ -153,6 +156,7 @@ function verify() {
   run();
   clearTimeout(rest_timer);  // typing has ended, so an error or a finding may show at once
   rest_timer = 0;
+  is_editing = false;
   shown.fault = '?';
   if (netsplit.mirror().view === 'challenge') {
     netsplit.command('challenge', 'test');
@@ -285,7 +289,7 @@ function show_marks(marks) {
   const now = { has_fault: Boolean(fault), step: JSON.stringify(step) ?? '' };
   const news = (revealed.has_fault ? undefined : fault) ?? (revealed.step === now.step ? undefined : step);
   // The text does not move under somebody who is typing. A hidden editor cannot scroll, so it scrolls when it appears.
-  show_line_marks(view, marks, rest_timer || host.hidden ? undefined : news);
+  show_line_marks(view, marks, (is_editing && view.hasFocus) || host.hidden ? undefined : news);
   if (!host.hidden) revealed = now;
 }
 
@@ -297,7 +301,9 @@ function located(sentence, name) {
     view.focus();
   };
   const said = element('p', {}, element('span', { lang: 'en' }, message));
-  if (place) said.prepend(button(name, words('Line {}, column {}:', place.line, place.column), go_there, 'link'), ' ');
+  if (!place) return said;
+  const label = small_screen.matches ? words('Line {}:', place.line) : words('Line {}, column {}:', place.line, place.column);
+  said.prepend(button(name, label, go_there, 'link'), ' ');
   return said;
 }
 
@@ -385,10 +391,17 @@ function follow(state) {
   show_calls(marks);
 }
 
+function fit() {
+  const { x, y, width, height, has_keyboard } = visible_area(window_place, document.activeElement === host);
+  const style = `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px; font-size: ${13 * window_place.zoom}px`;
+  if (shown.place !== style) host.style.cssText = shown.place = style;
+  host.classList.toggle('above-keyboard', has_keyboard);
+}
+
 /** @type {(x: number, y: number, width: number, height: number, zoom: number) => void} After every frame. */
 function place(x, y, width, height, zoom) {
-  const style = `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px; font-size: ${13 * zoom}px`;
-  if (shown.place !== style) host.style.cssText = shown.place = style;
+  window_place = { x, y, width, height, zoom };
+  fit();
   const appears = host.hidden && width > 0;
   host.hidden = width === 0;
   if (appears) queueMicrotask(() => follow(netsplit.mirror()));  // once the window has finished its frame
@@ -397,5 +410,11 @@ function place(x, y, width, height, zoom) {
   view.focus();
 }
 
+for (const event of ['resize', 'scroll']) visualViewport?.addEventListener(event, fit);
+host.addEventListener('focusin', fit);
+status.addEventListener('mousedown', (event) => {
+  if (host.classList.contains('above-keyboard')) event.preventDefault();  // a tap on the error leaves the keyboard open
+});
+addEventListener('pointerdown', () => { is_editing = false; }, { capture: true });
 addEventListener('pagehide', () => keep());
 netsplit.editor = { open, open_design, resume, follow, place, text };

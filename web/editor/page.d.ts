@@ -1,7 +1,30 @@
 // What the editor finds in the page.
 
 /** By bundle.mjs. */
-declare const BUNDLED: { sources: Record<string, string>; declarations: string; style: string };
+declare const BUNDLED: { sources: Record<string, string>; api: ApiTypes; style: string };
+
+/** netsplit.d.ts, from api_types.mjs. A type is an index into `types`, and type 0 is unknown. */
+interface ApiTypes {
+  types: ApiType[];
+  /** The types at which inference starts, by their declared names, and the `exports` of netsplit/parts. */
+  named: Record<string, number>;
+}
+
+interface ApiType {
+  members?: ApiMember[];
+  /** The string literals that the type allows. */
+  values?: string[];
+  parameters?: number[];
+  result?: number;
+}
+
+interface ApiMember {
+  name: string;
+  /** A method's parameters or a field's type, as shown after the name. */
+  detail: string;
+  about: string;
+  type: number;
+}
 
 /** The part of the window's mirror that the editor reads (ui/accessibility.cpp). */
 interface Mirror {
