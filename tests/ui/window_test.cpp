@@ -6,6 +6,7 @@
 #include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/scenario_json.h"
 #include "core/trace/prefix_hashes.h"
 #include "tests/ui/harness.h"
 #include "ui/toolkit/draw.h"
@@ -264,6 +265,25 @@ TEST_CASE("window: a link whose run went otherwise says between which events") {
   window.frames(2);
   CHECK(window.seen()["checker"]["open"] == true);
   CHECK(window.seen()["toast"] == "");
+}
+
+TEST_CASE("window: a counterexample file with another trace hash gets a notice") {
+  Harness window;
+  const Scenario& scenario = *find_scenario("lock-gc-pause");
+  const auto run = make_session(scenario.setup);
+  REQUIRE(run.ok());
+  while (run.value()->step(nullptr)) {
+  }
+  Json file = scenario_json(scenario);
+  file["trace_hash"] = format_hash(run.value()->trace_hash());
+  REQUIRE(window.app->open_file(file.dump(), "found.json").ok());
+  window.frames(2);
+  CHECK(window.seen()["toast"] == "");
+  file["trace_hash"] = format_hash(run.value()->trace_hash() + 1);
+  REQUIRE(window.app->open_file(file.dump(), "found.json").ok());
+  window.frames(2);
+  CHECK(window.seen()["toast"].get<std::string>().starts_with("This run differs"));
+  CHECK(window.press("toast.verify"));
 }
 
 TEST_CASE("window: a damaged link is refused with a sentence and leaves the work as it is") {

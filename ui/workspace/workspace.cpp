@@ -7,10 +7,12 @@
 #include <utility>
 
 #include "core/base/error_text.h"
+#include "core/base/hash.h"
 #include "core/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
+#include "core/scenario/json_reader.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -19,6 +21,24 @@
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
+namespace {
+
+// Whether the file records the trace hash of a counterexample, and the run now has another. A long
+// run is not compared, because the window would freeze meanwhile.
+bool differs_from_recorded_run(std::string_view text, const Setup& setup) {
+  constexpr std::uint64_t steps_max = 20'000;
+  const Result<Json> file = parse_json(text, "");
+  if (!file || !file.value().contains("trace_hash")) return false;
+  const Result<std::unique_ptr<Session>> made = make_session(setup);
+  if (!made) return false;
+  Session& run = *made.value();
+  while (run.step(nullptr)) {
+    if (run.steps() > steps_max) return false;
+  }
+  return file.value()["trace_hash"] != format_hash(run.trace_hash());
+}
+
+}  // namespace
 
 void Workspace::show_run(const Scenario& what, Timeline run) {
   load(what, std::move(run));
@@ -141,6 +161,13 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   if (!started || parsed.value().challenge) return started;
   begin_playground(*this);
   open_on_violation(*this);
+  if (differs_from_recorded_run(text, parsed.value().setup)) {
+    say_toast(phrase("This run differs from the saved counterexample, because the file or Netsplit "
+                     "has changed."),
+              Tone::bad);
+    toast.stays = true;
+    toast.offers_verify = true;
+  }
   return Done{};
 }
 
