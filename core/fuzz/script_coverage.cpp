@@ -35,6 +35,9 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::selected_something:
       raise_to(selectors[{observation.number, observation.text}], observation.kind);
       break;
+    case Observed::simplification_used:
+      simplifications.emplace(observation.text, node);
+      break;
     case Observed::handler_ran:
       handlers.insert(observation.number);
       break;
@@ -65,6 +68,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   insert_all(handlers, other.handlers);
   insert_all(wall_clock_readers, other.wall_clock_readers);
   insert_all(successful_clients, other.successful_clients);
+  insert_all(simplifications, other.simplifications);
 }
 
 void CheckProbe::observe(NodeId node, const Observation& observation) {

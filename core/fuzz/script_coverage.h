@@ -39,6 +39,8 @@ struct ScriptCoverage {
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and kind
   std::set<NodeId> wall_clock_readers;
   std::set<NodeId> successful_clients;
+  // The simplifications that a run has relied on, each with the node at which it did.
+  std::set<std::pair<std::string, NodeId>> simplifications;
 
   // Records what one observation shows by itself. The outcomes of calls need a RunProbe.
   void add(NodeId node, const Observation& observation);

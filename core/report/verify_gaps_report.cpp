@@ -109,7 +109,8 @@ std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
   // A complete proof includes every fault at every call.
   if (any_property([](const VerifiedProperty& one) { return one.is_open(); }))
     add(phrase("Not tried"), missing_faults_phrase(report));
-  for (const Untried& one : report.untried) add(phrase("Not tried"), one.what + ": " + one.setting);
+  for (const Untried& one : report.untried)
+    add(phrase("Not tried"), one.setting.empty() ? one.what : one.what + ": " + one.setting);
   return lines;
 }
 

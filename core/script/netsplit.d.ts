@@ -97,6 +97,8 @@ declare function withoutUndefined(value: any): any;
 declare function noteSelector(name: string, hasData?: boolean): void;
 /** Prints a warning, at the script's line that is running, or else at the first occurrence of `word`. */
 declare function noteMistake(text: string, word?: string): void;
+/** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lists under "Not tried". */
+declare function noteSimplification(name: string): void;
 /** Records that the design reads a table or column, or that it exists. A name that is read, and exists in no run, gets a warning. */
 declare function noteSchema(kind: "table" | "column", name: string, exists?: boolean): void;
 /** Returns a copy of a row. Reading a column that the copy lacks calls `noteSchema`, or throws if the table's columns are declared. */
@@ -550,10 +552,14 @@ declare module "netsplit/parts" {
   /** Each check returns the value, or throws a TypeError that says what was expected of `what`. */
   export const checked: {
     that<Value>(what: string, value: Value, isValid: boolean, expected: string): Value;
+    /** Like `that`, but only warns. */
+    advised<Value>(what: string, value: Value, isValid: boolean, expected: string): Value;
+    /** Converts a string of digits, with a warning. */
+    integer(what: string, value: unknown, expected: string): number;
     key<Value>(what: string, value: Value): Value;
     count(what: string, value: number): number;
     fields<Value>(what: string, value: Value): Value;
-    duration<Value>(what: string, value: Value, limits?: { min?: Duration; max?: Duration }): Value;
+    duration<Value>(what: string, value: Value, limits?: { min?: Duration; max?: Duration; warns?: boolean }): Value;
   };
 
   type Configurable<Options> = Role<Part> & { /** Returns the part with other options. */ with(options: Options): Configurable<Options> };
@@ -564,6 +570,7 @@ declare module "netsplit/parts" {
     /** An effect may be refused with "declined". */ declines?: boolean;
     /** Whether webhooks may overtake each other without a fault. The default is true. */ reorders?: boolean;
     /** Whether a webhook may be delivered twice without a fault. The default is true. */ duplicates?: boolean;
+    /** After this many failed deliveries, the API gives up on a webhook. */ webhookAttempts?: number;
   };
   /** Calls the design, and repeats a call whose outcome is unknown. `n` counts the calls from 1. */
   export const Client: Configurable<{
@@ -584,9 +591,10 @@ declare module "netsplit/parts" {
     /** The isolation level of transactions. The default is "read committed". */ isolation?: Isolation;
     /** Aborts a transaction that has sent no statement for this long. The default is "10s". */ idleTimeout?: Duration;
     /** What `transaction` does after its function has caught the failure of a statement. */ abortedCommit?: "either" | "fails" | "succeeds";
+    /** The order of the rows that `orderBy` does not order. The default is "id". */ rowOrder?: "id" | "any";
     /** Adds a standby. */ replica?: boolean;
     /** How far the replica may lag. The default is "1s". */ lag?: Duration;
-    /** Whether a commit waits until the replica has stored it ("on") or shows it ("remote apply"). */ synchronous?: "off" | "on" | "remote apply";
+    /** Whether a commit waits until the replica has stored it ("on") or shows it ("remote apply"). */ synchronous?: "local" | "off" | "on" | "remote apply";
     /** After a crash, the database continues with the replica's data. */ failover?: boolean;
   }>;
   /** A cache that loses its keys in a crash, after Redis. */
@@ -608,6 +616,7 @@ declare module "netsplit/parts" {
     /** The number of partitions. The default is 1. */ partitions?: number;
     /** Whether a batch may be committed "after" or "before" its handler runs, or only by `commit`. */ autoCommit?: "after" | "before" | "off";
     /** The time after which a silent consumer is expelled. The default is "45s". */ session?: Duration;
+    /** A batch may hold only the first few of the available records. */ splits?: boolean;
   }>;
   /** Leases with fencing tokens, after etcd. */
   export const Locks: Configurable<{ /** The length of a lease. The default is "10s". */ ttl?: Duration }>;

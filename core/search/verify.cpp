@@ -106,11 +106,12 @@ class Verifier {
     if (!random) return random.failure();
     random_ = std::move(random).value();
     report_.is_fruitless = random_->activity().is_fruitless;
-    // The untimed check leaves the fault model, so the code that it reaches does not count.
     SearchControl probed = control_;
     probed.execute = timed_probe_.watching(control_.execute);
     TimedChecks timed(findings_, random_->activity(), probed, report_);
-    UntimedChecks untimed(findings_, control_, report_);
+    SearchControl probed_untimed = control_;
+    probed_untimed.execute = untimed_probe_.watching(control_.execute);
+    UntimedChecks untimed(findings_, probed_untimed, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) exclude_decided();
     while (follow_long_run() && is_running()) exclude_decided();
@@ -130,9 +131,11 @@ class Verifier {
           charge(timed_, timed.advance(checker_turn_work));
           break;
         }
-        case Turn::untimed:
+        case Turn::untimed: {
+          const ProbeScope scope(&untimed_probe_);
           charge(untimed_, untimed.advance(checker_turn_work));
           break;
+        }
       }
       exclude_decided();
     }
@@ -362,6 +365,11 @@ class Verifier {
     fuzz::ScriptCoverage coverage = random_->tally().coverage;
     coverage.merge(single_faults_->tally().coverage);
     coverage.merge(timed_probe_.coverage());
+    // The untimed check leaves the fault model, so the code that it reaches does not count. A
+    // constant that has lost its identity there still invalidates its proofs.
+    for (const auto& used : untimed_probe_.coverage().simplifications) {
+      if (used.first.starts_with("constant ")) coverage.simplifications.insert(used);
+    }
     report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
     for (std::size_t i = 0; i < initial.properties().size(); ++i) {
       const std::string_view name = initial.properties()[i].name;
@@ -402,6 +410,7 @@ class Verifier {
   bool random_has_ended_ = false;
   std::optional<fuzz::SingleFaultStage> single_faults_;
   fuzz::CheckProbe timed_probe_;
+  fuzz::CheckProbe untimed_probe_;
   std::uint64_t lead_steps_ = 0;
   Account single_fault_lead_;
   Account random_account_;  // includes the single faults after their lead

@@ -121,6 +121,60 @@ void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untr
   }
 }
 
+// Something that a real system does and its part does not. The part reports the name with
+// noteSimplification() when a run depends on the difference.
+struct Simplification {
+  std::string_view name;
+  Phrase what;
+  std::string_view option = {};  // that removes the simplification
+  bool affects_safety = true;    // false if the real system only drops work
+};
+
+std::vector<Simplification> simplifications_of(const std::string& node) {
+  return {
+      {"row order", phrase("rows of {} in another order than by id", {node}), "rowOrder: \"any\""},
+      {"durable commit",
+       phrase("a crash of {} that loses commits, as with synchronous_commit = off", {node})},
+      {"fenced primary", phrase("an old primary of {} that serves after a failover", {node})},
+      {"cache failover", phrase("a failover of {} that loses its latest writes", {node})},
+      {"whole batch", phrase("a batch of {} that arrives in several parts", {node}),
+       "splits: true"},
+      {"queue retention",
+       phrase("a message that outlasts the retention period of {}", {node}),
+       {},
+       false},
+      {"endless webhook", phrase("a webhook that {} stops repeating", {node}), "webhookAttempts: 2",
+       false},
+      {"idempotent email", phrase("an email service {} that ignores idempotency keys", {node})},
+  };
+}
+
+void add_simplifications(const Exercised& exercised, std::vector<Untried>& untried) {
+  const auto& properties = exercised.initial.properties();
+  const bool has_liveness = std::any_of(properties.begin(), properties.end(), [](const auto& one) {
+    return one.kind == PropertyKind::finally;
+  });
+  for (const auto& [name, node] : exercised.coverage.simplifications) {
+    if (node == nobody) continue;
+    for (const Simplification& one : simplifications_of(exercised.initial.node_name(node))) {
+      if (one.name != name || (!one.affects_safety && !has_liveness)) continue;
+      const std::string option(one.option);
+      untried.push_back({Untried::Kind::simplification, one.what,
+                         option.empty() ? "" : ".with({ " + option + " })"});
+    }
+  }
+}
+
+// A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
+// was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
+bool may_have_compared_saved_constant(const fuzz::ScriptCoverage& coverage) {
+  const auto has = [&](std::string_view name) {
+    return std::any_of(coverage.simplifications.begin(), coverage.simplifications.end(),
+                       [&](const auto& one) { return one.first == name; });
+  };
+  return has("constant saved") && has("constant compared");
+}
+
 bool clocks_always_agree(const Exercised& exercised) {
   const Setup& setup = exercised.scenario.setup;
   const auto is_skewed = [](const NodeGroup& group) {
@@ -242,12 +296,18 @@ std::vector<Untried> untried_conditions(const Exercised& exercised) {
                        phrase("a second client, which selectors then see in an array"),
                        exercised.initial.node_name(clients.front()) + ": [Client.with(…), 2]"});
   }
+  add_simplifications(exercised, untried);
   return untried;
 }
 
 Phrase why_vacuous(const Exercised& exercised, std::size_t property) {
   const std::string_view name = exercised.initial.properties()[property].name;
   if (name == "no_fault") return {};
+  if (may_have_compared_saved_constant(exercised.coverage)) {
+    return phrase(
+        "the code compares a constant array, Map or Set by identity, which a field does not "
+        "preserve; see the warning");
+  }
   if (needs_request(exercised, name))
     return phrase("no request was made; add one to the scenario's schedule");
   if (all_clients_failed(exercised)) {

@@ -22,12 +22,19 @@ struct TriedCall {
   std::map<fuzz::CallOutcome, bool> outcomes = {};
 };
 
-// Something that can happen to this design in reality, but that its scenario rules out.
+// Something that can happen to this design in reality, but that its scenario or a part rules out.
 struct Untried {
-  enum class Kind : std::uint8_t { expiry, clock_skew, server_error, second_client, jitter };
+  enum class Kind : std::uint8_t {
+    expiry,
+    clock_skew,
+    server_error,
+    second_client,
+    jitter,
+    simplification
+  };
   Kind kind{};
   Phrase what;
-  std::string setting;  // the code that would try it
+  std::string setting;  // the code that would try it; empty if there is none
 };
 
 struct Exercised {

@@ -25,6 +25,7 @@ struct Observation {
     helper_created,
     selected_nothing,
     selected_something,
+    simplification_used,  // `text` is its name in core/search/verify_gaps.cpp
 
     handler_ran,  // `number` counts the protocol's messages, then its timers, then its requests
     timer_set,    // `number` is the timer's kind

@@ -163,10 +163,7 @@ test('what Stripe rejects is refused', () => {
     [({ api }) => api.charge(1, 0), /amount in api.charge is 0: expected a positive integer/],
     [({ api }) => api.refund(1, -5), /amount in api.refund is -5/],
     [({ api }) => api.charge(1, { idempotencyKey: 1 }), /amount in api.charge/],
-    [({ api }) => api.charge(1, 5, { idempotencyKey: [1, 2] }), /idempotencyKey in api.charge is \[1,2\]: expected a string or an integer/],
     [({ api }) => api.charge(1, 5, { idempotencyKey: 'k'.repeat(256) }), /expected 1 to 255 characters/],
-    [({ api }) => api.put(1, 'active'), /second argument of api.put is "active"/],
-    [({ api }) => api.perform('ship', 1, { id: 2 }), /no other action or id/],
   ]) assert_mistake({ nodes: () => ({ api: Payments }), drive }, message);
 });
 

@@ -50,9 +50,7 @@ test('increment sets a ttl only if the key has none', () => {
 
 test('arguments that would be misread are refused', () => {
   for (const [drive, message] of [
-    [({ cache }) => cache.get({ user: 1 }), /key in cache.get is {"user":1}: expected a string or an integer/],
     [({ cache }) => cache.increment('n', { ttl: '1s' }), /as in increment\(key, 1, { ttl/],
-    [({ cache }) => cache.delete('n', { ifValue: undefined }), /ifValue in cache.delete is undefined/],
     [({ cache }) => cache.set('n', 1, { ifValue: 0, ifAbsent: true }), /either ifAbsent or ifValue/],
   ]) assert_mistake({ nodes: () => ({ cache: Cache }), drive }, message);
 });

@@ -317,11 +317,10 @@ test('mistakes in options and statements are explained', () => {
     [{}, ({ db }) => db.delete('t', undefined), /where is undefined/],
     [{}, ({ db }) => db.update('t', { id: undefined }, { n: 0 }), /undefined/],
     [{}, ({ db }) => db.get('t'), /the id in this call to db is undefined/],
-    [{}, ({ db }) => db.update('t', 1, { id: 5 }), /cannot change a row's id/],
     [{}, ({ db }) => db.insert('t', {}, { onConflict: 'skip' }), /onConflict is skip/],
     [{}, ({ db }) => db.get('t', 1, { replica: true }), /needs Database.with\(\{ replica: true/],
     [{ tables: { t: [{ id: 1 }, { id: 1 }] } }, undefined, /two initial rows of t have the same id/],
-    [{ unique: { t: 'n' } }, undefined, /the unique keys of t are malformed/],
+    [{ unique: { t: [1] } }, undefined, /the unique keys of t are malformed/],
     [{ unique: { t: [{ columns: ['n'], were: {} }] } }, undefined, /no option were: did you mean where/],
     [{ columns: { t: ['m'] } }, undefined, /the table t has no column n: expected id, m/],
     [{ columns: { t: ['n'] }, unique: { t: [['n', 'm']] } }, undefined, /has no column m/],
@@ -332,16 +331,29 @@ test('mistakes in options and statements are explained', () => {
     [{}, ({ db }) => db.select('t', {}, { orderBy: { n: 'desc' } }), /orderBy needs a column/],
     [{}, ({ db }) => db.select('t', {}, { limit: -1 }), /the limit is -1/],
     [{}, ({ db }) => db.select('t', { n: { in: 1 } }), /in needs an array/],
-    [{}, ({ db }) => db.select('t', { n: { not: { in: [1] } } }), /not on n needs a constant/],
-    [{}, ({ db }) => db.delete('t', { n: {} }), /the condition on n is empty/],
-    [{}, ({ db }) => db.delete('t', new Set([1])), /where must be an id/],
-    [{}, ({ db }) => db.get('t', { n: 10 }), /an id must be a string or an integer/],
     [{}, ({ db }) => db.insert('t', { id: null }), /an id cannot be null/],
-    [{}, ({ db }) => db.insert('t', { n: { add: 1 } }), /can add to n only with/],
-    [{}, ({ db }) => db.update('t', 1, { n: { add: '1' } }), /an addition needs one number/],
+    [{}, ({ db }) => db.update('t', 1, { n: { add: 'one' } }), /the addition to n is "one": expected an integer/],
+    [{}, ({ db }) => db.update('t', 1, { n: undefined }), /line \d+.*column n is undefined: write null/],
     [{}, ({ db }) => db.transaction(), /db.transaction needs a function/],
     [{}, ({ db }) => db.transaction(() => {}, { isolation: 'strict' }), /isolation of Database is "strict"/],
   ]) assert_mistake(database(options, { drive, inspect: undefined }), message);
+});
+
+test('a statement that does not fit a row names its line, also inside a transaction', () => {
+  const line_of = (text) => Number(text.match(/line (\d+)/)[1]);
+  const error_of = (statement) => netsplit('run', database({ tables: { t: [{ id: 1, n: 'a' }] } }, {
+    drive: `async ({ db }) => {\n await db.get('t', 1);\n ${statement};\n await db.get('t', 1); }`,
+  }), '--quiet').stdout.replace(/\s+/g, ' ');
+  const line = line_of(error_of('null.n'));
+  for (const [statement, message] of [
+    ["await db.update('t', 1, { id: 5 })", /cannot change a row's id/],
+    ["await db.transaction(async (tx) => { await tx.update('t', 1, { n: { add: 1 } }); })", /cannot add to n/],
+    ["try { await db.insert('t', { id: 1, n: { add: 1 } }, { onConflict: 'update' }); } catch {}", /cannot add to n/],
+  ]) {
+    assert.match(error_of(statement), message);
+    assert.equal(line_of(error_of(statement)), line, statement);
+  }
+  assert.match(error_of("await db.update('t', 1, { n: { add: 1 } }).catch(() => {})"), /cannot add to n/);
 });
 
 const warnings_of = (options, drive, inspect) =>
@@ -361,6 +373,7 @@ test('a name that exists in no run, or an id of another type, gets a warning wit
     [{}, ({ db }) => db.get('t', '1'), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.insert('t', { id: '1' }), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.select('t', { n: { in: ['10'] } }), undefined, /the column n of the table t/],
+    [{}, ({ db }) => db.select('t', { n: { above: '9' } }), undefined, /a range compares them as numbers/],
     [{}, undefined, ({ db }) => db.row('t', '2'), /"1" does not match 1/],
   ]) {
     const warnings = warnings_of(options, drive, inspect);

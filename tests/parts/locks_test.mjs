@@ -34,7 +34,6 @@ test('a restart grants the whole ttl again', () => {
 
 test('arguments that would be misread are refused', () => {
   for (const [drive, message] of [
-    [({ locks }) => locks.acquire(['order', 1]), /name in locks.acquire .* expected a string or an integer/],
     [({ locks }) => locks.release('a'), /lease in locks.release is "a"/],
     [({ locks }) => locks.renew(null), /lease in locks.renew is null/],
   ]) assert_mistake({ nodes: () => ({ locks: Locks }), drive }, message);

@@ -82,6 +82,7 @@
     checkedOptions: { value: checked_options },
     noteSelector: { value: note_selector },
     noteMistake: { value: note_mistake },
+    noteSimplification: { value: native.simplification },
     noteSchema: { value: prelude.note_schema },
     watchedRow: { value: prelude.watched_row },
     withoutUndefined: { value: without_undefined },

@@ -48,6 +48,12 @@ void Mistakes::add_natives(JSValueConst native) {
                           machine.mistakes.note(machine.text(given[0]));
                           return JS_UNDEFINED;
                         });
+  machine_.add_function(native, "simplification", 1,
+                        [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                          Machine& machine = Machine::of(context);
+                          machine.mistakes.note_simplification(machine.text(given[0]));
+                          return JS_UNDEFINED;
+                        });
   machine_.add_function(
       native, "missingField", 2,
       [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
@@ -71,12 +77,18 @@ void Mistakes::add_natives(JSValueConst native) {
 }
 
 void Mistakes::warn_at_word(std::string_view stack, const std::string& word, std::string text) {
-  if (machine_.around == nullptr) return;
   Fault warning = machine_.located(stack, word, std::move(text));
   // The stack of a part's handler contains no line of the script.
   const SourceToken* token = warning.line == 0 ? machine_.source().tokens().find(word) : nullptr;
   if (token != nullptr) warning = machine_.source().fault_at(token->begin, warning.text);
-  machine_.around->warn(warning);
+  if (!machine_.is_loaded()) return warn_once(warning);
+  if (machine_.around != nullptr) machine_.around->warn(warning);
+}
+
+void Mistakes::note_simplification(std::string name) {
+  Surroundings* listener = machine_.handler != nullptr ? machine_.handler : machine_.view;
+  if (listener != nullptr)
+    listener->observe({Observation::Kind::simplification_used, nobody, 0, 0, std::move(name)});
 }
 
 std::string Mistakes::schema_warning(bool is_table, const std::string& name, bool exists) {
@@ -223,6 +235,10 @@ void Mistakes::note_saved_state(const Role& role, JSValueConst function,
 
 void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
   using Loss = PackedValues::Loss;
+  if (loss.kind == Loss::identity) {
+    if (!machine_.is_loaded()) has_constant_in_initial_state_ = true;
+    note_simplification("constant saved");
+  }
   const std::string key = std::to_string(loss.kind) + std::to_string(loss.extra) + loss.path;
   if (noted_losses_.size() >= seen_keys_max || !noted_losses_.insert(key).second) return;
   const SourceText& source = machine_.source();
@@ -234,6 +250,13 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
         use->second, "this depends on the order of " + loss.path +
                          ", which is sorted when it is saved and forgets the order of insertion: "
                          "keep the keys in an array, or sort them here"));
+  }
+  if (loss.kind == Loss::negative_zero) {
+    const std::optional<std::size_t> use = use_of_zero_sign(source, loss.name);
+    if (!use) return;
+    return warn_once(source.fault_at(
+        *use, "this can tell -0 from 0, but " + loss.path +
+                  " is -0 and becomes 0 when it is saved: keep the sign in another field"));
   }
   if (loss.kind == Loss::identity && !is_changed_by_method(source, loss.name)) return;
   const std::string_view inside = std::string_view(loss.path).substr(role.name.size() + 1);
@@ -261,9 +284,14 @@ void Mistakes::note_equal_contents(JSValueConst a, JSValueConst b) {
   const Constants& constants = machine_.values().constants();
   const bool is_a_constant = constants.number_of(a).has_value();
   if (is_a_constant != constants.number_of(b).has_value()) {
+    if (quickjs_kind(a) != QUICKJS_OBJECT) {
+      note_simplification("constant compared");
+      if (has_constant_in_initial_state_) note_simplification("constant saved");
+    }
     note(
         "this compares a constant with a copy, and the two are never identical. Messages, timers "
-        "and saved arrays hold copies: use equal(a, b), or use strings as constants");
+        "and saved arrays, Maps and Sets hold copies: use equal(a, b), or use strings as "
+        "constants");
   } else if (!is_a_constant && !unreported_alias_.empty()) {
     note("this compares objects by identity, but " + unreported_alias_ +
          " became two copies when they were saved: compare their ids, or use equal(a, b)");

@@ -52,6 +52,7 @@ class Mistakes {
   // False for a plain object none of whose fields the script ever changes: its copies stay equal.
   bool may_change(JSValueConst object);
   void note_loss(const Role& role, const PackedValues::Loss& loss);
+  void note_simplification(std::string name);
   void note_equal_contents(JSValueConst a, JSValueConst b);
   void warn_at(JSValueConst function, std::string text);
   void warn_at_word(std::string_view stack, const std::string& word, std::string text);
@@ -68,6 +69,7 @@ class Mistakes {
   std::optional<std::set<std::string, std::less<>>> changed_fields_;
   std::optional<std::map<std::string, std::size_t, std::less<>>> order_uses_;
   std::set<std::string, std::less<>> noted_losses_;
+  bool has_constant_in_initial_state_ = false;  // an array, a Map or a Set
   std::string unreported_alias_;  // two places that have held the same unchanging object
 };
 

@@ -324,7 +324,9 @@ bool PackedValues::write_state(JSValueConst value, bool is_whole, const Place& p
 }
 
 void PackedValues::note_loss(Loss::Kind kind, const Place& place, QuickjsExtras extra) {
-  if (notes_ == nullptr || place.around == nullptr || notes_->losses.size() >= losses_max) return;
+  if (notes_ == nullptr || place.around == nullptr) return;
+  // A verdict depends on the lost identities, so one of them always fits.
+  if (notes_->losses.size() >= losses_max + (kind == Loss::identity ? 1 : 0)) return;
   Loss loss{kind, extra, text_of(place, false), std::string(place.name)};
   if (std::count(notes_->losses.begin(), notes_->losses.end(), loss) == 0)
     notes_->losses.push_back(std::move(loss));
@@ -373,6 +375,12 @@ bool PackedValues::write_value(JSValueConst value, const Place& place, std::stri
 
 bool PackedValues::write_number(double value, const Place& place, std::string& bytes) {
   if (std::isnan(value)) return refuse(place, "NaN: was an operand undefined?");
+  if (std::isinf(value)) {
+    return refuse(place, std::string(value < 0 ? "-" : "") +
+                             "Infinity: numbers in state and messages must be integers (use null "
+                             "or Number.MAX_SAFE_INTEGER for no limit, and do not divide by 0)");
+  }
+  if (value == 0 && std::signbit(value)) note_loss(Loss::negative_zero, place);
   if (std::fabs(value) > whole_max)
     return refuse(place, "too large: integers are exact only up to 2^53");
   if (value != std::trunc(value)) {

@@ -85,7 +85,7 @@ class PackedValues {
   };
   // A value that will not be the same when it is read again.
   struct Loss {
-    enum Kind : std::uint8_t { extras, order, identity, changed_constant };
+    enum Kind : std::uint8_t { extras, order, identity, changed_constant, negative_zero };
     Kind kind{};
     QuickjsExtras extra = QUICKJS_NO_EXTRAS;
     std::string path;

@@ -13,6 +13,7 @@
  * @property {(kind: string, name: string, exists: boolean) => string} schemaWarning  or ""
  * @property {(stack: string | undefined, word: string, text: string) => void} warn
  * @property {(text: string) => void} note  warns at the script's line that is running
+ * @property {(name: string) => void} simplification
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => Frame} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
@@ -230,9 +231,11 @@
   };
   /** @type {(what: string | null, name: string, object: object) => never} */
   const unknown = (what, name, object) => {
-    what ??= object.constructor.name;
     const meant = native.nearest(name, names_of(object));
-    say(`${what} has no ${name}${meant ? `: did you mean ${meant}?` : ""}`, name);
+    const is_own_role = what === null && !("connect" in object.constructor);
+    const advice = is_own_role ? `: declare every field in the class, as in ${name} = null;` : "";
+    what ??= object.constructor.name;
+    say(`${what} has no ${name}${meant ? `: did you mean ${meant}?` : advice}`, name);
   };
   // JSON.stringify and await look for these members in any object.
   /** @param {string} name */

@@ -117,6 +117,24 @@ static void unwrap_ordered_ranks(JSContext* ctx, JSValue* operands) {
   set_value(ctx, &operands[1], b->u.object_data);
 }
 
+static BOOL is_collection(JSValueConst value) {
+  const int class_id = JS_IsObject(value) ? JS_VALUE_GET_OBJ(value)->class_id : 0;
+  return class_id == JS_CLASS_ARRAY || class_id == JS_CLASS_MAP || class_id == JS_CLASS_SET;
+}
+
+/* A Map or Set finds a key by its hash, so it would never compare a copy with a constant. */
+static void compare_with_constant_keys(JSContext* ctx, JSValueConst map, JSValueConst wanted) {
+  struct list_head* el;
+  if (!is_collection(map) || JS_VALUE_GET_OBJ(map)->class_id == JS_CLASS_ARRAY) return;
+  if (quickjs_entries(map) > 256) return; /* this search is not counted as steps */
+  list_for_each(el, &JS_VALUE_GET_OBJ(map)->u.map_state->records) {
+    const JSMapRecord* record = list_entry(el, JSMapRecord, link);
+    if (record->empty || !is_collection(record->key)) continue;
+    if (!JS_VALUE_GET_OBJ(record->key)->extensible || !JS_VALUE_GET_OBJ(wanted)->extensible)
+      are_identical(ctx, record->key, wanted);
+  }
+}
+
 /* A built-in function, counted by what it goes through and what it makes. */
 static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst self, int count,
                             JSValueConst* given, int flags) {
@@ -127,6 +145,7 @@ static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst 
     note_rank_read(ctx, self);
     for (int i = 0; i < count; i++) note_rank_read(ctx, given[i]);
   }
+  if (count > 0 && is_collection(given[0])) compare_with_constant_keys(ctx, self, given[0]);
   const uint32_t elements = elements_of(self);
   if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
     count_elements(ctx, elements);

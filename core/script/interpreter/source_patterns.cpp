@@ -155,14 +155,85 @@ bool is_changing_call(const Tokens& tokens, At dot) {
                              "delete", "clear", "append"});
 }
 
-// Whether the block or statement that begins at `i` can end its loop early.
-bool leaves_loop(const Tokens& tokens, At i) {
-  const At end = tokens.is(i, {"{"}) ? tokens.partner(i) : tokens.size();
-  const bool is_block = end < tokens.size();
-  for (; i < end && (is_block || !tokens.is(i, {";"})); ++i) {
+// The block or statement that begins at `i`.
+TokenRange body_at(const Tokens& tokens, At i) {
+  if (tokens.is(i, {"{"})) return {i, tokens.partner(i)};
+  At end = i;
+  while (end < tokens.size() && !tokens.is(end, {";", "}", ")", "]"}))
+    end = tokens.partner(end) + 1;
+  return {i, end};
+}
+
+// Whether the result of a loop with this body seems to depend on the order of its iterations: the
+// body builds a sequence, or keeps the first or last element in a variable.
+bool accumulates_in_order(const Tokens& tokens, TokenRange body) {
+  bool is_conditional = false;  // as in the search for a maximum
+  for (At i = body.begin; i < body.end; ++i) {
+    is_conditional = is_conditional || tokens.is(i, {"if"});
+    if (tokens.is(i - 1, {"."}) && tokens.is(i, {"push", "unshift"})) {
+      const std::string_view list = tokens[i - 2].text;
+      At later = body.end;
+      while (later < tokens.size() && !(tokens.is(later, {list}) && tokens.is(later + 2, {"sort"})))
+        ++later;
+      if (later == tokens.size()) return true;
+    }
+    if (!tokens.is_assignment(i)) continue;
+    if (tokens.is(i - 1, {"?", "|"}) && tokens.is_word(i - 3) && !tokens.is(i - 4, {"."}))
+      return true;
+    if (tokens.is(i - 1, {"+"}) && tokens.is_text(i + 1)) return true;
+    const bool copies_variable = tokens.is_word(i - 1) &&
+                                 !tokens.is(i - 2, {"const", "let", "."}) &&
+                                 tokens.is_word(i + 1) && tokens.is(i + 2, {";", ")", "}"}) &&
+                                 !tokens.is(i + 1, {"true", "false", "null"});
+    if (copies_variable && !is_conditional) return true;
+  }
+  return false;
+}
+
+bool leaves_loop(const Tokens& tokens, TokenRange body) {
+  for (At i = body.begin; i < body.end; ++i) {
     if (tokens.is(i, {"break", "return"})) return true;
   }
   return false;
+}
+
+// The number of commas before an item in the same brackets.
+int position_of(const Tokens& tokens, At item) {
+  int commas = 0;
+  for (At i = tokens.parent(item) + 1; i < item; i = tokens.partner(i) + 1)
+    commas += tokens.is(i, {","}) ? 1 : 0;
+  return commas;
+}
+
+// The parameters of all functions and methods, by the function's name and their position.
+using FunctionParameters = std::multimap<std::pair<std::string_view, int>, std::string_view>;
+
+FunctionParameters parameters_in(const Tokens& tokens) {
+  FunctionParameters found;
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is_word(i) || tokens.is(i, {"if", "for", "while", "switch", "catch"})) continue;
+    At open = i + (tokens.is_assignment(i + 1) ? 2 : 1);
+    while (tokens.is(open, {"async", "function"})) ++open;
+    if (tokens.is_word(open) && tokens.is_arrow(open + 1))
+      found.insert({{tokens[i].text, 0}, tokens[open].text});
+    const At close = tokens.partner(open);
+    if (!tokens.is(open, {"("}) || !(tokens.is(close + 1, {"{"}) || tokens.is_arrow(close + 1)))
+      continue;
+    for (At at = open + 1; at < close; at = tokens.partner(at) + 1) {
+      if (tokens.is_word(at) && tokens.is(at - 1, {"(", ","}))
+        found.insert({{tokens[i].text, position_of(tokens, at)}, tokens[at].text});
+    }
+  }
+  return found;
+}
+
+// The callee and the position of an operand that is a whole argument; otherwise no callee.
+FunctionParameters::key_type argument_at(const Tokens& tokens, TokenRange operand) {
+  const At call = tokens.parent(operand.begin);
+  if (!tokens.is(call, {"("}) || !tokens.is_word(call - 1) ||
+      !tokens.is(operand.begin - 1, {"(", ","}) || !tokens.is(operand.end, {")", ","}))
+    return {};
+  return {tokens[call - 1].text, position_of(tokens, operand.begin)};
 }
 
 // The field that the variable at `i` gets in `const a = this.b;` or `const { a } = this;`, if any.
@@ -192,18 +263,24 @@ bool is_used_in_order(const Tokens& tokens, TokenRange operand) {
     while (tokens.is(end, {"."}) && tokens.is(end + 1, {"map", "filter"}))
       end = tokens.partner(end + 2) + 1;
     if (tokens.is(end, {"["})) return true;
-    if (tokens.is(end, {"."})) {
+    if (tokens.is(end, {"."}) && !tokens.is(end + 1, {"forEach"})) {
       return tokens.is(end + 1, {"at", "shift", "pop", "slice", "splice", "join", "find",
                                  "findLast", "findIndex", "indexOf", "reverse"});
     }
+    if (tokens.is(begin - 1, {"return"}) && tokens.is(end, {";", "}"})) return true;
   }
+  if (tokens.is(end, {"."}) && tokens.is(end + 1, {"forEach"}))
+    return accumulates_in_order(tokens, {end + 2, tokens.partner(end + 2)});
   if (tokens.is(end, {".", "["})) return false;
   if (tokens.is(begin - 1, {"="}))
     return tokens.is(begin - 2, {"]"}) &&
            tokens.is(tokens.partner(begin - 2) - 1, {"const", "let"});
   if (tokens.is(begin - 1, {"("})) return tokens.is(begin - 2, {"stringify"});
-  return tokens.is(begin - 1, {"of", "in"}) && tokens.is(tokens.parent(begin) - 1, {"for"}) &&
-         leaves_loop(tokens, end + 1);
+  if (!tokens.is(begin - 1, {"of", "in"}) || !tokens.is(tokens.parent(begin) - 1, {"for"}) ||
+      tokens.is(end, {"("}))
+    return false;
+  const TokenRange body = body_at(tokens, tokens.partner(tokens.parent(begin)) + 1);
+  return leaves_loop(tokens, body) || accumulates_in_order(tokens, body);
 }
 
 }  // namespace
@@ -303,25 +380,45 @@ std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& 
   const Tokens& tokens = source.tokens();
   const auto [views_begin, views_end] = tokens.views_range();
   std::map<std::string, std::size_t, std::less<>> uses;
-  std::map<std::string_view, std::string_view> fields;  // by the local variables that hold them
-  for (At i = 0; i < tokens.size(); ++i) {
-    if (!tokens.is_word(i) || (tokens[i].begin >= views_begin && tokens[i].begin < views_end))
-      continue;
-    if (tokens[i].depth == 1 && tokens.is(i, {"caption"}) && tokens.is(i + 3, {"{"}))
-      i = tokens.partner(i + 3);  // it is only displayed
-    if (const std::string_view field = field_bound_to(tokens, i); !field.empty())
-      fields[tokens[i].text] = field;
-    TokenRange operand = operand_before(tokens, i + 1);
-    while (tokens.is(operand.begin, {"."})) ++operand.begin;  // of a spread
-    const bool is_member = operand.begin < i;
-    // A property reads another object's fields, and their order cannot change the run.
-    if (is_member && !tokens.is(operand.begin, {"this"}) &&
-        !fields.contains(tokens[operand.begin].text))
-      continue;
-    if ((is_member || fields.contains(tokens[i].text)) && is_used_in_order(tokens, operand))
-      uses.emplace(is_member ? tokens[i].text : fields[tokens[i].text], tokens[i].begin);
+  // The fields that each local variable or parameter may hold.
+  std::map<std::string_view, std::set<std::string_view>> fields;
+  const FunctionParameters parameters = parameters_in(tokens);
+  // A helper may be defined before its caller, so each pass follows one more level of calls.
+  constexpr int passes = 3;
+  for (int pass = 0; pass < passes; ++pass) {
+    for (At i = 0; i < tokens.size(); ++i) {
+      if (!tokens.is_word(i) || (tokens[i].begin >= views_begin && tokens[i].begin < views_end))
+        continue;
+      if (tokens[i].depth == 1 && tokens.is(i, {"caption"}) && tokens.is(i + 3, {"{"}))
+        i = tokens.partner(i + 3);  // it is only displayed
+      if (const std::string_view field = field_bound_to(tokens, i); !field.empty())
+        fields[tokens[i].text].insert(field);
+      TokenRange operand = operand_before(tokens, i + 1);
+      while (tokens.is(operand.begin, {"."})) ++operand.begin;  // of a spread
+      const auto variable = fields.find(tokens[operand.begin].text);
+      // A property reads another object's fields, and their order cannot change the run.
+      if (!tokens.is(operand.begin, {"this"}) && variable == fields.end()) continue;
+      const bool is_member = operand.begin < i || variable == fields.end();
+      const std::set<std::string_view> held =
+          is_member ? std::set{tokens[i].text} : variable->second;
+      const auto [first, last] = parameters.equal_range(argument_at(tokens, operand));
+      for (auto at = first; at != last; ++at) fields[at->second].insert(held.begin(), held.end());
+      if (!is_used_in_order(tokens, operand)) continue;
+      for (const std::string_view field : held) uses.emplace(field, tokens[i].begin);
+    }
   }
   return uses;
+}
+
+std::optional<std::size_t> use_of_zero_sign(const SourceText& source, std::string_view field) {
+  const Tokens& tokens = source.tokens();
+  for (At i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is(i - 1, {"."}) || !tokens.is(i, {field})) continue;
+    const At begin = operand_before(tokens, i + 1).begin;
+    if (tokens.is(begin - 1, {"/"}) || tokens.is(tokens.parent(i) - 1, {"is"}))
+      return tokens[i].begin;
+  }
+  return std::nullopt;
 }
 
 bool may_insert_into(const SourceText& source, std::string_view table) {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -32,6 +33,9 @@ bool is_changed_by_method(const SourceText& source, std::string_view field);
 // The fields whose order of keys seems to matter, as in `this.recent.keys().next()`, each with the
 // offset of such a use.
 std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& source);
+
+// The offset of a division by a field of this name, or of Object.is() with that field.
+std::optional<std::size_t> use_of_zero_sign(const SourceText& source, std::string_view field);
 
 // Whether a statement in the source names this table or column as one that it writes.
 bool may_insert_into(const SourceText& source, std::string_view table);

@@ -25,8 +25,9 @@ const idempotent_requester = (link) => (message, fields, options) => {
   if (given.idempotencyKey !== undefined) {
     const what = `the idempotencyKey in ${method}`;
     const { length } = String(checked.key(what, given.idempotencyKey));
-    checked.that(what, given.idempotencyKey, length >= 1 && length <= key_length_max,
-      `1 to ${key_length_max} characters`);
+    const expected = `1 to ${key_length_max} characters`;
+    checked.that(what, given.idempotencyKey, length <= key_length_max, expected);
+    checked.advised(what, given.idempotencyKey, length > 0, expected);
   }
   return requester(link)(message, fields, given, ["idempotencyKey"]);
 };
@@ -35,7 +36,7 @@ export class Api extends Part {
   static shape = "server";
   static options = {
     keyLifetime: null, processing: 0, errors: false, declines: false, reorders: true,
-    duplicates: true,
+    duplicates: true, webhookAttempts: Infinity,
   };
   static timers = { expiry: {} };
 
@@ -44,6 +45,7 @@ export class Api extends Part {
     super.check(options);
     checked.duration(`the option processing of ${this.name}`, options.processing);
     checked.duration(`the option keyLifetime of ${this.name}`, options.keyLifetime ?? 0);
+    checked.count(`the option webhookAttempts of ${this.name}`, options.webhookAttempts);
   }
 
   /** @type {(link: Link) => ApiHandle} */
@@ -53,8 +55,8 @@ export class Api extends Part {
       perform(action, id, fields = {}, options) {
         const what = `the third argument of ${link.name}.perform`;
         const effect = { action, id, ...checked.fields(what, fields) };
-        checked.that(what, fields, equal([effect.action, effect.id], [action, id]),
-          "no other action or id than in the first two arguments");
+        if (!equal([effect.action, effect.id], [action, id]))
+          noteMistake(`${what} has another action or id, which is ignored: rename that field`);
         return request("Perform", { ...fields, action, id }, options);
       },
       put(id, fields, options) {
@@ -175,12 +177,15 @@ export class Api extends Part {
 
   /** @type {(ctx: Context, webhook: Webhook) => Promise<void>} */
   async deliver(ctx, webhook) {
-    const { reorders, duplicates } = this.options;
+    const { reorders, duplicates, webhookAttempts } = this.options;
     if (reorders && ctx.chance(irregular)) await ctx.sleep(irregular_delay);
     const is_duplicated = duplicates && ctx.chance(irregular);
     const overlaps = is_duplicated && ctx.chance("50%");
     if (overlaps) this.post(ctx, webhook);
-    while (!await this.post(ctx, webhook)) await ctx.sleep(webhook_retry);
+    for (let left = webhookAttempts; !await this.post(ctx, webhook) && left > 1; --left) {
+      if (left === Infinity) noteSimplification("endless webhook");
+      await ctx.sleep(webhook_retry);
+    }
     this.disk._undelivered.splice(this.disk._undelivered.indexOf(webhook), 1);
     if (!is_duplicated || overlaps) return;
     await ctx.sleep(irregular_delay);
@@ -206,9 +211,11 @@ export class Payments extends Api {
   /** @type {(link: Link) => PaymentsHandle} */
   static connect(link) {
     /** @type {(message: string) => PaymentsHandle["charge"]} */
-    const transfer = (message) => (id, amount, options) => {
-      checked.that(`the amount in ${link.name}.${message.toLowerCase()}`, amount,
-        Number.isInteger(amount) && amount > 0, "a positive integer, such as a number of cents");
+    const transfer = (message) => (id, given, options) => {
+      const what = `the amount in ${link.name}.${message.toLowerCase()}`;
+      const expected = "a positive integer, such as a number of cents";
+      const amount = checked.integer(what, given, expected);
+      checked.that(what, amount, amount > 0, expected);
       return idempotent_requester(link)(message, { id, amount }, options);
     };
     return { ...super.connect(link), charge: transfer("Charge"), refund: transfer("Refund") };
@@ -255,6 +262,8 @@ export class Email extends Api {
 
   /** @type {OnCall} */
   Send(ctx, from, { recipient, idempotencyKey }) {
+    if (idempotencyKey !== undefined && this.disk._keys.has(String(idempotencyKey)))
+      noteSimplification("idempotent email");
     return this.perform(ctx, idempotencyKey, { action: "send", id: recipient });
   }
 }

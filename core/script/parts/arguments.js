@@ -1,10 +1,17 @@
 // Checks for the arguments and options of parts. A handle runs them before it sends a request, so
 // that the error names the caller's line. Each check returns its value; `what` names the value.
+// A check throws if the real system rejects the value, and otherwise only warns.
+
+/** @type {(what: string, value: unknown, expected: string) => string} */
+const complaint = (what, value, expected) =>
+  `${what} is ${JSON.stringify(value)}: expected ${expected}`;
 
 /** @type {(what: string, value: unknown, expected: string) => never} */
-const refuse = (what, value, expected) => {
-  throw new TypeError(`${what} is ${JSON.stringify(value)}: expected ${expected}`);
-};
+const refuse = (what, value, expected) => { throw new TypeError(complaint(what, value, expected)); };
+
+/** @param {unknown} value */
+const is_plain = (value) =>
+  typeof value === "object" && value !== null && !(Symbol.iterator in value);
 
 /** @type {typeof import("netsplit/parts").checked} */
 export const checked = {
@@ -12,11 +19,29 @@ export const checked = {
     return is_valid ? value : refuse(what, value, expected);
   },
 
-  // A node or a token has a text form, so it can serve as a key too.
+  advised(what, value, is_valid, expected) {
+    if (!is_valid) noteMistake(complaint(what, value, expected));
+    return value;
+  },
+
+  // A node or a token has a text form, so it can serve as a key too. A client library sends any
+  // other value as text, and the server accepts that.
   key(what, value) {
+    if (value === undefined) refuse(what, value, "a string or an integer");
     const has_text = typeof value === "object" && value !== null && "toJSON" in value;
-    const is_key = typeof value === "string" || Number.isInteger(value) || has_text;
-    return is_key ? value : refuse(what, value, "a string or an integer");
+    if (typeof value !== "string" && !Number.isInteger(value) && !has_text) {
+      const text = is_plain(value) ? "[object Object], like every other object" : "text";
+      noteMistake(`${what} is converted to ${text}: use a string or an integer`);
+    }
+    return value;
+  },
+
+  integer(what, value, expected) {
+    if (typeof value === "string" && /^-?\d+$/.test(value)) {
+      noteMistake(`${what} is a string: convert it with Number()`);
+      return Number(value);
+    }
+    return Number.isInteger(value) ? Number(value) : refuse(what, value, expected);
   },
 
   count(what, value) {
@@ -25,17 +50,19 @@ export const checked = {
   },
 
   fields(what, value) {
-    const is_record = typeof value === "object" && value !== null && !(Symbol.iterator in value);
-    return is_record ? value : refuse(what, value, "an object with fields");
+    return checked.advised(what, value, is_plain(value), "an object with fields");
   },
 
-  // The value may be a range [min, max], as for ctx.after.
-  duration(what, value, { min = 0, max } = {}) {
+  // The value may be a range [min, max], as for ctx.after. The runtime already warns about the unit
+  // of an option whose default is a duration, so the check of such an option turns `warns` off.
+  duration(what, value, { min = 0, max, warns = true } = {}) {
     const unit = typeof value === "number" ? ", and a number counts microseconds" : "";
     for (const bound of Array.isArray(value) ? value : [value]) {
       if (typeof bound !== "string" && typeof bound !== "number")
         refuse(what, value, 'a duration such as "5s"');
-      if (typeof bound === "number" && bound > 0 && bound < 1_000_000 && bound % 10 === 0)
+      const is_tiny = typeof bound === "number" && bound > 0 &&
+        (bound < 1000 || (bound < 1_000_000 && bound % 10 === 0));
+      if (warns && is_tiny)
         noteMistake(`${what} is under a second, because a number means microseconds: write "5s"`);
       if (microseconds(bound) < microseconds(min)) refuse(what, value, `at least ${min}${unit}`);
       if (max !== undefined && microseconds(bound) > microseconds(max))

@@ -12,7 +12,8 @@ export class Cache extends Part {
   static check(options) {
     super.check(options);
     checked.fields(`the option entries of ${this.name}`, options.entries);
-    checked.count(`the option capacity of ${this.name}`, options.capacity);
+    checked.advised(`the option capacity of ${this.name}`, options.capacity, options.capacity >= 1,
+      "a positive integer");
   }
 
   /** @type {(link: Link) => CacheHandle} */
@@ -24,11 +25,10 @@ export class Cache extends Part {
       const given = checkedOptions(method, options, [...names, "timeout"]);
       checked.key(`the key in ${method}`, fields.key);
       if (given.ttl !== undefined)
-        checked.duration(`the ttl in ${method}`, given.ttl, { min: "1ms" });
-      // A missing value must not turn a conditional command into an unconditional one.
-      if ("ifValue" in given)
-        checked.that(`ifValue in ${method}`, given.ifValue, given.ifValue !== undefined, "a value");
-      if ("ifValue" in given && given.ifAbsent)
+        checked.duration(`the ttl in ${method}`, given.ttl, { min: "1us" });
+      if ("ifValue" in given && given.ifValue === undefined)
+        noteMistake(`ifValue in ${method} is undefined, which makes the command unconditional`);
+      if (given.ifValue !== undefined && given.ifAbsent)
         throw new TypeError(`${method} takes either ifAbsent or ifValue`);
       return request(message, fields, given, names);
     };
@@ -37,9 +37,9 @@ export class Cache extends Part {
       set: (key, value, options) =>
         command("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
       increment(key, by = 1, options) {
-        checked.that(`the amount in ${link.name}.increment`, by, Number.isInteger(by),
+        const amount = checked.integer(`the amount in ${link.name}.increment`, by,
           'an integer, as in increment(key, 1, { ttl: "1min" })');
-        return command("Increment", { key, by }, options, ["ttl"]);
+        return command("Increment", { key, by: amount }, options, ["ttl"]);
       },
       expire(key, ttl, options) {
         checked.duration(`the ttl in ${link.name}.expire`, ttl);
@@ -93,6 +93,7 @@ export class Cache extends Part {
   /** @type {OnRequest} */
   Delete(ctx, from, { key, ifValue }) {
     if (!this.holds(String(key), ifValue)) return false;
+    noteSimplification("cache failover");
     this.remove(ctx, String(key));
     return true;
   }
@@ -114,6 +115,10 @@ export class Cache extends Part {
       if (victims.length === 0) throw new Failure("out of memory");
       this.remove(ctx, victims[ctx.choose(victims.length)]);
     }
+    // A crash loses every key, but only a failover can bring back an old value.
+    const overwrites = this.entries.has(key) && !this.holds(key, value);
+    if (overwrites || !(/** @type {typeof Cache} */ (this.constructor).crashes))
+      noteSimplification("cache failover");
     this.entries.set(key, value);
   }
 

@@ -37,20 +37,25 @@ const is_row = (table, id) => (write) => write.table === table && write.id === i
 const first_version = (given) => {
   const row = { ...given };
   for (const [column, value] of Object.entries(row))
-    if (is_addition(value)) row[column] = value.add;
+    if (is_addition(value)) row[column] = value.add && Number(value.add);
   return row;
 };
+
+/** @param {Record<string, any>} options */
+const is_synchronous = ({ synchronous }) => synchronous !== "local" && synchronous !== "off";
 
 export class Database extends TableStore {
   static crashes = true;
   static options = {
     tables: {}, columns: {}, unique: {}, isolation: "read committed", idleTimeout: "10s",
-    abortedCommit: "either", replica: false, lag: "1s", synchronous: "off", failover: false,
+    abortedCommit: "either", replica: false, lag: "1s", synchronous: "local", failover: false,
+    rowOrder: "id",
   };
   static choices = {
     isolation: ["read committed", "snapshot", "repeatable read", "serializable"],
     abortedCommit: ["either", "fails", "succeeds"],
-    synchronous: ["off", "on", "remote apply"],
+    synchronous: ["local", "off", "on", "remote apply"],
+    rowOrder: ["id", "any"],
   };
   static timers = { idle: {} };
 
@@ -60,7 +65,7 @@ export class Database extends TableStore {
   /** @param {Record<string, any>} options */
   static check(options) {
     super.check(options);
-    if (options.replica === false && (options.failover || options.synchronous !== "off"))
+    if (options.replica === false && (options.failover || is_synchronous(options)))
       throw new TypeError("the options failover and synchronous need replica: true");
     check_schema(options);
   }
@@ -139,7 +144,8 @@ export class Database extends TableStore {
   Insert(ctx, from, { table, row: given, onConflict, ...scope }) {
     return this.statement(ctx, scope, async (open) => {
       const id = given.id ?? this.nextId(table);
-      const row = with_nulls(this.options, table, first_version({ ...given, id }));
+      const values = onConflict === "update" ? first_version(given) : given;
+      const row = with_nulls(this.options, table, { ...values, id });
       const keys = unique_keys(this.options, table);
       for (const column of keys.flatMap(({ columns }) => columns))
         this.checkTypes(table, { [column]: row[column] });
@@ -210,7 +216,7 @@ export class Database extends TableStore {
     const { table, where } = query;
     this.checkTypes(table, where);
     if (open.isolation === "serializable") open.reads.push({ table, where });
-    return selected(ctx, this.visible(open, table, true), query);
+    return selected(ctx, this.visible(open, table, true), query, this.options.rowOrder);
   }
 
   /** @type {(open: Transaction, table: string, id: Key) => void} */
@@ -252,7 +258,6 @@ export class Database extends TableStore {
    */
   async change(ctx, open, table, old, set) {
     const row = changed(old, set);
-    if (row.id !== old.id) throw new TypeError("an update cannot change a row's id");
     this.hold(open, [row_lock(table, row.id), ...this.keyLocks(table, old)]);
     await this.claimKeys(ctx, open, table, row, false);
     this.write(open, table, row.id, row);
@@ -453,6 +458,8 @@ export class Database extends TableStore {
     }
     open.id = null;
     if (writes.length > 0) this.saveSequences();
+    if (writes.length > 0 && this.options.synchronous === "off")
+      noteSimplification("durable commit");
     if (writes.length > 0 && this.options.replica) await this.replicate(ctx, writes);
     for (const other of this._open) {
       other.missed?.push(...this.commitsOf(open));
@@ -477,14 +484,14 @@ export class Database extends TableStore {
     const commit = { position: ++this.disk._position, writes, ...sequences };
     this.disk._log.push(commit);
     this.ship(ctx);
-    if (this.options.synchronous !== "off") await ctx.until(() => !this.disk._log.includes(commit));
+    if (is_synchronous(this.options)) await ctx.until(() => !this.disk._log.includes(commit));
   }
 
   /** @type {OnAsync} */
   async ship(ctx) {
     if (this._shipping) return;
     this._shipping = true;
-    if (this.options.synchronous === "off") await ctx.sleep([0, this.options.lag]);
+    if (!is_synchronous(this.options)) await ctx.sleep([0, this.options.lag]);
     for (; this.disk._log.length > 0; this.disk._log.shift())
       await this.callReplica(ctx, "Replicate", this.disk._log[0]);
     this._shipping = false;
@@ -504,6 +511,7 @@ export class Database extends TableStore {
       if (this.disk._log.length > 0) this.ship(ctx);
       return;
     }
+    noteSimplification("fenced primary");
     this._recovering = true;
     this.disk._epoch += 1;
     this.disk._log = [];

@@ -1,7 +1,7 @@
 // The caller's side of the database: statements, and transactions around them. Arguments are
 // checked here, so that an error names the caller's line.
-import { requester } from "netsplit/parts";
-import { conditions_of, is_addition, is_record, sort_keys } from "./query.js";
+import { checked, requester } from "netsplit/parts";
+import { conditions_of, invalid_statement, is_addition, is_record, sort_keys } from "./query.js";
 import { check_columns, check_id } from "./schema.js";
 
 /** @typedef {import("./schema.js").Schema} Schema */
@@ -11,21 +11,39 @@ const foreign_operators = ["increment", "decrement", "multiply", "divide", "subt
 
 /** @type {(values: unknown, usage: string, may_add: boolean) => void} */
 const check_values = (values, usage, may_add) => {
+  if (Array.isArray(values)) return noteMistake(`an array is stored as a single row: write ${usage}`);
   if (!is_record(values)) throw new TypeError(`expected an object with columns: ${usage}`);
   if (values.id === null) throw new TypeError("an id cannot be null: omit it to generate an id");
   check_id(values.id);
   for (const [column, change] of Object.entries(values)) {
+    if (change === undefined) {
+      throw new TypeError(
+        `the value of the column ${column} is undefined: write null, or omit the column`);
+    }
     const [operator, ...others] = is_record(change) ? Object.keys(change) : [];
     if (foreign_operators.includes(operator) && others.length === 0) {
       noteMistake(`{ ${operator} } is stored as a value, because the only operator is add: ` +
         `write { ${column}: { add: -1 } }`);
     }
     if (!is_addition(change)) continue;
-    if (!may_add)
-      throw new TypeError(`an insert can add to ${column} only with { onConflict: "update" }`);
-    if (Object.keys(change).length > 1 || (typeof change.add !== "number" && change.add !== null))
-      throw new TypeError(`an addition needs one number: { ${column}: { add: 1 } }`);
+    if (!may_add) {
+      noteMistake(`{ add } is stored as a value, because an insert can add to ${column} only ` +
+        'with { onConflict: "update" }');
+      continue;
+    }
+    if (others.length > 0) noteMistake(`the addition to ${column} ignores every key but add`);
+    if (change.add !== null) checked.integer(`the addition to ${column}`, change.add, "an integer");
   }
+};
+
+// An error without a stack gets the stack of the function that awaits it, which is the caller's.
+/** @param {Failure} failure */
+const as_mistake = (failure) => {
+  if (!failure.code.startsWith(invalid_statement)) return Promise.reject(failure);
+  const error = new TypeError(failure.code.slice(invalid_statement.length));
+  delete error.stack;
+  Promise.reject(error);  // nothing handles this promise, so a caller's .catch() cannot hide it
+  return Promise.reject(error);
 };
 
 // Runs statements that commit by themselves.
@@ -84,9 +102,10 @@ class Session {
 
   /** @type {Statements["get"]} */
   get(table, id, options) {
-    check_id(id);
-    this.conditions(table, {});
-    return this.read("Get", { table, id }, options);
+    if (Array.isArray(id) || is_record(id))
+      noteMistake(`${this.link.name}.get needs a string or an integer: use select for conditions`);
+    this.conditions(table, is_record(id) ? { id } : {});
+    return this.read("Get", { table, id: Array.isArray(id) ? { in: [id] } : id }, options);
   }
 
   /** @type {Statements["select"]} */
@@ -104,14 +123,18 @@ class Session {
       throw new TypeError(`onConflict is ${options?.onConflict}: expected "ignore" or "update"`);
     check_values(row, 'insert("orders", { id: 1 })', options?.onConflict === "update");
     this.checkNames(table, Object.keys(row));
-    return this.request("Insert", { table, row }, options, ["onConflict"]);
+    const response = this.request("Insert", { table, row }, options, ["onConflict"]);
+    return Object.values(row).some(is_addition) ? response.catch(as_mistake) : response;
   }
 
   /** @type {Statements["update"]} */
   update(table, where, set, options) {
     check_values(set, 'update("orders", 1, { state: "paid" })', true);
     this.checkNames(table, Object.keys(set));
-    return this.request("Update", { table, where: this.conditions(table, where), set }, options);
+    const response =
+      this.request("Update", { table, where: this.conditions(table, where), set }, options);
+    const may_be_invalid = "id" in set || Object.values(set).some(is_addition);
+    return may_be_invalid ? response.catch(as_mistake) : response;
   }
 
   /** @type {Statements["delete"]} */

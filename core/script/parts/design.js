@@ -43,6 +43,9 @@ const calls_of = ({ name, role: { options }, count }) =>
     n: i + 1,
   }));
 
+/** @param {any} entry  of a schedule */
+const makes_calls = (entry) => entry?.request !== undefined || entry?.traffic !== undefined;
+
 /** @type {typeof import("netsplit/parts").design} */
 export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
   const groups = Object.entries(nodes).flatMap(([name, entry]) => groups_of(name, entry));
@@ -57,6 +60,10 @@ export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
     [...services, ...parts.filter(({ role }) => role.crashes).map(({ name }) => name)];
   const skew = clockSkew === undefined ? {}
     : { clockStep: { nodes: services, maxDuration: duration(microseconds(clockSkew)) } };
+  if (calls.length > 0 && Array.isArray(changes.script) && !changes.script.some(makes_calls)) {
+    noteMistake("the option script replaces the clients' calls, so no client calls: write " +
+      "const base = design(…), and export { ...base, script: [...base.script, …] }", "script");
+  }
   return {
     nodes: Object.fromEntries(groups.map(({ name, entry }) => [name, entry])),
     network: { latency: "50ms" },

@@ -5,9 +5,9 @@ const second_us = 1_000_000;
 const ttl_min_us = 2 * second_us;  // with etcd's default election timeout
 
 // etcd counts a lease in whole seconds, and silently lengthens one that is too short.
-/** @param {Duration} ttl */
-const granted_us = (ttl) =>
-  Math.max(ttl_min_us, Math.ceil(microseconds(ttl) / second_us) * second_us);
+/** @type {(ttl: any) => any} The ttl is a duration, or a range of two. */
+const granted_us = (ttl) => Array.isArray(ttl) ? ttl.map(granted_us)
+  : Math.max(ttl_min_us, Math.ceil(microseconds(ttl) / second_us) * second_us);
 
 export class Locks extends Part {
   static shape = "coordinator";

@@ -10,8 +10,8 @@ const etag_of = (body) => hash(body).toString(16);
 
 /** @type {(key: unknown) => string} */
 const key_of = (key) => {
-  const text = String(checked.key("an object's key", key));
-  return checked.that("an object's key", text, text !== "", "at least one character");
+  checked.that("an object's key", key, (key ?? "") !== "", "at least one character");
+  return String(checked.key("an object's key", key));
 };
 
 // An SDK omits a header whose value is null, which makes the request unconditional.
@@ -33,8 +33,12 @@ export class ObjectStore extends Part {
   static connect(link) {
     const request = requester(link);
     return {
-      put: (key, body, options) => request("Put", { key: key_of(key), body },
-        with_preconditions(options), ["ifMatch", "ifNoneMatch"]),
+      put(key, body, options) {
+        if (options?.ifMatch === "*")
+          throw new TypeError('only delete takes ifMatch: "*"; put needs { ifMatch: object.etag }');
+        return request("Put", { key: key_of(key), body }, with_preconditions(options),
+          ["ifMatch", "ifNoneMatch"]);
+      },
       get: (key, options) => request("Get", { key: key_of(key) }, options),
       delete: (key, options) =>
         request("Delete", { key: key_of(key) }, with_preconditions(options), ["ifMatch"]),

@@ -31,15 +31,17 @@ const comparisons = {
 /** @type {(column: string, condition: Record<string, any>) => void} */
 const check_condition = (column, condition) => {
   const known = Object.keys(comparisons);
-  if (Object.keys(condition).length === 0)
-    throw new TypeError(`the condition on ${column} is empty: expected ${known.join(", ")}`);
+  if (Object.keys(condition).length === 0) {
+    noteMistake(`the condition on ${column} is empty, and matches every value but null: ` +
+      `expected ${known.join(", ")}`);
+  }
   for (const [name, operand] of Object.entries(condition)) {
     if (!known.includes(name))
       throw new TypeError(`there is no condition ${name}: expected ${known.join(", ")}`);
     if (name === "in" && !Array.isArray(operand))
       throw new TypeError(`the condition in needs an array: { ${column}: { in: [1, 2] } }`);
     if (is_object(operand) || (Array.isArray(operand) && name !== "in" && name !== "not"))
-      throw new TypeError(`the condition ${name} on ${column} needs a constant, such as a number`);
+      noteMistake(`the condition ${name} on ${column} compares with a whole object or array`);
   }
 };
 
@@ -49,9 +51,10 @@ const check_condition = (column, condition) => {
 export const conditions_of = (where) => {
   if (where === undefined)
     throw new TypeError("where is undefined: expected an id, or conditions, or {} for all rows");
-  if (typeof where === "function" || (is_object(where) && !is_record(where)))
-    throw new TypeError("where must be an id, an array of ids, or an object with conditions");
+  const expected = "an id, an array of ids, or an object with conditions";
+  if (typeof where === "function") throw new TypeError(`where must be ${expected}`);
   if (!is_object(where)) return { id: where };
+  if (!is_record(where)) noteMistake(`a Map or Set as where matches every row: use ${expected}`);
   for (const [column, wanted] of Object.entries(where)) {
     if ((is_object(wanted) ? Object.values(wanted) : [wanted]).flat().includes(undefined))
       throw new TypeError(`the condition on ${column} is undefined: expected a value, or null`);
@@ -88,16 +91,30 @@ const compare = (a = null, b = null) => {
 /** @type {(a: TableRow, b: TableRow) => number} */
 export const by_id = (a, b) => compare(a.id, b.id);
 
-// Returns the matching rows in order, without applying the limit. With a limit but no order,
-// PostgreSQL may return any rows. Requires: the rows are ordered by id, which then breaks ties.
-/** @type {(ctx: Context, rows: TableRow[], query: Query) => TableRow[]} */
-export const selected = (ctx, rows, { where, orderBy, limit }) => {
-  const result = rows.filter((row) => matches(row, where));
-  if (limit && !orderBy && result.length > 1 && ctx.chance("10%")) result.reverse();
-  for (const { column, sign } of sort_keys(orderBy).reverse())
-    result.sort((a, b) => sign * compare(a[column], b[column]));
-  return result;
+// Returns the matching rows in order, without applying the limit. PostgreSQL may return the rows
+// that `orderBy` leaves tied in any order. Requires: the rows are ordered by id.
+/** @type {(ctx: Context, rows: TableRow[], query: Query, row_order: string) => TableRow[]} */
+export const selected = (ctx, rows, { where, orderBy, limit }, row_order) => {
+  const keys = sort_keys(orderBy);
+  /** @type {(a: TableRow, b: TableRow) => number} */
+  const by_keys = (a, b) => keys.reduce(
+    (order, { column, sign }) => order || sign * compare(a[column], b[column]), 0);
+  const result = rows.filter((row) => matches(row, where)).sort(by_keys);
+  if (!result.some((row, i) => i > 0 && by_keys(result[i - 1], row) === 0)) return result;
+  if (row_order === "any") {
+    // The rotations and their reversals are few, and include every order of three rows.
+    result.push(...result.splice(0, ctx.choose(result.length)));
+    if (result.length > 2 && ctx.chance("50%")) result.reverse();
+    return result.sort(by_keys);
+  }
+  const may_reverse = limit && !orderBy;
+  if (!may_reverse || result.length > 2) noteSimplification("row order");
+  return may_reverse && ctx.chance("10%") ? result.reverse() : result;
 };
+
+// Only the database can see that a statement does not fit a row. It fails the statement with this
+// prefix, and the handle turns that failure into an error at the caller's line.
+export const invalid_statement = "invalid statement: ";
 
 /** @type {(change: unknown) => change is { add: number | null }} */
 export const is_addition = (change) => is_object(change) && "add" in change;
@@ -109,9 +126,9 @@ const sum = (row, column, amount) => {
     noteMistake(`a row has no ${column}, so adding to that column leaves it null, as in SQL: ` +
       `insert the row with ${column}: 0`, column);
   } else if (value !== null && typeof value !== "number") {
-    throw new TypeError(`cannot add to the column ${column}, which does not hold a number`);
+    throw new Failure(`${invalid_statement}cannot add to ${column}, which does not hold a number`);
   }
-  return value === undefined || value === null || amount === null ? null : value + amount;
+  return value === undefined || value === null || amount === null ? null : value + Number(amount);
 };
 
 /** @type {(old: TableRow, changes: object) => TableRow} */
@@ -119,5 +136,9 @@ export const changed = (old, changes) => {
   const row = { ...old };
   for (const [column, change] of Object.entries(changes))
     row[column] = is_addition(change) ? sum(old, column, change.add) : change;
+  if (row.id !== old.id) {
+    throw new Failure(
+      `${invalid_statement}an update cannot change a row's id: delete the row and insert another`);
+  }
   return row;
 };

@@ -31,7 +31,8 @@ export class Queue extends Part {
   static check(options) {
     super.check(options);
     const { visibility, maxReceives } = options;
-    checked.duration(`the option visibility of ${this.name}`, visibility, { max: visibility_max });
+    checked.duration(`the option visibility of ${this.name}`, visibility,
+      { max: visibility_max, warns: false });
     const what = `the option maxReceives of ${this.name}`;
     checked.count(what, maxReceives);
     checked.that(what, maxReceives, maxReceives <= receives_max || maxReceives === Infinity,
@@ -58,7 +59,7 @@ export class Queue extends Part {
           checked.duration(`the delay in ${method}`, given.delay, { max: delay_max });
         for (const name of fifo ? known : []) {
           const what = `the ${name} in ${method}`;
-          checked.that(what, given[name], given[name] !== undefined,
+          checked.that(what, given[name], (given[name] ?? null) !== null,
             "a value, because a FIFO queue requires { group, deduplicationId }");
           checked.that(what, given[name], id_pattern.test(String(checked.key(what, given[name]))),
             "1 to 128 ASCII characters, without spaces");
@@ -134,6 +135,7 @@ export class Queue extends Part {
     const index = items.findIndex((item) => item.id === id);
     items[index]._hidden = false;
     if (items[index].receives >= this.options.maxReceives) dead.push(...items.splice(index, 1));
+    else if (items[index].receives > 0) noteSimplification("queue retention");
     this.deliver(ctx);
   }
 

@@ -10,7 +10,8 @@ export class Replica extends TableStore {
   async Select(ctx, from, { after = 0, ...query }) {
     if (this.applied() < after) await ctx.until(() => this.applied() >= after);
     this.checkTypes(query.table, query.where);
-    return selected(ctx, this.storedRows(query.table), query).slice(0, query.limit);
+    return selected(ctx, this.storedRows(query.table), query, this.options.rowOrder)
+      .slice(0, query.limit);
   }
 
   /** @type {OnCall} */

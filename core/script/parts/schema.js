@@ -9,10 +9,11 @@ const is_names = (list) => Array.isArray(list) && list.every((name) => typeof na
 
 // The primary key comes first, because PostgreSQL checks the keys in the order of their creation.
 /** @type {(schema: Schema, table: string) => UniqueKey[]} */
-export const unique_keys = (schema, table) => ["id", ...schema.unique[table] ?? []].map((key) => {
-  const { columns, where = {} } = is_object(key) ? key : { columns: key };
-  return { columns: [columns].flat(), where };
-});
+export const unique_keys = (schema, table) =>
+  ["id", schema.unique[table] ?? []].flat().map((key) => {
+    const { columns, where = {} } = is_object(key) ? key : { columns: key };
+    return { columns: [columns].flat(), where };
+  });
 
 // Returns null if the key does not apply to the row.
 /** @type {(key: UniqueKey, row: TableRow) => unknown[] | null} */
@@ -50,10 +51,9 @@ export const columns_of = ({ columns, where }) => [...columns, ...Object.keys(wh
 
 /** @type {(schema: Schema, table: string) => void} */
 const check_keys = (schema, table) => {
-  const given = schema.unique[table];
+  const given = [schema.unique[table] ?? []].flat();
   const usage = `the unique keys of ${table} are malformed: expected a list such as ` +
     '["email", ["team", "name"], { columns: ["user"], where: { state: "active" } }]';
-  if (!Array.isArray(given)) throw new TypeError(usage);
   for (const key of given.filter(is_object))
     checkedOptions("a unique key", key, ["columns", "where"]);
   for (const key of unique_keys(schema, table)) {

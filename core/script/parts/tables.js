@@ -6,6 +6,10 @@ import { with_nulls } from "./schema.js";
 /** @typedef {Map<string, Map<Key, TableRow>>} Tables */
 /** @typedef {{ table: string, id: Key, row: TableRow | null }} Write  null deletes the row */
 
+/** @type {(a: unknown, b: unknown) => boolean} */
+const are_mixed = (a, b) => (typeof a === "string" && typeof b === "number") ||
+  (typeof a === "number" && typeof b === "string");
+
 export class TableStore extends Part {
   static shape = "storage";
 
@@ -44,15 +48,20 @@ export class TableStore extends Part {
   // PostgreSQL converts "1" to the type of its column, but these columns have no types.
   /** @type {(table: string, where: Record<string, any>) => void} */
   checkTypes(table, where) {
+    const rows = [...this.disk.tables.get(table)?.values() ?? []];
     for (const [column, wanted] of Object.entries(where)) {
-      for (const value of [is_object(wanted) ? wanted.in ?? wanted.not : wanted].flat()) {
-        const twin = typeof value === "string" ? Number(value) : String(value);
-        if (!Number.isInteger(Number(twin)) || String(twin) !== String(value)) continue;
-        const rows = [...this.disk.tables.get(table)?.values() ?? []];
-        if (!rows.some((row) => row[column] === twin)) continue;
-        noteMistake(`the column ${column} of the table ${table} is used with both numbers and ` +
-          'strings, and "1" does not match 1: convert with Number() or String()', table);
-      }
+      const { in: listed, not, ...bounds } = is_object(wanted) ? wanted : { in: wanted, not: null };
+      const mixes = Object.values(bounds).some((bound) =>
+        rows.some((row) => are_mixed(row[column], bound))) ||
+        [listed, not].flat().some((one) => {
+          const twin = typeof one === "string" ? Number(one) : String(one);
+          return are_mixed(one, twin) && `${twin}` === `${one}` &&
+            rows.some((row) => row[column] === twin);
+        });
+      if (!mixes) continue;
+      noteMistake(`the column ${column} of the table ${table} is used with both numbers and ` +
+        'strings. Unlike in SQL, "1" does not match 1, and a range compares them as numbers: ' +
+        "convert with Number() or String()", table);
     }
   }
 

@@ -17,7 +17,7 @@ const poll_interval = "5s";  // as auto.commit.interval.ms
 
 export class Topic extends Part {
   static shape = "storage";
-  static options = { partitions: 1, autoCommit: "after", session: "45s" };
+  static options = { partitions: 1, autoCommit: "after", session: "45s", splits: false };
   static choices = { autoCommit: ["after", "before", "off"] };
   static timeouts = ["session"];
   static timers = { session: {} };
@@ -28,7 +28,7 @@ export class Topic extends Part {
     const { partitions, session } = options;
     checked.that(`the option partitions of ${this.name}`, partitions,
       Number.isInteger(partitions) && partitions >= 1, "a positive integer");
-    checked.duration(`the option session of ${this.name}`, session, { min: "1ms" });
+    checked.duration(`the option session of ${this.name}`, session, { min: "1ms", warns: false });
   }
 
   /** @type {(link: Link) => TopicHandle} */
@@ -128,12 +128,14 @@ export class Topic extends Part {
   // Sends the owner its next batch. An empty batch is a heartbeat, which no handler sees.
   /** @type {(ctx: Context, cursor: Cursor) => Promise<void>} */
   async poll(ctx, cursor) {
-    const { autoCommit, session } = this.options;
+    const { autoCommit, session, splits } = this.options;
     const { group, partition, generation } = cursor;
     const message = String(this.disk._message);
     const records = this.records
       .filter((record) => record.partition === partition && record.offset >= cursor._position)
       .map((record) => ({ ...record, _owner: [group, generation] }));
+    if (records.length > 1 && splits) records.length -= ctx.choose(records.length);
+    else if (records.length > 1) noteSimplification("whole batch");
     const members = ctx.handlersOf(message)[group];
     const is_heartbeat = records.length === 0;
     // The automatic commit runs on a timer of its own, which may or may not fire during a batch.

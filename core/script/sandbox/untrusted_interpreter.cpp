@@ -79,7 +79,7 @@ class Screen final : public Surroundings {
     if (knows_nodes()) engine_.refute_warning(text);
   }
   void observe(const Observation& observation) override {
-    if (require(observation.kind <= Observation::Kind::selected_something) &&
+    if (require(observation.kind <= Observation::Kind::simplification_used) &&
         (observation.peer == nobody || is_node(observation.peer)))
       engine_.observe(observation);
   }
