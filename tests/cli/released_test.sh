@@ -23,5 +23,12 @@ expect 3 check lock-gc-pause --repeats 1 --states 50 --save "$work/kept" --resum
   fail "the check begins anew, and says so"
 same "$files/check.kept" "$work/kept.old" "what the release has kept is still there"
 
+# The suspended handlers in a checkpoint belong to the runtime and the parts that wrote it.
+design=(check "$files/async_design.js" --repeats 1 --json)
+cp "$files/async_design.checkpoint" "$work/async"
+expect 0 "${design[@]}" --save "$work/async" --resume
+notes "the file was renamed to $work/async.old, and the check starts again"
+same "$files/async_design.checkpoint" "$work/async.old" "the design's checkpoint is kept"
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"
