@@ -3,6 +3,7 @@
 
 #include <cctype>
 
+#include "core/base/hash.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
