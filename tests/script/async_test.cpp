@@ -154,9 +154,10 @@ TEST_CASE("async: a variable shares its object with the fields, wherever other h
   CHECK(outcome_of("const row = { n: 1 }; this.data.rows.set(1, row); await ctx.sleep('1s');"
                    "row.n += 1; await pause(); return [row.n, this.data.moved.n];",
                    edit) == "[12,12]");
-  // The Map is sorted at the first await, and the loop must still visit each key once.
-  CHECK(outcome_of("for (const k of [3, 1, 2]) this.data.rows.set(k, {}); const seen = [];"
-                   "for (const k of this.data.rows.keys()) { await pause(); seen.push(k); }"
+  // The Map is sorted at the first await, and the loop must still visit each key once. With
+  // push(), this loop would get the warning about a Map's order.
+  CHECK(outcome_of("for (const k of [3, 1, 2]) this.data.rows.set(k, {}); let seen = [];"
+                   "for (const k of this.data.rows.keys()) { await pause(); seen = [...seen, k]; }"
                    "return seen;") == "[3,1,2]");
 }
 
