@@ -81,6 +81,8 @@ Result<Plan> plan_of(const DrawOptions& options) {
   if (!plan.is_sequence && (plan.is_text || !options.property.empty()))
     return Error{(plan.is_text ? "-o " + options.out : "--property") +
                  ": requires --what sequence"};
+  if (!plan.is_sequence && options.every_message)
+    return Error{"--every-message: requires --what sequence"};
   if (plan.is_sequence && !options.frames.empty())
     return Error{"--frames cannot be combined with --what sequence"};
   if (plan.is_sequence && !plan.png && !plan.is_text && !options.out.ends_with(".svg") &&
@@ -163,6 +165,7 @@ int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out)
 Result<std::string> sequence_bytes(ui::Workspace& window, const Plan& plan,
                                    const DrawOptions& options) {
   const std::string& property = window.sequence.property = snake_case(options.property);
+  window.sequence.shows_every_message = options.every_message;
   const Explanation explanation = ui::explanation_of(window);
   if (!property.empty() && explanation.property != property) {
     std::vector<std::string> violated;
@@ -230,6 +233,9 @@ void add_draw_command(Commands& commands) {
                "Draw network, space-time, both or sequence [default: both]");
   command.text("--property", "NAME", options.property,
                "Explain the violation of this property in the sequence diagram");
+  command.flag(
+      "--every-message", options.every_message,
+      "List every message in the sequence diagram, instead of the calls or the main messages");
   command.text("--page", "URL", options.page,
                "Prefix the share link in Markdown with the address of the web app");
   command.text("--theme", "THEME", options.theme, "Use light or dark colours [default: light]");

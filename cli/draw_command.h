@@ -17,6 +17,7 @@ struct DrawOptions {
   std::string frames;
   std::string property;
   std::string page;
+  bool every_message = false;
   std::vector<std::string> set;
 };
 

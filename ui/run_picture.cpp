@@ -10,6 +10,7 @@
 #include "core/report/explanation_text.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
+#include "ui/sequence/sequence_captions.h"
 #include "ui/sequence/sequence_drawing.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
@@ -157,21 +158,22 @@ picture::Picture sequence_picture(const Scene& scene, const Explanation& explana
       translated(joined(std::array{explanation_verdict(explanation), explanation.why}, ": "));
   const Surface surface(picture);
   const float room = drawing.width() - px(32);
-  float y = px(14) + draw::paragraph(surface, px(16), px(12), room, Type::title, palette().text,
-                                     picture.title);
+  float y = px(20) + draw_sequence_heading(surface, explanation, {px(16), px(14), room, px(400)});
   const float names_y = y;
-  y += SequenceDrawing::names_height();
+  y += drawing.names_height();
   drawing.draw_rows(surface, {0, y}, std::nullopt);
   drawing.draw_names(surface, {0, names_y});
   y += drawing.height() + px(6);
   if (drawing.height() > px(tall_sequence_css)) {
     drawing.draw_names(surface, {0, y});
-    y += SequenceDrawing::names_height();
+    y += drawing.names_height();
   }
   if (!explanation.left_out.empty()) {
     y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted,
                          translated(explanation.left_out));
   }
+  y += draw_code_excerpt(surface, explanation, {px(16), y + px(2)}, room) + px(8);
+  y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted, picture.title);
   picture.width = std::ceil(drawing.width() / scale());
   picture.height = std::ceil(y / scale()) + 8;
   return picture;

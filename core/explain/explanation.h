@@ -1,5 +1,6 @@
-// The steps that explain a run or one of its violations. It is derived from the trace, and knows no
-// protocol. Reports, the sequence diagram and its exports all show it. See docs/counterexamples.md.
+// The steps that explain a run or one of its violations: the calls of a script that awaits them,
+// and otherwise messages. Reports, the sequence diagram and its exports all show this explanation.
+// See docs/counterexamples.md.
 #pragma once
 
 #include <cstdint>
@@ -82,6 +83,7 @@ struct SourceLine {
   std::string file;  // empty for the main file
   int number = 0;
   std::string text;
+  bool is_unreached = false;  // it has a call that a run with a liveness violation never makes
 };
 
 struct Explanation {
@@ -114,7 +116,7 @@ struct ExplainOptions {
 using SessionBefore = std::function<std::unique_ptr<Session>(Time)>;
 
 // Explains the violation, or without one the run up to `last_step`. `run` has recorded `trace`.
-// Cost: linear in the trace, plus a replay from `session_before`.
+// Cost: linear in the trace, plus a few replays from `session_before`.
 Explanation explain_run(const Session& run, const Trace& trace, const PropertyState* violated,
                         std::uint64_t last_step, const SessionBefore& session_before,
                         const ExplainOptions& options = {});
@@ -124,7 +126,9 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
 Explanation explain_run(const Session& initial, std::string_view property,
                         const ExplainOptions& options = {});
 
-// For each step, its time and sentence, and its changes as one phrase.
+// The lines below a step: the statements of a transaction, the changes, and the console's output.
+std::vector<Phrase> step_details(const Explanation& explanation, const ExplainedStep& step);
+// For each step, its time and sentence, and its details as one phrase.
 std::vector<Phrase> timed_sentences(const Explanation& explanation);
 std::vector<Phrase> joined_changes(const Explanation& explanation);
 

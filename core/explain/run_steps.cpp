@@ -16,6 +16,7 @@ constexpr Time late_latency_factor = 4;  // compared with the fastest message of
 struct MessageFate {
   bool is_duplicate = false;
   bool is_altered = false;
+  bool is_delayed = false;
   bool is_held_up = false;
   bool has_ended = false;
 };
@@ -74,7 +75,8 @@ class StepBuilder {
       fate.is_duplicate = fate.is_duplicate || action == Action::duplicate;
       if (action == Action::duplicate) duplicated_.insert(event.cause);
       fate.is_altered = fate.is_altered || action == Action::alter;
-      fate.is_held_up = fate.is_held_up || action == Action::delay;
+      fate.is_delayed = fate.is_delayed || action == Action::delay;
+      fate.is_held_up = fate.is_held_up || fate.is_delayed;
     } else if (event.kind == EventKind::wait && event.peer != nobody) {
       if (paused_.contains(event.node)) fates_[event.message].is_held_up = true;
     } else if (event.kind == EventKind::send && is_manual_) {
@@ -121,6 +123,7 @@ class StepBuilder {
                             ? !delivered_.insert(event.cause).second
                             : fate.is_duplicate;
     step.is_altered = fate.is_altered;
+    step.is_delayed = fate.is_delayed;
     if (step.kind != StepKind::message || step.cause == no_step) return;
     std::size_t& newest = newest_sender_[{event.peer, event.node}];
     const bool is_slow = !is_manual_ && latency_us(event) / late_latency_factor > fastest_us_;
@@ -145,7 +148,7 @@ class StepBuilder {
     const EventIndex timeout = is_manual_ ? std::max(last_timer_[send.node], last_timer_[send.peer])
                                           : last_timer_anywhere_;
     const bool is_overdue = !is_manual_ && (trace_[end_ - 1].at_us - send.at_us) / 2 >= fastest_us_;
-    return timeout > send.index || is_overdue;
+    return fate.is_delayed || timeout > send.index || is_overdue;
   }
 
   std::size_t add(const Event& event) {
@@ -163,8 +166,9 @@ class StepBuilder {
     if (!is_local(event.kind)) return no_step;
     const std::size_t owner = owner_of(event);
     if (event.kind == EventKind::send) {
-      steps_[owner].sends = true;
-      if (never_arrives(event)) begin_step(StepKind::in_flight, event, owner);
+      steps_[owner].sent.push_back(event.index);
+      if (never_arrives(event))
+        describe_delivery(steps_[begin_step(StepKind::in_flight, event, owner)], event);
     } else if (steps_[owner].event != event.index &&
                (event.kind == EventKind::complete || steps_[owner].kind != StepKind::request)) {
       steps_[owner].operations.push_back(event.index);
@@ -214,10 +218,43 @@ void mark_evidence(std::vector<RunStep>& steps, const Trace& trace, const Proper
   }
 }
 
+// A message that a crash or a cut destroys is a consequence of that fault, and no further one.
+bool is_fault(const RunStep& step, const Event& event, const Setup& setup) {
+  if (step.is_message()) {
+    const bool is_dropped = event.loss == LossReason::dropped || event.loss == LossReason::network;
+    return is_dropped || step.is_delayed || step.is_duplicate || step.is_altered;
+  }
+  const auto action = static_cast<Action>(event.label);
+  switch (event.kind) {
+    case EventKind::pause:
+    case EventKind::crash:
+      return true;
+    case EventKind::disk:
+      return action == Action::wipe || action == Action::crash;
+    case EventKind::clock:
+      return action != Action::clock_ntp;
+    case EventKind::network:
+      if (action != Action::link) return action != Action::heal;
+      return link_entry_of(setup, event) == nullptr ||
+             link_entry_of(setup, event)->link != setup.network.link;
+    default:
+      return false;
+  }
+}
+
 }  // namespace
 
-std::vector<RunStep> steps_of(const Trace& trace, EventIndex end, bool is_manual) {
-  return StepBuilder(trace, end, is_manual).build();
+std::vector<RunStep> steps_of(const Trace& trace, EventIndex end, const Setup& setup) {
+  std::vector<RunStep> steps = StepBuilder(trace, end, setup.manual).build();
+  for (RunStep& step : steps) step.is_fault = is_fault(step, trace[step.event], setup);
+  return steps;
+}
+
+const Input* link_entry_of(const Setup& setup, const Event& event) {
+  const auto entry = std::find_if(
+      setup.script.rbegin(), setup.script.rend(),
+      [&](const Input& one) { return one.action == Action::link && one.at_us == event.at_us; });
+  return entry == setup.script.rend() ? nullptr : &*entry;
 }
 
 void mark_causes(std::vector<RunStep>& steps, const Trace& trace, const PropertyState* violated) {

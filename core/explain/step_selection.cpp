@@ -68,9 +68,10 @@ std::set<std::size_t> evidence_chains(const std::vector<RunStep>& steps) {
   return chains;
 }
 
-std::uint64_t weight_of(const RunStep& step, bool is_productive) {
+std::uint64_t weight_of(const RunStep& step, const Event& event, bool is_productive) {
   using enum RunStep::Kind;
-  if (step.is_injected()) return fault_weight;
+  if (step.is_injected() || step.is_delayed || event.loss == LossReason::dropped)
+    return fault_weight;
   if (!step.operations.empty() || step.kind == request || step.kind == operation)
     return operation_weight;
   if (!step.changes.empty()) return change_weight;
@@ -135,7 +136,7 @@ void promote_requests(std::vector<RankedStep>& ranked, const std::vector<RunStep
   }
 }
 
-std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps,
+std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps, const Trace& trace,
                                       std::size_t first_inspected) {
   const std::vector<bool> productive = productive_steps(steps);
   const std::set<std::size_t> chains = evidence_chains(steps);
@@ -143,12 +144,13 @@ std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps,
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const RunStep& step = steps[i];
     if (step.kind == RunStep::Kind::silent) continue;
-    const bool does_nothing = step.kind == RunStep::Kind::timer && !step.sends &&
+    const bool does_nothing = step.kind == RunStep::Kind::timer && step.sent.empty() &&
                               !has_effect(step) && !step.advances_handler;
     if (chains.contains(i)) {
       candidates.push_back({i, evidence_weight * (step.is_evidence ? 100 : 1)});
-    } else if (step.is_cause && !does_nothing && (i >= first_inspected || step.is_injected())) {
-      candidates.push_back({i, weight_of(step, productive[i])});
+    } else if (step.is_cause && !does_nothing &&
+               (i >= first_inspected || step.is_injected() || step.is_fault)) {
+      candidates.push_back({i, weight_of(step, trace[step.event], productive[i])});
     }
   }
   return candidates;
@@ -158,7 +160,7 @@ std::vector<RankedStep> candidates_of(const std::vector<RunStep>& steps,
 
 std::vector<std::size_t> select_steps(const std::vector<RunStep>& steps, const Trace& trace,
                                       std::size_t first_inspected) {
-  std::vector<RankedStep> ranked = candidates_of(steps, first_inspected);
+  std::vector<RankedStep> ranked = candidates_of(steps, trace, first_inspected);
   if (ranked.size() > short_run_steps_max) {
     discount_repetitions(ranked, steps, trace);
     promote_last_steps(ranked, steps, trace);

@@ -18,7 +18,8 @@ Phrase explanation_verdict(const Explanation& explanation);
 std::string mermaid_text(const Explanation& explanation,
                          const PhraseWriter& write = &Phrase::english);
 
-// The verdict, the steps, the diagram and the share link. `link` may be empty.
+// The headline, the faults, the steps, the diagram, the code and the share link. `link` may be
+// empty.
 std::string markdown_text(const Explanation& explanation, std::string_view title,
                           std::string_view link, const PhraseWriter& write = &Phrase::english);
 

@@ -147,7 +147,7 @@ std::string describe_violation(const PropertyState& state) {
 std::string describe_steps(const Setup& setup, std::string_view property) {
   const Explanation explanation = explain_run(*make_session(setup).value(), property);
   std::string text = explained_steps_text(explanation);
-  for (const Phrase& remark : {explanation.ending, explanation.left_out}) {
+  for (const Phrase& remark : {explanation.faults, explanation.ending, explanation.left_out}) {
     if (!remark.empty()) text += "    " + remark.english() + "\n";
   }
   return text;

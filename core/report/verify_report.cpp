@@ -263,12 +263,17 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
 
 std::string violation_text(const VerifiedProperty& property) {
   const Counterexample& counterexample = *property.counterexample;
-  const std::string text =
-      "✗ " +
-      property_lines(property.name, property.kind, verdict_phrase(property).english(),
-                     property.sentence, counterexample.explanation.why.english()) +
-      explained_steps_text(counterexample.explanation) + "    " +
-      joined(verdict_details(property), " ").english() + "\n";
+  const Explanation& explanation = counterexample.explanation;
+  std::string text =
+      "✗ " + property_lines(property.name, property.kind, verdict_phrase(property).english(),
+                            property.sentence, explanation.why.english());
+  if (!explanation.faults.empty()) text += "    " + explanation.faults.english() + "\n";
+  text += explained_steps_text(explanation);
+  // The sentence about the faults says more than that the search injected none.
+  const Phrase remark = counterexample.injected == 0 && !explanation.faults.empty()
+                            ? counterexample.remark
+                            : joined(verdict_details(property), " ");
+  if (!remark.empty()) text += "    " + remark.english() + "\n";
   const FoundScenario& found = counterexample.found;
   return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
 }

@@ -12,6 +12,7 @@ std::string_view starter_text();   // starter.js: what a new protocol begins wit
 std::string_view netsplit_text();  // netsplit.d.ts: the same for editors that complete and check
 std::string_view async_runtime_text();
 std::string_view named_nodes_text();
+std::string_view narration_text();
 // A file of core/script/parts, such as "cache.js".
 std::string_view part_text(std::string_view file);
 

@@ -9,7 +9,9 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
+#include "core/run/narration.h"
 #include "core/run/property.h"
 #include "core/script/declaration.h"
 #include "core/script/surroundings.h"
@@ -28,6 +30,21 @@ struct ViewsJson {
   std::string json = "[]";
   std::string error;
   FIELDS(json, error)
+};
+
+// Asks about a message to the node, or without one about the changes of the node's state.
+struct NarrationQuery {
+  Node node;
+  std::string earlier_state;
+  std::optional<Event> message;
+  FIELDS(node, earlier_state, message)
+};
+
+// See core/sim/narrated_session.h.
+struct Narration {
+  NarratedMessage message;
+  std::optional<std::vector<std::string>> changes;
+  FIELDS(message, changes)
 };
 
 class Interpreter {
@@ -54,6 +71,7 @@ class Interpreter {
   // A client's operation in words, or what it was told; nothing where the script does not say.
   virtual std::optional<std::string> describe(Surroundings&& around, const OperationRecord& record,
                                               bool its_answer) = 0;
+  virtual Narration narrate(Surroundings&&, const NarrationQuery&) { return {}; }
 };
 
 }  // namespace netsplit::script

@@ -21,6 +21,9 @@ struct Observation {
     call_succeeded,
     call_refused,
     call_timed_out,
+    // ctx.until(). `number` counts the node's waits for a condition, from the oldest.
+    condition_awaited,
+    condition_met,
     // A helper such as atMostOnce. `number` is the property's index, and `text` names the selector.
     helper_created,
     selected_nothing,

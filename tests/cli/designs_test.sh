@@ -24,7 +24,7 @@ incident webhooks same_status check fetch 'no violation in' 300
 
 expect 0 new checkout.js --from checkout
 expect 1 verify checkout.js --runs 500
-prints 'payments.charged contains 1 twice.'
+prints 'The payment for 1 was charged twice.'
 sed 's/charge(order, 50);/charge(order, 50, { idempotencyKey: order });/' checkout.js >fixed.js
 expect 0 verify fixed.js --runs 1500
 prints "$covered"
@@ -45,7 +45,7 @@ expect 0 link split/main.js
 link=$(grep -o '#v1\.[A-Za-z0-9_-]*' "$work/out")
 rm split/shop.js
 expect 1 verify "$link" --runs 500
-prints 'payments.charged contains 1 twice.'
+prints 'The payment for 1 was charged twice.'
 expect 2 run split/main.js
 notes 'split/main.js: line 1: '
 

@@ -59,9 +59,9 @@ for ending in svg png mmd md; do
 done
 grep -q '>alice is paused</text>' "$work/s.svg" || fail "the picture shows the pause"
 grep -q 'n0->>n3: .*Write(value=alice, token=1' "$work/s.mmd" || fail "Mermaid has the stale write"
-grep -q '^### no_stale_write is violated' "$work/s.md" || fail "Markdown has the verdict"
+grep -q '^no_stale_write is violated' "$work/s.md" || fail "Markdown has the verdict"
 "$netsplit" draw lock-gc-pause --what sequence --property one_believer --page https://example.org/ -o "$work/s.md"
-grep -q '^### one_believer is violated' "$work/s.md" || fail "--property selects the violation"
+grep -q '^one_believer is violated' "$work/s.md" || fail "--property selects the violation"
 grep -q '(<https://example.org/#v1' "$work/s.md" || fail "--page completes the link"
 refuses '-o a.md: requires --what sequence' draw lock-gc-pause -o a.md
 refuses '--property fine: the run does not violate it' draw raft-election --what sequence --property fine -o "$work/a.svg"

@@ -95,10 +95,9 @@ const std::vector<std::vector<std::string>>& floors() {
       {"core/trace", "core/platform"},
       {"core/run"},
       {"core/faults"},
-      {"core/explain"},
       {"core/sim", "core/history"},
       {"core/protocols", "core/linearizability", "core/explorer", "core/transactions",
-       "core/recording", "core/activity"},
+       "core/recording", "core/activity", "core/explain"},
       {"core/check", "core/sweep", "core/threads", "core/workloads"},
       {"core/scenario", "core/fuzz"},
       {"core/library"},
@@ -240,7 +239,8 @@ TEST_CASE("sources: only protocols and what judges their states see the simulato
                                        "core/script/wire",
                                        "core/fuzz",
                                        "core/recording",
-                                       "core/activity"};
+                                       "core/activity",
+                                       "core/explain"};
   for_each_include(
       "", [&](const Source& source, std::size_t line, const std::string& name, bool quoted) {
         const std::string from = folder_of(source.path);

@@ -75,21 +75,21 @@ const violations = (entries, changes, properties) => Object.values(simulate({
 test('atMostOnce compares values, at every step', () => {
   const always = () => ({ p: atMostOnce(({ cache }) => cache.value('a') ?? []) });
   assert.deepEqual(violations({ a: [1, '1', { n: 1 }, { n: 2 }] }, [], { always }), []);
-  assert.deepEqual(violations({}, [['a', [{ n: 1 }, 2, { n: 1 }]], ['a', []]], { always }), ["cache.value('a') ?? [] contains {n=1} twice."]);
+  assert.deepEqual(violations({}, [['a', [{ n: 1 }, 2, { n: 1 }]], ['a', []]], { always }), ["The value {n=1} appears twice in cache.value('a')."]);
 });
 
 test('neverNegative takes a number or a list', () => {
   const always = () => ({ p: neverNegative(({ cache }) => cache.value('a') ?? 0) });
   assert.deepEqual(violations({ a: 0 }, [['a', [0, 1]]], { always }), []);
-  assert.deepEqual(violations({ a: -1 }, [['a', 0]], { always }), ["cache.value('a') ?? 0 is negative: -1."]);
-  assert.deepEqual(violations({ a: [1, -1] }, [], { always }), ["cache.value('a') ?? 0 is negative: [1, -1]."]);
+  assert.deepEqual(violations({ a: -1 }, [['a', 0]], { always }), ["cache.value('a') is negative: -1."]);
+  assert.deepEqual(violations({ a: [1, -1] }, [], { always }), ["cache.value('a') is negative: [1, -1]."]);
 });
 
 test('exactlyOnce finds a missing or repeated value in the end', () => {
   const eventually = () => ({ p: exactlyOnce({ actual: ({ cache }) => cache.value('a') ?? [], required: () => [1, 2] }) });
   assert.deepEqual(violations({ a: [] }, [['a', [2, 1, 3, 3]]], { eventually }), []);
-  assert.deepEqual(violations({ a: [1] }, [], { eventually }), ["cache.value('a') ?? [] lacks 2, which [1, 2] requires."]);
-  assert.deepEqual(violations({ a: [1, 2, 2] }, [], { eventually }), ["cache.value('a') ?? [] contains 2 twice."]);
+  assert.deepEqual(violations({ a: [1] }, [], { eventually }), ["The value 2 is in [1, 2], but never appears in cache.value('a')."]);
+  assert.deepEqual(violations({ a: [1, 2, 2] }, [], { eventually }), ["The value 2 appears twice in cache.value('a')."]);
 });
 
 test('agree compares two values in the end', () => {

@@ -54,12 +54,26 @@ TEST_CASE("sequence: an experiment opens on its network, and Explain leads to th
   REQUIRE(window.press("status.explain"));
   window.frames(3);
   REQUIRE(window.press("sequence.copy"));
-  CHECK(copied.starts_with("### no_stale_write is violated"));
+  CHECK(copied.find("\nno_stale_write is violated. ") != std::string::npos);
   CHECK(copied.find("alice is paused") != std::string::npos);
   CHECK(copied.find("#v1.") != std::string::npos);
   REQUIRE(window.press("sequence.play"));
   window.frames(2);
   CHECK(!window.seen().contains("sequence"));
+}
+
+TEST_CASE("sequence: the switch lists every message") {
+  Harness window(390, 844);
+  REQUIRE(window.app->open_scenario("raft-stale-read").ok());
+  window.app->command("sequence", "on");
+  window.frames(20);
+  const std::size_t selected = window.seen()["sequence"]["rows"].size();
+  REQUIRE(window.press("sequence.every_message"));
+  window.frames(20);
+  CHECK(window.seen()["sequence"]["rows"].size() > selected);
+  REQUIRE(window.press("sequence.every_message"));
+  window.frames(20);
+  CHECK(window.seen()["sequence"]["rows"].size() == selected);
 }
 
 TEST_CASE("sequence: a live run is explained up to the cursor") {

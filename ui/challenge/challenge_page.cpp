@@ -377,7 +377,8 @@ class ChallengeText {
     std::vector<std::string>& lines = page_.pane_lines;
     for (const ExplainedStep& step : diagram->steps) {
       std::string line = std::to_string(lines.size() + 1) + ". " + translated(step.sentence);
-      if (!step.changes.empty()) line += " · " + translated(joined(step.changes, "; "));
+      const Phrase details = joined(step_details(*diagram, step), "; ");
+      if (!details.empty()) line += " · " + translated(details);
       lines.push_back(std::move(line));
     }
     if (!diagram->property.empty()) lines.push_back(translated(diagram->why));

@@ -206,16 +206,12 @@ std::string draw_pane_bar(const ChallengePlay& play, Controls& controls, const C
 std::string draw_diagram_pane(Controls& controls, SequenceRows& rows, const ChallengePage& page,
                               std::optional<std::size_t> position, const Rect& rect) {
   begin_region("challenge diagram", rect, palette().ground);
-  // The diagram shrinks a little if that lets all columns fit, as five do on a phone.
-  const float needed = px(36 + 78 * static_cast<float>(page.diagram->nodes.size()));
-  const Zoom zoom(rect.w < needed && rect.w > 0.88f * needed ? rect.w / needed : 1);
   const std::size_t steps = page.diagram->steps.size();
   const SequenceRows::Focus focus{std::max<std::size_t>(position.value_or(steps), 1) - 1,
                                   position.value_or(0) > 0};
   const auto row = rows.frame(controls, "challenge.diagram", page.diagram, focus, rect);
   if (steps == 0 && page.diagram->property.empty()) {
-    Column note(rect.x + px(12), rect.y + SequenceDrawing::names_height() + px(12),
-                rect.w - px(24));
+    Column note(rect.x + px(12), rect.y + px(64), rect.w - px(24));
     note.paragraph(Type::body, palette().muted, t("Nothing has been sent yet. Step forward."));
   }
   end_region();

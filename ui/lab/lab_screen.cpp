@@ -63,7 +63,8 @@ void narrow_frame(Workspace& workspace, LabState& lab, Panels& panels) {
   const Places& at = workspace.places;
   if (workspace.sequence.is_open) {
     const ImVec2 size = ImGui::GetIO().DisplaySize;
-    return panels.sequence.frame(workspace, Rect::between({0, at.top.bottom()}, size));
+    return panels.sequence.frame(workspace, Rect::between({0, at.top.bottom()}, size),
+                                 SequenceView::Buttons::lab);
   }
   network(workspace, panels, at.canvas);
   network_overlays(workspace, panels, at.canvas);
@@ -142,7 +143,8 @@ void wide_frame(Workspace& workspace, LabState& lab, Panels& panels) {
   if (at.left.w > px(40)) left_column(workspace, panels, at.left);
   const bool shows_sequence = workspace.sequence.is_open;
   if (shows_sequence)
-    panels.sequence.frame(workspace, Rect::between(at.canvas.min(), at.time.max()));
+    panels.sequence.frame(workspace, Rect::between(at.canvas.min(), at.time.max()),
+                          SequenceView::Buttons::lab);
   else
     network_and_chart(workspace, lab, panels, at);
   if (at.right.w > px(40) && !workspace.stage.has_scenario_editor)

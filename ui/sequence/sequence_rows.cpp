@@ -45,7 +45,7 @@ void SequenceRows::draw_rows(Focus focus, const Rect& body) const {
   std::optional<std::size_t> selected;
   if (focus.is_selected) selected = focus.row;
   surface.clip(body);
-  drawing_->draw_rows(surface, origin, selected);
+  drawing_->draw_rows(surface, origin, selected, body);
   draw::paragraph(surface, body.x + px(left_out_margin_css), origin.y + drawing_->height() + px(4),
                   body.w - 2 * px(left_out_margin_css), Type::caption, palette().muted,
                   translated(explanation_->left_out));
@@ -68,7 +68,7 @@ std::optional<std::size_t> SequenceRows::frame(
     revealed_row_.reset();
     drawing_.emplace(*explanation_, rect.w);
   }
-  const Rect body = Rect::between({rect.x, rect.y + SequenceDrawing::names_height()}, rect.max());
+  const Rect body = Rect::between({rect.x, rect.y + drawing_->names_height()}, rect.max());
   if (std::exchange(revealed_row_, focus.row) != focus.row) reveal(focus.row, body);
   scroll(body);
   drawing_->draw_names(ImGui::GetWindowDrawList(), {rect.x - scroll_.x, rect.y});

@@ -1,5 +1,7 @@
-// The sequence diagram in the window, with its title and the buttons that step through it.
+// The sequence diagram in the window, with its headline and the buttons that step through it.
 #pragma once
+
+#include <cstdint>
 
 #include "ui/sequence/sequence_rows.h"
 
@@ -9,7 +11,10 @@ struct Workspace;
 
 class SequenceView {
  public:
-  void frame(Workspace& workspace, const Rect& rect);
+  // In the lab, further buttons lead back to the network and copy the picture.
+  enum class Buttons : std::uint8_t { basic, lab };
+
+  void frame(Workspace& workspace, const Rect& rect, Buttons buttons = Buttons::basic);
 
  private:
   SequenceRows rows_;

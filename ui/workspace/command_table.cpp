@@ -499,6 +499,7 @@ const Command explanation_commands[] = {
      .icon = Icon::list,
      .title = translatable("Sequence diagram"),
      .key_does = translatable("Sequence diagram")},
+    {.name = "every_message", .act = show_every_message},
     {.name = "sequence_step", .act = go_to_sequence_step},
     {.name = "legend",
      .act = [](Workspace& w, std::string_view) -> Status {

@@ -51,11 +51,15 @@ Explanation explanation_of(const Scene& scene) {
   const Timeline& timeline = *scene.timeline;
   // A run without a violation is explained as a whole while the cursor is still at its start.
   const bool is_whole = !scene.is_live() && timeline.cursor_us() == 0;
+  ExplainOptions options;
+  if (scene.sequence.shows_every_message) options.detail = ExplainOptions::Detail::every_message;
   return explain_run(
       timeline.head(), timeline.trace(), explained_violation(scene),
-      is_whole ? timeline.head().steps() : timeline.cursor_step(), [&](Time time_us) {
+      is_whole ? timeline.head().steps() : timeline.cursor_step(),
+      [&](Time time_us) {
         return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
-      });
+      },
+      options);
 }
 
 void open_sequence(Workspace& workspace) {
@@ -127,6 +131,19 @@ Status show_sequence(Workspace& workspace, std::string_view argument) {
   workspace.sequence.property = argument == "on" ? std::string_view() : argument;
   workspace.sequence.needs_violation = false;
   open_sequence(workspace);
+  return Done{};
+}
+
+Status show_every_message(Workspace& workspace, std::string_view argument) {
+  SequenceState& sequence = workspace.sequence;
+  sequence.shows_every_message =
+      argument.empty() ? !sequence.shows_every_message : argument != "off";
+  if (!sequence.is_open || !sequence.explanation) return Done{};
+  // Stepping has moved the cursor, which is where the explanation of a passing run ends.
+  if (const std::size_t rows = sequence_row_count(*sequence.explanation); rows > 0)
+    select_sequence_row(workspace, rows - 1);
+  if (sequence.explanation->property.empty() && !workspace.is_live()) workspace.to_end();
+  sequence.explanation.reset();
   return Done{};
 }
 

@@ -27,6 +27,7 @@ void select_sequence_row(Workspace& workspace, std::size_t row);
 
 namespace actions {
 Status show_sequence(Workspace& workspace, std::string_view argument);
+Status show_every_message(Workspace& workspace, std::string_view argument);
 Status go_to_sequence_step(Workspace& workspace, std::string_view argument);
 Status copy_for_issue(Workspace& workspace, std::string_view argument);
 }  // namespace actions

@@ -8,6 +8,28 @@
 #include "core/script/engine/script_views.h"
 
 namespace netsplit::script {
+namespace {
+
+class NoteTaker final : public Probe {
+ public:
+  explicit NoteTaker(std::vector<HandlerNote>& notes) : notes_(notes) {}
+
+  void observe(NodeId node, const Observation& seen) override {
+    const auto add_if = [&](Observation::Kind observed, HandlerNote::Kind noted) {
+      if (seen.kind != observed) return;
+      notes_.push_back({noted, node, seen.peer, seen.number, static_cast<std::size_t>(seen.value)});
+    };
+    add_if(Observation::Kind::call_sent, HandlerNote::Kind::calls);
+    add_if(Observation::Kind::call_timed_out, HandlerNote::Kind::times_out);
+    add_if(Observation::Kind::condition_awaited, HandlerNote::Kind::waits);
+    add_if(Observation::Kind::condition_met, HandlerNote::Kind::wakes);
+  }
+
+ private:
+  std::vector<HandlerNote>& notes_;
+};
+
+}  // namespace
 
 Result<std::unique_ptr<Session>> ScriptSession::make(const Setup& setup) {
   const auto script = Script::of(setup);
@@ -25,7 +47,7 @@ Result<std::unique_ptr<Session>> ScriptSession::make(const Setup& setup) {
 
 ScriptSession::ScriptSession(const std::shared_ptr<const Topology>& topology,
                              const Parameters& parameters, const Setup& setup)
-    : InterpretedSession(parameters.script->rules(), setup, topology->node_count()),
+    : NarratedSession(parameters.script->rules(), setup, topology->node_count()),
       world_(topology, parameters, setup) {
   open(unjudged());
   if (setup.code.text->find("recentSteps") != std::string::npos) step_log_.emplace();
@@ -127,6 +149,34 @@ std::string ScriptSession::describe_answer(const OperationRecord& record) const 
   if (record.outcome != Outcome::ok) return {};
   const auto said = script().interpreter().describe(EngineSurroundings(view()), record, true);
   return said.value_or(answer_of_object(record));
+}
+
+NarratedMessage ScriptSession::narrate_message(const netsplit::Event& event) const {
+  ByteReader reader(event.payload, true);
+  const std::shared_ptr<void> content = read_value(world_.types().message, reader);
+  if (content == nullptr) return {};
+  const NodeId receiver = event.kind == EventKind::deliver ? event.node : event.peer;
+  const NarrationQuery query{
+      {world_.node(receiver).state.kind, {}}, {}, *static_cast<const Event*>(content.get())};
+  return script()
+      .interpreter()
+      .narrate(EngineSurroundings(world_.topology().names()), query)
+      .message;
+}
+
+std::optional<std::vector<std::string>> ScriptSession::narrate_changes(
+    NodeId id, const std::string& earlier_state) const {
+  const NarrationQuery query{world_.node(id).state, earlier_state, std::nullopt};
+  return script()
+      .interpreter()
+      .narrate(EngineSurroundings(world_.topology().names()), query)
+      .changes;
+}
+
+bool ScriptSession::step_with_notes(std::vector<HandlerNote>& notes) {
+  NoteTaker taker(notes);
+  const ProbeScope scope(&taker);
+  return step(nullptr);
 }
 
 }  // namespace netsplit::script

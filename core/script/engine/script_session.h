@@ -9,11 +9,11 @@
 #include "core/script/engine/script.h"
 #include "core/script/engine/script_world.h"
 #include "core/script/engine/step_log.h"
-#include "core/sim/clock_reads.h"
+#include "core/sim/narrated_session.h"
 
 namespace netsplit::script {
 
-class ScriptSession final : public InterpretedSession {
+class ScriptSession final : public NarratedSession {
  public:
   // Errors: what in the setup does not fit the script, with its path.
   static Result<std::unique_ptr<Session>> make(const Setup& setup);
@@ -34,6 +34,11 @@ class ScriptSession final : public InterpretedSession {
   std::string meter_fault(std::int64_t index) const override;
   std::string describe_operation(const OperationRecord& record) const override;
   std::string describe_answer(const OperationRecord& record) const override;
+  NarratedMessage narrate_message(const netsplit::Event& event) const override;
+  std::string state_bytes(NodeId id) const override { return world_.node(id).state.content.bytes; }
+  std::optional<std::vector<std::string>> narrate_changes(
+      NodeId id, const std::string& earlier_state) const override;
+  bool step_with_notes(std::vector<HandlerNote>& notes) override;
 
  private:
   ScriptSession(const std::shared_ptr<const Topology>& topology, const Parameters& parameters,

@@ -112,7 +112,9 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   failure_class_ = machine_.field(runtime_.get(), "Failure");
   std::array with_runtime{given[0], given[1], given[2], given[3], runtime_.get()};
   connect_ = run_runtime_file(machine_, named_nodes_text(), "named_nodes.js", with_runtime);
-  return !connect_.failed();
+  if (connect_.failed()) return false;
+  narration_ = run_runtime_file(machine_, narration_text(), "narration.js", {});
+  return !narration_.failed();
 }
 
 bool AsyncHandlers::connect_nodes(JSValueConst exports) {

@@ -29,6 +29,8 @@ class AsyncHandlers {
 
   // The classes that the scenario lists or the script exports, wherever they are declared.
   JSValueConst roles() const { return roles_.get(); }
+  // The functions of narration.js.
+  JSValueConst narration() const { return narration_.get(); }
 
   // Whether the event may be the response, timeout or timer that a handler awaits.
   static bool may_end_wait(const Happening& happening);
@@ -65,6 +67,7 @@ class AsyncHandlers {
   Owned failure_class_;
   Owned connect_;
   Owned roles_;
+  Owned narration_;
   QuickjsHeap* heap_ = nullptr;
 
   Owned waits_;

@@ -28,8 +28,18 @@
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
   // These are the numbers of Observation::Kind in core/threads/probe.h.
   const observed = {
-    sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
-    created: 7, nothing: 8, something: 9,
+    sent: 0,
+    handled: 1,
+    responded: 2,
+    late: 3,
+    succeeded: 4,
+    refused: 5,
+    timed_out: 6,
+    awaited: 7,
+    met: 8,
+    created: 9,
+    nothing: 10,
+    something: 11,
   };
 
   /** @type {typeof noteSelector} */
@@ -171,14 +181,17 @@
   /** @type {Context["until"]} */
   const until = (condition) => {
     if (typeof condition !== "function") say("ctx.until needs a function: () => !this.busy");
+    native.observeCall(observed.awaited, ctx.self, 0);
     return wait_for({ condition });
   };
 
   // Ends one wait, so that the next condition sees what the resumed function has done.
   const wake = () => {
     const index = waits().findIndex(({ condition }) => condition?.());
-    if (index >= 0) waits().splice(index, 1)[0].resolve();
-    return index >= 0;
+    if (index < 0) return false;
+    native.observeCall(observed.met, ctx.self, index - waits().findIndex((wait) => !wait.ticket));
+    waits().splice(index, 1)[0].resolve();
+    return true;
   };
 
   // A response after the timeout, or a second response, finds no wait.

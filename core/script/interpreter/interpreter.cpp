@@ -8,6 +8,7 @@
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
 #include "core/script/interpreter/interpreter_machine.h"
+#include "core/script/interpreter/narrator.h"
 
 namespace netsplit::script {
 namespace {
@@ -76,8 +77,16 @@ std::optional<Phrase> translatable_witness(Machine& machine, JSValueConst witnes
     return Phrase(machine.text(quickjs_element(list.get(), index)));
   };
   for (const Phrase& candidate :
-       {phrase("{} contains {} twice.", {value(0), value(1)}),
-        phrase("{} lacks {}, which {} requires.", {value(0), value(1), value(2)}),
+       {phrase("The value {} appears twice in {}.", {value(0), value(1)}),
+        phrase("The value {} is in {}, but never appears in {}.", {value(0), value(1), value(2)}),
+        phrase("The payment for {} was charged twice.", {value(0)}),
+        phrase("The payment for {} was never charged.", {value(0)}),
+        phrase("The payment for {} was refunded twice.", {value(0)}),
+        phrase("The payment for {} was never refunded.", {value(0)}),
+        phrase("The email for {} was sent twice.", {value(0)}),
+        phrase("The email for {} was never sent.", {value(0)}),
+        phrase("The action {} was performed twice for {}.", {value(0), value(1)}),
+        phrase("The action {} was never performed for {}.", {value(0), value(1)}),
         phrase("{} is {}, but {} is {}.", {value(0), value(1), value(2), value(3)}),
         phrase("{} is negative: {}.", {value(0), value(1)})}) {
     if (candidate.english() == why) return candidate;
@@ -116,6 +125,10 @@ class QuickjsInterpreter final : public Interpreter {
   std::string caption(Surroundings&& around, const Node& node) override;
   std::optional<std::string> describe(Surroundings&& around, const OperationRecord& record,
                                       bool its_answer) override;
+  Narration narrate(Surroundings&& around, const NarrationQuery& query) override {
+    const Call call(*machine_, around, &Machine::around);
+    return narrate_query(*machine_, query);
+  }
 
  private:
   std::unique_ptr<Machine> machine_;

@@ -80,6 +80,9 @@ export class Locks extends Part {
   /** @type {On<{ name: string }>} */
   lease(ctx, { name }) { this.disk.locks.delete(name); }
 
+  /** @type {typeof Part.signatures} */
+  static signatures = {Acquire: ({name, ...options}) => [name, options]};
+
   /** @type {(locks: Seen<Locks>) => ProtocolView[]} */
   static views(locks) {
     const held = [...locks.disk.locks]

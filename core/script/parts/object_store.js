@@ -97,6 +97,14 @@ export class ObjectStore extends Part {
     if (fails()) throw new Failure("server error", { unknown: true });
   }
 
+  /** @type {typeof Part.signatures} */
+  static signatures = {
+    Get: ({key}) => [key],
+    List: ({prefix, ...options}) => [prefix, options],
+    Put: ({key, body, ...options}) => [key, body, options],
+    Delete: ({key, ...options}) => [key, options],
+  };
+
   /** @type {(store: Seen<ObjectStore>) => ProtocolView[]} */
   static views(store) {
     return [this.table(store, store.keys.map((key) => ({ key, body: store.object(key) })))];

@@ -48,6 +48,17 @@ export class Part {
   /** @type {(link: Link) => object} */
   static connect() { return {}; }
 
+  // For each request, the arguments of the handle's method, as an explanation writes them.
+  /** @type {typeof import("netsplit/parts").Part.signatures} */
+  static signatures = {};
+
+  // An explanation shows how this changes. It leaves out names that begin with an underscore.
+  /** @type {(part: any) => Record<string, any>} */
+  static publicState(part) {
+    const {disk, ...memory} = {disk: {}, ...part};
+    return {...disk, ...memory};
+  }
+
   // Returns a view with a row for each record. The first field labels the row.
   /** @type {typeof import("netsplit/parts").Part.table} */
   static table(part, records, title = part.name) {

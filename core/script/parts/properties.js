@@ -13,7 +13,10 @@ const witness = (texts, ...values) => ({ why: String.raw(texts, ...values), valu
 const subject = (select, otherwise) => {
   if (typeof select !== "function")
     throw new TypeError("expected a selector, such as ({ payments }) => payments.charged");
-  const code = String(select).replace(/^[^=]*=>\s*/, "").replace(/\.(flatMap|map)\(.*$/s, "");
+  const code = String(select)
+                   .replace(/^[^=]*=>\s*/, '')
+                   .replace(/\.(flatMap|map)\(.*$/s, '')
+                   .replace(/ \?\? (\[\]|\w+|"[^"]*")$/, '');
   return code.length <= 60 && !/[\n;]/.test(code) ? code : otherwise;
 };
 
@@ -35,29 +38,76 @@ const has_data = (value) => {
   return (Array.isArray(value) ? value : Object.values(value)).some(has_data);
 };
 
-// Returns a function that tells verify whether the helper had anything to check.
-/** @type {(helper: string, name: string, options: unknown) => (selected: unknown) => void} */
-const reporter = (helper, name, options) => {
+// A helper's last argument is its options, or only the author's sentence.
+/** @type {(helper: string, options: unknown) => Record<string, any>} */
+const options_of = (helper, options) => {
+  if (typeof options === 'string' || typeof options === 'function') return {why: options};
   const given = typeof options === "object" ? options : undefined;  // map() passes an index
-  const { mayBeEmpty } = checkedOptions(helper, given, ["mayBeEmpty"]);
-  noteSelector(name);
-  return (selected) => noteSelector(name, mayBeEmpty || has_data(selected));
+  const checked = checkedOptions(helper, given, ['mayBeEmpty', 'why']);
+  if (!['undefined', 'string', 'function'].includes(typeof checked.why))
+    throw new TypeError(
+        `the option why of ${helper} needs a string, or a function that returns one`);
+  return checked;
 };
+
+// `report` tells verify whether the helper had anything to check. `sentence` returns the author's
+// sentence about a violation, if there is one.
+/**
+ * @type {(helper: string, name: string, options: unknown) => {
+ *   report: (selected: unknown) => void, sentence: (...values: unknown[]) => string | undefined }}
+ */
+const reporter = (helper, name, options) => {
+  const {mayBeEmpty, why} = options_of(helper, options);
+  noteSelector(name);
+  return {
+    report: (selected) => noteSelector(name, mayBeEmpty || has_data(selected)),
+    sentence(...values) {
+      const text = typeof why === 'function' ? why(...values) : why;
+      return typeof text === 'string' && text !== '' ? text : undefined;
+    },
+  };
+};
+
+// The sentence for a list of a provider's effects, such as `payments.charged`.
+/** @type {(world: World, name: string, id: string, is_twice: boolean) => Witness | undefined} */
+const effect_witness = (world, name, id, is_twice) => {
+  const [, part, list, action] = /^(\w+)\.(\w+)(?:\(["']([^"']+)["']\))?$/.exec(name) ?? [];
+  if (!Object.keys(world.parts).includes(part) || !('effects' in world.parts[part])) return;
+  if (list === 'charged') {
+    return is_twice ? witness`The payment for ${id} was charged twice.` :
+                      witness`The payment for ${id} was never charged.`;
+  }
+  if (list === 'refunded') {
+    return is_twice ? witness`The payment for ${id} was refunded twice.` :
+                      witness`The payment for ${id} was never refunded.`;
+  }
+  if (list === 'sent') {
+    return is_twice ? witness`The email for ${id} was sent twice.` :
+                      witness`The email for ${id} was never sent.`;
+  }
+  if (list !== 'done' || !action) return;
+  return is_twice ? witness`The action ${`"${action}"`} was performed twice for ${id}.` :
+                    witness`The action ${`"${action}"`} was never performed for ${id}.`;
+};
+
+/** @type {(world: World, name: string, value: unknown) => Witness} */
+const repeated = (world, name, value) => effect_witness(world, name, shown(value), true) ??
+    witness`The value ${shown(value)} appears twice in ${name}.`;
 
 /** @type {(list: unknown[], value: unknown) => number} */
 const count_of = (list, value) => list.filter((other) => equal(other, value)).length;
 
 /** @type {typeof import("netsplit/parts").atMostOnce} */
 export const atMostOnce = (select, options) => {
-  const name = subject(select, "The list");
-  const report = reporter("atMostOnce", name, options);
+  const name = subject(select, 'the list');
+  const {report, sentence} = reporter('atMostOnce', name, options);
   return (world) => {
     const list = list_of(select, world);
     report(list);
     const seen = new Set();
     for (const value of list) {
       if (seen.size === seen.add(hash(value)).size)
-        return witness`${name} contains ${shown(value)} twice.`;
+        return sentence(value) ?? repeated(world, name, value);
     }
   };
 };
@@ -68,17 +118,19 @@ export const exactlyOnce = (selectors, options) => {
     throw new TypeError(
       "exactlyOnce needs two selectors: exactlyOnce({ actual: …, required: … })");
   const { actual, required } = checkedOptions("exactlyOnce", selectors, ["actual", "required"]);
-  const name = subject(actual, "The list");
+  const name = subject(actual, 'the list');
   const source = subject(required, "the required list");
-  const report = reporter("exactlyOnce", source, options);
+  const {report, sentence} = reporter('exactlyOnce', source, options);
   return (world) => {
     const list = list_of(actual, world);
     const wanted = list_of(required, world);
     report(wanted);
     for (const value of wanted) {
       const count = count_of(list, value);
-      if (count === 0) return witness`${name} lacks ${shown(value)}, which ${source} requires.`;
-      if (count > 1) return witness`${name} contains ${shown(value)} twice.`;
+      if (count > 1) return sentence(value, count) ?? repeated(world, name, value);
+      if (count === 1) continue;
+      return sentence(value, count) ?? effect_witness(world, name, shown(value), false) ??
+          witness`The value ${shown(value)} is in ${source}, but never appears in ${name}.`;
     }
   };
 };
@@ -86,26 +138,28 @@ export const exactlyOnce = (selectors, options) => {
 /** @type {typeof import("netsplit/parts").agree} */
 export const agree = (one, other, options) => {
   const names = [subject(one, "One value"), subject(other, "the other")];
-  const report = reporter("agree", names[0], options);
+  const {report, sentence} = reporter('agree', names[0], options);
   // A comparison with a constant, such as () => [], asks for exactly that value.
   const has_constant = one.length === 0 || other.length === 0;
   return (world) => {
     const [a, b] = [one(world.parts) ?? null, other(world.parts) ?? null];
     report(has_constant || [a, b]);
-    if (!equal(a, b)) return witness`${names[0]} is ${shown(a)}, but ${names[1]} is ${shown(b)}.`;
+    if (equal(a, b)) return undefined;
+    return sentence(a, b) ?? witness`${names[0]} is ${shown(a)}, but ${names[1]} is ${shown(b)}.`;
   };
 };
 
 /** @type {typeof import("netsplit/parts").neverNegative} */
 export const neverNegative = (select, options) => {
   const name = subject(select, "The value");
-  const report = reporter("neverNegative", name, options);
+  const {report, sentence} = reporter('neverNegative', name, options);
   return (world) => {
     const value = select(world.parts);
     const numbers = [value].flat();
     if (numbers.some((number) => typeof number !== "number" || Number.isNaN(number)))
       throw new TypeError(`${name} is ${shown(value)}: expected a number, or an array of numbers`);
     report(numbers);
-    if (numbers.some((number) => number < 0)) return witness`${name} is negative: ${shown(value)}.`;
+    if (numbers.some((number) => number < 0))
+      return sentence(value) ?? witness`${name} is negative: ${shown(value)}.`;
   };
 };

@@ -190,6 +190,19 @@ export class Queue extends Part {
     ctx.send(consumers[ctx.choose(consumers.length)], message, { body, receipt });
   }
 
+  /** @type {typeof Part.signatures} */
+  static signatures = {
+    Send: ({name, body, ...options}) => [name, body, options],
+    Delete: ({receipt}) => [receipt],
+    Extend: ({receipt, duration}) => [receipt, duration],
+  };
+
+  /** @type {typeof Part.publicState} */
+  static publicState(queue) {
+    const {items, ...others} = super.publicState(queue);
+    return {...others, messages: queue.messages, dead: queue.dead};
+  }
+
   /** @type {(queue: Seen<Queue>) => ProtocolView[]} */
   static views(queue) {
     const { items, dead } = queue.disk;

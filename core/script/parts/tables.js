@@ -10,6 +10,10 @@ import { with_nulls } from "./schema.js";
 const are_mixed = (a, b) => (typeof a === "string" && typeof b === "number") ||
   (typeof a === "number" && typeof b === "string");
 
+/** @param {Record<string, any>} where */
+const id_or_conditions = (where) =>
+    equal(Object.keys(where), ['id']) && !is_object(where.id) ? where.id : where;
+
 export class TableStore extends Part {
   static shape = "storage";
 
@@ -73,6 +77,21 @@ export class TableStore extends Part {
       else rows.delete(id);
       this.disk.tables.set(table, rows);
     }
+  }
+
+  /** @type {typeof Part.signatures} */
+  static signatures = {
+    Get: ({table, id, ...options}) => [table, id, options],
+    Select: ({table, where, ...options}) => [table, where, options],
+    Insert: ({table, row, ...options}) => [table, row, options],
+    Update: ({table, where, set}) => [table, id_or_conditions(where), set],
+    Delete: ({table, where}) => [table, id_or_conditions(where)],
+  };
+
+  /** @type {typeof Part.publicState} */
+  static publicState(store) {
+    const {tables, ...others} = super.publicState(store);
+    return {...others, ...Object.fromEntries(tables)};
   }
 
   /** @type {(store: Seen<TableStore>) => ProtocolView[]} */

@@ -211,6 +211,10 @@ class UntrustedInterpreter final : public Interpreter {
                                       bool its_answer) override {
     return inner_->describe(screen(around, Caller::property), record, its_answer);
   }
+  Narration narrate(Surroundings&& around, const NarrationQuery& query) override {
+    Narration narration = inner_->narrate(screen(around, Caller::caption), query);
+    return is_enumerator(narration.message.kind) ? narration : Narration();
+  }
 
  private:
   Screen screen(Surroundings& around, Caller caller) {

@@ -142,6 +142,8 @@ std::string InterpreterService::answer(std::string_view call) {
       const auto record = take<OperationRecord>(in);
       return bytes(true, script.describe(RemoteSurroundings(engine_), record, take<bool>(in)));
     }
+    case Call::narrate:
+      return bytes(true, script.narrate(RemoteSurroundings(engine_), take<NarrationQuery>(in)));
     case Call::forget:
       scripts_.erase(found);
   }

@@ -81,6 +81,11 @@ class RemoteInterpreter final : public Interpreter {
     return wire::take<std::optional<std::string>>(in);
   }
 
+  Narration narrate(Surroundings&& around, const NarrationQuery& query) override {
+    ByteReader in = call(around, wire::Call::narrate, wire::bytes(query));
+    return wire::take<Narration>(in);
+  }
+
  private:
   // The answer, until the next call; not ok() when there is none.
   ByteReader call(Surroundings& around, wire::Call what, const std::string& arguments) {

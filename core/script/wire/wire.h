@@ -26,7 +26,8 @@ enum class Call : std::uint8_t {
   stopwatch_runs,
   views,
   caption,
-  describe
+  describe,
+  narrate
 };
 
 // The members that cross.

@@ -1,0 +1,417 @@
+#include "core/explain/call_text.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/run/design_info.h"
+#include "core/run/event_text.h"
+
+namespace netsplit::explain {
+namespace {
+
+std::size_t id_of(NodeId node) { return static_cast<std::size_t>(node.value); }
+
+template <class T>
+void append_all(std::vector<T>& to, std::vector<T> more) {
+  std::move(more.begin(), more.end(), std::back_inserter(to));
+}
+
+class CallWriter {
+ public:
+  CallWriter(const InspectedRun& run, const CallGraph& graph, const CallSelection& selection,
+             Explanation& explanation)
+      : run_(run), graph_(graph), selection_(selection), rows_(selection.rows), out_(explanation) {}
+
+  void write(bool is_liveness) {
+    add_handlers();
+    for (std::size_t i = 0; i < rows_.size(); ++i)
+      out_.steps.push_back(rows_[i].part == Part::other ? describe_other(rows_[i]) : describe(i));
+    out_.left_out = left_out();
+    add_code(is_liveness);
+  }
+
+ private:
+  using Part = CallRow::Part;
+  using Kind = ExplainedStep::Kind;
+
+  std::string name_of_node(NodeId node) const { return run_.session.node_name(node); }
+
+  // The handlers at the caller's and at the callee's end of a row.
+  std::pair<std::size_t, std::size_t> handlers_of(const CallRow& row) const {
+    if (row.part == Part::other) return {graph_.handler_of_step[row.step], no_index};
+    const Exchange& call = graph_.exchanges[row.exchange];
+    const bool reaches_callee = row.part == Part::request || row.part == Part::response;
+    return {call.caller, reaches_callee ? call.callee : no_index};
+  }
+
+  void add_handler(std::size_t index, std::size_t row) {
+    if (index == no_index || listed_.contains(index)) return;
+    const RunningHandler& handler = graph_.handlers[index];
+    if (is_part(run_.session, handler.node)) return;
+    std::size_t last = row;
+    for (std::size_t later = row + 1; later < rows_.size(); ++later) {
+      const bool is_own_response =
+          rows_[later].part == Part::response && rows_[later].exchange == handler.serves &&
+          !run_.steps[graph_.exchanges[handler.serves].response_step].is_delayed;
+      const bool is_own_message =
+          handlers_of(rows_[later]).first == index && rows_[later].exchange != no_index &&
+          graph_.exchanges[rows_[later].exchange].request.kind == NarratedMessage::Kind::one_way;
+      if (rows_[later].step <= handler.last_step || is_own_response || is_own_message) last = later;
+    }
+    listed_[index] = out_.handlers.size();
+    const std::size_t color =
+        colors_.try_emplace(handler.first_round, colors_.size()).first->second;
+    out_.handlers.push_back({id_of(handler.node), printable(handler.name), row, last, color});
+  }
+
+  // Namesakes on one node are numbered. The rounds of a loop count as one handler.
+  void add_handlers() {
+    for (std::size_t row = 0; row < rows_.size(); ++row) {
+      add_handler(handlers_of(rows_[row]).first, row);
+      add_handler(handlers_of(rows_[row]).second, row);
+    }
+    std::map<std::pair<std::size_t, std::string>, std::set<std::size_t>> namesakes;
+    for (const ExplainedHandler& one : out_.handlers)
+      namesakes[{one.node, one.name}].insert(one.color);
+    for (ExplainedHandler& one : out_.handlers) {
+      const std::set<std::size_t>& all = namesakes[{one.node, one.name}];
+      if (all.size() > 1)
+        one.name += " #" + std::to_string(std::distance(all.begin(), all.find(one.color)) + 1);
+    }
+  }
+
+  std::optional<std::size_t> listed(std::size_t handler) const {
+    const auto found = listed_.find(handler);
+    return found == listed_.end() ? std::nullopt : std::optional(found->second);
+  }
+
+  // "shop", or "shop (Order #2)" if the node's name alone is ambiguous.
+  std::string actor(NodeId node, std::size_t handler) const {
+    const std::optional<std::size_t> own = listed(handler);
+    const bool has_several =
+        own && std::any_of(out_.handlers.begin(), out_.handlers.end(), [&](const auto& other) {
+          return other.node == id_of(node) && other.color != out_.handlers[*own].color;
+        });
+    return name_of_node(node) + (has_several ? " (" + out_.handlers[*own].name + ")" : "");
+  }
+
+  // `tx.insert` as the source has it. A call that goes through a helper gets the receiver's name.
+  std::string function_of(const Exchange& call) const {
+    if (!transaction_command(run_, call).empty()) return name_of_node(call.to) + ".transaction";
+    const auto [object, method] = run_.source.object_and_method(call.offset);
+    if (capitalized(std::string(method)) == call.name)
+      return std::string(object) + "." + std::string(method);
+    return name_of_node(call.to) + "." + call.name;
+  }
+
+  std::string call_code(const Exchange& call, bool has_arguments) const {
+    if (const std::string_view command = transaction_command(run_, call); !command.empty())
+      return function_of(call) + "(…): " + std::string(command);
+    const bool is_elided = !has_arguments && !call.request.text.empty();
+    return function_of(call) + "(" + (is_elided ? "…" : call.request.text) + ")";
+  }
+
+  // An ignored record usually repeats the request, but an ignored `false` or `0` may be the bug.
+  Phrase result_of(const Exchange& call) const {
+    const std::string& text = call.response.text;
+    const bool is_noise = text.starts_with('{') && run_.source.ignores_result(call.offset);
+    return " → " + (text.empty() || is_noise ? std::string("ok") : text);
+  }
+
+  Phrase label_of(const CallRow& row) const {
+    const Exchange& call = graph_.exchanges[row.exchange];
+    if (row.part == Part::response) return call_code(call, false) + result_of(call);
+    if (row.part == Part::timeout) return call_code(call, false) + " → timeout";
+    const bool is_whole = !row.statements.empty() && row.has_result && call.name == "Commit";
+    const Phrase code = is_whole ? function_of(call) + "(…)" : call_code(call, true);
+    return row.has_result ? code + result_of(call) : code;
+  }
+
+  Phrase travel_time(std::size_t from, std::size_t to) const {
+    return format_time_for_people(run_.event_of(to).at_us - run_.event_of(from).at_us);
+  }
+
+  // What happens to the message of a row. `noun` is "the request" or "the response".
+  Phrase mishap(const Phrase& noun, std::size_t sent, std::size_t index) const {
+    const RunStep& step = run_.steps[index];
+    const Event& event = run_.event_of(index);
+    if (step.kind == Kind::lost && step.is_fault && !step.is_delayed)
+      return phrase("{} is lost", {noun});
+    if (step.kind == Kind::lost)
+      return phrase("{} is lost, because {}",
+                    {noun, loss_reason(event.loss, name_of_node(event.peer))});
+    if (step.kind == Kind::in_flight) return phrase("{} is held up until the end", {noun});
+    if (step.is_duplicate) return phrase("{} arrives a second time", {noun});
+    if (step.is_altered) return phrase("{} is altered", {noun});
+    if (step.is_delayed || step.is_late || is_held_by_pause(sent, index))
+      return phrase("{} arrives after {}", {noun, travel_time(sent, index)});
+    return {};
+  }
+
+  bool is_retry(const Exchange& call) const {
+    const std::vector<std::size_t>& sent = graph_.handlers[call.caller].exchanges;
+    return std::any_of(sent.begin(), sent.end(), [&](std::size_t index) {
+      const Exchange& other = graph_.exchanges[index];
+      const bool has_failed = other.response.kind == NarratedMessage::Kind::failure;
+      const std::size_t failure =
+          std::min(other.timeout_step, has_failed ? other.response_step : no_step);
+      return other.offset == call.offset && other.name == call.name &&
+             other.request.text == call.request.text && failure <= call.sent_step;
+    });
+  }
+
+  // A repeated write that has no effect is worth a remark, as when an idempotency key catches it.
+  bool is_ineffective(std::size_t index) const {
+    const auto is_same_call = [&](const CallRow& other) {
+      return other.part == Part::request && !other.receiver_steps.empty() &&
+             graph_.exchanges[other.exchange].offset ==
+                 graph_.exchanges[rows_[index].exchange].offset;
+    };
+    const Exchange& call = graph_.exchanges[rows_[index].exchange];
+    return call.responded_step != no_step && call.offset != 0 && is_part(run_.session, call.to) &&
+           call.request.transaction.empty() && rows_[index].receiver_steps.empty() &&
+           call.response.kind == NarratedMessage::Kind::result &&
+           std::any_of(rows_.begin(), rows_.begin() + static_cast<std::ptrdiff_t>(index),
+                       is_same_call);
+  }
+
+  std::vector<Phrase> request_remarks(std::size_t index) const {
+    const CallRow& row = rows_[index];
+    const Exchange& call = graph_.exchanges[row.exchange];
+    const bool is_call = call.request.kind == NarratedMessage::Kind::request;
+    const Phrase noun = is_call ? phrase("the request") : phrase("this message");
+    if (row.part == Part::sending) return {phrase("{} is delayed", {noun})};
+    std::vector<Phrase> remarks;
+    const RunStep& arrival = run_.steps[call.request_step];
+    if (arrival.kind != Kind::message || arrival.is_fault ||
+        call.timeout_step < call.request_step || (arrival.is_late && run_.session.setup().manual) ||
+        is_held_by_pause(call.sent_step, call.request_step))
+      remarks.push_back(mishap(noun, call.sent_step, call.request_step));
+    if (arrival.kind == Kind::message && call.timeout_step < call.request_step)
+      remarks.push_back(phrase("the call has already timed out"));
+    if (run_.event_of(row.step).at_us > run_.event_of(call.request_step).at_us) {
+      remarks.push_back(phrase("waits {} in {}",
+                               {travel_time(call.request_step, row.step), name_of_node(call.to)}));
+    } else if (is_call && arrival.kind == Kind::message && call.responded_step == no_step &&
+               is_part(run_.session, call.to) && !arrival.is_evidence) {
+      remarks.push_back(phrase("no response"));
+    }
+    if (!arrival.is_delayed && is_struck_in_flight(call))
+      remarks.push_back(
+          phrase("{} sent it {} earlier",
+                 {name_of_node(call.from), travel_time(call.sent_step, call.request_step)}));
+    if (is_ineffective(index) && !row.is_last_poll) remarks.push_back(phrase("changes nothing"));
+    return remarks;
+  }
+
+  // Whether a fault stops the caller while its request is under way.
+  bool is_struck_in_flight(const Exchange& call) const {
+    for (std::size_t i = call.sent_step + 1; i < call.request_step; ++i) {
+      if (run_.steps[i].kind == Kind::fault && run_.steps[i].node == call.from) return true;
+    }
+    return false;
+  }
+
+  // A loop's sleeps are routine, but a request's handler sleeps to stand for slow work.
+  Phrase preceding_sleep(const Exchange& call) const {
+    const RunStep& step = run_.steps[call.sent_step];
+    if (step.kind != Kind::timer || step.cause == no_step || is_part(run_.session, call.from) ||
+        graph_.exchange_of_step[call.sent_step] != no_index ||
+        graph_.handlers[call.caller].is_background)
+      return {};
+    return phrase("after a sleep of {}", {travel_time(step.cause, call.sent_step)});
+  }
+
+  bool is_held_by_pause(std::size_t sent, std::size_t arrival) const {
+    for (std::size_t i = sent + 1; i < arrival; ++i) {
+      if (run_.event_of(i).kind == EventKind::resume &&
+          run_.steps[i].node == run_.steps[arrival].node)
+        return true;
+    }
+    return false;
+  }
+
+  Phrase fate_of(std::size_t index) const {
+    const CallRow& row = rows_[index];
+    const Exchange& call = graph_.exchanges[row.exchange];
+    std::vector<Phrase> remarks;
+    if (row.part == Part::response) {
+      const bool is_missed = call.timeout_step < call.response_step &&
+                             run_.steps[call.response_step].kind == Kind::message;
+      remarks = {is_missed
+                     ? phrase("{} is delayed", {phrase("the response")})
+                     : mishap(phrase("the response"), call.responded_step, call.response_step)};
+    } else if (row.part != Part::timeout) {
+      remarks = request_remarks(index);
+      remarks.insert(remarks.begin(), is_retry(call) ? phrase("retry") : preceding_sleep(call));
+    }
+    if (row.has_timeout) remarks.push_back(phrase("the call times out"));
+    if (row.repeats > 0) remarks.push_back(phrase("{} times", {row.repeats + 1}));
+    if (row.is_last_poll) remarks.push_back(phrase("this round of the loop finds nothing to do"));
+    return joined(remarks, "; ");
+  }
+
+  void add_effects(const std::vector<std::size_t>& steps, std::vector<Phrase>& changes,
+                   ExplainedStep& made) const {
+    for (const std::size_t step : steps) {
+      const bool is_client = is_client_part(run_.session, run_.steps[step].node);
+      if (!is_client) append_all(changes, changes_of(run_, step));
+      if (is_client && run_.steps[step].is_evidence) {
+        for (const FieldChange& change : run_.steps[step].changes) changes.push_back(change.text);
+      }
+      append_all(made.output, output_of(run_, step));
+      made.is_evidence = made.is_evidence || run_.steps[step].is_evidence;
+    }
+  }
+
+  void set_ends(std::size_t index, ExplainedStep& made) const {
+    const CallRow& row = rows_[index];
+    const Exchange& call = graph_.exchanges[row.exchange];
+    const auto [caller, callee] = handlers_of(row);
+    made.sender = id_of(call.from);
+    made.sender_handler = listed(caller);
+    made.node = id_of(call.to);
+    made.handler = listed(callee);
+    made.is_response = row.part == Part::response;
+    if (made.is_response || row.part == Part::timeout) {
+      std::swap(made.sender, made.node);
+      std::swap(made.sender_handler, made.handler);
+    }
+    if (row.part == Part::timeout) {
+      made.kind = Kind::timer;
+      made.sender = made.node;
+      return;
+    }
+    const RunStep& fate = run_.steps[made.is_response ? call.response_step : call.request_step];
+    const bool is_under_way =
+        row.part == Part::sending ||
+        (fate.kind == Kind::message && made.is_response && call.timeout_step < call.response_step);
+    made.kind = is_under_way ? Kind::in_flight : fate.kind;
+    made.is_fault = fate.is_fault;
+    for (std::size_t i = 0; i < index && row.part == Part::request; ++i) {
+      if (rows_[i].exchange == row.exchange) made.first_half = i;
+    }
+    made.is_late = made.kind == Kind::message && (fate.is_delayed || made.first_half);
+  }
+
+  ExplainedStep describe(std::size_t index) const {
+    const CallRow& row = rows_[index];
+    const Exchange& call = graph_.exchanges[row.exchange];
+    const Event& event =
+        row.part == Part::sending ? run_.trace[call.send] : run_.event_of(row.step);
+    ExplainedStep made;
+    made.event = event.index;
+    made.run_step = event.step;
+    made.at_us = event.at_us;
+    made.line = run_.source.main_line(run_.source.line_at(call.offset));
+    made.place = run_.source.place(run_.source.line_at(call.offset));
+    made.message = label_of(row);
+    made.is_code = true;
+    made.fate = fate_of(index);
+    set_ends(index, made);
+    add_effects(row.receiver_steps, made.changes, made);
+    add_effects(row.sender_steps, made.sender_changes, made);
+    for (const std::size_t one : row.statements) {
+      const Exchange& statement = graph_.exchanges[one];
+      made.statements.push_back({run_.source.place(run_.source.line_at(statement.offset)),
+                                 call_code(statement, true) + result_of(statement)});
+    }
+    const Phrase caller =
+        joined(std::array<Phrase, 2>{actor(call.from, call.caller), made.place}, ", ");
+    made.sentence = caller + ": " + made.message;
+    std::vector<Phrase> remarks{made.fate};
+    if (row.part == Part::request && made.handler) {
+      const std::string& name = out_.handlers[*made.handler].name;
+      const std::string node = name_of_node(call.to);
+      if (name != call.name) {
+        remarks.insert(remarks.begin(), phrase("runs on {} as {}", {node, name}));
+      } else if (!function_of(call).starts_with(node + ".")) {
+        remarks.insert(remarks.begin(), phrase("runs on {}", {node}));
+      }
+    }
+    if (const Phrase all = joined(remarks, "; "); !all.empty()) made.sentence += " [" + all + "]";
+    return made;
+  }
+
+  ExplainedStep describe_other(const CallRow& row) const {
+    ExplainedStep made = describe_step(run_, row.step);
+    const RunStep& step = run_.steps[row.step];
+    made.handler = listed(graph_.handler_of_step[row.step]);
+    if (step.is_duplicate) {
+      made.fate = phrase("duplicate");
+      made.sentence += " (" + made.fate + ")";
+    }
+    if (step.kind == Kind::timer &&
+        run_.session.protocol().timers[run_.event_of(row.step).label].lease)
+      made.sentence = phrase("{}: the lease expires", {name_of_node(step.node)});
+    return made;
+  }
+
+  Phrase left_out() const {
+    std::vector<Phrase> parts;
+    if (selection_.idle_calls > 0) {
+      parts.push_back(plural(selection_.idle_calls, "{} idle call that changes nothing",
+                             "{} idle calls that change nothing"));
+    }
+    if (selection_.unrelated_calls > 0) {
+      parts.push_back(plural(selection_.unrelated_calls,
+                             "{} call for a client request that the violation does not need",
+                             "{} calls for client requests that the violation does not need"));
+    }
+    if (selection_.excess_rows > 0) {
+      parts.push_back(plural(selection_.excess_rows, "{} routine or repeated step",
+                             "{} routine, repeated or early steps"));
+    }
+    if (run_.first_inspected > 0 || run_.trace.truncated()) {
+      parts.push_back(
+          phrase("the calls before {}", {exact_time(run_.event_of(run_.first_inspected).at_us)}));
+    }
+    return parts.empty() ? Phrase() : phrase("Left out: {}.", {joined(parts, "; ")});
+  }
+
+  std::set<std::int64_t> unreached_lines() const {
+    std::set<std::int64_t> lines;
+    for (const std::int64_t offset : run_.session.protocol().design->calls)
+      lines.insert(run_.source.line_at(static_cast<std::size_t>(offset)));
+    for (std::size_t i = 0; i < graph_.exchanges.size(); ++i) {
+      if (!selection_.is_unrelated[i]) lines.erase(run_.source.line_at(graph_.exchanges[i].offset));
+    }
+    return lines;
+  }
+
+  void add_code(bool is_liveness) {
+    std::set<std::size_t> offsets;
+    for (const CallRow& row : rows_) {
+      if (row.exchange != no_index) offsets.insert(graph_.exchanges[row.exchange].offset);
+      for (const std::size_t one : row.statements) offsets.insert(graph_.exchanges[one].offset);
+    }
+    std::set<std::string> methods;
+    for (const auto& [handler, place] : listed_) {
+      if (graph_.handlers[handler].name != "start") methods.insert(graph_.handlers[handler].name);
+    }
+    const bool is_complete = run_.first_inspected == 0 && !run_.trace.truncated();
+    out_.code = run_.source.excerpt(
+        offsets, methods,
+        is_liveness && is_complete ? unreached_lines() : std::set<std::int64_t>());
+  }
+
+  const InspectedRun& run_;
+  const CallGraph& graph_;
+  const CallSelection& selection_;
+  const std::vector<CallRow>& rows_;
+  Explanation& out_;
+  std::map<std::size_t, std::size_t> listed_;  // each handler's index in the explanation
+  std::map<std::size_t, std::size_t> colors_;  // by a handler's first round
+};
+
+}  // namespace
+
+void describe_calls(const InspectedRun& run, const CallGraph& graph, const CallSelection& selection,
+                    bool is_liveness, Explanation& explanation) {
+  CallWriter(run, graph, selection, explanation).write(is_liveness);
+}
+
+}  // namespace netsplit::explain

@@ -1,0 +1,95 @@
+#include "core/explain/counterfactual.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/faults/fault_entries.h"
+#include "core/faults/fault_rules.h"
+
+namespace netsplit::explain {
+namespace {
+
+constexpr std::uint64_t replayed_steps_max = 10'000;
+constexpr std::size_t tested_entries_max = 6;
+// A counterexample to a liveness property may end so early that no run would satisfy the property.
+constexpr Time recovery_us = seconds(120);
+
+bool begins_fault(const Input& entry) {
+  return check::counted_kind(entry.action) || check::cuts_links(entry.action) ||
+         entry.action == Action::clock_drift;
+}
+
+}  // namespace
+
+Counterfactuals::Counterfactuals(const Session& run, const PropertyState& violated,
+                                 const SessionBefore& session_before)
+    : run_(run), violated_(violated), session_before_(session_before) {}
+
+Time Counterfactuals::later_end_us() const {
+  const Time until_us = run_.setup().until_us;
+  const bool can_recover =
+      violated_.kind == PropertyKind::finally && until_us < never_us - recovery_us;
+  return can_recover ? until_us + recovery_us : until_us;
+}
+
+std::unique_ptr<Session> Counterfactuals::start(std::vector<Input> schedule, Time until_us) const {
+  std::unique_ptr<Session> session = session_before_(0);
+  session->set_script(std::move(schedule), 0);
+  session->set_until(until_us);
+  return session;
+}
+
+auto Counterfactuals::outcome_of(std::vector<Input> schedule) const -> Outcome {
+  // The entries of a manual schedule depend on each other, and a recording cannot be varied.
+  if (run_.setup().manual || run_.setup().protocol == "recording" ||
+      run_.steps() > replayed_steps_max)
+    return Outcome::unknown;
+  const std::unique_ptr<Session> session = start(std::move(schedule), later_end_us());
+  const auto state = std::find_if(session->properties().begin(), session->properties().end(),
+                                  [&](const auto& one) { return one.name == violated_.name; });
+  while (state->standing != PropertyStatus::violated && session->step(nullptr)) {
+    if (session->steps() > replayed_steps_max) return Outcome::unknown;
+  }
+  if (state->standing != PropertyStatus::violated) return Outcome::holds;
+  return state->witness.why == violated_.witness.why ? Outcome::same_violation
+                                                     : Outcome::other_violation;
+}
+
+bool Counterfactuals::needs_all_faults(std::size_t count) const {
+  const std::vector<Input>& schedule = run_.setup().script;
+  const Time end_us =
+      violated_.kind == PropertyKind::always ? violated_.first_us : run_.setup().until_us;
+  std::vector<std::ptrdiff_t> faults;
+  for (auto entry = schedule.begin(); entry != schedule.end(); ++entry) {
+    if (begins_fault(*entry) && entry->at_us <= end_us) faults.push_back(entry - schedule.begin());
+  }
+  return faults.size() == count && count <= tested_entries_max &&
+         std::all_of(faults.begin(), faults.end(), [&](std::ptrdiff_t index) {
+           std::vector<Input> fewer = schedule;
+           fewer.erase(fewer.begin() + index);
+           return outcome_of(std::move(fewer)) == Outcome::holds;
+         });
+}
+
+bool Counterfactuals::persists() const {
+  return violated_.kind == PropertyKind::finally &&
+         outcome_of(run_.setup().script) <= Outcome::other_violation;
+}
+
+std::unique_ptr<Session> Counterfactuals::with_fewer_requests() const {
+  std::vector<Input> schedule = run_.setup().script;
+  const auto is_request = [](const Input& entry) { return entry.action == Action::request; };
+  const auto requests =
+      static_cast<std::size_t>(std::count_if(schedule.begin(), schedule.end(), is_request));
+  if (requests < 2 || requests > tested_entries_max) return nullptr;
+  for (std::ptrdiff_t i = std::ssize(schedule); i-- > 0;) {
+    if (!is_request(schedule.begin()[i])) continue;
+    std::vector<Input> fewer = schedule;
+    fewer.erase(fewer.begin() + i);
+    if (outcome_of(fewer) == Outcome::same_violation) schedule = std::move(fewer);
+  }
+  if (schedule.size() == run_.setup().script.size()) return nullptr;
+  return start(std::move(schedule), run_.setup().until_us);
+}
+
+}  // namespace netsplit::explain

@@ -1,0 +1,63 @@
+// The source code of a script, as far as an explanation quotes it. An offset or a line refers to
+// the script together with the files that it imports (core/run/script_bundle.h).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/explain/explanation.h"
+#include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
+
+namespace netsplit::explain {
+
+// Replaces the control characters in a user's text with spaces.
+std::string printable(std::string_view text);
+
+class DesignSource {
+ public:
+  // The source is empty for a compiled protocol. `file` names the main file, and may be empty.
+  DesignSource(const Setup& setup, std::string file);
+
+  // 0 for the offset 0, which stands for a call that no user code made.
+  std::int64_t line_at(std::size_t offset) const;
+  // The line itself, or 0 if it belongs to an imported file.
+  int main_line(std::int64_t line) const;
+  // "line 14", or "util.js:3" in an imported file.
+  Phrase named_line(std::int64_t line) const;
+  Phrase named_lines(std::span<const std::int64_t> lines) const;
+  // As named_line, but with the name of the main file if that is known.
+  Phrase place(std::int64_t line) const;
+
+  // Of the call whose parenthesis is at the offset: `db` and `get` in `ctx.parts.db.get(…)`. Both
+  // are empty if it is written otherwise.
+  std::pair<std::string_view, std::string_view> object_and_method(std::size_t offset) const;
+  // Whether the call is a statement of its own, so that nothing reads its result.
+  bool ignores_result(std::size_t offset) const;
+
+  // The functions around these calls, and the methods with these names.
+  std::vector<SourceLine> excerpt(const std::set<std::size_t>& offsets,
+                                  const std::set<std::string>& methods,
+                                  const std::set<std::int64_t>& unreached_lines) const;
+
+ private:
+  TokenIndex token_at(std::size_t offset) const;
+  bool is_class_body(TokenIndex brace) const;
+  void add_function_around(TokenIndex token, std::set<std::int64_t>& lines) const;
+  const BundledFile* file_of(std::int64_t line) const;
+
+  Code code_;
+  std::string_view text_;
+  std::string file_;
+  SourceTokens tokens_{text_};
+  std::vector<BundledFile> files_ = bundled_files(text_);
+  std::vector<std::size_t> line_starts_{0};
+};
+
+}  // namespace netsplit::explain

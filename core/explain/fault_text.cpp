@@ -1,0 +1,105 @@
+#include "core/explain/fault_text.h"
+
+#include <algorithm>
+
+#include "core/explain/call_selection.h"
+#include "core/run/event_text.h"
+
+namespace netsplit::explain {
+namespace {
+
+constexpr std::size_t named_faults_max = 4;
+
+const Exchange* exchange_at(const CallGraph* graph, std::size_t step) {
+  if (graph == nullptr || graph->exchange_of_step[step] == no_index) return nullptr;
+  return &graph->exchanges[graph->exchange_of_step[step]];
+}
+
+Phrase struck_message(const InspectedRun& run, const Exchange* call, std::size_t step) {
+  const Event& event = run.event_of(step);
+  if (call == nullptr || run.source.line_at(call->offset) == 0) {
+    if (call != nullptr && call->request_step != step)
+      return phrase("{}'s response to {}", {run.session.node_name(call->to), supplied(call->name)});
+    const bool arrives = event.kind == EventKind::deliver;
+    return phrase("{} from {} to {}", {supplied(run.session.protocol().messages[event.label].name),
+                                       run.session.node_name(arrives ? event.peer : event.node),
+                                       run.session.node_name(arrives ? event.node : event.peer)});
+  }
+  const Phrase line = run.source.named_line(run.source.line_at(call->offset));
+  const std::string_view command = transaction_command(run, *call);
+  if (command.empty()) {
+    return call->request_step == step ? phrase("the request of {}", {line})
+                                      : phrase("the response to {}", {line});
+  }
+  const Phrase request = phrase("the {} of {}", {command, line});
+  return call->request_step == step ? request : phrase("the response to {}", {request});
+}
+
+Phrase message_fault(const InspectedRun& run, const Exchange* call, std::size_t index) {
+  const RunStep& step = run.steps[index];
+  const Phrase message = struck_message(run, call, index);
+  if (step.is_duplicate) return phrase("{} is duplicated", {message});
+  if (step.is_altered) return phrase("{} is altered", {message});
+  if (step.kind == RunStep::Kind::lost && !step.is_delayed) return phrase("{} is lost", {message});
+  if (step.kind != RunStep::Kind::message || step.cause == no_step)
+    return phrase("{} is delayed", {message});
+  const Time travel_us = run.event_of(index).at_us - run.event_of(step.cause).at_us;
+  return phrase("{} is delayed, and takes {}", {message, format_time_for_people(travel_us)});
+}
+
+Phrase node_fault(const InspectedRun& run, std::size_t index) {
+  const Event& event = run.event_of(index);
+  Phrase text = event_phrase(run.session, event);
+  for (std::size_t i = index; i < run.steps.size() && event.kind == EventKind::pause; ++i) {
+    const Event& later = run.event_of(i);
+    if (later.kind != EventKind::resume || later.node != event.node) continue;
+    text = phrase("{} is paused for {}", {run.session.node_name(event.node),
+                                          format_time_for_people(later.at_us - event.at_us)});
+    break;
+  }
+  const std::vector<std::int64_t>& lines = run.steps[index].awaited_lines;
+  if (lines.empty()) return text;
+  return phrase("{} while it waits at {}", {text, run.source.named_lines(lines)});
+}
+
+Phrase fault_sentence(std::size_t count, const Phrase& list, bool are_needed) {
+  if (count == 0)
+    return are_needed ? phrase("It takes no injected fault.")
+                      : phrase("The run has no injected fault.");
+  if (count == 1) {
+    return are_needed ? phrase("It takes one fault: {}.", {list})
+                      : phrase("The run has one fault: {}.", {list});
+  }
+  return are_needed ? phrase("It takes {} faults: {}.", {count, list})
+                    : phrase("The run has {} faults: {}.", {count_phrase(count), list});
+}
+
+}  // namespace
+
+void describe_faults(const InspectedRun& run, const CallGraph* graph,
+                     const Counterfactuals* counterfactuals, Explanation& explanation) {
+  std::vector<Phrase> named;
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < run.steps.size(); ++i) {
+    const RunStep& step = run.steps[i];
+    if (!step.is_fault) continue;
+    const Exchange* call = exchange_at(graph, i);
+    std::vector<std::int64_t> lines = step.awaited_lines;
+    if (call != nullptr) lines.push_back(run.source.line_at(call->offset));
+    for (const std::int64_t line : lines)
+      explanation.fault_lines.push_back(run.source.main_line(line));
+    if (++count <= named_faults_max)
+      named.push_back(step.is_message() ? message_fault(run, call, i) : node_fault(run, i));
+  }
+  if (count > named.size())
+    named.push_back(phrase("and {} more", {count_phrase(count - named.size())}));
+  // The faults in a recording of real programs, or before a truncated trace, are unknown.
+  if (run.trace.truncated() || (count == 0 && run.session.setup().protocol == "recording")) return;
+  const bool is_manual = run.session.setup().manual;
+  const bool are_needed = counterfactuals != nullptr && !is_manual &&
+                          (count == 0 || counterfactuals->needs_all_faults(count));
+  explanation.faults = fault_sentence(count, joined(named, "; "), are_needed);
+  if (is_manual) explanation.faults += " " + phrase("Its messages and timers may take any time.");
+}
+
+}  // namespace netsplit::explain

@@ -1,0 +1,39 @@
+// What a script with async handlers says about its messages and its parts, in the terms of its
+// source code. The explanation of a run is made from it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "core/base/fields.h"
+#include "core/base/ids.h"
+
+namespace netsplit {
+
+struct NarratedMessage {
+  enum class Kind : std::uint8_t { one_way, request, result, failure };
+  Kind kind{};
+  std::int64_t call = 0;  // the caller's number for its call to this receiver
+  // In JavaScript: the arguments without parentheses, or the result, which is empty for undefined.
+  std::string text;
+  std::string transaction;  // the id of the database transaction that a statement belongs to
+  FIELDS(kind, call, text, transaction)
+};
+
+// Something that a handler did, and that the trace does not show.
+struct HandlerNote {
+  enum class Kind : std::uint8_t {
+    calls,      // `number` is the call's, and `offset` its place in the source, or 0
+    times_out,  // `number` is the call's
+    waits,      // in ctx.until()
+    wakes,      // `number` counts the node's waits in ctx.until(), from the oldest
+  };
+  Kind kind{};
+  NodeId node;
+  NodeId callee;
+  std::int64_t number = 0;
+  std::size_t offset = 0;
+};
+
+}  // namespace netsplit
