@@ -648,28 +648,18 @@ declare module "netsplit/parts" {
   }): object;
 
   type Property = (world: World) => Witness | undefined;
-  /**
-   * Says what went wrong. A function gets the offending value, then its count (`exactlyOnce`) or
-   * the other value (`agree`).
-   */
-  type Sentence = string|((value: any, other: any) => string);
+  /** Says what went wrong. A function gets the offending value, then its count (`exactlyOnce`) or the other value (`agree`). */
+  type Sentence = string | ((value: any, other: any) => string);
   type HelperOptions = {
-  /** Your own sentence about a violation, or a function that makes it from the offending value. */
-  why?: Sentence;
-  /** Counts the property as tested even if its selector never finds anything. */ mayBeEmpty?:
-                                                                                      boolean;
+    /** Your own sentence about a violation, or a function that makes it from the offending value. */ why?: Sentence;
+    /** Counts the property as tested even if its selector never finds anything. */ mayBeEmpty?: boolean;
   };
   /** For `always`: no value occurs twice in the list. */
-  export function atMostOnce(
-      list: Selector<Iterable<unknown>>, options?: HelperOptions|Sentence): Property;
+  export function atMostOnce(list: Selector<Iterable<unknown>>, options?: HelperOptions | Sentence): Property;
   /** For `always`: no number is negative. */
-  export function neverNegative(
-      numbers: Selector<number|number[]>, options?: HelperOptions|Sentence): Property;
+  export function neverNegative(numbers: Selector<number | number[]>, options?: HelperOptions | Sentence): Property;
   /** For `eventually`: each required value occurs exactly once in the actual list. */
-  export function exactlyOnce(
-      lists: {actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>>},
-      options?: HelperOptions|Sentence): Property;
+  export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }, options?: HelperOptions | Sentence): Property;
   /** For `eventually`: the two values are equal. */
-  export function agree(
-      one: Selector<unknown>, other: Selector<unknown>, options?: HelperOptions|Sentence): Property;
+  export function agree(one: Selector<unknown>, other: Selector<unknown>, options?: HelperOptions | Sentence): Property;
 }

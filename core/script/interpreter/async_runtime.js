@@ -28,18 +28,8 @@
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
   // These are the numbers of Observation::Kind in core/threads/probe.h.
   const observed = {
-    sent: 0,
-    handled: 1,
-    responded: 2,
-    late: 3,
-    succeeded: 4,
-    refused: 5,
-    timed_out: 6,
-    awaited: 7,
-    met: 8,
-    created: 9,
-    nothing: 10,
-    something: 11,
+    sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
+    awaited: 7, met: 8, created: 9, nothing: 10, something: 11,
   };
 
   /** @type {typeof noteSelector} */

@@ -9,7 +9,7 @@ const irregular = "10%";  // the rate of each enabled irregularity in a random r
 const irregular_delay = "1s";
 const webhook_retry = "30s";
 const key_length_max = 255;
-const getters = new Map([['charge', 'charged'], ['refund', 'refunded'], ['send', 'sent']]);
+const getters = new Map([["charge", "charged"], ["refund", "refunded"], ["send", "sent"]]);
 
 // Event ids are unique, but say nothing about the order of the events. The multiplier is coprime to
 // the modulus, and makes most ids sort before the preceding id, as the second and third do.
@@ -202,20 +202,20 @@ export class Api extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Perform: ({action, id, idempotencyKey, ...fields}) =>
-        [action, id, fields, ...idempotencyKey === undefined?[]: [{idempotencyKey}]],
-    Put: ({id, set, ...options}) => [id, set, options],
-    Get: ({id}) => [id],
-    Charge: ({id, amount, ...options}) => [id, amount, options],
-    Refund: ({id, amount, ...options}) => [id, amount, options],
-    Send: ({recipient, ...options}) => [recipient, options],
+    Perform: ({ action, id, idempotencyKey, ...fields }) =>
+      [action, id, fields, ...idempotencyKey === undefined ? [] : [{ idempotencyKey }]],
+    Put: ({ id, set, ...options }) => [id, set, options],
+    Get: ({ id }) => [id],
+    Charge: ({ id, amount, ...options }) => [id, amount, options],
+    Refund: ({ id, amount, ...options }) => [id, amount, options],
+    Send: ({ recipient, ...options }) => [recipient, options],
   };
 
   // Each action is named as a property reads it: `charged`, or `done("publish")`.
   /** @type {typeof Part.publicState} */
   static publicState(api) {
-    const {effects, ...others} = super.publicState(api);
-    for (const {action} of effects) {
+    const { effects, ...others } = super.publicState(api);
+    for (const { action } of effects) {
       const getter = getters.get(action);
       others[getter && getter in api ? getter : `done("${action}")`] ??= api.done(action);
     }

@@ -140,11 +140,11 @@ export class Cache extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Get: ({key}) => [key],
-    Set: ({key, value, ...options}) => [key, value, options],
-    Increment: ({key, by, ...options}) => [key, by, options],
-    Expire: ({key, ttl, ...options}) => [key, ttl, options],
-    Delete: ({key, ...options}) => [key, options],
+    Get: ({ key }) => [key],
+    Set: ({ key, value, ...options }) => [key, value, options],
+    Increment: ({ key, by, ...options }) => [key, by, options],
+    Expire: ({ key, ttl, ...options }) => [key, ttl, options],
+    Delete: ({ key, ...options }) => [key, options],
   };
 
   /** @type {(cache: Seen<Cache>) => ProtocolView[]} */

@@ -81,7 +81,7 @@ export class Locks extends Part {
   lease(ctx, { name }) { this.disk.locks.delete(name); }
 
   /** @type {typeof Part.signatures} */
-  static signatures = {Acquire: ({name, ...options}) => [name, options]};
+  static signatures = { Acquire: ({ name, ...options }) => [name, options] };
 
   /** @type {(locks: Seen<Locks>) => ProtocolView[]} */
   static views(locks) {

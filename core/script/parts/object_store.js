@@ -99,10 +99,10 @@ export class ObjectStore extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Get: ({key}) => [key],
-    List: ({prefix, ...options}) => [prefix, options],
-    Put: ({key, body, ...options}) => [key, body, options],
-    Delete: ({key, ...options}) => [key, options],
+    Get: ({ key }) => [key],
+    List: ({ prefix, ...options }) => [prefix, options],
+    Put: ({ key, body, ...options }) => [key, body, options],
+    Delete: ({ key, ...options }) => [key, options],
   };
 
   /** @type {(store: Seen<ObjectStore>) => ProtocolView[]} */

@@ -55,8 +55,8 @@ export class Part {
   // An explanation shows how this changes. It leaves out names that begin with an underscore.
   /** @type {(part: any) => Record<string, any>} */
   static publicState(part) {
-    const {disk, ...memory} = {disk: {}, ...part};
-    return {...disk, ...memory};
+    const { disk, ...memory } = { disk: {}, ...part };
+    return { ...disk, ...memory };
   }
 
   // Returns a view with a row for each record. The first field labels the row.

@@ -13,10 +13,8 @@ const witness = (texts, ...values) => ({ why: String.raw(texts, ...values), valu
 const subject = (select, otherwise) => {
   if (typeof select !== "function")
     throw new TypeError("expected a selector, such as ({ payments }) => payments.charged");
-  const code = String(select)
-                   .replace(/^[^=]*=>\s*/, '')
-                   .replace(/\.(flatMap|map)\(.*$/s, '')
-                   .replace(/ \?\? (\[\]|\w+|"[^"]*")$/, '');
+  const code = String(select).replace(/^[^=]*=>\s*/, "").replace(/\.(flatMap|map)\(.*$/s, "")
+    .replace(/ \?\? (\[\]|\w+|"[^"]*")$/, "");
   return code.length <= 60 && !/[\n;]/.test(code) ? code : otherwise;
 };
 
@@ -41,12 +39,11 @@ const has_data = (value) => {
 // A helper's last argument is its options, or only the author's sentence.
 /** @type {(helper: string, options: unknown) => Record<string, any>} */
 const options_of = (helper, options) => {
-  if (typeof options === 'string' || typeof options === 'function') return {why: options};
+  if (typeof options === "string" || typeof options === "function") return { why: options };
   const given = typeof options === "object" ? options : undefined;  // map() passes an index
-  const checked = checkedOptions(helper, given, ['mayBeEmpty', 'why']);
-  if (!['undefined', 'string', 'function'].includes(typeof checked.why))
-    throw new TypeError(
-        `the option why of ${helper} needs a string, or a function that returns one`);
+  const checked = checkedOptions(helper, given, ["mayBeEmpty", "why"]);
+  if (!["undefined", "string", "function"].includes(typeof checked.why))
+    throw new TypeError(`the option why of ${helper} needs a string or a function`);
   return checked;
 };
 
@@ -57,13 +54,13 @@ const options_of = (helper, options) => {
  *   report: (selected: unknown) => void, sentence: (...values: unknown[]) => string | undefined }}
  */
 const reporter = (helper, name, options) => {
-  const {mayBeEmpty, why} = options_of(helper, options);
+  const { mayBeEmpty, why } = options_of(helper, options);
   noteSelector(name);
   return {
     report: (selected) => noteSelector(name, mayBeEmpty || has_data(selected)),
     sentence(...values) {
-      const text = typeof why === 'function' ? why(...values) : why;
-      return typeof text === 'string' && text !== '' ? text : undefined;
+      const text = typeof why === "function" ? why(...values) : why;
+      return typeof text === "string" && text !== "" ? text : undefined;
     },
   };
 };
@@ -72,35 +69,35 @@ const reporter = (helper, name, options) => {
 /** @type {(world: World, name: string, id: string, is_twice: boolean) => Witness | undefined} */
 const effect_witness = (world, name, id, is_twice) => {
   const [, part, list, action] = /^(\w+)\.(\w+)(?:\(["']([^"']+)["']\))?$/.exec(name) ?? [];
-  if (!Object.keys(world.parts).includes(part) || !('effects' in world.parts[part])) return;
-  if (list === 'charged') {
-    return is_twice ? witness`The payment for ${id} was charged twice.` :
-                      witness`The payment for ${id} was never charged.`;
+  if (!Object.keys(world.parts).includes(part) || !("effects" in world.parts[part])) return;
+  if (list === "charged") {
+    return is_twice ? witness`The payment for ${id} was charged twice.`
+      : witness`The payment for ${id} was never charged.`;
   }
-  if (list === 'refunded') {
-    return is_twice ? witness`The payment for ${id} was refunded twice.` :
-                      witness`The payment for ${id} was never refunded.`;
+  if (list === "refunded") {
+    return is_twice ? witness`The payment for ${id} was refunded twice.`
+      : witness`The payment for ${id} was never refunded.`;
   }
-  if (list === 'sent') {
-    return is_twice ? witness`The email for ${id} was sent twice.` :
-                      witness`The email for ${id} was never sent.`;
+  if (list === "sent") {
+    return is_twice ? witness`The email for ${id} was sent twice.`
+      : witness`The email for ${id} was never sent.`;
   }
-  if (list !== 'done' || !action) return;
-  return is_twice ? witness`The action ${`"${action}"`} was performed twice for ${id}.` :
-                    witness`The action ${`"${action}"`} was never performed for ${id}.`;
+  if (list !== "done" || !action) return;
+  return is_twice ? witness`The action ${`"${action}"`} was performed twice for ${id}.`
+    : witness`The action ${`"${action}"`} was never performed for ${id}.`;
 };
 
 /** @type {(world: World, name: string, value: unknown) => Witness} */
 const repeated = (world, name, value) => effect_witness(world, name, shown(value), true) ??
-    witness`The value ${shown(value)} appears twice in ${name}.`;
+  witness`The value ${shown(value)} appears twice in ${name}.`;
 
 /** @type {(list: unknown[], value: unknown) => number} */
 const count_of = (list, value) => list.filter((other) => equal(other, value)).length;
 
 /** @type {typeof import("netsplit/parts").atMostOnce} */
 export const atMostOnce = (select, options) => {
-  const name = subject(select, 'the list');
-  const {report, sentence} = reporter('atMostOnce', name, options);
+  const name = subject(select, "the list");
+  const { report, sentence } = reporter("atMostOnce", name, options);
   return (world) => {
     const list = list_of(select, world);
     report(list);
@@ -118,9 +115,9 @@ export const exactlyOnce = (selectors, options) => {
     throw new TypeError(
       "exactlyOnce needs two selectors: exactlyOnce({ actual: …, required: … })");
   const { actual, required } = checkedOptions("exactlyOnce", selectors, ["actual", "required"]);
-  const name = subject(actual, 'the list');
+  const name = subject(actual, "the list");
   const source = subject(required, "the required list");
-  const {report, sentence} = reporter('exactlyOnce', source, options);
+  const { report, sentence } = reporter("exactlyOnce", source, options);
   return (world) => {
     const list = list_of(actual, world);
     const wanted = list_of(required, world);
@@ -130,7 +127,7 @@ export const exactlyOnce = (selectors, options) => {
       if (count > 1) return sentence(value, count) ?? repeated(world, name, value);
       if (count === 1) continue;
       return sentence(value, count) ?? effect_witness(world, name, shown(value), false) ??
-          witness`The value ${shown(value)} is in ${source}, but never appears in ${name}.`;
+        witness`The value ${shown(value)} is in ${source}, but never appears in ${name}.`;
     }
   };
 };
@@ -138,7 +135,7 @@ export const exactlyOnce = (selectors, options) => {
 /** @type {typeof import("netsplit/parts").agree} */
 export const agree = (one, other, options) => {
   const names = [subject(one, "One value"), subject(other, "the other")];
-  const {report, sentence} = reporter('agree', names[0], options);
+  const { report, sentence } = reporter("agree", names[0], options);
   // A comparison with a constant, such as () => [], asks for exactly that value.
   const has_constant = one.length === 0 || other.length === 0;
   return (world) => {
@@ -152,7 +149,7 @@ export const agree = (one, other, options) => {
 /** @type {typeof import("netsplit/parts").neverNegative} */
 export const neverNegative = (select, options) => {
   const name = subject(select, "The value");
-  const {report, sentence} = reporter('neverNegative', name, options);
+  const { report, sentence } = reporter("neverNegative", name, options);
   return (world) => {
     const value = select(world.parts);
     const numbers = [value].flat();

@@ -192,15 +192,15 @@ export class Queue extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Send: ({name, body, ...options}) => [name, body, options],
-    Delete: ({receipt}) => [receipt],
-    Extend: ({receipt, duration}) => [receipt, duration],
+    Send: ({ name, body, ...options }) => [name, body, options],
+    Delete: ({ receipt }) => [receipt],
+    Extend: ({ receipt, duration }) => [receipt, duration],
   };
 
   /** @type {typeof Part.publicState} */
   static publicState(queue) {
-    const {items, ...others} = super.publicState(queue);
-    return {...others, messages: queue.messages, dead: queue.dead};
+    const { messages, dead } = queue;
+    return { ...super.publicState(queue), items: undefined, messages, dead };
   }
 
   /** @type {(queue: Seen<Queue>) => ProtocolView[]} */

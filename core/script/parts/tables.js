@@ -12,7 +12,7 @@ const are_mixed = (a, b) => (typeof a === "string" && typeof b === "number") ||
 
 /** @param {Record<string, any>} where */
 const id_or_conditions = (where) =>
-    equal(Object.keys(where), ['id']) && !is_object(where.id) ? where.id : where;
+  equal(Object.keys(where), ["id"]) && !is_object(where.id) ? where.id : where;
 
 export class TableStore extends Part {
   static shape = "storage";
@@ -81,17 +81,17 @@ export class TableStore extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Get: ({table, id, ...options}) => [table, id, options],
-    Select: ({table, where, ...options}) => [table, where, options],
-    Insert: ({table, row, ...options}) => [table, row, options],
-    Update: ({table, where, set}) => [table, id_or_conditions(where), set],
-    Delete: ({table, where}) => [table, id_or_conditions(where)],
+    Get: ({ table, id, ...options }) => [table, id, options],
+    Select: ({ table, where, ...options }) => [table, where, options],
+    Insert: ({ table, row, ...options }) => [table, row, options],
+    Update: ({ table, where, set }) => [table, id_or_conditions(where), set],
+    Delete: ({ table, where }) => [table, id_or_conditions(where)],
   };
 
   /** @type {typeof Part.publicState} */
   static publicState(store) {
-    const {tables, ...others} = super.publicState(store);
-    return {...others, ...Object.fromEntries(tables)};
+    const { tables, ...others } = super.publicState(store);
+    return { ...others, ...Object.fromEntries(tables) };
   }
 
   /** @type {(store: Seen<TableStore>) => ProtocolView[]} */

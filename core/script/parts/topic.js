@@ -178,21 +178,19 @@ export class Topic extends Part {
 
   /** @type {typeof Part.signatures} */
   static signatures = {
-    Append: ({name, values, ...options}) => [name, values.length === 1? values[0]: values, options],
-    Commit: ({partition, offset}) => [{partition, offset: offset - 1}],
+    Append: ({ name, values, ...options }) =>
+      [name, values.length === 1 ? values[0] : values, options],
+    Commit: ({ partition, offset }) => [{ partition, offset: offset - 1 }],
   };
 
   /** @type {typeof Part.publicState} */
   static publicState(topic) {
-    const {partitions, cursors, ...others} = super.publicState(topic);
-    const progress =
-        cursors.filter((/** @type {Cursor} */ cursor) => cursor.committed > 0)
-            .map((/** @type {Cursor} */ {
-                   group,
-                   partition,
-                   committed
-                 }) => [`offset of group ${group}, partition ${partition}`, committed]);
-    return {...others, records: topic.records, ...Object.fromEntries(progress)};
+    const { cursors, ...others } = super.publicState(topic);
+    const progress = cursors.filter((/** @type {Cursor} */ cursor) => cursor.committed > 0)
+      .map((/** @type {Cursor} */ { group, partition, committed }) =>
+        [`offset of group ${group}, partition ${partition}`, committed]);
+    const { records } = topic;
+    return { ...others, partitions: undefined, records, ...Object.fromEntries(progress) };
   }
 
   // A record is marked when every group has committed it.
