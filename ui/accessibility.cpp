@@ -325,6 +325,12 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
   const bool has_editor = scene.stage.has_code_editor;
   out.key("code").open('{').key("shown").flag(has_editor);
   out.key("run").number(static_cast<std::int64_t>(scene.generation));
+  out.key("beside_result").flag(scene.stage.is_code_beside_result).key("marks").open('[');
+  for (const CodeMark& mark : scene.stage.code_marks) {
+    out.open('{').key("line").number(mark.line).key("kind").text(enumerator_name_of(mark.kind));
+    out.key("text").text(mark.text).close('}');
+  }
+  out.close(']');
   out.key("ran").text(handler_at(session, trace, chosen)).key("waiting").open('[');
   for (std::int32_t id = 0; has_editor && id < std::min(session.node_count(), 100); ++id) {
     for (const std::int64_t line : session.suspended(NodeId{id}).lines) out.number(line);

@@ -31,6 +31,7 @@ struct ScreenMemory {
   CatalogueMemory catalogue;
   LessonBookmark lesson;
   LabState lab;
+  DesignState design;
 };
 
 namespace {
@@ -54,7 +55,9 @@ struct ScreenMaker {
   Made operator()(const to::Challenge& where) const {
     return std::make_unique<ChallengeScreen>(where);
   }
-  Made operator()(to::Design) const { return std::make_unique<DesignScreen>(memory.lab); }
+  Made operator()(to::Design) const {
+    return std::make_unique<DesignScreen>(memory.lab, memory.design);
+  }
   Made operator()(to::Lab) const { return std::make_unique<LabScreen>(memory.lab); }
   Made operator()(const to::History& file) const { return std::make_unique<HistoryScreen>(file); }
 };

@@ -69,7 +69,7 @@ std::set<std::size_t> evidence_chains(const std::vector<RunStep>& steps) {
 }
 
 std::uint64_t weight_of(const RunStep& step, const Event& event, bool is_productive) {
-  using enum RunStep::Kind;
+  using enum ExplainedStep::Kind;
   if (step.is_injected() || step.is_delayed || event.loss == LossReason::dropped)
     return fault_weight;
   if (!step.operations.empty() || step.kind == request || step.kind == operation)

@@ -35,6 +35,8 @@ Result<JobResult> carry_out(const JobRequest& request, const SearchControl& cont
       return jobs::verify(request, control, teller);
     case JobKind::challenge:
       return jobs::grade_attempt(request, control, teller);
+    case JobKind::replay:
+      return jobs::replay(request, control);
     case JobKind::judge:
       return jobs::judge(request, control, teller);
   }

@@ -13,13 +13,30 @@
 #include "core/base/fields.h"
 #include "core/base/result.h"
 #include "core/report/check_report.h"
+#include "core/report/verify_gaps_report.h"
 #include "core/scenario/scenario.h"
 #include "core/search/sweep_plan.h"
 #include "core/search/verify.h"
 
 namespace netsplit {
 
-enum class JobKind : std::uint8_t { explore, sweep, shrink, judge, fuzz, verify, challenge };
+enum class JobKind : std::uint8_t {
+  explore,
+  sweep,
+  shrink,
+  judge,
+  fuzz,
+  verify,
+  challenge,
+  replay
+};
+
+// A counterexample, with the scenario in which a search found it.
+struct JobCounterexample {
+  Scenario design;
+  Scenario run;
+  FIELDS(design, run)
+};
 
 struct JobRequest {
   JobKind kind{};
@@ -29,9 +46,10 @@ struct JobRequest {
   CheckRequest check;
   VerifyRequest verify;
   SweepRequest sweep;
-  // shrink
-  std::string property;  // empty: the first that is violated
-  FIELDS(kind, scenario, time_ms_max, bytes_max, check, verify, sweep, property)
+  // shrink and replay
+  std::string property;                      // empty: the first that is violated
+  std::optional<JobCounterexample> finding;  // to replay on `scenario`
+  FIELDS(kind, scenario, time_ms_max, bytes_max, check, verify, sweep, property, finding)
 };
 
 // How far it is. What a kind of job does not count stays 0.
@@ -70,6 +88,17 @@ struct JobFinding {
          at_us, scenario, link, is_sampled)
 };
 
+// A call in a design's code, and the outcomes that it had in the simulated runs.
+struct JobCall {
+  std::string file;  // empty for the main file
+  std::int32_t line = 0;
+  std::string code;
+  bool has_run = false;
+  std::vector<fuzz::CallOutcome> happened;
+  std::vector<fuzz::CallOutcome> missing;  // although the fault model allows them
+  FIELDS(file, line, code, has_run, happened, missing)
+};
+
 struct JobResult {
   JobKind kind{};
   PropertyStatus standing = PropertyStatus::open;
@@ -78,7 +107,10 @@ struct JobResult {
   std::vector<JobFinding> findings;
   bool offers_small_setup = false;
   std::int64_t elapsed_ms = 0;
-  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms)
+  // These two are of a verification. The gaps are also among the lines of `coverage`.
+  std::vector<JobCall> calls;
+  std::vector<Gap> gaps;
+  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, calls, gaps)
 };
 
 // What a job last said: how far it is and what it has found by then, or what came out, or why

@@ -62,6 +62,7 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
 Result<JobResult> shrink(const JobRequest& request, const SearchControl& control, Teller& teller);
 Result<JobResult> grade_attempt(const JobRequest& request, const SearchControl& control,
                                 Teller& teller);
+Result<JobResult> replay(const JobRequest& request, const SearchControl& control);
 Result<JobResult> judge(const JobRequest& request, const SearchControl& control, Teller& teller);
 
 }  // namespace netsplit::jobs

@@ -80,7 +80,7 @@ Result<JobNews> parse_news(std::string_view text) { return parse_fields<JobNews>
 
 std::string job_command(JobRequest request) {
   constexpr std::array verbs{"check", "sweep", "shrink", "judge", "fuzz", "verify"};
-  if (request.kind == JobKind::challenge) return {};
+  if (request.kind == JobKind::challenge || request.kind == JobKind::replay) return {};
   const bool settable = request.kind != JobKind::judge;
   const bool seeded = request.kind == JobKind::shrink || request.kind == JobKind::judge;
   const std::string what = words_of_scenario(request.scenario, settable, seeded);

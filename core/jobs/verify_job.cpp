@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/jobs/job_kinds.h"
+#include "core/report/verify_gaps_report.h"
 #include "core/report/verify_report.h"
 #include "core/run/property_text.h"
 
@@ -29,6 +30,20 @@ JobFinding finding_of_verified(const VerifiedProperty& property) {
     show(finding, counterexample->found.scenario, counterexample->found.link);
   }
   return finding;
+}
+
+std::vector<JobCall> calls_of_verified(const VerifyReport& report) {
+  std::vector<JobCall> calls;
+  for (const TriedCall& tried : report.calls) {
+    if (is_implicit_rollback(tried)) continue;
+    JobCall call{tried.file, tried.line, tried.code, !tried.request.empty(), {}, {}};
+    // A transaction sends several requests from one place.
+    if (call.has_run && tried.code.ends_with(".transaction")) call.code += ": " + tried.request;
+    for (const auto& [outcome, has_happened] : tried.outcomes)
+      (has_happened ? call.happened : call.missing).push_back(outcome);
+    calls.push_back(std::move(call));
+  }
+  return calls;
 }
 
 // While the search runs, only the violations are known.
@@ -64,6 +79,8 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
   if (!report) return report.failure();
   JobResult result = result_of_verified(report.value(), true);
   result.coverage = verify_coverage(request.scenario, report.value(), control.elapsed_ms());
+  result.gaps = gaps_of(report.value());
+  if (result.standing != PropertyStatus::violated) result.calls = calls_of_verified(report.value());
   return result;
 }
 

@@ -19,8 +19,7 @@ Phrase calls_phrase(const VerifyReport& report, Test test) {
   constexpr std::size_t named_max = 4;
   std::vector<Phrase> names;
   for (const TriedCall& call : report.calls) {
-    // Nothing awaits the rollback of a failed transaction.
-    if (call.request == "Rollback" && call.code.ends_with(".transaction")) continue;
+    if (is_implicit_rollback(call)) continue;
     Phrase name = call.file.empty() ? phrase("{} (line {})", {call.code, call.line})
                                     : call.code + " (" + call.file + ":" + Phrase(call.line) + ")";
     if (test(call) && (names.empty() || names.back() != name)) names.push_back(std::move(name));
@@ -75,8 +74,12 @@ Json call_json(const TriedCall& call) {
 
 }  // namespace
 
-std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
-  std::vector<CoverageLine> lines;
+bool is_implicit_rollback(const TriedCall& call) {
+  return call.request == "Rollback" && call.code.ends_with(".transaction");
+}
+
+std::vector<Gap> gaps_of(const VerifyReport& report) {
+  std::vector<Gap> lines;
   const auto any_property = [&](auto test) {
     return std::any_of(report.properties.begin(), report.properties.end(), test);
   };
@@ -85,7 +88,7 @@ std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
       report.random.runs == 0)
     return lines;
   const auto add = [&](Phrase label, Phrase text) {
-    if (!text.empty()) lines.push_back({std::move(label), std::move(text)});
+    if (!text.empty()) lines.push_back({std::move(label), std::move(text), {}});
   };
   std::vector<Phrase> idle;
   if (!report.handlers_not_run.empty()) idle.push_back(handlers_phrase(report.handlers_not_run));
@@ -110,7 +113,7 @@ std::vector<CoverageLine> gap_lines(const VerifyReport& report) {
   if (any_property([](const VerifiedProperty& one) { return one.is_open(); }))
     add(phrase("Not tried"), missing_faults_phrase(report));
   for (const Untried& one : report.untried)
-    add(phrase("Not tried"), one.setting.empty() ? one.what : one.what + ": " + one.setting);
+    lines.push_back({phrase("Not tried"), one.what, one.setting});
   return lines;
 }
 

@@ -221,7 +221,7 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
   const bool any_passes =
       has_status(report, VerifiedStatus::holds) || has_status(report, VerifiedStatus::no_violation);
   const fuzz::Report& random = report.random;
-  for (CoverageLine& line : gap_lines(report)) lines.push_back(std::move(line));
+  for (const Gap& gap : gaps_of(report)) lines.push_back(gap.line());
   if (any_passes && report.stop != VerifyReport::Stop::decided) {
     if (report.reached_memory_limit)
       lines.push_back({phrase("Limitation"), phrase("a model checker reached the memory limit")});

@@ -267,6 +267,7 @@ TEST_CASE("checks: no check reports on the previous code while the editor's text
   App& app = *checks.window.app;
   const std::string source(script::starter_text());
   REQUIRE(app.change_code(source, CodeChange::begun));
+  app.command("design:run");
   checks.window.frames(2);
   app.command("check_set", "seconds=1");
   app.command("verify");

@@ -337,6 +337,7 @@ TEST_CASE("switches: Traffic and Chaos break a user's script that counts a retry
     };)",
                           "likes.js")
               .ok());
+  window.app->command("design:run");
   window.frames(3);
   REQUIRE(window.press("traffic"));
   play_for(window, 30);
@@ -353,6 +354,7 @@ TEST_CASE("switches: the starter protocol under Traffic is violated only by a lo
   const std::size_t fault = source.find("{ at: \"500ms\", drop");
   source.erase(fault, source.find('\n', fault) - fault);
   REQUIRE(window.app->change_code(source, CodeChange::begun).ok());
+  window.app->command("design:run");
   window.frames(3);
   const json place = Harness::named(window.seen()["controls"], "traffic");
   REQUIRE(window.press("traffic"));

@@ -92,6 +92,10 @@ std::string work_in(BrowserTab& tab) {
   const Workspace& workspace = tab.workspace();
   if (is_page(workspace.screen->kind())) return tab.address();
   Scenario work = workspace.screen->link(workspace).scenario;
+  // A replay that passes is derived from a finding, and the address holds only the design.
+  const nlohmann::json design = tab.window().seen().value("design", nlohmann::json::object());
+  if (design.value("shows", "run") != "run" && design["replay"] == "now_passes")
+    work = request_for(workspace, JobKind::verify).scenario;
   if (workspace.is_live()) work.setup.until_us = seconds(1);  // it grows while the run plays
   const bool has_pages = workspace.screen->kind() == ScreenKind::lesson;
   return write_scenario(work) + (has_pages ? std::to_string(workspace.lesson.page) : "") +

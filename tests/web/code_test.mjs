@@ -15,6 +15,7 @@ const says = (at, selector, hasText) => at.page.locator(`#editor ${selector}`, {
 async function begin(at, what) {
   await at.command('code', what);
   await at.page.locator('.cm-content').waitFor();
+  await at.command('design', 'run');
   return text(at);
 }
 
@@ -91,6 +92,7 @@ lab.test('what cannot be read or run is told with its line, the page lives on, a
   await at.page.reload();
   await says(at, '#status', /last working version/);
   assert.equal(await text(at), unfinished);
+  await at.command('design', 'run');
   await at.node('bank');
 }, options);
 

@@ -43,15 +43,30 @@ async function downloaded(at, act) {
   return [download.suggestedFilename(), readFileSync(await download.path(), 'utf8')];
 }
 
-lab.test('the checkout design charges twice, and the step of a charge marks its await', async (at) => {
-  await at.command('code', 'checkout');
-  await at.page.locator('.cm-content', { hasText: 'await payments.charge' }).focus();
-  await at.page.keyboard.press('Control+i');
-  await verify_ends_with(at, /charged.once is violated/i);
-  await at.press('check.open.0');
-  await at.shows((state) => state.sequence?.property === 'charged_once', 'the sequence diagram opens');
-  await at.page.locator('#editor .ran', { hasText: 'await payments.charge' }).waitFor();
-}, options);
+const replay_is = (at, outcome) => at.shows(({ design }) => design.replay === outcome, `the replay: ${outcome}`);
+
+for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['phone', { width: 390, height: 844 }]]) {
+  lab.test(`on a ${device}, the double charge is found, survives a wrong fix, and passes with the right one`, async (at) => {
+    await begin(at, 'checkout', 'Checkout');
+    await at.command('check_set', 'seconds=3');
+    await at.press('check');
+    await at.shows((state) => state.sequence?.property === 'charged_once', 'the finding opens');
+    if (device === 'phone') await at.press('tab.code');
+    await at.page.locator('#editor .line-fault', { hasText: 'await payments.charge' }).click();
+    await at.page.keyboard.press('End');
+    await at.page.keyboard.press('End');  // the first one ends a wrapped line's row
+    for (const key of ['ArrowLeft', 'ArrowLeft']) await at.page.keyboard.press(key);
+    await at.page.keyboard.insertText(', { idempotencyKey: ctx.uniqueId() }');
+    await replay_is(at, 'still_fails');
+    for (let i = 0; i < 'ctx.uniqueId() }'.length; ++i) await at.page.keyboard.press('Backspace');
+    await at.page.keyboard.insertText('order }');
+    assert.notEqual((await replay_is(at, 'now_passes')).design.verdict, 'current');
+    await at.press('check');
+    await at.shows(({ design }) => design.shows === 'verdict' && design.verdict === 'current', 'the verdict appears');
+    await verify_ends_with(at, /no violation found/);
+    await at.control('design:comparison');
+  }, { ...options, viewport });
+}
 
 lab.test('a design links to its reference, and completes the methods of its parts', async (at) => {
   await at.command('code', 'checkout');
@@ -80,10 +95,12 @@ export const greeting = "from another file";`);
 
 lab.test('after an edit, Verify in the top bar verifies again and does not close the panel', async (at) => {
   await begin(at, 'checkout', 'Checkout');
+  await at.press('design:run');
   await at.press('check');
   await verify_ends_with(at, /charged.once is violated/i);
   await at.press('check.open.0');
   await append(at, '// a comment');
+  await at.shows((state) => state.design.replay === 'still_fails' && state.checker.found, 'the lab replays the finding');
   await at.shows((state) => !verify_task(state).headline || verify_task(state).stale, 'the verdict is out of date');
   await at.press('check');
   const state = await verify_ends_with(at, /charged.once is violated/i);
@@ -93,6 +110,7 @@ lab.test('after an edit, Verify in the top bar verifies again and does not close
 
 lab.test('while the code has an error, Verify says so and does not report on the previous code', async (at) => {
   const source = await begin(at, 'checkout', 'Checkout');
+  await at.press('design:run');
   await append(at, 'oops ( (');
   await at.page.locator('#editor #status', { hasText: 'last working version' }).waitFor();
   await at.press('check');
@@ -103,6 +121,7 @@ lab.test('while the code has an error, Verify says so and does not report on the
   await has_address(at, '#/design/');
   await at.page.reload();
   await editor_shows(at, `${source}oops ( (`);
+  await at.command('design', 'run');
   await at.command('check_show', 'verify');
   await at.control('check.code');
   await at.replace_code(source);
@@ -113,9 +132,9 @@ lab.test('while the code has an error, Verify says so and does not report on the
 lab.test('on a phone, Verify leads back to code that has an error', async (at) => {
   await begin(at, 'checkout', 'Checkout');
   const source = await append(at, 'oops ( (');
-  await at.command('verify');
+  await at.press('tab.result');
   await at.page.locator('.cm-content').waitFor({ state: 'hidden' });
-  await at.press('check.code');
+  await at.press('check');
   await editor_shows(at, source);
 }, { ...options, viewport: { width: 390, height: 844 } });
 

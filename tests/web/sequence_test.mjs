@@ -27,7 +27,6 @@ async function open_counterexample(at) {
   await at.page.keyboard.press('Control+i');
   await at.shows(({ checker }) => checker.tasks.some((task) => task.kind === 'verify' && task.headline === 'once is violated' && !task.running),
     'Verify finds the duplicate');
-  await at.press('check.open.0');
   return at.shows((state) => state.sequence?.property === 'once', 'the sequence diagram opens');
 }
 

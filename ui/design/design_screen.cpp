@@ -1,20 +1,216 @@
+// The design screen's modes, commands and addresses. design_layout.cpp draws it.
 #include "ui/design/design_screen.h"
 
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/base/inspect.h"
+#include "core/base/names.h"
+#include "ui/design/design_notice.h"
 #include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
+#include "ui/workspace/explained_run.h"
 
 namespace netsplit::ui {
+namespace {
+
+// Any other command acts on the network or the lab's panels, which it then brings into view.
+bool works_beside_result(std::string_view name) {
+  constexpr std::array<std::string_view, 14> names{
+      "check_cancel", "check_command", "check_save",     "check_set",     "check_share",
+      "code",         "copy_picture",  "copy_for_issue", "copy_scenario", "handler",
+      "let_go",       "save",          "save_picture",   "share"};
+  if (name == "undo" || name == "redo") return false;  // they can bring back faults made by hand
+  return std::count(names.begin(), names.end(), name) > 0 || name.starts_with("sequence_") ||
+         find_command(name) == nullptr || works_on(ScreenKind::home, name);
+}
+
+}  // namespace
 
 void DesignScreen::enter(Workspace& workspace) {
-  workspace.stage.has_code_editor = true;
+  if (state_.document != workspace.document) state_ = {};
+  state_.document = workspace.document;
+  workspace.stage.has_code_editor = static_cast<bool>(workspace.host.edit_code);
+  workspace.stage.stops_at_violation = true;
   show_editor(workspace, true);
   workspace.hints.shown = false;
   LabScreen::enter(workspace);
+  if (state_.shows_run || workspace.is_live() ||
+      (departs_from_code(workspace) && !is_counterexample(workspace.scenario)))
+    loop_.show_run(workspace);
+  else
+    loop_.show_result();
+}
+
+void DesignScreen::leave(Workspace& workspace) {
+  workspace.sequence.is_frozen = false;
+  if (!state_.shows_run && !shows_failing_run()) {
+    workspace.leave_found();
+    workspace.sequence = {};
+    workspace.seek_time(0);
+  }
+  LabScreen::leave(workspace);
+}
+
+void DesignScreen::advance(Workspace& workspace, double dt_s) {
+  LabScreen::advance(workspace, dt_s);
+  if (loop_.advance(workspace) && state_.shows_run) {
+    const DesignNotice notice = replay_notice(workspace, loop_).value();
+    workspace.say_toast(notice.title + ". " + notice.text,
+                        state_.replayed->fails() ? Tone::bad : Tone::plain);
+  }
+  follow_sequence(workspace);
+  StageOptions& stage = workspace.stage;
+  stage.is_code_beside_result = !state_.shows_run;
+  if (state_.shows_run)
+    stage.code_marks.clear();
+  else if (!workspace.sequence.is_frozen || state_.page == ResultPage::verdict)
+    stage.code_marks = code_marks(workspace, loop_);
+}
+
+Status DesignScreen::change_code(Workspace& workspace, const std::string& source,
+                                 CodeChange change) {
+  if (change != CodeChange::typed) return LabScreen::change_code(workspace, source, change);
+  loop_.before_edit(workspace);
+  const std::string before = *code_of(workspace);
+  Status changed = LabScreen::change_code(workspace, source, change);
+  if (!changed) return changed;
+  move_marks(workspace.stage.code_marks, before, source);
+  loop_.after_edit(workspace);
+  return changed;
+}
+
+void DesignScreen::show_editor(Workspace& workspace, bool is_shown) {
+  shows_code_tab_ = shows_code_tab_ || is_shown;
+  LabScreen::show_editor(workspace, is_shown);
+}
+
+bool DesignScreen::shows_panel(const Workspace& workspace, Panel panel) const {
+  return state_.shows_run ? LabScreen::shows_panel(workspace, panel) : panel == Panel::checks;
+}
+
+bool DesignScreen::is_moving(const Workspace& workspace) const {
+  return loop_.waits_to_replay() || (state_.shows_run && LabScreen::is_moving(workspace));
+}
+
+bool DesignScreen::shows_failing_run() const {
+  const ReplayedFinding* replayed = loop_.current_replay();
+  return state_.page == ResultPage::steps && replayed != nullptr && replayed->fails();
+}
+
+void DesignScreen::show_run(Workspace& workspace, bool keeps_sequence) {
+  if (state_.shows_run) return;
+  const bool stays = keeps_sequence && workspace.found_from() >= 0;
+  loop_.show_run(workspace);
+  if (stays) return;
+  workspace.leave_found();
+  workspace.sequence = {};
+  workspace.selected_event = no_event;
+  workspace.seek_time(0);
+}
+
+Status DesignScreen::show(Workspace& workspace, std::string_view what) {
+  if (what == "run") {
+    show_run(workspace, false);
+    return Done{};
+  }
+  const ReplayedFinding* replayed = loop_.current_replay();
+  const bool passes =
+      replayed != nullptr && replayed->outcome == ReplayedFinding::Outcome::now_passes;
+  if (what == "steps") {
+    loop_.show_page(ResultPage::steps);
+  } else if (what == "verdict" && state_.verdict) {
+    loop_.show_page(ResultPage::verdict);
+  } else if (what == "comparison" && passes) {
+    loop_.show_page(ResultPage::comparison);
+  } else if (what != "result" && what != "code") {
+    return Error{phrase("There is no such result to show.")};
+  }
+  shows_code_tab_ = what == "code";
+  if (state_.shows_run) loop_.show_result();
+  return Done{};
+}
+
+std::optional<Status> DesignScreen::result_command(Workspace& workspace, std::string_view name,
+                                                   std::string_view argument) {
+  const bool names_verify = argument.empty() || argument == "verify";
+  if (name == "verify" || (name == "check" && names_verify)) {
+    shows_code_tab_ = !workspace.code_error.empty();
+    loop_.verify(workspace);
+    return Done{};
+  }
+  if (name == "check_show" && names_verify) return Done{};
+  if (name == "check_open") {
+    const Result<std::int64_t> index = parse_integer(argument, 0, INT32_MAX);
+    if (!index) return index.failure();
+    return loop_.open_counterexample(static_cast<std::size_t>(index.value()));
+  }
+  if (name == "event") show_run(workspace, true);
+  if (name == "step" || name == "step_back") {
+    if (!state_.finding) return show_run(workspace, false), std::nullopt;
+    return actions::go_to_sequence_step(workspace, name == "step" ? "next" : "back");
+  }
+  // The buttons of the steps lead to the network at the selected step.
+  const bool is_about_steps = name == "sequence" || (name == "play" && state_.finding);
+  if (name == "sequence" && !state_.finding) {
+    loop_.show_run(workspace);
+  } else if (!works_beside_result(name)) {
+    show_run(workspace, is_about_steps);
+  }
+  return std::nullopt;
+}
+
+std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_view name,
+                                            std::string_view argument) {
+  if (name == "design") return show(workspace, argument);
+  if (!state_.shows_run) {
+    if (std::optional<Status> done = result_command(workspace, name, argument)) return done;
+  }
+  return LabScreen::command(workspace, name, argument);
+}
+
+// A replay that passes may lack requests, so a reload must not take it for the design's scenario.
+std::string DesignScreen::address(const Workspace& workspace) const {
+  if (state_.shows_run) return LabScreen::address(workspace);
+  ShareLink link;
+  link.scenario =
+      shows_failing_run() ? state_.replayed->run : request_for(workspace, JobKind::verify).scenario;
+  return address_of_run(kind(), link);
+}
+
+void DesignScreen::share(Workspace& workspace) {
+  if (state_.shows_run || shows_failing_run() || workspace.found_from() < 0)
+    LabScreen::share(workspace);
+  else
+    workspace.copy_address();
 }
 
 TopBar DesignScreen::location(const Workspace& workspace) const {
-  return {.section = t("My designs"),
-          .section_command = "start:designs",
-          .title = LabScreen::location(workspace).title};
+  TopBar bar{.section = t("My designs"),
+             .section_command = "start:designs",
+             .title = LabScreen::location(workspace).title};
+  if (const BranchId own = workspace.found_from();
+      workspace.timeline->find_branch(own) != nullptr) {
+    const Scenario& design = workspace.side_runs.at(workspace.scenario_branch(own)).scenario;
+    if (!design.title.empty()) bar.title = design.title;
+  }
+  return bar;
+}
+
+void DesignScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  LabScreen::write_mirror(out, workspace);
+  const ReplayedFinding* replayed = loop_.current_replay();
+  const bool is_current = loop_.current_verdict(workspace) != nullptr;
+  out.key("design").open('{');
+  out.key("shows").text(state_.shows_run ? "run" : enumerator_name_of(state_.page));
+  out.key("finding").text(state_.finding ? state_.finding->property : "");
+  out.key("replay").text(replayed != nullptr ? enumerator_name_of(replayed->outcome) : "");
+  out.key("verdict").text(!state_.verdict || !state_.verdict->is_final ? ""
+                          : is_current                                 ? "current"
+                                                                       : "outdated");
+  out.close('}');
 }
 
 }  // namespace netsplit::ui

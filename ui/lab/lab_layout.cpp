@@ -25,13 +25,11 @@ Places upright_phone(const Scene& scene, const LabState& lab, float width, float
   const float top = top_bar_height();
   const float row = px(row_css);
   const float tabs = px(tabs_css);
-  const bool long_sheet = lab.sheet == Sheet::check;
-  const bool code = shows_code(scene) && lab.sheet == Sheet::lesson;
+  // With a code editor, every tab has the same height, so that the tabs do not move.
+  const bool long_sheet = lab.sheet == Sheet::check || shows_code(scene);
   // A playground's sheet has room for a suggestion and three parameters.
   const float share = long_sheet ? 0.37f : scene.scenario.playground ? 0.315f : 0.285f;
-  const float sheet =
-      std::round(code ? (height - top - row - tabs) * 0.6f
-                      : std::clamp(height * share, px(160), px(long_sheet ? 420 : 340)));
+  const float sheet = std::round(std::clamp(height * share, px(160), px(long_sheet ? 420 : 340)));
   at.top = {0, 0, width, top};
   at.canvas = {0, top, width, std::max(px(120), height - top - row - tabs - sheet)};
   at.play = {0, at.canvas.bottom(), width, row};

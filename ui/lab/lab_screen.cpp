@@ -280,6 +280,10 @@ TopBar LabScreen::location(const Workspace& workspace) const {
           .detail = std::string(t("Lab"))};
 }
 
+float LabScreen::own_controls(Workspace& workspace, const Rect& room) {
+  return run_controls(workspace, state_, panels_.seed_field, room);
+}
+
 void LabScreen::draw(Workspace& workspace, const Rect& window) {
   note_withheld(workspace);
   panels_.compare.follow(workspace);
@@ -291,9 +295,7 @@ void LabScreen::draw(Workspace& workspace, const Rect& window) {
     TopBar bar = location(workspace);
     const std::string title(bar.title);  // the seed's field may replace the run
     bar.title = title;
-    bar.own_controls = [&](const Rect& room) {
-      return run_controls(workspace, state_, panels_.seed_field, room);
-    };
+    bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
     command = top_bar(workspace, workspace.places.top, bar);
     if (workspace.places.form == Form::narrow)
       narrow_frame(workspace, state_, panels_);

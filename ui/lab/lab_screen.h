@@ -31,6 +31,8 @@ class LabScreen : public Screen {
 
  protected:
   virtual TopBar location(const Workspace& workspace) const;
+  // As TopBar::own_controls.
+  virtual float own_controls(Workspace& workspace, const Rect& room);
 
  private:
   void reset_editor_for_new_run(const Workspace& workspace);

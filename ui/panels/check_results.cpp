@@ -12,34 +12,8 @@
 namespace netsplit::ui {
 namespace {
 
-// A headline may begin with a property's name, such as "no_stale_write".
-std::string headline_text(const Phrase& headline) {
-  std::string text = capitalized(translated(headline));
-  std::replace(text.begin(), text.end(), '_', ' ');
-  return text;
-}
-
-struct StatusSign {
-  Icon icon;
-  ImU32 ink;
-};
-
-// A pass that is out of date is not green.
-StatusSign sign_of(PropertyStatus standing, bool expected, bool is_sampled, bool is_outdated) {
-  const Palette& p = palette();
-  switch (standing) {
-    case PropertyStatus::violated:
-      return {Icon::cross, expected ? p.orange : p.vermilion};
-    case PropertyStatus::holds:
-      return {is_sampled ? Icon::tilde : Icon::check, is_outdated ? p.muted : p.green};
-    case PropertyStatus::open:
-      break;
-  }
-  return {Icon::question, p.orange};
-}
-
 // A sign, and beside it as many lines as the text takes.
-void signed_text(Column& column, const StatusSign& sign, Type type, std::string_view text) {
+void signed_text(Column& column, const VerdictSign& sign, Type type, std::string_view text) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const float indent = px(19);
   draw_icon(list, sign.icon, {column.x() + px(6), column.y() + face(type).line / 2}, px(12),
@@ -238,8 +212,8 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   const JobFinding& finding = task.result->findings[index];
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
-  const StatusSign sign =
-      sign_of(finding.standing, finding.expected, finding.is_sampled, is_outdated);
+  const VerdictSign sign =
+      verdict_sign(finding.standing, finding.expected, finding.is_sampled, is_outdated);
   if (kind == JobKind::verify) {
     property_row(column, sign.icon, sign.ink, finding.name.english(), translated(finding.verdict));
   } else {
@@ -286,7 +260,8 @@ void verdict_rows(Column& column, const JobResult& result, bool is_outdated) {
     for (std::size_t i = first; i < rows.size(); ++i) {
       if (rows[i]->remark != rows[first]->remark) continue;
       is_drawn[i] = true;
-      const StatusSign sign = sign_of(rows[i]->standing, true, rows[i]->is_sampled, is_outdated);
+      const VerdictSign sign =
+          verdict_sign(rows[i]->standing, true, rows[i]->is_sampled, is_outdated);
       property_row(column, sign.icon, sign.ink, rows[i]->name.english(),
                    translated(rows[i]->verdict));
     }
@@ -308,6 +283,38 @@ std::string_view why_outdated(const Workspace& workspace, JobKind kind) {
 }
 
 }  // namespace
+
+// A headline may begin with a property's name, such as "no_stale_write".
+std::string headline_text(const Phrase& headline) {
+  std::string text = capitalized(translated(headline));
+  std::replace(text.begin(), text.end(), '_', ' ');
+  return text;
+}
+
+VerdictSign verdict_sign(PropertyStatus standing, bool expected, bool is_sampled,
+                         bool is_outdated) {
+  const Palette& p = palette();
+  switch (standing) {
+    case PropertyStatus::violated:
+      return {Icon::cross, expected ? p.orange : p.vermilion};
+    case PropertyStatus::holds:
+      return {is_sampled ? Icon::tilde : Icon::check, is_outdated ? p.muted : p.green};
+    case PropertyStatus::open:
+      break;
+  }
+  return {Icon::question, p.orange};
+}
+
+VerdictSign verdict_sign(const JobResult& result, bool is_outdated) {
+  const bool expected =
+      std::none_of(result.findings.begin(), result.findings.end(), [](const JobFinding& one) {
+        return one.standing == PropertyStatus::violated && !one.expected;
+      });
+  const bool is_sampled = result.kind == JobKind::sweep || result.kind == JobKind::fuzz ||
+                          std::any_of(result.findings.begin(), result.findings.end(),
+                                      [](const JobFinding& one) { return one.is_sampled; });
+  return verdict_sign(result.standing, expected, is_sampled, is_outdated);
+}
 
 void pending_property_rows(Workspace& workspace, Column& column) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
@@ -337,13 +344,6 @@ void checker_results(Workspace& workspace, Column& column) {
   }
   if (!task.result) return;
   const JobResult& result = *task.result;
-  const bool expected =
-      std::none_of(result.findings.begin(), result.findings.end(), [](const JobFinding& one) {
-        return one.standing == PropertyStatus::violated && !one.expected;
-      });
-  const bool is_sampled = kind == JobKind::sweep || kind == JobKind::fuzz ||
-                          std::any_of(result.findings.begin(), result.findings.end(),
-                                      [](const JobFinding& one) { return one.is_sampled; });
   column.skip(4);
   const std::string_view outdated = why_outdated(workspace, kind);
   const bool is_outdated = !outdated.empty();
@@ -351,7 +351,7 @@ void checker_results(Workspace& workspace, Column& column) {
     signed_text(column, {Icon::warning, p.orange}, Type::body, outdated);
     column.skip(8);
   }
-  signed_text(column, sign_of(result.standing, expected, is_sampled, is_outdated), Type::title,
+  signed_text(column, verdict_sign(result, is_outdated), Type::title,
               headline_text(result.headline));
   column.skip(10);
   if (task.of_found && !is_of_this_run(workspace, kind)) {

@@ -43,7 +43,8 @@ Words words_of(JobKind kind) {
                 "violation does not need."),
               t("Shrink this run")};
     case JobKind::judge:
-    case JobKind::challenge:  // has its own view
+    case JobKind::challenge:  // these two have their own screens
+    case JobKind::replay:
       break;
   }
   return {t("Judge"),

@@ -6,6 +6,16 @@
 
 namespace netsplit::ui {
 
+struct VerdictSign {
+  Icon icon;
+  ImU32 ink;
+};
+
+// A pass that is out of date is not green.
+VerdictSign verdict_sign(PropertyStatus standing, bool expected, bool is_sampled, bool is_outdated);
+VerdictSign verdict_sign(const JobResult& result, bool is_outdated);
+std::string headline_text(const Phrase& headline);
+
 void checker_panel(Workspace& workspace, Column& column);
 // The way to the panel that stands below the properties of one run.
 void checks_link(Workspace& workspace, Column& column);

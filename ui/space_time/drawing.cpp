@@ -36,6 +36,19 @@ Time quiet_from(const Timeline& timeline) {
   return ahead->ending() == Ending::quiet ? ahead->now_us() : never_us;
 }
 
+bool is_message(EventKind kind) { return kind == EventKind::send || kind == EventKind::deliver; }
+
+// A design's requests often take a second of a run that has room for minutes of faults.
+std::optional<Time> design_activity_us(const Scene& scene) {
+  const Session& head = scene.timeline->head();
+  if (head.protocol().design == nullptr || head.next_due_us() <= head.setup().until_us)
+    return std::nullopt;
+  const Trace& trace = scene.timeline->trace();
+  EventIndex end = trace.size();
+  while (end > trace.first() && !is_message(trace[end - 1].kind)) --end;
+  return std::max(seconds(1), end > trace.first() ? 2 * trace[end - 1].at_us : 0);
+}
+
 // How much of a run is in view at first: of an experiment, the part in which something happens; of
 // one's own run all, unless most of it is left open.
 double first_look(const Scene& scene) {
@@ -43,13 +56,12 @@ double first_look(const Scene& scene) {
   const bool own = scene.scenario.id.empty();
   Time known_us = own ? seconds(15) : std::min(quiet_from(*scene.timeline), setup.until_us);
   known_us = std::max({known_us, scene.timeline->head().now_us(), scene.timeline->cursor_us()});
+  if (own) known_us = design_activity_us(scene).value_or(known_us);
   for (const LessonStep& step : scene.scenario.lesson) known_us = std::max(known_us, step.at_us);
   for (const Input& input : setup.script) known_us = std::max(known_us, input.at_us);
   const bool mostly_idle = known_us > 0 && setup.until_us > (own ? 4 * known_us : known_us / 2 * 3);
   return static_cast<double>(mostly_idle ? known_us + known_us / (own ? 4 : 8) : setup.until_us);
 }
-
-bool is_message(EventKind kind) { return kind == EventKind::send || kind == EventKind::deliver; }
 
 }  // namespace
 

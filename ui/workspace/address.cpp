@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "core/base/inspect.h"
 #include "core/base/names.h"
 
 namespace netsplit::ui {

@@ -184,19 +184,25 @@ void cancel_check(Workspace& workspace, JobKind kind) {
   task.cancelled = true;
 }
 
+Status open_found_run(Workspace& workspace, Scenario run, const std::string& property) {
+  if (run.setup.manual) run.speed_ppm = manual_speed_ppm;
+  Status opened =
+      workspace.open_side_run(std::move(run), t("found: {}", {in_plain_words(property)}));
+  if (!opened) return opened;
+  workspace.timeline->run_ahead(opened_steps_max);
+  workspace.refresh();
+  return Done{};
+}
+
 void open_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   Result<Scenario> found = parse_scenario(finding->scenario, finding->name.english());
   if (!found) return workspace.say_toast(found.error_phrase(), Tone::bad);
-  if (found.value().setup.manual) found.value().speed_ppm = manual_speed_ppm;
-  const std::string name = t("found: {}", {in_plain_words(finding->name.english())});
   const std::string property = finding->name.english();
-  const Status opened = workspace.open_side_run(std::move(found).value(), name);
+  const Status opened = open_found_run(workspace, std::move(found).value(), property);
   if (!opened) return workspace.say_toast(opened.error_phrase(), Tone::bad);
-  workspace.timeline->run_ahead(opened_steps_max);
-  workspace.refresh();
   workspace.sequence.property = property;
   open_on_violation(workspace);
   if (!workspace.sequence.is_open)

@@ -25,7 +25,7 @@ inline constexpr std::array<std::string_view, job_kinds> job_names{"explore", "s
 
 struct CheckerTask {
   JobHandle job;
-  JobRequest request;    // what was asked last
+  JobRequest request;  // what was asked last
   BranchId asked_on = 0;
   JobProgress progress;
   std::vector<std::uint64_t> waiting;  // explore: the frontier, by depth
@@ -82,6 +82,9 @@ void start_check(Workspace& workspace, JobKind kind);
 // Model-checks the small setup of the open scenario's protocol.
 void start_small_check(Workspace& workspace);
 void cancel_check(Workspace& workspace, JobKind kind);
+
+// Opens the run as a branch beside the user's own. Errors: as Workspace::open_side_run.
+Status open_found_run(Workspace& workspace, Scenario run, const std::string& property);
 
 // Of the findings of the shown kind.
 void open_finding(Workspace& workspace, std::size_t index);

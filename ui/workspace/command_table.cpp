@@ -513,6 +513,10 @@ const Command explanation_commands[] = {
 };
 
 const Command check_commands[] = {
+    {.name = "design",
+     .act = [](Workspace&, std::string_view) -> Status {
+       return Error{phrase("No design is open.")};
+     }},
     {.name = "checks",
      .act = [](Workspace& w, std::string_view) -> Status { return toggle_checks(w), Done{}; }},
     {.name = "verify",

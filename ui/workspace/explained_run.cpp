@@ -16,6 +16,17 @@ namespace {
 
 constexpr std::uint64_t steps_ahead_at_once = 200;
 
+// Simulates for part of a frame. Returns whether the run has reached what is to be explained.
+bool simulate_ahead(Scene& scene) {
+  const auto deadline = std::chrono::steady_clock::now() + frame_budget;
+  while (!scene.is_live() && scene.timeline->run_ahead(steps_ahead_at_once)) {
+    if (std::chrono::steady_clock::now() > deadline) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
 // The property that the user asked about comes first. The others rank as in the scenario's
 // `expect`, and then by time.
 const PropertyState* explained_violation(const Scene& scene) {
@@ -35,17 +46,6 @@ const PropertyState* explained_violation(const Scene& scene) {
   }
   return best;
 }
-
-// Simulates for part of a frame. Returns whether the run has reached what is to be explained.
-bool simulate_ahead(Scene& scene) {
-  const auto deadline = std::chrono::steady_clock::now() + frame_budget;
-  while (!scene.is_live() && scene.timeline->run_ahead(steps_ahead_at_once)) {
-    if (std::chrono::steady_clock::now() > deadline) return false;
-  }
-  return true;
-}
-
-}  // namespace
 
 Explanation explanation_of(const Scene& scene) {
   const Timeline& timeline = *scene.timeline;
@@ -68,14 +68,18 @@ void open_sequence(Workspace& workspace) {
   workspace.playing = false;
 }
 
-void open_on_violation(Workspace& workspace) {
-  const Scenario& scenario = workspace.scenario;
+bool is_counterexample(const Scenario& scenario) {
   const bool expects_violation =
       std::any_of(scenario.expect.begin(), scenario.expect.end(),
                   [](const Expectation& one) { return one.standing == PropertyStatus::violated; });
-  const bool is_finding = scenario.id.empty() && !scenario.playground && expects_violation;
+  return scenario.id.empty() && !scenario.playground && scenario.lesson.empty() &&
+         expects_violation;
+}
+
+void open_on_violation(Workspace& workspace) {
+  const Scenario& scenario = workspace.scenario;
   if (!scenario.lesson.empty() || workspace.embedded || workspace.stage.is_simplified) return;
-  if (!is_finding && !workspace.is_recording()) return;
+  if (!is_counterexample(scenario) && !workspace.is_recording()) return;
   open_sequence(workspace);
   workspace.sequence.needs_violation = true;
 }
@@ -83,7 +87,7 @@ void open_on_violation(Workspace& workspace) {
 void follow_sequence(Workspace& workspace) {
   SequenceState& sequence = workspace.sequence;
   if (workspace.playing || workspace.stage.is_simplified) sequence.is_open = false;
-  if (!sequence.is_open || workspace.pending_seek) return;
+  if (!sequence.is_open || sequence.is_frozen || workspace.pending_seek) return;
   const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
                                   workspace.timeline->head().setup().script.size()};
   if (run != sequence.run && sequence.explanation) {
@@ -111,6 +115,7 @@ std::size_t sequence_row_count(const Explanation& explanation) {
 void select_sequence_row(Workspace& workspace, std::size_t row) {
   const Explanation& explanation = *workspace.sequence.explanation;
   workspace.sequence.row = row;
+  if (workspace.sequence.is_frozen) return;
   if (row >= explanation.steps.size() && !explanation.ending.empty()) {
     workspace.selected_event = no_event;
     workspace.to_end();

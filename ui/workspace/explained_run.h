@@ -13,6 +13,11 @@ namespace netsplit::ui {
 struct Scene;
 struct Workspace;
 
+// The violation that the run is about, as far as the run has been simulated. May be null.
+const PropertyState* explained_violation(const Scene& scene);
+// Whether the scenario is a run that a search has found.
+bool is_counterexample(const Scenario& scenario);
+
 // Explains the violation that the run is about, or else the run up to the cursor.
 Explanation explanation_of(const Scene& scene);
 

@@ -110,6 +110,10 @@ bool has_violation_after(const OpenRun& run, std::uint64_t step) {
   });
 }
 
+bool stops_for_violation_after(const OpenRun& run, std::uint64_t step) {
+  return (run.is_live() || run.stage.stops_at_violation) && has_violation_after(run, step);
+}
+
 }  // namespace
 
 void begin_playground(RunDocument& document) {
@@ -180,12 +184,12 @@ void take_suggestion(RunDocument& document, std::size_t index) {
 bool stops_live_run(const OpenRun& run) {
   const Suggestion* suggestion = waiting_suggestion(run);
   if (suggestion != nullptr && awaited_node(run, *suggestion) != nobody) return true;
-  return run.is_live() && has_violation_after(run, run.timeline->cursor_step() - 1);
+  return stops_for_violation_after(run, run.timeline->cursor_step() - 1);
 }
 
 void follow_live(RunDocument& document, std::uint64_t from_step) {
   inject_suggestion_if_due(document);
-  if (document.is_live() && has_violation_after(document, from_step)) pause_at_violation(document);
+  if (stops_for_violation_after(document, from_step)) pause_at_violation(document);
 }
 
 void pause_at_violation(RunDocument& document) {

@@ -62,7 +62,7 @@ Destination Workspace::destination_of(ScreenKind kind, const Scenario& shown) co
   if (kind == ScreenKind::playground && shown.playground) return to::Playground{};
   if (kind == ScreenKind::lesson && !shown.lesson.empty()) return to::Lesson{0};
   const bool has_code = shown.setup.code.text != nullptr && !netsplit::is_recording(shown.setup);
-  if (kind == ScreenKind::design && has_code && host.edit_code) return to::Design{};
+  if (kind == ScreenKind::design && has_code) return to::Design{};
   return to::Lab{};
 }
 
@@ -72,7 +72,7 @@ Status Workspace::show_run_on(ScreenKind kind) {
   if (kind == ScreenKind::lesson) return return_to_lesson();
   if (kind == ScreenKind::challenge) return return_to_challenge();
   const Destination where = destination_of(kind, edited());
-  if (std::holds_alternative<to::Design>(where)) return write_code(*this, {});
+  if (std::holds_alternative<to::Design>(where) && host.edit_code) return write_code(*this, {});
   if (where.index() != static_cast<std::size_t>(screen->kind())) go_to(where);
   return Done{};
 }
@@ -100,7 +100,11 @@ void Workspace::return_to(LeftRun left, std::size_t lesson_page) {
     bring_back(left.work);
   }
   enter_screen(destination_of(left.screen, left.work.scenario));
-  if (screen->kind() == ScreenKind::design) host.edit_code("");
+  open_code_editor();
+}
+
+void Workspace::open_code_editor() const {
+  if (screen->kind() == ScreenKind::design && host.edit_code) host.edit_code("");
 }
 
 Status Workspace::return_to_lesson() {
@@ -134,7 +138,7 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
       say_toast(phrase("An address cannot hold a recorded history. Open its file again."));
   } else if (!rest.empty()) {
     if (Status done = open_link("#" + std::string(rest), kind); !done) return done;
-    if (screen->kind() == ScreenKind::design) host.edit_code("");
+    open_code_editor();
   } else if (!run_screen && saved.work.starts_with('{')) {  // the run was too long for a link
     if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
     return show_run_on(kind);

@@ -84,7 +84,8 @@ struct SequenceState {
   bool needs_violation = false;  // it closes if the run turns out to have none
   bool is_of_finding = false;    // the run is one that a search has opened beside the user's
   bool shows_every_message = false;
-  std::string property;          // that the user asked about; may be empty
+  bool is_frozen = false;  // the explanation is of an earlier run, and stays for now
+  std::string property;    // that the user asked about; may be empty
   std::shared_ptr<const Explanation> explanation;  // null until the run has been simulated
   RunKey run;                                      // what the explanation was derived from
   std::size_t row = 0;                             // the selected one

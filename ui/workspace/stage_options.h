@@ -31,14 +31,25 @@ struct PageTransition {
   bool is_arriving = false;  // the same, but for the first time
 };
 
+// A line of a design that the result is about.
+struct CodeMark {
+  enum class Kind : std::uint8_t { fault, step, tried, not_run, no_success };
+  std::int64_t line = 0;
+  Kind kind{};
+  std::string text;  // translated
+};
+
 struct StageOptions {
   // Omits unused links, clocks, and whatever the scenario's `lesson_view` hides.
   bool is_simplified = false;
   StageSubject subject = StageSubject::whole_run;
   PageTransition transition = {};
   Tool tool = Tool::select;
-  bool has_code_editor = false;      // the host's editor takes the place of the lesson
-  bool has_scenario_editor = false;  // changes to the run can then become part of its lesson
+  bool has_code_editor = false;        // the host's editor takes the place of the lesson
+  bool has_scenario_editor = false;    // changes to the run can then become part of its lesson
+  bool is_code_beside_result = false;  // and not beside the network
+  std::vector<CodeMark> code_marks = {};
+  bool stops_at_violation = false;  // playback does, although the run has an end
   // If set, only these properties get a violation mark.
   std::optional<std::vector<std::string>> marked_properties = {};
   // A simplified stage draws these links even if they carry no message.

@@ -155,10 +155,14 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   if (!parsed) return parsed.failure();
   const std::optional<Playground>& playground = parsed.value().playground;
   const bool has_goals = playground && !playground->goals.empty();
-  const Status started =
-      start(parsed.value(),
-            destination_of(has_goals ? ScreenKind::playground : ScreenKind::lab, parsed.value()));
+  const bool is_design =
+      is_javascript(text) && !playground && parsed.value().lesson.empty() && !embedded;
+  const ScreenKind kind = has_goals   ? ScreenKind::playground
+                          : is_design ? ScreenKind::design
+                                      : ScreenKind::lab;
+  const Status started = start(parsed.value(), destination_of(kind, parsed.value()));
   if (!started || parsed.value().challenge) return started;
+  open_code_editor();
   begin_playground(*this);
   open_on_violation(*this);
   if (differs_from_recorded_run(text, parsed.value().setup)) {

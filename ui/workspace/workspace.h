@@ -27,9 +27,9 @@ struct Workspace : RunDocument {
 
   std::function<picture::Picture(Scene&)> draw_run;  // what draws stands above this
 
-  SavedSession saved;      // for the next visit
-  bool recording = false;  // until playing stops
-  std::string last_link;   // the address, as the host last learned it
+  SavedSession saved;       // for the next visit
+  bool recording = false;   // until playing stops
+  std::string last_link;    // the address, as the host last learned it
   std::string shared_link;  // that the user has copied last
 
   // Never null. Without `make_screen`, as for a compared variant, the screen stays the default.
@@ -128,6 +128,7 @@ struct Workspace : RunDocument {
   Destination destination_of(ScreenKind kind, const Scenario& shown) const;
   Status start(const Scenario& what, Result<Timeline> started, const Destination& where);
   Status open_listed(std::string_view address, bool as_lesson);
+  void open_code_editor() const;  // if the design screen is open, and the host has an editor
   void leave_screen();
   void enter_screen(const Destination& where);
   Status return_to_lesson();

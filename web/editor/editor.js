@@ -211,6 +211,7 @@ function take(source, saved = designs.create()) {
 
 function show_opened(takes_focus = true) {
   seen_entry = current_entry();
+  if (lesson.step >= 0) netsplit.command('design', 'run');  // the lesson is about the network
   follow(netsplit.mirror());
   // A phone's keyboard would cover what there is to read.
   wants_focus = takes_focus && !matchMedia('(pointer: coarse)').matches;
@@ -371,12 +372,15 @@ function follow(state) {
   host.classList.toggle('beside-result', beside_result);
   view.contentDOM.ariaDescription = keys_hint();
   show_marks(marks.marks ?? []);
-  const ran = beside_result ? '' : [marks.ran, ...marks.waiting].join();
+  // A finding without calls names no lines, so the handler of the selected step stands in for them.
+  const shows_handler = !beside_result || (state.design?.shows === 'steps' && Boolean(state.sequence?.property) &&
+    !marks.marks?.length && !running.includes('netsplit/parts'));
+  const ran = shows_handler ? [marks.ran, ...marks.waiting].join() : '';
   if (shown.run !== marks.run || shown.ran !== ran) {
     // The lines at which async handlers wait say more than the whole handler.
     const waiting = marks.waiting.filter((line) => line >= 1 && line <= view.state.doc.lines).map((line) => view.state.doc.line(line));
     const active = waiting.length > 0 ? waiting : [find_handler(view.state, marks.ran) ?? []].flat();
-    const marked = beside_result ? [] : active;
+    const marked = shows_handler ? active : [];
     const [method] = marked;
     // The text does not move under somebody who is writing it.
     const scroll = method && shown.run === marks.run && (!view.hasFocus || Boolean(state.sequence));

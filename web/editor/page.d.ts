@@ -34,7 +34,8 @@ interface Mirror {
   properties: { name: string; standing: string }[];
   checker: { tasks: { kind: string; running: boolean; stale: boolean; findings: { name: string; standing: string }[] }[] };
   code?: CodeMarks;
-  sequence?: { row: number };
+  sequence?: { row: number; property: string };
+  design?: { shows: string };
   challenge?: { resets: number };
 }
 

@@ -1,0 +1,222 @@
+// The design screen: Verify opens its finding, each edit replays it, and a pass says what it
+// covers.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "core/script/embedded_texts.h"
+#include "core/script/engine/script_protocols.h"
+#include "tests/ui/drawn_text.h"
+#include "tests/ui/harness.h"
+#include "tests/ui/jobs_at_once.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui::design_screen_test {
+namespace {
+
+std::string replaced(std::string source, std::string_view before, std::string_view after) {
+  REQUIRE(source.find(before) != source.npos);
+  return source.replace(source.find(before), before.size(), after);
+}
+
+std::string checkout() { return std::string(script::template_text("checkout")); }
+
+std::string fixed_checkout() {
+  return replaced(checkout(), "payments.charge(order, 50)",
+                  "payments.charge(order, 50, { idempotencyKey: order })");
+}
+
+std::int64_t line_of(const std::string& source, std::string_view text) {
+  const auto end = source.begin() + static_cast<std::ptrdiff_t>(source.find(text));
+  return 1 + std::count(source.begin(), end, '\n');
+}
+
+struct Designer : Harness {
+  explicit Designer(float width = 1366, float height = 768, bool has_editor = true)
+      : Harness(width, height, [=](Host& host) {
+          host.jobs = std::make_shared<JobsAtOnce>();
+          if (has_editor) host.edit_code = [](const std::string&) {};
+        }) {
+    script::run_scripts();
+    REQUIRE(app->open_file(checkout(), "checkout.js"));
+    app->command("check_set:seconds=1");
+    settle();
+  }
+
+  void settle() {
+    frames(5, 0.2);  // longer than a pause in typing
+    while (app->seeking()) frames();
+  }
+  void clicks(std::string_view control) {
+    REQUIRE_MESSAGE(press(control), control);
+    settle();
+  }
+  void does(std::string_view command) {
+    app->command(command);
+    settle();
+  }
+  void types(const std::string& source) {
+    REQUIRE(app->change_code(source, CodeChange::typed));
+    settle();
+  }
+  std::string design(const char* key) const { return seen()["design"][key]; }
+  bool marks(std::string_view kind, std::int64_t line) const {
+    const nlohmann::json all = seen()["code"]["marks"];
+    return std::any_of(all.begin(), all.end(), [&](const nlohmann::json& mark) {
+      return mark["kind"] == kind && mark["line"] == line;
+    });
+  }
+  static bool draws(std::string_view words) {
+    const std::vector<DrawnText> texts = TextReader::read_frame();
+    return std::any_of(texts.begin(), texts.end(), [&](const DrawnText& drawn) {
+      return drawn.text.find(words) != std::string::npos;
+    });
+  }
+};
+
+TEST_CASE("design: Verify opens the finding, which stays through edits until the fix passes") {
+  Designer designer;
+  CHECK(designer.draws("Not verified yet"));
+  designer.clicks("check");
+  CHECK(designer.design("replay") == "as_found");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  const std::int64_t charge = line_of(checkout(), "await payments.charge");
+  CHECK(designer.marks("fault", charge));
+
+  // The steps do not disappear before the replay, and the mark moves with its line.
+  REQUIRE(designer.app->change_code("// a comment\n" + checkout(), CodeChange::typed));
+  designer.frames();
+  CHECK(designer.draws("Replaying the run"));
+  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.marks("fault", charge + 1));
+  designer.settle();
+  CHECK(designer.design("replay") == "still_fails");
+  CHECK(designer.design("verdict") == "outdated");
+  CHECK(designer.marks("fault", charge + 1));
+
+  designer.types(fixed_checkout());
+  CHECK(designer.design("replay") == "now_passes");
+  CHECK(designer.design("shows") == "steps");
+  CHECK(designer.draws("One run is no verdict"));
+  CHECK_FALSE(designer.marks("fault", charge));
+  designer.clicks("design:comparison");
+  CHECK(designer.draws("Before: fails"));
+  designer.clicks("comparison.back");
+
+  designer.clicks("check");
+  CHECK(designer.design("shows") == "verdict");
+  CHECK(designer.design("verdict") == "current");
+  CHECK(designer.draws("What was not tried"));
+  CHECK(designer.marks("tried", charge));
+
+  designer.types(fixed_checkout() + "// a comment\n");
+  CHECK(designer.draws("This verdict is about an earlier version"));
+  CHECK_FALSE(designer.marks("tried", charge));
+  designer.types(checkout());
+  CHECK(designer.design("shows") == "steps");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+}
+
+TEST_CASE("design: a wrong fix still fails, and code that no longer charges does not pass") {
+  Designer designer;
+  designer.clicks("check");
+  designer.types(replaced(checkout(), "payments.charge(order, 50)",
+                          "payments.charge(order, 50, { idempotencyKey: ctx.uniqueId() })"));
+  CHECK(designer.design("replay") == "still_fails");
+  designer.types(replaced(checkout(), "await payments.charge(order, 50)", "true"));
+  CHECK(designer.design("replay") == "no_longer_applies");
+  CHECK(designer.draws("The run no longer applies"));
+}
+
+TEST_CASE("design: a pass marks the call that never ran, and an error makes it outdated") {
+  Designer designer;
+  const std::string source =
+      replaced(fixed_checkout(), "    return paid;",
+               "    if (order < 0) await cache.delete(order);\n    return paid;");
+  designer.types(source);
+  designer.clicks("check");
+  CHECK(designer.marks("not_run", line_of(source, "cache.delete")));
+  CHECK(designer.draws("never ran"));
+  CHECK_FALSE(designer.app->change_code(source + "(", CodeChange::typed));
+  designer.clicks("check");
+  CHECK(designer.design("verdict") == "outdated");
+  CHECK(designer.draws("The code has an error"));
+}
+
+TEST_CASE("design: the address of a finding reopens it, and that of a passing replay does not") {
+  Designer designer;
+  const std::string own_address = designer.fragment;
+  designer.clicks("check");
+  const std::string finding_address = designer.fragment;
+  designer.types(fixed_checkout());
+  const std::string fixed_address = designer.fragment;
+  const auto reopen = [&](const std::string& address) {
+    designer.does("open:lock-gc-pause");
+    REQUIRE(designer.app->open_address(address));
+    designer.settle();
+    CHECK(designer.design("shows") == "steps");
+    CHECK_FALSE(request_for(designer.app->workspace(), JobKind::verify)
+                    .scenario.title.starts_with(shrunk_title_prefix));
+    return designer.design("finding");
+  };
+  CHECK(reopen(own_address).empty());
+  CHECK(reopen(fixed_address).empty());
+  CHECK(reopen(finding_address) == "charged_once");
+  designer.types(fixed_checkout());
+  CHECK(designer.design("replay") == "now_passes");
+}
+
+TEST_CASE("design: a run that was broken by hand stops at its violation, and becomes the finding") {
+  Designer designer;
+  designer.clicks("design:run");
+  CHECK(designer.seen()["code"]["beside_result"] == false);
+  for (const char* command :
+       {"seek:310000", "cut:payments,shop", "seek:600000", "heal_all", "speed:50000000", "play"})
+    designer.does(command);
+  while (designer.seen()["playing"] == true) designer.frames(1, 0.1);
+  CHECK(designer.seen()["live"]["at_violation"] == true);
+  designer.clicks("design:result");
+  CHECK(designer.design("finding") == "charged_once");
+  designer.types(fixed_checkout());
+  CHECK(designer.design("replay") == "now_passes");
+}
+
+TEST_CASE(
+    "design: a command for the network shows the lab, and faults without harm can be undone") {
+  Designer designer;
+  designer.does("cut:shop,cache");
+  CHECK(designer.design("shows") == "run");
+  designer.clicks("design:result");
+  CHECK(designer.seen()["toast"].get<std::string>().starts_with("The scenario in the code"));
+  designer.does("undo");
+  CHECK(designer.link("shop", "cache")["state"] == "cut");
+}
+
+TEST_CASE("design: a phone shows the result in one line above the code, and its tabs stay put") {
+  Designer designer(390, 844);
+  const auto tab_y = [&](std::string_view name) {
+    return Harness::named(designer.seen()["controls"], name)["y"].get<double>();
+  };
+  const double y = tab_y("tab.code");
+  designer.clicks("check");
+  CHECK(designer.app->code_place().w == 0);
+  CHECK(tab_y("tab.code") == y);
+  designer.clicks("tab.code");
+  designer.types(fixed_checkout());
+  CHECK(designer.app->code_place().h > 700);
+  CHECK(designer.draws("The run that failed now passes"));
+  designer.clicks("design:run");
+  const double lab_y = tab_y("tab.check");
+  designer.clicks("tab.check");
+  CHECK(tab_y("tab.check") == lab_y);
+}
+
+TEST_CASE("design: a host without an editor lists the code") {
+  Designer designer(1366, 768, false);
+  CHECK(designer.app->code_place().w == 0);
+  CHECK(designer.draws("const saved = await cache.get(order);"));
+}
+
+}  // namespace
+}  // namespace netsplit::ui::design_screen_test
