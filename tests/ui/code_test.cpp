@@ -17,7 +17,7 @@ std::string starter_with(std::string_view before, std::string_view after) {
 }
 
 struct Writer : Harness {
-  Writer() : Harness(1440, 900, [](Host& host) { host.edit_code = [](const std::string&) {}; }) {
+  Writer() : Harness(1440, 900, [&](Host& host) { host.edit_code = [](const std::string&) {}; }) {
     script::run_scripts();
     REQUIRE(app->change_code(std::string(script::starter_text()), CodeChange::begun));
   }

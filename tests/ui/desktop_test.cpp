@@ -63,8 +63,10 @@ struct Window : Harness {
   std::vector<FileDialogResult> dialogs;
   std::shared_ptr<Desktop> desktop;
 
-  explicit Window(const std::string& argument = "", bool has_dialogs = false) {
+  explicit Window(const std::string& argument = "", bool has_dialogs = false,
+                  const std::string& finding = "") {
     Options options;
+    options.finding = finding;
     options.what = argument;
     options.settings = "settings";
     Host host;
@@ -269,6 +271,33 @@ TEST_CASE("desktop: a file is reloaded only while the window shows it") {
   put("a.json", scenario_titled("Fourth"));
   window.settle();
   CHECK(window.shown() == "Fourth");
+}
+
+TEST_CASE("desktop: each save of a design replays its finding, also one from the command line") {
+  const Folder folder;
+  std::string source(script::template_text("checkout"));
+  put("shop.js", source);
+  const auto await = [](Window& window, std::string_view replay) {
+    while (window.seen()["design"]["replay"] == "") window.settle();
+    CHECK(window.seen()["design"]["replay"] == replay);
+  };
+  std::string link;
+  {
+    Window window("shop.js");
+    window.does("verify");
+    await(window, "as_found");
+    link = window.app->share_link().value();
+  }
+  Window window("shop.js", false, link);
+  await(window, "as_found");
+  put("shop.js", "// a comment\n" + source);
+  window.settle();
+  await(window, "still_fails");
+  source.insert(source.find("50);\n    await cache") + 2, ", { idempotencyKey: order }");
+  put("shop.js", source);
+  window.settle();
+  await(window, "now_passes");
+  CHECK(window.title() == "shop.js - Netsplit");
 }
 
 TEST_CASE("desktop: saving an imported file reloads the script, and keeps the injected faults") {

@@ -109,6 +109,8 @@ Status Desktop::start(const Options& options) {
   const std::string earlier_error = prompts_.error();
   prompts_.show_error({});
   documents_.open_argument(options.what);
+  if (!options.finding.empty() && prompts_.error().empty())
+    documents_.open_finding(options.finding);
   documents_.update();
   if (prompts_.error().empty() && prompts_.top() == nullptr) {
     prompts_.show_error(earlier_error);

@@ -41,6 +41,17 @@ std::string screen_in_address(const std::string& text) {
   return parsed && (parsed.value().screen || parsed.value().is_experiment) ? address : "";
 }
 
+Result<Scenario> scenario_in_argument(const std::string& argument) {
+  if (!platform::exists(argument) && has_share_link(argument)) {
+    const Result<ShareLink> link = decode_share_link(argument);
+    if (!link) return link.failure();
+    return link.value().scenario;
+  }
+  const Result<std::string> text = FollowedFile(argument).read();
+  if (!text) return text.failure();
+  return parse_scenario(text.value(), argument);
+}
+
 }  // namespace
 
 Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings& settings)
@@ -246,6 +257,20 @@ void Documents::open_pasted(const std::string& text, const Continuation& opened)
 }
 
 void Documents::open_path(const std::string& path) { load(FollowedFile(path), false); }
+
+void Documents::open_finding(const std::string& argument) {
+  const auto open = [&]() -> Status {
+    Result<Scenario> found = scenario_in_argument(argument);
+    if (!found) return found.failure();
+    const Code& code = workspace_.scenario.setup.code;
+    if (!shows(ScreenKind::design) || found.value().setup.code != code)
+      return Error{phrase("The finding is about other code. Verify the design again.")};
+    found.value().setup.code = code;  // the user's own file needs no sandbox
+    return open_found_run(workspace_, std::move(found).value(), file_name(document().file.path()));
+  };
+  if (const Status done = open(); !done)
+    report(done.error_phrase(), [this, argument] { open_finding(argument); });
+}
 
 void Documents::open_recent(const std::string& path) {
   if (platform::exists(path)) return open_path(path);

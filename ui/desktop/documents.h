@@ -27,6 +27,8 @@ class Documents {
   // These report errors in the banner. An argument is a file, a share link or an experiment's id.
   void open_argument(const std::string& argument);
   void open_path(const std::string& path);
+  // Shows a counterexample to the open design. The argument is a file or a share link.
+  void open_finding(const std::string& argument);
   void open_recent(const std::string& path);
   // Takes a share link, the address of a lesson, a scenario or a script.
   // `opened` runs once the text is open, which a question may postpone.
