@@ -547,7 +547,7 @@ declare module "netsplit/parts" {
     static signatures: Record<string, (fields: Record<string, any>) => unknown[]>;
     /** The fields whose changes an explanation shows. */
     static publicState(part: any): Record<string, any>;
-    static table(part: SeenNode, records: Record<string, any>[], title?: string): ProtocolView;
+    static table(part: SeenNode, records: Record<string, any>[], title?: string): ProtocolView & { rows: ViewRow[] };
     get options(): Record<string, any>;
   }
   /** Returns a function that calls one of a part's handlers, for use in `connect`. */

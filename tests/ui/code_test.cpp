@@ -16,8 +16,12 @@ std::string starter_with(std::string_view before, std::string_view after) {
   return source;
 }
 
+const std::function<void(Host&)> add_editor = [](Host& host) {
+  host.edit_code = [](const std::string&) {};
+};
+
 struct Writer : Harness {
-  Writer() : Harness(1440, 900, [&](Host& host) { host.edit_code = [](const std::string&) {}; }) {
+  Writer() : Harness(1440, 900, add_editor) {
     script::run_scripts();
     REQUIRE(app->change_code(std::string(script::starter_text()), CodeChange::begun));
   }

@@ -176,6 +176,8 @@ TEST_CASE("design: a run that was broken by hand stops at its violation, and bec
     designer.does(command);
   while (designer.seen()["playing"] == true) designer.frames(1, 0.1);
   CHECK(designer.seen()["live"]["at_violation"] == true);
+  const auto payments = designer.app->workspace().views.shown().all.back();
+  CHECK(payments.rows.back().status == viz::Status::warning);
   designer.clicks("design:result");
   CHECK(designer.design("finding") == "charged_once");
   designer.types(fixed_checkout());

@@ -18,13 +18,13 @@ namespace {
 
 // Any other command acts on the network or the lab's panels, which it then brings into view.
 bool works_beside_result(std::string_view name) {
-  constexpr std::array<std::string_view, 14> names{
-      "check_cancel", "check_command", "check_save",     "check_set",     "check_share",
-      "code",         "copy_picture",  "copy_for_issue", "copy_scenario", "handler",
-      "let_go",       "save",          "save_picture",   "share"};
+  constexpr std::array<std::string_view, 16> names{
+      "check_cancel", "check_command",  "check_save",    "check_set",    "check_share", "code",
+      "copy_picture", "copy_for_issue", "copy_scenario", "handler",      "let_go",      "save",
+      "save_picture", "share",          "every_message", "sequence_step"};
   if (name == "undo" || name == "redo") return false;  // they can bring back faults made by hand
-  return std::count(names.begin(), names.end(), name) > 0 || name.starts_with("sequence_") ||
-         find_command(name) == nullptr || works_on(ScreenKind::home, name);
+  return std::count(names.begin(), names.end(), name) > 0 || find_command(name) == nullptr ||
+         works_on(ScreenKind::home, name);
 }
 
 }  // namespace

@@ -226,7 +226,11 @@ export class Api extends Part {
   static views(api) {
     const objects = [...api.disk.objects].map(([id, object]) => ({ id, ...object }));
     const effects = api.effects.map(({ action, id, ...fields }) => ({ id, action, ...fields }));
-    return [this.table(api, [...effects, ...objects])];
+    const table = this.table(api, [...effects, ...objects]);
+    const keys = effects.map(({ id, action }) => JSON.stringify([id, action]));
+    const rows = table.rows.map((row, i) =>
+      i < keys.length && keys.indexOf(keys[i]) < i ? { ...row, status: /** @type {const} */ ("warning") } : row);
+    return [{ ...table, rows }];  // an effect that repeats an earlier one stands out
   }
 }
 
