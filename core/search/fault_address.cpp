@@ -11,6 +11,7 @@
 #include "core/activity/activity.h"
 #include "core/check/call_numbers.h"
 #include "core/faults/fault_entries.h"
+#include "core/faults/fault_rules.h"
 #include "core/run/fault_end.h"
 #include "core/scenario/registry.h"
 
@@ -91,11 +92,6 @@ bool prescribes_event(const Input& entry) {
   return entry.action == Action::fire || entry.action == Action::deliver;
 }
 
-bool is_message_fault(const Input& entry) {
-  return entry.action == Action::drop || entry.action == Action::duplicate ||
-         entry.action == Action::delay || entry.action == Action::alter;
-}
-
 bool entry_names_node(const Input& entry, NodeId node) {
   return std::any_of(entry.groups.begin(), entry.groups.end(), [&](const auto& group) {
     return std::find(group.begin(), group.end(), node) != group.end();
@@ -105,18 +101,6 @@ bool entry_names_node(const Input& entry, NodeId node) {
 std::optional<Input> end_of_outage(const Input& fault) {
   if (check::cuts_links(fault.action)) return check::heal_entry(fault, 0);
   return end_of_fault(fault, 0);  // only the end of a cut depends on the number of nodes
-}
-
-// The index of the entry that ends the outage at index `begin`, or the size of the schedule.
-std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t begin) {
-  const std::optional<Input> end = end_of_outage(schedule[begin]);
-  for (std::size_t i = begin + 1; end && i < schedule.size(); ++i) {
-    const Input& entry = schedule[i];
-    if (entry.action != end->action) continue;
-    if (entry.groups.empty() || end->groups.empty() || entry_names_node(entry, end->groups[0][0]))
-      return i;
-  }
-  return schedule.size();
 }
 
 // The message that the entry hits, or else the last message that its nodes sent or received.
@@ -252,6 +236,22 @@ std::optional<MovedFault> earliest_fault(const Setup& run, const std::vector<Inp
 
 }  // namespace
 
+bool is_message_fault(const Input& entry) {
+  return entry.action == Action::drop || entry.action == Action::duplicate ||
+         entry.action == Action::delay || entry.action == Action::alter;
+}
+
+std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t begin) {
+  const std::optional<Input> end = end_of_outage(schedule[begin]);
+  for (std::size_t i = begin + 1; end && i < schedule.size(); ++i) {
+    const Input& entry = schedule[i];
+    if (entry.action != end->action) continue;
+    if (entry.groups.empty() || end->groups.empty() || entry_names_node(entry, end->groups[0][0]))
+      return i;
+  }
+  return schedule.size();
+}
+
 bool is_injected_entry(Input entry, const Setup& own) {
   return entry.action != Action::request &&
          std::none_of(own.script.begin(), own.script.end(), [&](const Input& one) {
@@ -266,6 +266,25 @@ bool prescribes_steps(const Setup& run, const Setup& own) {
     return (prescribes_event(entry) || !entry.choices.empty()) &&
            std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
   });
+}
+
+Setup without_prescribed_steps(Setup run, const Setup& own) {
+  std::erase_if(run.script, [&](const Input& entry) {
+    return prescribes_event(entry) && is_injected_entry(entry, own);
+  });
+  for (Input& entry : run.script) {
+    if (std::find(own.script.begin(), own.script.end(), entry) != own.script.end()) continue;
+    entry.after_step = -1;
+    entry.choices.clear();
+    if (entry.action == Action::request) entry.ppm = 0;  // it is no longer immediate
+  }
+  return run;
+}
+
+bool has_worse_links(Setup run, const Setup& own) {
+  std::erase_if(run.script, [](const Input& entry) { return entry.action != Action::link; });
+  return run.nodes == own.nodes && run.links.size() == own.links.size() &&
+         check::FaultRules(check::default_fault_model(), own).injected_in(run) != 0;
 }
 
 std::vector<FaultAddress> addresses_of_faults(const Setup& run, const Setup& own) {

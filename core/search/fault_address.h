@@ -34,12 +34,22 @@ struct FaultAddress {
   friend bool operator==(const FaultAddress&, const FaultAddress&) = default;
 };
 
+bool is_message_fault(const Input& entry);
+
+// The index of the entry that ends the outage at index `begin`, or the size of the schedule.
+std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t begin);
+
 // Whether a search has added the entry to the scenario's setup `own`, and it is not a request.
 bool is_injected_entry(Input entry, const Setup& own);
 
 // Whether added entries pick a timer's duration, a handler's choices or the order of simultaneous
 // events. Such entries are valid only in the run that they were written for.
 bool prescribes_steps(const Setup& run, const Setup& own);
+Setup without_prescribed_steps(Setup run, const Setup& own);
+
+// Whether the run's links lose, duplicate or delay more than those of `own`. Such faults strike at
+// random, so they have no address.
+bool has_worse_links(Setup run, const Setup& own);
 
 // The addresses of the faults that `run` adds to `own`, in the order in which the faults strike. A
 // fault that precedes all messages of its nodes has no address.

@@ -49,14 +49,6 @@ std::uint64_t trace_hash_of(const Setup& setup) {
   return run->trace_hash();
 }
 
-// Such links strike at random, so their faults have no counterpart in another run.
-bool has_worse_links(const Setup& run, const Scenario& design) {
-  Setup links_only = run;
-  std::erase_if(links_only.script, [](const Input& entry) { return entry.action != Action::link; });
-  return run.nodes == design.setup.nodes && run.links.size() == design.setup.links.size() &&
-         check::FaultRules(check::default_fault_model(), design.setup).injected_in(links_only) != 0;
-}
-
 Phrase sentence_about_missing(const MessageAddress& message) {
   const bool is_response = message.text.starts_with(response_prefix);
   const std::string text = message.text.substr(is_response ? response_prefix.size() : 0);
@@ -300,7 +292,7 @@ class FindingReplayer {
     const PlacedFaults& placed = replayed.placed;
     if (!placed.missing.empty()) return sentence_about_missing(placed.missing.front());
     if (!placed.guessed.empty()) return sentence_about_missing(placed.guessed.front());
-    if (has_worse_links(found, finding_.design))
+    if (has_worse_links(found, finding_.design.setup))
       return phrase(
           "The faults of the finding strike at random, so they cannot be repeated after an edit.");
     if (prescribes_steps(found, finding_.design.setup) && !fails_without_prescribed_steps())

@@ -21,9 +21,13 @@ namespace {
 // A changed link strikes any number of messages at random.
 constexpr std::uint64_t faults_of_changed_links = 3;
 
-bool is_simpler(const Counterexample& a, const Counterexample& b) {
-  return std::pair(a.faults, a.explanation.run_steps) <
-         std::pair(b.faults, b.explanation.run_steps);
+// A run that prescribes its steps keeps requests that it does not need, and survives no edit.
+bool is_simpler(const Counterexample& a, const Counterexample& b, const Setup& own) {
+  const auto size = [&](const Counterexample& one) {
+    return std::tuple(one.faults, prescribes_steps(one.found.scenario.setup, own),
+                      one.explanation.run_steps);
+  };
+  return size(a) < size(b);
 }
 
 }  // namespace
@@ -61,15 +65,32 @@ bool VerifyFindings::wants_simpler(const VerifiedProperty& property) const {
   return simplifiable_.contains(&property);
 }
 
-Setup VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
-                             const check::FaultRules* rules) const {
-  const fuzz::Finding finding{property.name, property.kind, std::move(run)};
-  if (prescribes_steps(finding.setup, scenario_.setup))
-    return fuzz::with_early_end(finding, make_session, control_);
-  Result<check::Shrunk> smaller =
-      fuzz::shrink_finding(scenario_.setup, rules, finding, make_session, control_, on_shrink_);
-  if (!smaller) return finding.setup;
-  return std::move(smaller.value().setup);
+// The needed faults matter more to the reader than tidy times, so they come first and get more
+// time.
+NeededFaults VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
+                                    const check::FaultRules* rules) const {
+  const Setup& own = scenario_.setup;
+  const SearchControl longer = control_.with_grace_period();
+  fuzz::Finding finding{property.name, property.kind, std::move(run)};
+  bool is_minimal = true;
+  const auto keep_needed_faults = [&] {
+    if (own.code.text == nullptr) return;
+    NeededFaults needed = with_needed_faults(own, rules, finding, longer);
+    is_minimal = needed.is_minimal;
+    finding.setup = std::move(needed.run);
+  };
+  keep_needed_faults();
+  if (!prescribes_steps(finding.setup, own)) {
+    const Result<check::Shrunk> smaller =
+        fuzz::shrink_finding(own, rules, finding, make_session, control_, on_shrink_);
+    if (smaller && smaller.value().setup != finding.setup) {
+      finding.setup = smaller.value().setup;
+      keep_needed_faults();
+    }
+    if (own.code.text == nullptr)
+      return {std::move(finding.setup), smaller && smaller.value().finished};
+  }
+  return {fuzz::with_early_end(finding, make_session, longer), is_minimal};
 }
 
 bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample::Source source) {
@@ -139,7 +160,9 @@ void VerifyFindings::judge_other_properties(const VerifiedProperty& violated) {
   for (VerifiedProperty& other : report_.properties) {
     if (is_unsettled(other) && (faults_end || other.kind == PropertyKind::always) &&
         replay->properties()[other.place].standing == PropertyStatus::violated &&
-        !rules_of(other).exceeded_by(run, replay->counters()) && confirm(other, run))
+        !rules_of(other).exceeded_by(run, replay->counters()) &&
+        !may_lack_requests(scenario_.setup, {other.name, other.kind, run}, control_) &&
+        confirm(other, run))
       accept(other, run, counterexample.source);
   }
 }
@@ -148,7 +171,8 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
   const check::FaultRules& rules = rules_of(property);
   // A run that follows an untimed path has many delays, most of which do not matter.
   const bool is_inside = !rules.exceeded_by(run);
-  run = shrunk(property, std::move(run), is_inside ? &rules : nullptr);
+  NeededFaults needed = shrunk(property, std::move(run), is_inside ? &rules : nullptr);
+  run = std::move(needed.run);
   const std::unique_ptr<Session> replay = make_session(run).value();
   replay->run_unrecorded(std::make_shared<const Setup>(run));
   if (rules.exceeded_by(run, replay->counters())) return false;
@@ -179,7 +203,15 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
                                 "does not satisfy the property either.")},
         " ");
   }
-  if (property.counterexample && is_simpler(*property.counterexample, counterexample)) return true;
+  if (!needed.is_minimal && counterexample.faults > 1) {
+    counterexample.remark =
+        joined(std::array{counterexample.remark,
+                          phrase("Shrinking stopped early, so some faults may not be needed.")},
+               " ");
+  }
+  if (property.counterexample &&
+      is_simpler(*property.counterexample, counterexample, scenario_.setup))
+    return true;
   if (source != Counterexample::Source::timed_check && counterexample.injected != 0)
     simplifiable_.insert(&property);
   // Unless a fault model says which faults the timing must survive, "holds in time" excuses all.
@@ -208,9 +240,7 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
   if (counterexample.injected == 0) return;
   counterexample.faults =
       static_cast<std::uint64_t>(std::count_if(run.script.begin(), run.script.end(), is_injected));
-  if (counterexample.source == Counterexample::Source::random_run &&
-      (run.network != own.network || run.links != own.links))
-    counterexample.faults += faults_of_changed_links;
+  if (has_worse_links(run, own)) counterexample.faults += faults_of_changed_links;
 }
 
 void VerifyFindings::offer(VerifiedProperty& property, Proof proof) const {

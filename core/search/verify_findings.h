@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/search/needed_faults.h"
 #include "core/search/verify.h"
 #include "core/sweep/shrink.h"
 
@@ -35,7 +36,8 @@ class VerifyFindings {
   void offer(VerifiedProperty& property, Proof proof) const;
 
  private:
-  Setup shrunk(const VerifiedProperty& property, Setup run, const check::FaultRules* rules) const;
+  NeededFaults shrunk(const VerifiedProperty& property, Setup run,
+                      const check::FaultRules* rules) const;
   bool confirm(VerifiedProperty& property, const Setup& run) const;
   bool accept(VerifiedProperty& property, Setup run, Counterexample::Source source);
   void judge_other_properties(const VerifiedProperty& violated);

@@ -17,15 +17,6 @@ const PropertyState* find_property(const Session& session, const std::string& na
   return nullptr;
 }
 
-// Where a script's property or handler threw, as "line 3, column 7"; empty for an ordinary
-// violation. An error in another place, for example because a node is gone, is another failure.
-std::string error_place(const PropertyState& state) {
-  if (!is_faulty(state.witness) && state.name != "no_fault") return {};
-  const std::string& why = state.witness.why;
-  const std::size_t at = is_faulty(state.witness) ? why.rfind("line ") : why.find("line ");
-  return at == why.npos ? "unknown" : why.substr(at, why.find_first_of(":)", at) - at);
-}
-
 // Takes the nodes first .. first + count - 1 out of one group, and out of all that names them.
 void remove_nodes(Setup& setup, std::size_t group, std::int32_t first, std::int32_t count) {
   const auto gone = [&](NodeId id) { return id.value >= first && id.value < first + count; };
@@ -392,6 +383,13 @@ void Shrinker::smaller_seed() {
 }
 
 }  // namespace
+
+std::string error_place(const PropertyState& state) {
+  if (!is_faulty(state.witness) && state.name != "no_fault") return {};
+  const std::string& why = state.witness.why;
+  const std::size_t at = is_faulty(state.witness) ? why.rfind("line ") : why.find("line ");
+  return at == why.npos ? "unknown" : why.substr(at, why.find_first_of(":)", at) - at);
+}
 
 Result<Shrunk> shrink(const Setup& setup, const std::string& property,
                       const MakeSession& make_session, const ShrinkLimits& limits,

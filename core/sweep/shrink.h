@@ -33,6 +33,10 @@ struct ShrinkLimits {
   std::function<bool(Session&)> accepts = {};
 };
 
+// Where a script's property or handler threw, as "line 3, column 7"; empty for an ordinary
+// violation. An error in another place, for example because a node is gone, is another failure.
+std::string error_place(const PropertyState& state);
+
 // Called after each run.
 using OnShrink = std::function<void(std::int64_t runs, const Setup& smallest)>;
 

@@ -1,4 +1,4 @@
-// What an edit does to a finding, for the designs in tests/designs/corpus.
+// What a finding needs and what an edit does to it, for the designs in tests/designs/corpus.
 #ifndef __EMSCRIPTEN__
 #include "core/search/finding_replay.h"
 
@@ -11,8 +11,13 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/names.h"
+#include "core/faults/fault_entries.h"
+#include "core/fuzz/shrink_finding.h"
+#include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/needed_faults.h"
 #include "core/search/verify.h"
 
 namespace netsplit::test::finding_replay_test {
@@ -107,7 +112,84 @@ const std::string charge = "await ctx.retry(() => payments.charge(1, 50));";
 const std::string keyed_charge =
     "await ctx.retry(() => payments.charge(1, 50, { idempotencyKey: 1 }));";
 
+// The actions of the schedule that remains of a finding, such as "request drop".
+std::string needed_in(const Scenario& design, const fuzz::Finding& finding) {
+  REQUIRE(fuzz::is_confirmed(finding, make_session));
+  const check::FaultRules rules(*design.fault_model, design.setup);
+  const NeededFaults needed = with_needed_faults(design.setup, &rules, finding, {});
+  CHECK(needed.is_minimal);
+  CHECK(needed.run.network == design.setup.network);
+  CHECK(fuzz::is_confirmed({finding.property, finding.kind, needed.run}, make_session));
+  std::string actions;
+  for (const Input& entry : needed.run.script)
+    actions += (actions.empty() ? "" : " ") + std::string(enumerator_name_of(entry.action));
+  return actions;
+}
+
 }  // namespace
+
+TEST_CASE("needed faults: in the corpus, no fault and no request can be removed") {
+  for (const auto& pair : bugs_and_fixes) {
+    CAPTURE(pair.first);
+    const Found& found = finding_in(corpus_file(pair.first));
+    const Setup& run = found.run.setup;
+    const std::unique_ptr<Session> session = make_session(run).value();
+    fuzz::Finding fewer{found.property, {}, run};
+    for (const PropertyState& state : session->properties()) {
+      if (state.name == found.property) fewer.kind = state.kind;
+    }
+    for (std::size_t i = 0; i < run.script.size(); ++i) {
+      CAPTURE(i);
+      if (run.script[i].action == Action::resume || run.script[i].action == Action::restart)
+        continue;
+      fewer.setup = run;
+      fewer.setup.script.erase(fewer.setup.script.begin() + static_cast<std::ptrdiff_t>(i));
+      CHECK_FALSE(fuzz::is_confirmed(fewer, make_session));
+    }
+  }
+}
+
+TEST_CASE("needed faults: lossy and slow links become one loss, and one of two orders is enough") {
+  const Scenario design = design_of(corpus_file("orders-mark-first"));
+  int findings = 0;
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    CAPTURE(seed);
+    fuzz::Finding finding{"all_charged", PropertyKind::finally, design.setup};
+    Setup& run = finding.setup;
+    run.seed = seed;
+    run.network.link.loss_ppm = 200'000;
+    run.network.link.latency = {LatencyModel::uniform, milliseconds(50), milliseconds(100)};
+    for (const Input& entry : check::entries_restoring_links(design.setup, seconds(15)))
+      run.script.push_back(entry);
+    run.until_us = seconds(90);
+    REQUIRE_MESSAGE(make_session(run).ok(), make_session(run).error());
+    if (!fuzz::is_confirmed(finding, make_session)) continue;
+    ++findings;
+    CHECK(needed_in(design, finding) == "request drop");
+  }
+  CHECK(findings >= 2);
+}
+
+TEST_CASE("needed faults: a cut that loses one message becomes that loss") {
+  const Scenario design = design_of(replaced(shop, "loss: true", "loss: true, cut: true"));
+  fuzz::Finding finding{"charged_once", PropertyKind::always, design.setup};
+  const std::unique_ptr<Session> nodes = make_session(design.setup).value();
+  const Input cut = on_link(Action::cut, milliseconds(210), nodes->find_node("shop"),
+                            nodes->find_node("payments"));
+  finding.setup.script.push_back(cut);
+  finding.setup.script.push_back(check::heal_entry(cut, milliseconds(400)));
+  CHECK(needed_in(design, finding) == "request drop");
+}
+
+TEST_CASE("needed faults: a request stays if the property counts on it") {
+  const std::string code = replaced(replaced(shop, charge, "await payments.charge(1, 50);"),
+                                    "attempts: 1,", "attempts: 1, calls: 2,");
+  const Found& found =
+      finding_in(code.substr(0, code.find("export const always")) +
+                 "export const eventually = { both: ({ parts }) => parts.payments.charged.length < "
+                 "2 ? 'An order is unpaid.' : undefined };");
+  CHECK(found.run.setup.script.size() == 3);
+}
 
 TEST_CASE("finding replay: in the corpus, a comment still fails and the fix passes") {
   for (const auto& pair : bugs_and_fixes) {
