@@ -96,7 +96,7 @@ endif()
 
 # --- The operating system. The page does not link it. -------------------------------------------------------------
 if(WIN32)
-  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/windows.cpp)
+  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/watched_files.cpp core/platform/windows.cpp)
   target_link_options(netsplit_platform INTERFACE -Wl,--wrap=_ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_)  # see windows.cpp
   enable_language(RC)
   set(windows_resources ${NETSPLIT_GENERATED}/netsplit.rc)
@@ -104,7 +104,7 @@ if(WIN32)
   set_source_files_properties(${windows_resources} PROPERTIES OBJECT_DEPENDS
     "${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.manifest;${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.ico")
 else()
-  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/posix.cpp)
+  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/watched_files.cpp core/platform/posix.cpp)
 endif()
 target_link_libraries(netsplit_platform PUBLIC netsplit_core)
 netsplit_runs_seldom(netsplit_platform)

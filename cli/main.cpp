@@ -55,12 +55,7 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
     if (!name.starts_with("-") || name == "-") continue;
     return owner + " has no option \"" + name + "\"; " + expected_names(name, flags).english();
   }
-  if (command == nullptr) {
-    if (words.empty())
-      return "a command is missing; " + expected_names("", command_names(app)).english() +
-             ", or --help";
-    return unknown_command(app, words.front());
-  }
+  if (command == nullptr) return unknown_command(app, words.front());
   if (!extras.empty()) {
     return owner + " does not take \"" + extras.front() + "\"; \"netsplit " + command->get_name() +
            " --help\" shows what it takes";
@@ -145,6 +140,10 @@ int main_of(int count, char** words) {
   CLI::App app("Deterministic simulation and model checking for distributed protocols", "netsplit");
   Commands commands(app);
   describe(app, commands);
+  if (count < 2) {
+    print(app.help());
+    return bad_input;
+  }
   Result<std::vector<std::string>> parsed = words_to_parse(app, count, words);
   if (!parsed) return refuse(parsed.error());
   try {

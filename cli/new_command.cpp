@@ -5,6 +5,7 @@
 #include "cli/common.h"
 #include "cli/output_file.h"
 #include "core/base/error_text.h"
+#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/platform/files.h"
 #include "core/script/embedded_texts.h"
@@ -45,7 +46,7 @@ int new_command(const NewOptions& options) {
   print(
       "Created " + path +
       (from.empty() ? ", a small protocol with a bug to find" : " from the " + from + " template") +
-      ". Run it with: netsplit run " + path + "\n");
+      ". Verify it with: netsplit verify " + shell_quoted(path) + "\n");
   return as_expected;
 }
 
@@ -62,7 +63,7 @@ void add_new_command(Commands& commands) {
                "a small client and server with a bug to find]");
   command.help(
       {"The command also writes netsplit.d.ts, the type declarations for editors, next to FILE.",
-       {{"Create a protocol and run it", {"netsplit new mine.js", "netsplit run mine.js"}},
+       {{"Create a protocol and verify it", {"netsplit new mine.js", "netsplit verify mine.js"}},
         {"Test a design with a cache and a payment provider",
          {"netsplit new checkout.js --from checkout", "netsplit verify checkout.js"}},
         {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <vector>
 
 #include "core/base/result.h"
 
@@ -29,6 +30,11 @@ Status open_in_browser(const std::string& url);
 // Opens the file in the desktop app, which is looked for beside this program and, on POSIX, on the
 // PATH. The app may replace this process. Does nothing if there is no app or no display.
 void open_in_desktop_app(const std::string& file);
+
+// Starts the same app beside this process. False if there is no app or no display.
+bool start_desktop_app(const std::vector<std::string>& arguments);
+
+void sleep_ms(int duration_ms);
 
 // Whether the stream is a terminal that understands ANSI escape sequences.
 bool is_terminal(std::FILE* stream);

@@ -20,6 +20,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <utility>
 #include <vector>
 
 #if defined(__linux__)
@@ -31,6 +32,12 @@
 #elif defined(__APPLE__)
 #include <mach-o/dyld.h>
 #include <sandbox.h>
+#elif defined(__EMSCRIPTEN__)
+#include <emscripten.h>
+
+// Emscripten's own usleep keeps a processor busy.
+EM_JS(void, js_sleep, (int duration_ms),
+      { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, duration_ms); });
 #endif
 
 namespace netsplit::platform {
@@ -93,6 +100,44 @@ int wait_for(pid_t child) {
   while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
   }
   return status;
+}
+
+// The program may outlive this one, so a grandchild runs it, without this program's standard input
+// and output. A successful exec closes the pipe, and a failed one writes to it.
+Status start_detached(std::vector<std::string> words) {
+  std::vector<char*> pointers(words.size() + 1);
+  for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
+  std::array<int, 2> ends{};
+  if (pipe(ends.data()) != 0) return system_error("pipe", errno);
+  for (const int end : ends) fcntl(end, F_SETFD, FD_CLOEXEC);
+  const pid_t child = fork();
+  if (child == 0) {
+    setsid();
+    const int null_device = open("/dev/null", O_RDWR | O_CLOEXEC);
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) dup2(null_device, stream);
+    const pid_t grandchild = fork();
+    if (grandchild == 0) execvp(pointers[0], pointers.data());
+    const int reason = errno;
+    _exit(grandchild <= 0 && write(ends[1], &reason, sizeof reason) < 0 ? 1 : 0);
+  }
+  int reason = child < 0 ? errno : 0;
+  close(ends[1]);
+  while (child > 0 && read(ends[0], &reason, sizeof reason) < 0 && errno == EINTR) {
+  }
+  close(ends[0]);
+  if (child > 0) wait_for(child);
+  return reason == 0 ? Status(Done{}) : system_error(pointers[0], reason);
+}
+
+constexpr const char* desktop_app = "netsplit-desktop";
+
+// Beside this program, and then on the PATH. Empty if there is no display.
+std::vector<std::string> desktop_app_paths() {
+  if (!is_macos && variable("DISPLAY").empty() && variable("WAYLAND_DISPLAY").empty()) return {};
+  std::error_code ignored;
+  const std::filesystem::path own = std::filesystem::canonical(own_program(), ignored);
+  if (own.empty()) return {desktop_app};
+  return {(own.parent_path() / desktop_app).string(), desktop_app};
 }
 
 class Socket final : public Connection {
@@ -193,37 +238,30 @@ std::string system_language() {
 Status open_in_browser(const std::string& url) {
   if (!url.starts_with("https://") && !url.starts_with("http://"))
     return Error{url + ": expected an http or https address"};
-  const char* opener = is_macos ? "open" : "xdg-open";
-  // The opener may run as long as the browser does, so a grandchild runs it. A successful exec
-  // closes the pipe, and a failed one writes to it.
-  std::array<int, 2> ends{};
-  if (pipe(ends.data()) != 0) return system_error("pipe", errno);
-  for (const int end : ends) fcntl(end, F_SETFD, FD_CLOEXEC);
-  const pid_t child = fork();
-  if (child == 0) {
-    setsid();
-    const pid_t grandchild = fork();
-    if (grandchild == 0) execlp(opener, opener, url.c_str(), nullptr);
-    const int reason = errno;
-    _exit(grandchild <= 0 && write(ends[1], &reason, sizeof reason) < 0 ? 1 : 0);
-  }
-  int reason = child < 0 ? errno : 0;
-  close(ends[1]);
-  while (read(ends[0], &reason, sizeof reason) < 0 && errno == EINTR) {
-  }
-  close(ends[0]);
-  if (child > 0) wait_for(child);
-  return reason == 0 ? Status(Done{}) : system_error(opener, reason);
+  return start_detached({is_macos ? "open" : "xdg-open", url});
 }
 
 void open_in_desktop_app(const std::string& file) {
-  if (!is_macos && variable("DISPLAY").empty() && variable("WAYLAND_DISPLAY").empty()) return;
-  constexpr const char* name = "netsplit-desktop";
-  std::error_code ignored;
-  const std::filesystem::path own = std::filesystem::canonical(own_program(), ignored);
   std::fflush(stdout);
-  if (!own.empty()) execl((own.parent_path() / name).c_str(), name, file.c_str(), nullptr);
-  execlp(name, name, file.c_str(), nullptr);
+  for (const std::string& app : desktop_app_paths())
+    execlp(app.c_str(), desktop_app, file.c_str(), nullptr);
+}
+
+bool start_desktop_app(const std::vector<std::string>& arguments) {
+  for (const std::string& app : desktop_app_paths()) {
+    std::vector<std::string> words = arguments;
+    words.insert(words.begin(), app);
+    if (start_detached(std::move(words))) return true;
+  }
+  return false;
+}
+
+void sleep_ms(int duration_ms) {
+#if defined(__EMSCRIPTEN__)
+  js_sleep(duration_ms);
+#else
+  usleep(static_cast<useconds_t>(duration_ms) * 1'000);
+#endif
 }
 
 bool is_terminal(std::FILE* stream) { return isatty(fileno(stream)) != 0; }

@@ -133,22 +133,29 @@ Status open_in_browser(const std::string& url) {
   return Error{"no browser can be started"};
 }
 
-void open_in_desktop_app(const std::string& file) {
+void open_in_desktop_app(const std::string& file) { start_desktop_app({file}); }
+
+bool start_desktop_app(const std::vector<std::string>& arguments) {
   // Given no folder, Windows would also look in the current one, which may hold anybody's files.
   std::array<wchar_t, 4096> own{};
-  if (GetModuleFileNameW(nullptr, own.data(), own.size()) == 0) return;
+  if (GetModuleFileNameW(nullptr, own.data(), own.size()) == 0) return false;
   const std::string app =
       std::filesystem::path(own.data()).replace_filename("netsplit-desktop.exe").string();
-  std::string command = "netsplit-desktop \"" + file + "\"";  // a path cannot contain quotes
+  std::string command = "netsplit-desktop";
+  // Neither a path nor a share link can contain quotes.
+  for (const std::string& argument : arguments) command += " \"" + argument + "\"";
   STARTUPINFOA startup{};
   startup.cb = sizeof startup;
   PROCESS_INFORMATION process{};
   if (!CreateProcessA(app.c_str(), command.data(), nullptr, nullptr, FALSE, 0, nullptr, nullptr,
                       &startup, &process))
-    return;
+    return false;
   CloseHandle(process.hThread);
   CloseHandle(process.hProcess);
+  return true;
 }
+
+void sleep_ms(int duration_ms) { Sleep(static_cast<DWORD>(duration_ms)); }
 
 bool is_terminal(std::FILE* stream) {
   DWORD mode = 0;

@@ -95,6 +95,30 @@ const char* verdict_mark(VerifiedStatus status) {
   return status == VerifiedStatus::no_violation ? "~ " : "✓ ";
 }
 
+// The property whose counterexample is printed for this one: the first with the longest version of
+// the same run. Requires: the property is violated, and belongs to the report.
+const VerifiedProperty& shown_with(const VerifyReport& report, const VerifiedProperty& property) {
+  const VerifiedProperty* shown = &property;
+  Setup run = property.counterexample->found.scenario.setup;
+  Time longest_us = -1;
+  for (const VerifiedProperty& other : report.properties) {
+    if (!other.counterexample) continue;
+    const Setup& other_run = other.counterexample->found.scenario.setup;
+    run.until_us = other_run.until_us;
+    if (run != other_run || run.until_us <= longest_us) continue;
+    shown = &other;
+    longest_us = run.until_us;
+  }
+  return *shown;
+}
+
+std::string shared_violation_text(const VerifiedProperty& property, const VerifiedProperty& shown) {
+  return "✗ " +
+         property_lines(property.name, property.kind, verdict_phrase(property).english(),
+                        property.sentence, property.counterexample->explanation.why.english()) +
+         "    The same run violates " + shown.name + ", where its steps are listed.\n";
+}
+
 Json proof_json(const VerifiedProperty& property) {
   const Proof& proof = *property.proof;
   return {{"faults", proof.faults == Proof::any_number ? Json() : Json(proof.faults)},
@@ -288,7 +312,10 @@ std::string verified_properties_text(const VerifyReport& report) {
   std::vector<Group> groups;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) {
-      text.insert(property.name == "no_fault" ? 0 : text.size(), violation_text(property) + "\n");
+      const VerifiedProperty& shown = shown_with(report, property);
+      const std::string violation =
+          &shown == &property ? violation_text(property) : shared_violation_text(property, shown);
+      text.insert(property.name == "no_fault" ? 0 : text.size(), violation + "\n");
       continue;
     }
     std::string verdict = verdict_phrase(property).english() + "\n";
@@ -319,8 +346,14 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
   for (const CoverageLine& line : verify_coverage(scenario, report, elapsed_ms))
     text += "- " + escaped(line.label) + ": " + escaped(line.text) + "\n";
   for (const VerifiedProperty& property : report.properties) {
-    if (const std::optional<Counterexample>& found = property.counterexample)
+    const std::optional<Counterexample>& found = property.counterexample;
+    if (!found) continue;
+    if (const VerifiedProperty& shown = shown_with(report, property); &shown != &property) {
+      text += "\nThe run shown for " + escaped(shown.name) + " also violates " +
+              escaped(property.name) + ". " + escaped(found->explanation.why) + "\n";
+    } else {
       text += "\n" + markdown_text(found->explanation, {}, found->found.link);
+    }
   }
   return text;
 }

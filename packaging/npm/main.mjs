@@ -12,7 +12,7 @@ if (words[0] === 'serve') {
 } else if (words[0] === 'help' && words[1] === 'serve') {
   await serve_command(['--help']);
 } else {
-  const prints_overview = words[0] === '--help' || words[0] === '-h' || (words[0] === 'help' && words.length === 1);
+  const prints_overview = words.length === 0 || words[0] === '--help' || words[0] === '-h' || (words[0] === 'help' && words.length === 1);
   // This comes first because Emscripten closes standard output when the command ends.
   if (prints_overview) writeSync(1, `Only in the npm package:\n${serve_summary}\n\n`);
   run_cli(words);

@@ -352,7 +352,8 @@ refuses "the link was made by a later version of Netsplit: it is version 2, and 
 refuses "this is not a Netsplit share link; a share link begins with \"#v1.\"" unlink hello
 
 # One sentence for whatever is wrong.
-refuses "a command is missing; expected one of \"verify\", \"list\", \"show\", \"run\", \"compare\", \"check\", \"judge\", \"sweep\", \"merge\", \"fuzz\", \"shrink\", \"draw\", …, or --help"
+expect 2
+prints "Usage: netsplit"
 refuses "there is no command \"lst\"; did you mean \"list\"?" lst
 refuses "the program has no option \"--verion\"; did you mean \"--version\"?" --verion
 refuses "\"netsplit run\" has no option \"--sead\"; did you mean \"--seed\"?" run "$lock" --sead 3

@@ -152,13 +152,13 @@ TEST_CASE("needed faults: in the corpus, no fault and no request can be removed"
 TEST_CASE("needed faults: lossy and slow links become one loss, and one of two orders is enough") {
   const Scenario design = design_of(corpus_file("orders-mark-first"));
   int findings = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 && findings < 3; ++seed) {
     CAPTURE(seed);
     fuzz::Finding finding{"all_charged", PropertyKind::finally, design.setup};
     Setup& run = finding.setup;
     run.seed = seed;
-    run.network.link.loss_ppm = 200'000;
-    run.network.link.latency = {LatencyModel::uniform, milliseconds(50), milliseconds(100)};
+    run.network.link.loss_ppm = 80'000;
+    run.network.link.latency = {LatencyModel::uniform, milliseconds(100), milliseconds(50)};
     for (const Input& entry : check::entries_restoring_links(design.setup, seconds(15)))
       run.script.push_back(entry);
     run.until_us = seconds(90);
@@ -167,7 +167,7 @@ TEST_CASE("needed faults: lossy and slow links become one loss, and one of two o
     ++findings;
     CHECK(needed_in(design, finding) == "request drop");
   }
-  CHECK(findings >= 2);
+  CHECK(findings == 3);
 }
 
 TEST_CASE("needed faults: a cut that loses one message becomes that loss") {

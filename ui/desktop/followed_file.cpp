@@ -1,7 +1,6 @@
 #include "ui/desktop/followed_file.h"
 
-#include <chrono>
-#include <functional>
+#include <filesystem>
 #include <system_error>
 #include <utility>
 
@@ -25,26 +24,13 @@ std::string file_name(const std::string& path) {
 }
 
 FollowedFile::FollowedFile(const std::string& path) : path_(absolute_path(path)) {
-  stamps_[path_] = stamp_of(path_);
-}
-
-FollowedFile::Stamp FollowedFile::stamp_of(const std::string& path) {
-  std::error_code error;
-  Stamp stamp;
-  stamp.time = std::filesystem::last_write_time(path, error);
-  stamp.size = std::filesystem::file_size(path, error);
-  stamp.exists = !error;
-  const auto recently = std::filesystem::file_time_type::clock::now() - std::chrono::seconds(3);
-  if (!stamp.exists || stamp.size > (1 << 20) || stamp.time < recently) return stamp;
-  if (const Result<std::string> text = platform::read_file(path))
-    stamp.hash = std::hash<std::string>()(text.value());
-  return stamp;
+  files_.watch(path_);
 }
 
 Result<std::string> FollowedFile::read() {
-  stamps_.clear();
+  files_ = {};
   const auto read_and_follow = [&](const std::string& path) {
-    stamps_[path] = stamp_of(path);  // first, so that a write during the read is not missed
+    files_.watch(path);
     return platform::read_file(path);
   };
   const std::string name = file_name(path_);
@@ -54,21 +40,6 @@ Result<std::string> FollowedFile::read() {
   return with_script_beside(std::move(text).value(), name, [&](const std::string& imported) {
     return read_and_follow((std::filesystem::path(path_).parent_path() / imported).string());
   });
-}
-
-bool FollowedFile::was_written() {
-  bool written = false;
-  for (auto& [path, known] : stamps_) {
-    const Stamp now = stamp_of(path);
-    // Some editors remove the file for a moment while they save.
-    if (!now.exists) continue;
-    const bool has_other_text = now.hash && known.hash && now.hash != known.hash;
-    if (known.exists && now.time == known.time && now.size == known.size && !has_other_text)
-      continue;
-    known = now;
-    written = true;
-  }
-  return written;
 }
 
 }  // namespace netsplit::ui

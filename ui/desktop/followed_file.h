@@ -1,13 +1,10 @@
 // A file that the window shows and an editor may change, together with the files that it imports.
 #pragma once
 
-#include <cstdint>
-#include <filesystem>
-#include <map>
-#include <optional>
 #include <string>
 
 #include "core/base/result.h"
+#include "core/platform/watched_files.h"
 
 namespace netsplit::ui {
 
@@ -25,21 +22,11 @@ class FollowedFile {
   Result<std::string> read();
 
   // True once after any of the files was written or created.
-  bool was_written();
+  bool was_written() { return files_.was_written(); }
 
  private:
-  struct Stamp {
-    bool exists = false;
-    std::filesystem::file_time_type time;
-    std::uintmax_t size = 0;
-    // Set for a small file that was just written, because Windows gives times in whole seconds.
-    std::optional<std::size_t> hash;
-  };
-
-  static Stamp stamp_of(const std::string& path);
-
   std::string path_;
-  std::map<std::string, Stamp> stamps_;
+  platform::WatchedFiles files_;
 };
 
 }  // namespace netsplit::ui

@@ -1,6 +1,5 @@
 #include "ui/desktop/options.h"
 
-#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 
@@ -107,12 +106,6 @@ Result<Options> read_options(int argc, char** argv) {
   if (options.settings.empty() && !options.is_headless())
     options.settings = platform::settings_folder();
   return options;
-}
-
-std::string page_address_of(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  text = text.substr(0, text.find_first_of("#? \r\n"));
-  return text.find("://") == text.npos ? "" : std::string(text);
 }
 
 }  // namespace netsplit::ui

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/library/page_address.h"
 
 namespace netsplit::ui {
 
@@ -33,8 +34,5 @@ std::string_view desktop_usage();
 
 // Also takes the defaults from the environment.
 Result<Options> read_options(int argc, char** argv);
-
-// The part of a URL to which a share link is appended. Empty if the text is not a URL.
-std::string page_address_of(std::string_view text);
 
 }  // namespace netsplit::ui

@@ -1,0 +1,217 @@
+#include "cli/verification.h"
+
+#include <chrono>
+#include <cstdlib>
+#include <set>
+#include <utility>
+
+#include "cli/line_wrap.h"
+#include "cli/regression_file.h"
+#include "cli/script_warnings.h"
+#include "cli/search_limits.h"
+#include "cli/status_line.h"
+#include "core/base/names.h"
+#include "core/library/page_address.h"
+#include "core/platform/files.h"
+#include "core/platform/platform.h"
+#include "core/report/run_report.h"
+#include "core/report/verify_report.h"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr std::size_t terminal_link_bytes_max = 200;
+
+// Shows the counts on one changing line, and each violation on a line that stays.
+class VerifyProgress {
+ public:
+  explicit VerifyProgress(bool interrupt_reports) : interrupt_reports_(interrupt_reports) {}
+
+  void show(const VerifyReport& report, std::int64_t elapsed_ms) {
+    for (const VerifiedProperty& property : report.properties) {
+      if (!line_.is_enabled() || !property.fails() || !announced_.insert(property.name).second)
+        continue;
+      line_.clear();
+      note("found a violation of " + property.name +
+           (interrupt_reports_ ? "; Ctrl-C prints the report so far" : ""));
+    }
+    if (!line_.is_due()) return;
+    line_.show(
+        "Verifying: " + counted(report.single_faults.runs + report.random.runs, "run", "runs") +
+        ", " + counted(report.states, "state", "states") + ", " +
+        std::to_string(elapsed_ms / 1000) + " s");
+  }
+
+ private:
+  bool interrupt_reports_;
+  StatusLine line_;
+  std::set<std::string> announced_;
+};
+
+VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
+  for (VerifiedProperty& property : report.properties) {
+    if (property.counterexample && !property.counterexample->found.link.empty())
+      property.counterexample->found.link.insert(0, page);
+  }
+  return report;
+}
+
+// A full URL becomes a hyperlink (OSC 8), which other terminals show as its plain text.
+void print_short_link(const std::string& link) {
+  const std::string length = with_commas(link.size()) + " characters";
+  print("    Link: ");
+  if (link.starts_with('#') || !wants_colour()) {
+    print(length);
+  } else {
+    print("\033]8;;" + link + "\033\\" + length + "\033]8;;\033\\", true);
+  }
+  print("; --link prints it, and --open shows the finding\n");
+}
+
+void print_with_short_links(const std::string& text, const VerifyReport& report) {
+  std::set<std::string> long_links;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.counterexample &&
+        property.counterexample->found.link.size() > terminal_link_bytes_max)
+      long_links.insert(property.counterexample->found.link);
+  }
+  constexpr std::string_view label = "\n    Link: ";
+  std::size_t printed_bytes = 0;
+  for (std::size_t at = text.find(label); at != text.npos; at = text.find(label, at + 1)) {
+    const std::size_t begin = at + label.size();
+    const std::string link = text.substr(begin, text.find('\n', begin) - begin);
+    if (!long_links.contains(link)) continue;
+    print_report(text.substr(printed_bytes, at + 1 - printed_bytes));
+    print_short_link(link);
+    printed_bytes = begin + link.size() + 1;
+  }
+  print_report(text.substr(printed_bytes));
+}
+
+}  // namespace
+
+int VerifyOptions::printed_files() const {
+  return (out == "-" ? 1 : 0) + (junit == "-" ? 1 : 0) + (markdown == "-" ? 1 : 0);
+}
+
+std::string VerifyOptions::page_address() const {
+  const char* variable = std::getenv("NETSPLIT_PAGE");
+  return page_address_of(page.empty() && variable != nullptr ? variable : page);
+}
+
+const VerifiedProperty* Verification::first_violation() const {
+  const VerifiedProperty* first = nullptr;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.counterexample && (first == nullptr || (property.fails() && !first->fails())))
+      first = &property;
+  }
+  return first;
+}
+
+SearchControl verify_control(const VerifyOptions& options) {
+  const bool has_run_limit = options.request.runs_max != UINT64_MAX;
+  return search_control(options.threads, has_run_limit
+                                             ? options.time
+                                             : options.time.value_or(std::chrono::seconds(10)));
+}
+
+Result<Verification> run_verification(const VerifyOptions& options, const std::string& what,
+                                      Scenario scenario, const SearchControl& control) {
+  VerifyProgress progress(!options.watch);
+  Result<VerifyReport> report = verify_scenario(
+      scenario, options.request, control,
+      [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
+  if (!report) return report.failure();
+  Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
+  done.warnings = warning_lines(what, done.scenario.setup);
+  return done;
+}
+
+std::string headline_of(const VerifyOptions& options, const Verification& done) {
+  const bool fails_strict = options.strict && !done.warnings.empty();
+  return (fails_strict ? "failed because of warnings (--strict); " : "") +
+         verify_headline(done.report).english();
+}
+
+void print_verification(const VerifyOptions& options, const Verification& done,
+                        const std::string& out) {
+  constexpr std::size_t label_columns = 15;
+  const VerifyReport report = with_full_urls(done.report, options.page_address());
+  std::string text = report_heading(done.scenario) + "Result: " + headline_of(options, done) +
+                     "\n\n" + verified_properties_text(report);
+  text += coverage_text(verify_coverage(done.scenario, report, done.elapsed_ms), label_columns);
+  if (!out.empty()) {
+    text += pad_right("File", label_columns) +
+            (done.first_violation() != nullptr
+                 ? out + " (replay it with \"netsplit run " + out + "\")\n"
+                 : "not written, because no violation was found\n");
+  }
+  if (options.link || !platform::is_terminal(stdout)) return print_report(text);
+  print_with_short_links(text, report);
+}
+
+std::string verification_json(const VerifyOptions& options, const Verification& done) {
+  return json_with_warnings(verify_json(done.scenario, options.request, done.report), done.warnings,
+                            options.strict);
+}
+
+std::string verification_markdown(const VerifyOptions& options, const Verification& done) {
+  return verify_markdown(done.scenario, with_full_urls(done.report, options.page_address()),
+                         done.elapsed_ms);
+}
+
+std::vector<TestCase> verification_tests(const VerifyOptions& options, const Verification& done) {
+  const VerifyReport report = with_full_urls(done.report, options.page_address());
+  const Scenario& scenario = done.scenario;
+  std::vector<TestCase> cases;
+  for (const VerifiedProperty& property : report.properties) {
+    TestCase& test = cases.emplace_back();
+    test.group = platform::exists(done.what) ? done.what
+                 : scenario.id.empty()       ? protocol_label(scenario.setup)
+                                             : scenario.id;
+    test.name = property.name;
+    test.seconds =
+        static_cast<double>(done.elapsed_ms) / 1000 / static_cast<double>(report.properties.size());
+    test.message = verdict_phrase(property).english();
+    if (property.status() == VerifiedProperty::Status::not_tested)
+      test.outcome = TestCase::Outcome::error;
+    if (!property.fails()) continue;
+    test.outcome = TestCase::Outcome::failed;
+    if (!property.counterexample->explanation.why.empty())
+      test.message += ": " + property.counterexample->explanation.why.english();
+    test.details = violation_text(property);
+  }
+  return cases;
+}
+
+int conclude_verification(const VerifyOptions& options, const Verification& done) {
+  return with_warnings(exit_status_of(done.report.verdict()), done.warnings, options.strict);
+}
+
+Status VerifyFiles::open(const VerifyOptions& options, const std::string& what,
+                         const std::string& out, bool has_reports) {
+  if (options.regression) {
+    const Result<std::string> code_file = code_file_for(what, out);
+    if (!code_file) return code_file.failure();
+    code_file_ = code_file.value();
+  }
+  Status opened = out_.open("--out", out);
+  if (opened && has_reports) opened = junit_.open("--junit", options.junit);
+  if (opened && has_reports) opened = markdown_.open("--markdown", options.markdown);
+  return opened;
+}
+
+Status VerifyFiles::save(const VerifyOptions& options, const Verification& done) {
+  Status written = Done{};
+  if (const VerifiedProperty* saved = done.first_violation(); saved != nullptr && out_.is_open()) {
+    written = out_.save_or_print(counterexample_text(
+        done.scenario, saved->counterexample->found.scenario, saved->name, code_file_));
+  }
+  if (written && junit_.is_open())
+    written = junit_.save_or_print(junit_xml(verification_tests(options, done)));
+  if (written && markdown_.is_open())
+    written = markdown_.save_or_print(verification_markdown(options, done));
+  return written;
+}
+
+}  // namespace netsplit::cli
