@@ -252,6 +252,34 @@ std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t 
   return schedule.size();
 }
 
+std::optional<Time> fault_length_us(const std::vector<Input>& schedule, std::size_t index) {
+  if (schedule[index].action == Action::delay) return schedule[index].duration_us;
+  const std::size_t end = index_of_outage_end(schedule, index);
+  if (end == schedule.size()) return std::nullopt;
+  return schedule[end].at_us - schedule[index].at_us;
+}
+
+void set_fault_length(std::vector<Input>& schedule, std::size_t index, Time length_us) {
+  if (schedule[index].action == Action::delay) {
+    schedule[index].duration_us = length_us;
+  } else {
+    schedule[index_of_outage_end(schedule, index)].at_us = schedule[index].at_us + length_us;
+  }
+}
+
+void sort_by_time(std::vector<Input>& schedule) {
+  std::stable_sort(schedule.begin(), schedule.end(),
+                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+}
+
+Time end_of_faults_us(const Setup& run) {
+  Time end_us = 0;
+  for (const Input& entry : run.script)
+    end_us =
+        std::max(end_us, entry.at_us + (entry.action == Action::delay ? entry.duration_us : 0));
+  return end_us;
+}
+
 bool is_injected_entry(Input entry, const Setup& own) {
   return entry.action != Action::request &&
          std::none_of(own.script.begin(), own.script.end(), [&](const Input& one) {

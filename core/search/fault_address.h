@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,14 @@ bool is_message_fault(const Input& entry);
 
 // The index of the entry that ends the outage at index `begin`, or the size of the schedule.
 std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t begin);
+
+// The length of the delay or outage at this index; nothing for any other entry.
+std::optional<Time> fault_length_us(const std::vector<Input>& schedule, std::size_t index);
+// The schedule may have to be sorted afterwards. Requires: the entry has a length.
+void set_fault_length(std::vector<Input>& schedule, std::size_t index, Time length_us);
+void sort_by_time(std::vector<Input>& schedule);
+// When the last entry or delay of the run ends.
+Time end_of_faults_us(const Setup& run);
 
 // Whether a search has added the entry to the scenario's setup `own`, and it is not a request.
 bool is_injected_entry(Input entry, const Setup& own);

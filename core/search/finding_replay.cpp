@@ -220,6 +220,7 @@ class FindingReplayer {
     // The finding may have fewer requests than the design, and the fix must survive all of them.
     if (!violation_ && requests_in(carried.finding.saved.setup) < requests_in(edited_.setup))
       replay(carry_over(finding_, before_, edited_, after_, true).finding);
+    if (!violation_) try_longer_faults(carried.finding, replayed.placed.run);
     if (!violation_ && !edited_.setup.manual) fails(edited_.setup, true);
     if (violation_) {
       return {FindingReplay::Outcome::still_fails,
@@ -276,6 +277,24 @@ class FindingReplayer {
         violation_.reset();
       return violation_.has_value();
     });
+  }
+
+  // A shrunk delay or outage is barely long enough, so even a longer timeout would pass for a fix.
+  void try_longer_faults(const SavedFinding& carried, const Setup& placed) {
+    for (const Time factor : {2, 3, 8}) {
+      Setup longer = placed;
+      for (std::size_t i = 0; i < placed.script.size(); ++i) {
+        const std::optional<Time> length_us = fault_length_us(placed.script, i);
+        if (length_us && is_injected_entry(placed.script[i], edited_.setup))
+          set_fault_length(longer.script, i, factor * *length_us);
+      }
+      if (longer == placed || kind_ == PropertyKind::budget) return;
+      sort_by_time(longer.script);
+      longer.until_us += end_of_faults_us(longer) - end_of_faults_us(placed);
+      if (longer.until_us > check::search_end_max_us || !make_session(longer) ||
+          !is_inside_model(edited_, carried.property, longer) || fails(longer, true))
+        return;
+    }
   }
 
   Phrase why_not_placed(const EditedFinding& carried, const FaultReplay& replayed) const {

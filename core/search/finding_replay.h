@@ -13,8 +13,8 @@ namespace netsplit {
 struct FindingReplay {
   enum class Outcome : std::uint8_t { still_fails, now_passes, no_longer_applies };
   Outcome outcome{};
-  // The edited design with the finding's faults. It is the design's own run if the faults cannot
-  // be placed, or if only that run fails.
+  // The edited design with the finding's faults, which are longer if only that fails. It is the
+  // design's own run if the faults cannot be placed, or if only that run fails.
   Scenario run;
   std::string property;  // still_fails: the violated one, which may be another, or no_fault
   Phrase reason;         // no_longer_applies: why, as a sentence

@@ -109,14 +109,6 @@ class FaultReducer {
  private:
   bool is_stopped() const { return steps_ >= needed_faults_steps_max || control_.should_stop(); }
 
-  static Time end_of_faults_us(const Setup& run) {
-    Time end_us = 0;
-    for (const Input& entry : run.script)
-      end_us =
-          std::max(end_us, entry.at_us + (entry.action == Action::delay ? entry.duration_us : 0));
-    return end_us;
-  }
-
   // A safety counterexample ends at its violation, which a change may postpone.
   Setup continued(Setup run) const {
     if (finding_.kind != PropertyKind::always) return run;
@@ -130,11 +122,11 @@ class FaultReducer {
   bool attempt(Setup candidate) {
     if (is_stopped()) return false;
     const bool is_safety = finding_.kind == PropertyKind::always;
-    std::stable_sort(candidate.script.begin(), candidate.script.end(),
-                     [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+    sort_by_time(candidate.script);
     if (finding_.kind == PropertyKind::finally && end_of_faults_us(candidate) > candidate.until_us)
       candidate.until_us = end_of_faults_us(candidate) + own_.until_us;
     if (!is_safety && rules_ && rules_->exceeded_by(candidate)) return false;
+    if (!make_session(candidate)) return false;
     session_->restart(std::make_shared<const Setup>(candidate));
     const auto state = [&]() -> const PropertyState& { return session_->properties()[place_]; };
     while (!(is_safety && state().standing == PropertyStatus::violated) &&
@@ -230,19 +222,11 @@ class FaultReducer {
     const Input& entry = run.script[index];
     if (!begins_injected_fault(entry, own_) || (rules_ && rules_->is_normal_latency(run, entry)))
       return std::nullopt;
-    if (entry.action == Action::delay) return entry.duration_us;
-    const std::size_t end = index_of_outage_end(run.script, index);
-    if (end == run.script.size()) return std::nullopt;
-    return run.script[end].at_us - entry.at_us;
+    return fault_length_us(run.script, index);
   }
 
   Setup with_length(Setup run, std::size_t index, Time length_us) const {
-    Input& entry = run.script[index];
-    if (entry.action == Action::delay) {
-      entry.duration_us = length_us;
-    } else {
-      run.script[index_of_outage_end(run.script, index)].at_us = entry.at_us + length_us;
-    }
+    set_fault_length(run.script, index, length_us);
     if (finding_.kind == PropertyKind::always)
       run.until_us = std::max(run.until_us, end_of_faults_us(run) + own_.until_us);
     return run;

@@ -212,6 +212,13 @@ TEST_CASE("finding replay: a fault follows its call") {
         "fails charged_once");
 }
 
+TEST_CASE("finding replay: a longer lease still fails, with a longer fault") {
+  const std::string code = corpus_file("lease-rmw");
+  CHECK(outcome_of(finding_in(code),
+                   replaced(code, "acquire(\"set\"", "acquire('set', { ttl: '30s' }")) ==
+        "fails nothing_lost");
+}
+
 TEST_CASE("finding replay: a fix that does other harm still fails") {
   const Found& found = finding_in(shop);
   CHECK(outcome_of(found, replaced(shop, charge, keyed_charge + "null.x;")) == "fails no_fault");
