@@ -424,12 +424,13 @@ void write_sequence_state(JsonBuilder& out, const Workspace& workspace) {
   if (!sequence.is_open || !sequence.explanation) return;
   const Explanation& explanation = *sequence.explanation;
   out.key("sequence").open('{').key("property").text(explanation.property);
+  out.key("faults").text(translated(explanation.faults));
   out.key("row").number(static_cast<std::int64_t>(sequence.row)).key("rows").open('[');
   const std::vector<Phrase> sentences = timed_sentences(explanation);
   const std::vector<Phrase> changes = joined_changes(explanation);
   for (std::size_t i = 0; i < sentences.size(); ++i)
     out.text(translated(joined(std::array{sentences[i], changes[i]}, ". ")));
-  if (!explanation.property.empty()) out.text(translated(explanation.why));
+  if (!explanation.property.empty()) out.text(translated(explanation.headline));
   out.close(']').close('}');
 }
 

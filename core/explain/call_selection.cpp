@@ -12,6 +12,8 @@ namespace {
 
 using RowPart = CallRow::Part;
 
+constexpr std::size_t routine_changes_min = 5;
+
 bool is_same_transaction(const Exchange& a, const Exchange& b) {
   return a.to == b.to && a.from == b.from && !a.request.transaction.empty() &&
          a.request.transaction == b.request.transaction;
@@ -28,6 +30,7 @@ class CallSelector {
 
   CallSelection select(const std::set<std::string>& needed) && {
     find_unrelated(needed);
+    find_routines();
     find_handlers_that_matter();
     for (std::size_t i = 0; i < graph_.exchanges.size(); ++i) {
       if (is_listed(i)) add_exchange(i);
@@ -58,6 +61,33 @@ class CallSelector {
            (has_changes && !is_client_part(run_.session, one.node));
   }
 
+  // A loop's own counters and log lines do not make a round worth showing.
+  bool is_notable(std::size_t index) const {
+    const RunStep& one = step(index);
+    const std::size_t handler = graph_.handler_of_step[index];
+    if (one.is_evidence || !one.operations.empty() || one.kind == RunStep::Kind::silent ||
+        handler == no_index || !graph_.handlers[handler].is_background || !is_service(one.node))
+      return has_news(index);
+    return std::any_of(one.changes.begin(), one.changes.end(), [&](const FieldChange& change) {
+      return loop_changes_.at({one.node, change.field}) < routine_changes_min;
+    });
+  }
+
+  void find_routines() {
+    for (const RunningHandler& handler : graph_.handlers) {
+      for (const std::size_t one : handler.steps) {
+        for (const FieldChange& change : step(one).changes)
+          loop_changes_[{handler.node, change.field}] += handler.is_background ? 1 : 0;
+      }
+    }
+    std::map<std::pair<NodeId, std::size_t>, std::string_view> last_results;
+    for (const Exchange& call : graph_.exchanges) {
+      const std::string_view last =
+          std::exchange(last_results[{call.from, call.offset}], call.response.text);
+      if (last == "true" && call.response.text == "false") refusals_.insert(&call);
+    }
+  }
+
   bool is_struck(const Exchange& call) const {
     return is_fault(call.request_step) || is_fault(call.response_step);
   }
@@ -66,8 +96,9 @@ class CallSelector {
            call.response.kind == NarratedMessage::Kind::failure;
   }
   bool matters(const Exchange& call) const {
-    return is_disturbed(call) || (call.callee != no_index && matters_[call.callee]) ||
-           (call.response_step != no_step && has_news(call.response_step));
+    return is_disturbed(call) || refusals_.contains(&call) ||
+           (call.callee != no_index && matters_[call.callee]) ||
+           (call.response_step != no_step && is_notable(call.response_step));
   }
 
   // A callee begins after its caller, so one backward pass suffices.
@@ -76,7 +107,7 @@ class CallSelector {
       const RunningHandler& handler = graph_.handlers[i];
       matters_[i] =
           std::any_of(handler.steps.begin(), handler.steps.end(),
-                      [&](std::size_t one) { return has_news(one); }) ||
+                      [&](std::size_t one) { return is_notable(one); }) ||
           std::any_of(handler.exchanges.begin(), handler.exchanges.end(), [&](std::size_t one) {
             return !selection_.is_unrelated[one] && matters(graph_.exchanges[one]);
           });
@@ -101,6 +132,15 @@ class CallSelector {
       selection_.is_unrelated.push_back(!needed.empty() && !needed.contains(keys[i]) &&
                                         !is_struck(call) && !is_evidence(call.request_step) &&
                                         !is_evidence(call.response_step));
+    }
+    // Every BEGIN has the same key, so it goes with the statement that follows it.
+    for (const RunningHandler& handler : graph_.handlers) {
+      for (std::size_t i = 1; i < handler.exchanges.size(); ++i) {
+        const Exchange& previous = graph_.exchanges[handler.exchanges[i - 1]];
+        if (transaction_command(run_, previous) == "BEGIN" && !is_struck(previous))
+          selection_.is_unrelated[handler.exchanges[i - 1]] =
+              selection_.is_unrelated[handler.exchanges[i]];
+      }
     }
   }
 
@@ -263,10 +303,10 @@ class CallSelector {
     const RunStep& one = step(index);
     if (one.is_injected() || one.is_fault || one.is_evidence) return true;
     if (index < run_.first_inspected) return false;
-    if (has_news(index)) return true;
+    const std::size_t handler = graph_.handler_of_step[index];
+    if (has_news(index) && (handler == no_index || matters_[handler])) return true;
     if (one.kind == RunStep::Kind::request) return is_service(one.node);
     if (one.kind != RunStep::Kind::timer) return false;
-    const std::size_t handler = graph_.handler_of_step[index];
     if (handler == no_index || graph_.handlers[handler].steps.front() != index) return false;
     const std::string& name = run_.session.protocol().timers[run_.event_of(index).label].name;
     if (name == "sleep" || graph_.exchange_of_step[index] != no_index) return false;
@@ -417,6 +457,8 @@ class CallSelector {
   bool is_liveness_;
   CallSelection selection_;
   std::vector<CallRow>& rows_ = selection_.rows;
+  std::map<std::pair<NodeId, std::string>, std::size_t> loop_changes_;  // counts, by field
+  std::set<const Exchange*> refusals_;  // calls that used to succeed, such as a lease's renewal
   std::vector<bool> matters_ = std::vector<bool>(graph_.handlers.size());
   std::vector<bool> is_idle_ = std::vector<bool>(graph_.exchanges.size());
   std::vector<bool> is_covered_ = std::vector<bool>(run_.steps.size());  // a row accounts for it

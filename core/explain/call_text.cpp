@@ -203,7 +203,7 @@ class CallWriter {
       remarks.push_back(
           phrase("{} sent it {} earlier",
                  {name_of_node(call.from), travel_time(call.sent_step, call.request_step)}));
-    if (is_ineffective(index) && !row.is_last_poll) remarks.push_back(phrase("changes nothing"));
+    if (is_ineffective(index) && !row.is_last_poll) remarks.push_back(phrase("changes no data"));
     return remarks;
   }
 
@@ -250,7 +250,7 @@ class CallWriter {
     }
     if (row.has_timeout) remarks.push_back(phrase("the call times out"));
     if (row.repeats > 0) remarks.push_back(phrase("{} times", {row.repeats + 1}));
-    if (row.is_last_poll) remarks.push_back(phrase("this round of the loop finds nothing to do"));
+    if (row.is_last_poll) remarks.push_back(phrase("an idle round of the loop"));
     return joined(remarks, "; ");
   }
 
@@ -353,8 +353,8 @@ class CallWriter {
   Phrase left_out() const {
     std::vector<Phrase> parts;
     if (selection_.idle_calls > 0) {
-      parts.push_back(plural(selection_.idle_calls, "{} idle call that changes nothing",
-                             "{} idle calls that change nothing"));
+      parts.push_back(plural(selection_.idle_calls, "{} routine call, such as an idle poll",
+                             "{} routine calls, such as idle polls"));
     }
     if (selection_.unrelated_calls > 0) {
       parts.push_back(plural(selection_.unrelated_calls,
@@ -365,7 +365,7 @@ class CallWriter {
       parts.push_back(plural(selection_.excess_rows, "{} routine or repeated step",
                              "{} routine, repeated or early steps"));
     }
-    if (run_.first_inspected > 0 || run_.trace.truncated()) {
+    if (!run_.steps.empty() && (run_.first_inspected > 0 || run_.trace.truncated())) {
       parts.push_back(
           phrase("the calls before {}", {exact_time(run_.event_of(run_.first_inspected).at_us)}));
     }

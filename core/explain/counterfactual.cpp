@@ -9,10 +9,12 @@
 namespace netsplit::explain {
 namespace {
 
-constexpr std::uint64_t replayed_steps_max = 10'000;
+constexpr std::uint64_t replayed_steps_max = 5'000;
 constexpr std::size_t tested_entries_max = 6;
-// A counterexample to a liveness property may end so early that no run would satisfy the property.
-constexpr Time recovery_us = seconds(120);
+// A counterexample ends early. Without a fault, a liveness property may need more time to hold, and
+// a safety property may fail a little later.
+constexpr Time extension_us_max = seconds(120);
+constexpr Time extension_steps = 1'500;  // roughly, at the pace of the run
 
 bool begins_fault(const Input& entry) {
   return check::counted_kind(entry.action) || check::cuts_links(entry.action) ||
@@ -27,9 +29,12 @@ Counterfactuals::Counterfactuals(const Session& run, const PropertyState& violat
 
 Time Counterfactuals::later_end_us() const {
   const Time until_us = run_.setup().until_us;
-  const bool can_recover =
-      violated_.kind == PropertyKind::finally && until_us < never_us - recovery_us;
-  return can_recover ? until_us + recovery_us : until_us;
+  if (violated_.kind == PropertyKind::budget || until_us > never_us - extension_us_max)
+    return until_us;
+  const Time step_us = run_.now_us() / std::max<Time>(static_cast<Time>(run_.steps()), 1);
+  const Time extension_us = std::min(step_us, extension_us_max) * extension_steps;
+  return until_us +
+         std::clamp(extension_us / seconds(1) * seconds(1), seconds(1), extension_us_max);
 }
 
 std::unique_ptr<Session> Counterfactuals::start(std::vector<Input> schedule, Time until_us) const {

@@ -20,7 +20,7 @@ class Counterfactuals {
   bool needs_all_faults(std::size_t count) const;
   // Whether a liveness property is still violated at later_end_us().
   bool persists() const;
-  Time later_end_us() const;
+  Time later_end_us() const;  // of the replays
   // The start of a run that shows the same violation with fewer client requests, or null.
   std::unique_ptr<Session> with_fewer_requests() const;
 

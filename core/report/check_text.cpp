@@ -117,11 +117,11 @@ std::string changes_text(std::string_view changes) {
   constexpr std::size_t line_bytes = 90;
   std::string text;
   while (!changes.empty()) {
-    std::size_t end =
-        changes.size() <= line_bytes ? changes.size() : changes.rfind("; ", line_bytes);
-    if (end == std::string_view::npos) end = std::min(changes.find("; "), changes.size());
-    text.append(13, ' ').append(changes.substr(0, end)).append("\n");
-    changes.remove_prefix(std::min(end + 2, changes.size()));
+    const std::string_view line = changes.substr(0, changes.find('\n'));
+    std::size_t end = line.size() <= line_bytes ? line.size() : line.rfind("; ", line_bytes);
+    if (end == std::string_view::npos) end = std::min(line.find("; "), line.size());
+    text.append(13, ' ').append(line.substr(0, end)).append("\n");
+    changes.remove_prefix(std::min(end + (end < line.size() ? 2 : 1), changes.size()));
   }
   return text;
 }
@@ -158,7 +158,11 @@ const char* status_mark(const check::CheckedProperty& property) {
 }  // namespace
 
 std::string explained_steps_text(const Explanation& explanation) {
-  return numbered_steps_text(timed_sentences(explanation), joined_changes(explanation), {});
+  std::vector<Phrase> details;
+  details.reserve(explanation.steps.size());
+  for (const ExplainedStep& step : explanation.steps)
+    details.push_back(joined(step_details(explanation, step), step.is_code ? "\n" : "; "));
+  return numbered_steps_text(timed_sentences(explanation), details, {});
 }
 
 Phrase gap_phrase(const CheckVerdict& verdict, const check::CheckReport& report,

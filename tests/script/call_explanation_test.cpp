@@ -148,11 +148,11 @@ relay, line 12: db.select("outbox", {}) → [{ id: 1 }]
 relay, line 13: db.delete("outbox", 1) → 1
   outbox[1]: { id: 1 } → null
 relay, line 14: payments.charge(1, 50) [the request is lost; the call times out]
-relay, line 12: db.select("outbox", {}) → [] [this round of the loop finds nothing to do]
+relay, line 12: db.select("outbox", {}) → [] [an idle round of the loop]
 )");
   CHECK(explanation.headline.english() == "Order 1 was charged 0 times.");
   CHECK(explanation.left_out.english().ends_with(
-      "; 7 calls for client requests that the violation does not need."));
+      "; 8 calls for client requests that the violation does not need."));
 }
 
 TEST_CASE("calls: a delayed commit splits, and its transaction stays unfolded") {
@@ -179,6 +179,25 @@ const nodes = { shop: Shop, cache: Cache,
                                             "");
   CHECK(text_of(explanation).find("shop (Order #2), line 6: cache.set(\"last\", 2) → true") !=
         std::string::npos);
+}
+
+TEST_CASE("calls: a loop's counter and log are routine, but its first refused call is not") {
+  const Explanation explanation = explained(R"(export class Worker {
+  rounds = 0;
+  async start(ctx) {
+    for (;;) {
+      await ctx.sleep("500ms");
+      console.log("round", ++this.rounds);
+      await ctx.parts.cache.expire("lock", "1h");
+    }
+  }
+}
+const nodes = { worker: Worker, cache: Cache.with({ entries: { lock: 1 } }),
+  admin: Client.with({ at: "3s", call: ({ cache }) => cache.delete("lock") }) };)",
+                                            "");
+  CHECK(explanation.steps.size() <= 3);
+  CHECK(explanation.steps.back().sentence.english() ==
+        "worker, line 7: cache.expire(\"lock\", \"1h\") → false");
 }
 
 TEST_CASE("calls: the code in the Markdown cannot end its own block") {

@@ -1,6 +1,7 @@
 #include "ui/challenge/challenge_page.h"
 
 #include <algorithm>
+#include <array>
 #include <sstream>
 
 #include "core/challenge/moves.h"
@@ -381,7 +382,8 @@ class ChallengeText {
       if (!details.empty()) line += " · " + translated(details);
       lines.push_back(std::move(line));
     }
-    if (!diagram->property.empty()) lines.push_back(translated(diagram->why));
+    if (!diagram->property.empty())
+      lines.push_back(translated(joined(std::array{diagram->headline, diagram->faults}, " ")));
     page_.diagram = std::move(diagram);
   }
 

@@ -209,7 +209,11 @@ std::string draw_diagram_pane(Controls& controls, SequenceRows& rows, const Chal
   const std::size_t steps = page.diagram->steps.size();
   const SequenceRows::Focus focus{std::max<std::size_t>(position.value_or(steps), 1) - 1,
                                   position.value_or(0) > 0};
-  const auto row = rows.frame(controls, "challenge.diagram", page.diagram, focus, rect);
+  Column caption(rect.x + px(12), rect.y + px(6), rect.w - px(24));
+  if (!page.diagram->property.empty() && rect.h >= px(320))
+    caption.paragraph(Type::caption, palette().muted, translated(page.diagram->faults));
+  const auto row = rows.frame(controls, "challenge.diagram", page.diagram, focus,
+                              Rect::between({rect.x, caption.y() - px(6)}, rect.max()));
   if (steps == 0 && page.diagram->property.empty()) {
     Column note(rect.x + px(12), rect.y + px(64), rect.w - px(24));
     note.paragraph(Type::body, palette().muted, t("Nothing has been sent yet. Step forward."));

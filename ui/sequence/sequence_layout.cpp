@@ -246,7 +246,7 @@ float SequenceLayout::lay_out_note(std::size_t index, float y) {
   SequenceRow& row = rows_[index];
   const bool is_wide = step.kind == ExplainedStep::Kind::network;
   const float room =
-      std::min(text_room(), is_wide ? width_ : std::max(1.7f * column_width_, px(340)));
+      std::min(text_room(), is_wide ? width_ : std::max(1.7f * column_width_, px(400)));
   if (step.is_code) {
     row.label.type = Type::mono_small;
     add_code(row.label, tag_of(step), 0, step.message, room);
