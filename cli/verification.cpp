@@ -16,6 +16,7 @@
 #include "core/platform/platform.h"
 #include "core/report/run_report.h"
 #include "core/report/verify_report.h"
+#include "core/scenario/registry.h"
 
 namespace netsplit::cli {
 namespace {
@@ -47,6 +48,20 @@ class VerifyProgress {
   StatusLine line_;
   std::set<std::string> announced_;
 };
+
+// The search knows neither the file's name nor how much detail the reader wants.
+void explain_as_asked(const VerifyOptions& options, const std::string& what, VerifyReport& report) {
+  ExplainOptions asked;
+  if (options.every_message) asked.detail = ExplainOptions::Detail::every_message;
+  if (what.ends_with(".js") || what.ends_with(".mjs"))
+    asked.file = what.substr(what.find_last_of("/\\") + 1);
+  for (VerifiedProperty& property : report.properties) {
+    if (!property.counterexample || (!options.every_message && asked.file.empty())) continue;
+    Counterexample& found = *property.counterexample;
+    found.explanation =
+        explain_run(*make_session(found.found.scenario.setup).value(), property.name, asked);
+  }
+}
 
 VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
   for (VerifiedProperty& property : report.properties) {
@@ -123,6 +138,7 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
       [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
   if (!report) return report.failure();
   Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
+  explain_as_asked(options, what, done.report);
   done.warnings = warning_lines(what, done.scenario.setup);
   return done;
 }

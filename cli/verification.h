@@ -30,6 +30,7 @@ struct VerifyOptions {
   bool watch = false;
   bool open = false;
   bool link = false;
+  bool every_message = false;
 
   int printed_files() const;  // how many of the files are standard output
   // From --page, or else from NETSPLIT_PAGE. May be empty.

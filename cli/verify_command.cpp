@@ -67,6 +67,8 @@ void add_verify_command(Commands& commands) {
                "Show the first counterexample in the desktop app or a browser");
   command.text("--page", "URL", options.page,
                "Prefix share links with the address of the web app [default: $NETSPLIT_PAGE]");
+  command.flag("--every-message", options.every_message,
+               "List every message of a counterexample, instead of its calls or main messages");
   command.flag("--link", options.link, "Print long share links on a terminal too");
   command.duration("--time", options.time,
                    "Stop each scenario after this time [default: 10s, or no limit with --runs]");

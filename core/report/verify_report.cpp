@@ -211,7 +211,9 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
         counterexample->injected == 0
             ? phrase("The run needs no injected fault.")
             : phrase("Injected faults: {}.", {fault_kinds_phrase(counterexample->injected)}));
-    if (!counterexample->remark.empty()) details.push_back(counterexample->remark);
+    for (const Phrase& remark : {counterexample->explanation.left_out, counterexample->remark}) {
+      if (!remark.empty()) details.push_back(remark);
+    }
     return details;
   }
   if (property.status() == VerifiedStatus::not_tested) return details;
@@ -294,9 +296,9 @@ std::string violation_text(const VerifiedProperty& property) {
   if (!explanation.faults.empty()) text += "    " + explanation.faults.english() + "\n";
   text += explained_steps_text(explanation);
   // The sentence about the faults says more than that the search injected none.
-  const Phrase remark = counterexample.injected == 0 && !explanation.faults.empty()
-                            ? counterexample.remark
-                            : joined(verdict_details(property), " ");
+  std::vector<Phrase> details = verdict_details(property);
+  if (counterexample.injected == 0 && !explanation.faults.empty()) details.erase(details.begin());
+  const Phrase remark = joined(details, " ");
   if (!remark.empty()) text += "    " + remark.english() + "\n";
   const FoundScenario& found = counterexample.found;
   return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";

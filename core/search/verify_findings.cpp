@@ -228,7 +228,7 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
                                     Counterexample& counterexample) const {
   const Setup& run = counterexample.found.scenario.setup;
   counterexample.explanation = explain_run(*make_session(run).value(), property.name);
-  counterexample.remark = counterexample.explanation.left_out;
+  counterexample.remark = {};
   const Setup& own = scenario_.setup;
   const auto is_injected = [&](const Input& entry) {
     const bool begins_fault = check::counted_kind(entry.action) ||

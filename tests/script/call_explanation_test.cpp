@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/explain/explanation.h"
+#include "core/library/library.h"
 #include "core/report/explanation_text.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
@@ -198,6 +199,19 @@ const nodes = { worker: Worker, cache: Cache.with({ entries: { lock: 1 } }),
   CHECK(explanation.steps.size() <= 3);
   CHECK(explanation.steps.back().sentence.english() ==
         "worker, line 7: cache.expire(\"lock\", \"1h\") → false");
+}
+
+TEST_CASE("calls: the library's designs are explained without the parts' private fields") {
+  script::run_scripts();
+  for (const char* id : {"early-job", "mailing", "offsets", "recharge", "stock", "webhooks"}) {
+    CAPTURE(id);
+    const Scenario& scenario = *find_scenario(id);
+    const Explanation explanation =
+        explain_run(*make_session(scenario.setup).value(), scenario.expect.front().property);
+    const std::string text = text_of(explanation);
+    CHECK_MESSAGE(text.find("disk.") == std::string::npos, text);
+    CHECK_MESSAGE(text.find("Reply") == std::string::npos, text);
+  }
 }
 
 TEST_CASE("calls: the code in the Markdown cannot end its own block") {

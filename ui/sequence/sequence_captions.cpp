@@ -77,7 +77,7 @@ float draw_sequence_heading(Surface surface, const Explanation& explanation, con
     const bool is_long = draw::paragraph(nullptr, 0, 0, room.w, Type::title, 0, headline) > room.h;
     const Type type = is_long ? Type::strong : Type::title;
     const float icon = px(15);
-    const Zoom zoom(is_violated && natural * 1.25f <= room.w ? 1.25f : 1);
+    const Zoom zoom(is_violated && natural * 1.35f <= room.w ? 1.25f : 1);
     if (is_violated && surface)
       draw_icon(surface, Icon::cross, {area.x + icon / 2, y + face(type).line / 2}, icon,
                 p.vermilion);

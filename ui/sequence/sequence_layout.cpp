@@ -20,6 +20,13 @@ constexpr float lane_width_css = 13;
 constexpr float rail_width_css = 5;
 constexpr std::size_t rails_max = 3;
 
+bool is_code_type(Type type) { return type == Type::mono || type == Type::mono_small; }
+
+// Code is the same in every language, including its decimal points.
+std::string text_in_type(Type type, const Phrase& text) {
+  return is_code_type(type) ? text.english() : translated(text);
+}
+
 // Code breaks before its result or after a comma, and elsewhere only if a piece fills a whole line.
 std::vector<std::string_view> code_lines(Type type, std::string_view code, float room) {
   std::vector<std::string_view> lines;
@@ -39,9 +46,8 @@ std::vector<std::string_view> code_lines(Type type, std::string_view code, float
 
 void add_lines(SequenceText& block, std::string tag, float indent, std::string_view text,
                float room, std::size_t lines_max) {
-  const bool is_code = block.type == Type::mono || block.type == Type::mono_small;
   std::vector<std::string_view> lines =
-      (is_code ? code_lines : draw::lines)(block.type, text, room - indent);
+      (is_code_type(block.type) ? code_lines : draw::lines)(block.type, text, room - indent);
   const bool is_cut = lines.size() > lines_max;
   lines.resize(text.empty() ? 0 : std::min(lines.size(), lines_max));
   for (const std::string_view line : lines) {
@@ -60,7 +66,7 @@ SequenceText plain_text(Type type, std::span<const Phrase> paragraphs, float roo
       if (!block.lines.back().text.ends_with("…")) block.lines.back().text += "…";
       break;
     }
-    add_lines(block, {}, 0, translated(paragraph), room, lines_max - block.lines.size());
+    add_lines(block, {}, 0, text_in_type(type, paragraph), room, lines_max - block.lines.size());
   }
   return block;
 }
@@ -74,7 +80,7 @@ void add_code(SequenceText& block, const std::string& tag, float depth, const Ph
               float room) {
   constexpr std::size_t code_lines_max = 5;
   const float tag_width = tag.empty() ? 0 : draw::text_width(Type::caption, tag) + px(8);
-  const std::string text = translated(code);
+  const std::string text = text_in_type(block.type, code);
   if (tag_width < room / 4 || tag_width + depth + draw::text_width(block.type, text) <= room)
     return add_lines(block, tag, tag_width + depth, text, room, code_lines_max);
   block.lines.push_back({tag, {}, 0});

@@ -199,8 +199,9 @@ export class Queue extends Part {
 
   /** @type {typeof Part.publicState} */
   static publicState(queue) {
-    const { messages, dead } = queue;
-    return { ...super.publicState(queue), items: undefined, messages, dead };
+    const state = super.publicState(queue);
+    delete state.items;
+    return { ...state, messages: queue.messages, dead: queue.dead };
   }
 
   /** @type {(queue: Seen<Queue>) => ProtocolView[]} */

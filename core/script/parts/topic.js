@@ -189,8 +189,8 @@ export class Topic extends Part {
     const progress = cursors.filter((/** @type {Cursor} */ cursor) => cursor.committed > 0)
       .map((/** @type {Cursor} */ { group, partition, committed }) =>
         [`offset of group ${group}, partition ${partition}`, committed]);
-    const { records } = topic;
-    return { ...others, partitions: undefined, records, ...Object.fromEntries(progress) };
+    delete others.partitions;
+    return { ...others, records: topic.records, ...Object.fromEntries(progress) };
   }
 
   // A record is marked when every group has committed it.
