@@ -20,6 +20,12 @@ struct ScenarioResult {
   std::string name;
   int status = as_expected;
   std::string headline;
+  bool is_sampled = false;  // the pass of some property is not a proof
+
+  const char* mark() const {
+    if (status == as_expected) return is_sampled ? "~ " : "✓ ";
+    return status == undecided ? "? " : "✗ ";
+  }
 };
 
 // Such a file describes one run of a design, and `netsplit run` tests it.
@@ -91,12 +97,9 @@ class ManyVerifications {
     if (options_.json) print(pretty_json(json_));
     if (!prints_text_) return;
     std::vector<std::vector<std::string>> rows;
-    for (const ScenarioResult& result : results_) {
-      const char* mark = result.status == as_expected ? "✓ "
-                         : result.status == undecided ? "? "
-                                                      : "✗ ";
-      rows.push_back({mark + result.name, result.headline});
-    }
+    rows.reserve(results_.size());
+    for (const ScenarioResult& result : results_)
+      rows.push_back({result.mark() + result.name, result.headline});
     print("== Summary\n" + table_text(rows) + "\nResult: " + total() + "\n");
   }
 
@@ -164,7 +167,13 @@ class ManyVerifications {
     if (prints_text_) print_verification(options_, done, out);
     if (Status saved = files.save(options_, done); !saved) return saved;
 
-    results_.push_back({name, conclude_verification(options_, done), headline_of(options_, done)});
+    const std::vector<VerifiedProperty>& properties = done.report.properties;
+    const bool is_sampled =
+        std::any_of(properties.begin(), properties.end(), [](const VerifiedProperty& one) {
+          return one.status() == VerifiedProperty::Status::no_violation;
+        });
+    results_.push_back(
+        {name, conclude_verification(options_, done), headline_of(options_, done), is_sampled});
     for (TestCase& test : verification_tests(options_, done)) tests_.push_back(std::move(test));
     json_.push_back(Json::parse(verification_json(options_, done)));
     json_.back()["name"] = name;

@@ -44,6 +44,7 @@ prints "The same run violates charged_once, where its steps are listed."
 expect 1 verify designs --runs 60 --junit all.xml --markdown all.md --out found --regression
 notes "pay.js: skipped"
 prints "✓ designs/safe.js"
+prints "✗ designs/shop.js"
 prints "Result: 1 of 2 scenarios failed"
 count 2 "<testsuite " all.xml
 count 2 "<failure " all.xml
@@ -53,6 +54,8 @@ expect 1 run found
 expect 0 verify designs/safe.js found ./designs/safe.js --runs 60
 notes "skipped, because it is a saved counterexample"
 prints "Result: no unexpected violation found in 1 scenario"
+expect 0 verify designs/safe.js lock-fenced --runs 2
+prints "~ lock-fenced"
 echo "export const scenario = {" >broken.js
 expect 2 verify broken.js designs/shop.js --runs 60 --json
 count 1 '"error": "broken.js'
