@@ -25,7 +25,7 @@ incident webhooks same_status check fetch 'no violation in' 300
 expect 0 new checkout.js --from checkout
 expect 1 verify checkout.js --runs 500
 prints 'The payment for 1 was charged twice.'
-prints 'checkout.js:16: payments.charge(1, 50)'
+prints "checkout.js:$(grep -n 'await payments.charge' checkout.js | cut -d: -f1): payments.charge(1, 50)"
 expect 1 verify checkout.js --runs 500 --every-message
 prints 'payments receives Charge(id=1, amount=50) from shop'
 sed 's/charge(order, 50);/charge(order, 50, { idempotencyKey: order });/' checkout.js >fixed.js
