@@ -12,10 +12,10 @@ Result<JobResult> replay(const JobRequest& request, const SearchControl& control
                                                   request.property, request.scenario, control);
   if (!replayed) return replayed.failure();
   FindingReplay& outcome = replayed.value();
-  if (outcome.outcome == Outcome::still_fails) {  // its link then opens as a counterexample
-    outcome.run.title = shrunk_title(request.scenario, outcome.property);
+  // The run may lack requests of the design, which the title tells whoever verifies its link.
+  outcome.run.title = shrunk_title(request.scenario, request.property);
+  if (outcome.outcome == Outcome::still_fails)
     outcome.run.expect = {{outcome.property, PropertyStatus::violated}};
-  }
   JobResult result;
   result.standing = outcome.outcome == Outcome::still_fails  ? PropertyStatus::violated
                     : outcome.outcome == Outcome::now_passes ? PropertyStatus::holds

@@ -28,7 +28,9 @@ std::optional<DesignNotice> result_summary(const Workspace& workspace, const Des
 float DesignScreen::own_controls(Workspace& workspace, const Rect& room) {
   const bool is_narrow = workspace.places.top.w < px(700);
   const float right = state_.shows_run ? LabScreen::own_controls(workspace, room) : room.right();
-  const std::string_view to_lab = is_narrow ? t("Lab") : t("Break it by hand");
+  const std::string_view to_lab = is_narrow        ? t("Lab")
+                                  : state_.finding ? t("Open in the lab")
+                                                   : t("Break it by hand");
   const ButtonLook look{.label = state_.shows_run ? t("Result") : to_lab,
                         .tip = state_.shows_run ? t("Return to the finding or the verdict")
                                                 : t("Play the design, and inject faults yourself"),

@@ -97,7 +97,7 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
       return std::nullopt;
     case Outcome::still_fails:
       return DesignNotice{Icon::cross, p.vermilion, std::string(t("The run still fails")),
-                          t("With the same faults, the edited code violates {}.",
+                          t("The edited code violates {} in the run below.",
                             {quoted_property(replayed->property)})};
     case Outcome::no_longer_applies:
       return DesignNotice{

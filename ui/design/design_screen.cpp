@@ -100,20 +100,19 @@ bool DesignScreen::shows_failing_run() const {
   return state_.page == ResultPage::steps && replayed != nullptr && replayed->fails();
 }
 
-void DesignScreen::show_run(Workspace& workspace, bool keeps_sequence) {
+// The run stays, and is ready to be played.
+void DesignScreen::show_run(Workspace& workspace) {
   if (state_.shows_run) return;
-  const bool stays = keeps_sequence && workspace.found_from() >= 0;
   loop_.show_run(workspace);
-  if (stays) return;
-  workspace.leave_found();
-  workspace.sequence = {};
+  workspace.sequence.is_open = false;
+  workspace.sequence.explanation.reset();
   workspace.selected_event = no_event;
   workspace.seek_time(0);
 }
 
 Status DesignScreen::show(Workspace& workspace, std::string_view what) {
   if (what == "run") {
-    show_run(workspace, false);
+    show_run(workspace);
     return Done{};
   }
   const ReplayedFinding* replayed = loop_.current_replay();
@@ -147,18 +146,9 @@ std::optional<Status> DesignScreen::result_command(Workspace& workspace, std::st
     if (!index) return index.failure();
     return loop_.open_counterexample(static_cast<std::size_t>(index.value()));
   }
-  if (name == "event") show_run(workspace, true);
-  if (name == "step" || name == "step_back") {
-    if (!state_.finding) return show_run(workspace, false), std::nullopt;
+  if (state_.finding && (name == "step" || name == "step_back"))
     return actions::go_to_sequence_step(workspace, name == "step" ? "next" : "back");
-  }
-  // The buttons of the steps lead to the network at the selected step.
-  const bool is_about_steps = name == "sequence" || (name == "play" && state_.finding);
-  if (name == "sequence" && !state_.finding) {
-    loop_.show_run(workspace);
-  } else if (!works_beside_result(name)) {
-    show_run(workspace, is_about_steps);
-  }
+  if (!works_beside_result(name)) show_run(workspace);
   return std::nullopt;
 }
 

@@ -38,7 +38,7 @@ class DesignScreen : public LabScreen {
 
   bool shows_failing_run() const;
   Status show(Workspace& workspace, std::string_view what);
-  void show_run(Workspace& workspace, bool keeps_sequence);
+  void show_run(Workspace& workspace);
   std::optional<Status> result_command(Workspace& workspace, std::string_view name,
                                        std::string_view argument);
 
