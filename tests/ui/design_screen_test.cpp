@@ -187,12 +187,19 @@ TEST_CASE("design: a run that was broken by hand stops at its violation, and bec
 TEST_CASE(
     "design: a command for the network shows the lab, and faults without harm can be undone") {
   Designer designer;
+  const auto has_cut = [&] {
+    const std::vector<Input> schedule = designer.app->workspace().edited().setup.script;
+    return std::any_of(schedule.begin(), schedule.end(),
+                       [](const Input& entry) { return entry.action == Action::cut; });
+  };
   designer.does("cut:shop,cache");
   CHECK(designer.design("shows") == "run");
   designer.clicks("design:result");
   CHECK(designer.seen()["toast"].get<std::string>().starts_with("The scenario in the code"));
+  CHECK_FALSE(has_cut());
   designer.does("undo");
-  CHECK(designer.link("shop", "cache")["state"] == "cut");
+  CHECK(designer.design("shows") == "run");
+  CHECK(has_cut());
 }
 
 TEST_CASE("design: a phone shows the result in one line above the code, and its tabs stay put") {

@@ -92,9 +92,8 @@ std::string work_in(BrowserTab& tab) {
   const Workspace& workspace = tab.workspace();
   if (is_page(workspace.screen->kind())) return tab.address();
   Scenario work = workspace.screen->link(workspace).scenario;
-  // A replay that passes is derived from a finding, and the address holds only the design.
-  const nlohmann::json design = tab.window().seen().value("design", nlohmann::json::object());
-  if (design.value("shows", "run") != "run" && design["replay"] == "now_passes")
+  // The run beside a design's result may be a replay, which arrives some time after an edit.
+  if (workspace.stage.is_code_beside_result)
     work = request_for(workspace, JobKind::verify).scenario;
   if (workspace.is_live()) work.setup.until_us = seconds(1);  // it grows while the run plays
   const bool has_pages = workspace.screen->kind() == ScreenKind::lesson;
