@@ -13,7 +13,6 @@
 #include "core/base/fields.h"
 #include "core/base/result.h"
 #include "core/report/check_report.h"
-#include "core/report/verify_gaps_report.h"
 #include "core/scenario/scenario.h"
 #include "core/search/sweep_plan.h"
 #include "core/search/verify.h"

@@ -25,6 +25,16 @@ struct CoverageLine {
   FIELDS(label, text)
 };
 
+// Something that a verification has not exercised or tried.
+struct Gap {
+  Phrase label;
+  Phrase what;
+  std::string setting;  // the code that would close the gap; may be empty
+  FIELDS(label, what, setting)
+
+  CoverageLine line() const { return {label, setting.empty() ? what : what + ": " + setting}; }
+};
+
 // The whole report as one JSON document. docs/output-formats.md. `stop` says why it ended, since
 // only the caller knows why it cancelled.
 std::string check_json(const Scenario& scenario, const check::CheckOptions& options,

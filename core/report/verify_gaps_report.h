@@ -12,15 +12,6 @@ namespace netsplit {
 // Nothing awaits the rollback of a failed transaction, so the reports do not list it as a call.
 bool is_implicit_rollback(const TriedCall& call);
 
-struct Gap {
-  Phrase label;
-  Phrase what;
-  std::string setting;  // the code that would close the gap; may be empty
-  FIELDS(label, what, setting)
-
-  CoverageLine line() const { return {label, setting.empty() ? what : what + ": " + setting}; }
-};
-
 // There are no gaps to report if the design has already failed.
 std::vector<Gap> gaps_of(const VerifyReport& report);
 // Adds every call with all its outcomes, and the gaps.

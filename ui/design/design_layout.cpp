@@ -46,6 +46,7 @@ float DesignScreen::own_controls(Workspace& workspace, const Rect& room) {
 
 void DesignScreen::draw_result(Workspace& workspace, const Rect& rect) {
   workspace.places.canvas = rect;
+  const Zoom large_screen(rect.w >= px(1000) && rect.h >= px(860) ? 1.2f : 1.f);
   if (state_.page == ResultPage::verdict) {
     if (std::string command = verdict_page(workspace, loop_, rect); !command.empty())
       pressed_ = std::move(command);

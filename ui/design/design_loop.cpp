@@ -44,6 +44,19 @@ std::optional<std::size_t> first_counterexample(const JobResult& result) {
   return first;
 }
 
+// Whether the search could now only look for errors in the code.
+bool are_all_violated(const Workspace& workspace, const JobResult& result) {
+  const Scenario& design = workspace.checker.task(JobKind::verify).request.scenario;
+  const std::vector<PropertyState>& properties = workspace.session().properties();
+  return std::all_of(properties.begin(), properties.end(), [&](const PropertyState& state) {
+    const auto violates = [&](const JobFinding& finding) {
+      return finding.name.english() == state.name && !finding.scenario.empty();
+    };
+    return state.name == "no_fault" || !is_verified_by_default(design, state) ||
+           std::any_of(result.findings.begin(), result.findings.end(), violates);
+  });
+}
+
 ReplayedFinding replayed_from(const Result<JobNews>& news, const Scenario& design) {
   ReplayedFinding replayed{
       ReplayOutcome::no_longer_applies, design.setup, design, {}, error_of(news)};
@@ -149,10 +162,10 @@ void DesignLoop::verify(Workspace& workspace) {
   if (!workspace.checker.task(JobKind::verify).job.is_running()) return;
   state_.verdict.reset();
   state_.page = ResultPage::steps;
-  found_steps_.reset();
+  has_opened_finding_ = false;
 }
 
-void DesignLoop::take_verdict(const Workspace& workspace) {
+void DesignLoop::take_verdict(Workspace& workspace) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.result) return;
   const bool is_final = !task.job.is_running() && !task.cancelled;
@@ -172,17 +185,9 @@ void DesignLoop::take_verdict(const Workspace& workspace) {
     return;
   }
   if (state_.shows_run) return show_page(ResultPage::verdict);
-  // While the user reads a counterexample, only a shorter one of the same property replaces it.
-  const auto& findings = task.result->findings;
-  if (!found_steps_) {
-    (void)open_counterexample(*first);
-    return;
-  }
-  for (std::size_t i = 0; state_.page == ResultPage::steps && i < findings.size(); ++i) {
-    if (findings[i].name.english() == state_.finding->property &&
-        findings[i].steps.size() < *found_steps_)
-      (void)open_counterexample(i);
-  }
+  // A later counterexample does not replace the one that the user is reading.
+  if (!std::exchange(has_opened_finding_, true)) (void)open_counterexample(*first);
+  if (are_all_violated(workspace, *task.result)) cancel_check(workspace, JobKind::verify);
 }
 
 Status DesignLoop::open_counterexample(std::size_t index) {
@@ -193,7 +198,6 @@ Status DesignLoop::open_counterexample(std::size_t index) {
   Result<Scenario> run = parse_scenario(finding.scenario, finding.name.english());
   if (!run) return run.failure();
   set_finding({state_.verdict->design, std::move(run).value(), finding.name.english()});
-  found_steps_ = finding.steps.size();
   wants_finding_ = true;
   return Done{};
 }

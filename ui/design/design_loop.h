@@ -57,7 +57,7 @@ class DesignLoop {
   void set_finding(DesignFinding finding);
   void adopt_open_run(Workspace& workspace, const Scenario& design);
   void return_to_code(Workspace& workspace);
-  void take_verdict(const Workspace& workspace);
+  void take_verdict(Workspace& workspace);
   bool follow_replay(Workspace& workspace);
   void open_replayed(Workspace& workspace);
 
@@ -66,7 +66,7 @@ class DesignLoop {
   bool wants_result_ = false;
   bool wants_finding_ = false;  // the finding's run is to be opened as soon as it is known
   std::optional<RunKey> opened_run_;
-  std::optional<std::size_t> found_steps_;  // of the counterexample that this Verify has opened
+  bool has_opened_finding_ = false;  // of the latest verification
   double edited_s_ = -1e9;
   JobHandle job_;
 };

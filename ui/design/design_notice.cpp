@@ -45,7 +45,7 @@ std::optional<DesignNotice> other_verdicts_notice(const DesignVerdict& verdict) 
   const auto violations =
       std::count_if(findings.begin(), findings.end(),
                     [](const JobFinding& one) { return one.standing == PropertyStatus::violated; });
-  if (!verdict.is_final || violations == 1) return std::nullopt;
+  if (violations == 1) return std::nullopt;
   DesignNotice notice{Icon::cross, palette().vermilion, {},
                       {},          t("All verdicts"),   "design:verdict"};
   if (violations > 1) {

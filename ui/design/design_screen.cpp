@@ -61,7 +61,12 @@ void DesignScreen::advance(Workspace& workspace, double dt_s) {
     workspace.say_toast(notice.title + ". " + notice.text,
                         state_.replayed->fails() ? Tone::bad : Tone::plain);
   }
+  SequenceState& sequence = workspace.sequence;
   follow_sequence(workspace);
+  // New steps begin without a selected one. The row after them is the violation, if there is one.
+  if (std::exchange(explanation_, sequence.explanation) != sequence.explanation && explanation_ &&
+      !state_.shows_run)
+    sequence.row = sequence.explanation->steps.size();
   StageOptions& stage = workspace.stage;
   stage.is_code_beside_result = !state_.shows_run;
   if (state_.shows_run)

@@ -2,6 +2,7 @@
 // the place of the result, so that the user can break the design by hand.
 #pragma once
 
+#include <memory>
 #include <string>
 
 #include "ui/design/code_marks.h"
@@ -50,6 +51,7 @@ class DesignScreen : public LabScreen {
 
   DesignState& state_;
   DesignLoop loop_;
+  std::shared_ptr<const Explanation> explanation_;  // in the previous frame
   SequenceView steps_;
   ComparisonPage comparison_;
   CodeListing listing_;

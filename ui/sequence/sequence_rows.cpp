@@ -69,7 +69,8 @@ std::optional<std::size_t> SequenceRows::frame(
     drawing_.emplace(*explanation_, rect.w);
   }
   const Rect body = Rect::between({rect.x, rect.y + drawing_->names_height()}, rect.max());
-  if (std::exchange(revealed_row_, focus.row) != focus.row) reveal(focus.row, body);
+  if (std::exchange(revealed_row_, focus.row) != focus.row && focus.row < drawing_->row_count())
+    reveal(focus.row, body);
   scroll(body);
   drawing_->draw_names(ImGui::GetWindowDrawList(), {rect.x - scroll_.x, rect.y});
   draw_rows(focus, body);
