@@ -16,7 +16,6 @@
 #include "core/search/check_search.h"
 #include "core/search/edited_finding.h"
 #include "core/search/verify.h"
-#include "core/sim/world_base.h"
 
 namespace netsplit {
 namespace {
@@ -179,7 +178,7 @@ class ReplayJudge {
   }
 
   void note_receivers(const Session& run) {
-    run.current_world().each_message([&](const WorldBase::MessageRecord& message, const void*) {
+    for (const MessageView& message : run.messages()) {
       std::int32_t end = 0;
       for (const NodeGroup& group : run.setup().nodes) {
         end += group.count;
@@ -187,7 +186,7 @@ class ReplayJudge {
         receivers_.insert(group.name);
         break;
       }
-    });
+    }
   }
 
   const Scenario& design_;

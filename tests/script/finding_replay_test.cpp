@@ -101,7 +101,10 @@ std::string outcome_of(const Found& found, const std::string& edited) {
 const std::string shop = R"(
 import { Cache, Client, Payments, atMostOnce, design } from "netsplit/parts";
 export class Shop {
-  async Order(ctx) { const { payments } = ctx.parts; await ctx.retry(() => payments.charge(1, 50)); }
+  async Order(ctx) {
+    const { payments } = ctx.parts;
+    await ctx.retry(() => payments.charge(1, 50));
+  }
 }
 export const scenario = design({ shop: Shop, payments: Payments,
   customer: Client.with({ attempts: 1, call: ({ shop }) => shop.Order({}) }),
