@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/report/explanation_text.h"
+#include "core/search/found_scenario.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
 #include "ui/sequence/sequence_captions.h"
@@ -173,7 +174,8 @@ picture::Picture sequence_picture(const Scene& scene, const Explanation& explana
                          translated(explanation.left_out));
   }
   y += draw_code_excerpt(surface, explanation, {px(16), y + px(2)}, room) + px(8);
-  y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted, picture.title);
+  if (!scene.scenario.title.starts_with(shrunk_title_prefix))
+    y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted, picture.title);
   picture.width = std::ceil(drawing.width() / scale());
   picture.height = std::ceil(y / scale()) + 8;
   return picture;

@@ -41,6 +41,7 @@ class CallSelector {
                      [&](const CallRow& a, const CallRow& b) { return position(a) < position(b); });
     for (std::size_t i = 0; i < rows_.size(); ++i) i -= fold_transaction(i);
     drop_needless_rows();
+    for (std::size_t i = 0; i < rows_.size(); ++i) postpone_result(i);
     limit_size();
     return std::move(selection_);
   }
@@ -427,6 +428,38 @@ class CallSelector {
       kept.push_back(std::move(row));
     }
     rows_ = std::move(kept);
+  }
+
+  // Whether the row is the work of this handler, or of a handler that it calls.
+  bool belongs_to(const CallRow& row, std::size_t handler) const {
+    std::size_t actor = row.part == RowPart::other ? graph_.handler_of_step[row.step]
+                                                   : graph_.exchanges[row.exchange].caller;
+    while (actor != no_index && actor != handler) {
+      const std::size_t served = graph_.handlers[actor].serves;
+      actor = served == no_index ? no_index : graph_.exchanges[served].caller;
+    }
+    return actor != no_index;
+  }
+
+  // A result that is decided later gets its own row if a fault or another handler comes first.
+  void postpone_result(std::size_t index) {
+    CallRow& request = rows_[index];
+    if (!request.has_result) return;
+    const Exchange& call = graph_.exchanges[request.exchange];
+    if (call.responded_step <= request.step) return;
+    const std::size_t arrival = call.response_step;
+    const auto first = rows_.begin() + static_cast<std::ptrdiff_t>(index) + 1;
+    const auto last =
+        std::find_if(first, rows_.end(), [&](const CallRow& row) { return row.step >= arrival; });
+    if (std::all_of(first, last, [&](const CallRow& row) {
+          return !is_fault_row(row) && belongs_to(row, call.callee);
+        }))
+      return;
+    request.has_result = false;
+    if (arrival == no_step) return;
+    CallRow response{RowPart::response, arrival, request.exchange};
+    response.receiver_steps = std::exchange(request.sender_steps, {});
+    rows_.insert(last, std::move(response));
   }
 
   // The step by which a row is ranked.

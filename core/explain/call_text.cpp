@@ -64,7 +64,19 @@ class CallWriter {
     listed_[index] = out_.handlers.size();
     const std::size_t color =
         colors_.try_emplace(handler.first_round, colors_.size()).first->second;
-    out_.handlers.push_back({id_of(handler.node), printable(handler.name), row, last, color});
+    out_.handlers.push_back({id_of(handler.node), name_of(handler), row, last, color});
+  }
+
+  // On each round of a loop, the name "start" would read as a restart.
+  std::string name_of(const RunningHandler& handler) const {
+    const auto follows_timer = [&](const Exchange& call) {
+      return graph_.handlers[call.caller].first_round == handler.first_round &&
+             run_.steps[call.sent_step].kind == Kind::timer;
+    };
+    const bool outlasts_start =
+        handler.name == "start" &&
+        std::any_of(graph_.exchanges.begin(), graph_.exchanges.end(), follows_timer);
+    return outlasts_start ? "background" : printable(handler.name);
   }
 
   // Namesakes on one node are numbered. The rounds of a loop count as one handler.
@@ -151,16 +163,65 @@ class CallWriter {
     return {};
   }
 
-  bool is_retry(const Exchange& call) const {
+  // Whether the handler makes the same call, with the same arguments, in a way that `fits`.
+  template <class Predicate>
+  bool has_twin(const Exchange& call, Predicate fits) const {
     const std::vector<std::size_t>& sent = graph_.handlers[call.caller].exchanges;
     return std::any_of(sent.begin(), sent.end(), [&](std::size_t index) {
       const Exchange& other = graph_.exchanges[index];
+      return other.offset == call.offset && other.name == call.name &&
+             other.request.text == call.request.text && fits(other);
+    });
+  }
+
+  Phrase occasion_of(const Exchange& call) const {
+    const auto has_failed_before = [&](const Exchange& other) {
       const bool has_failed = other.response.kind == NarratedMessage::Kind::failure;
       const std::size_t failure =
           std::min(other.timeout_step, has_failed ? other.response_step : no_step);
-      return other.offset == call.offset && other.name == call.name &&
-             other.request.text == call.request.text && failure <= call.sent_step;
-    });
+      return failure <= call.sent_step;
+    };
+    const auto is_concurrent = [&](const Exchange& other) {
+      return other.sent_step == call.sent_step && other.send < call.send;
+    };
+    if (has_twin(call, has_failed_before)) return phrase("retry");
+    if (is_client_part(run_.session, call.from) && has_twin(call, is_concurrent))
+      return phrase("double submit");
+    return preceding_sleep(call);
+  }
+
+  // What a service's handler does about a timeout. Empty if the run and the source do not show it.
+  Phrase reaction_to_timeout(const Exchange& call) const {
+    if (is_part(run_.session, call.from) || call.offset == 0) return {};
+    const RunningHandler& handler = graph_.handlers[call.caller];
+    const Exchange* served =
+        handler.serves == no_index ? nullptr : &graph_.exchanges[handler.serves];
+    const bool responds = served != nullptr && served->responded_step == call.timeout_step;
+    if (responds && served->response.kind == NarratedMessage::Kind::failure)
+      return phrase("the handler throws");
+    if (has_twin(call, [&](const Exchange& other) { return other.sent_step >= call.timeout_step; }))
+      return phrase("the handler retries");
+    if (const std::int64_t line = run_.source.catching_line(call.offset); line > 0)
+      return phrase("{} catches the error", {run_.source.named_line(line)});
+    const bool is_uncaught =
+        !responds && handler.last_step == call.timeout_step && !run_.source.may_catch(call.offset);
+    return is_uncaught ? phrase("the handler throws") : Phrase();
+  }
+
+  // The end of another transaction lets the statement proceed.
+  bool waits_for_lock(const CallRow& row) const {
+    const std::size_t waker = graph_.exchange_of_step[row.step];
+    if (waker == no_index) return false;
+    const Exchange& other = graph_.exchanges[waker];
+    return !other.request.transaction.empty() && !transaction_command(run_, other).empty() &&
+           other.request.transaction != graph_.exchanges[row.exchange].request.transaction;
+  }
+
+  bool is_uncommitted_write(const Exchange& call) const {
+    const bool is_write = call.name == "Insert" || call.name == "Update" || call.name == "Delete";
+    return is_write && !call.request.transaction.empty() &&
+           call.response.kind == NarratedMessage::Kind::result && call.response.text != "0" &&
+           call.response.text != "null";
   }
 
   // A repeated write that has no effect is worth a remark, as when an idempotency key catches it.
@@ -193,8 +254,10 @@ class CallWriter {
     if (arrival.kind == Kind::message && call.timeout_step < call.request_step)
       remarks.push_back(phrase("the call has already timed out"));
     if (run_.event_of(row.step).at_us > run_.event_of(call.request_step).at_us) {
-      remarks.push_back(phrase("waits {} in {}",
-                               {travel_time(call.request_step, row.step), name_of_node(call.to)}));
+      const Phrase wait = travel_time(call.request_step, row.step);
+      remarks.push_back(waits_for_lock(row)
+                            ? phrase("waits {} for a lock", {wait})
+                            : phrase("waits {} in {}", {wait, name_of_node(call.to)}));
     } else if (is_call && arrival.kind == Kind::message && call.responded_step == no_step &&
                is_part(run_.session, call.to) && !arrival.is_evidence) {
       remarks.push_back(phrase("no response"));
@@ -203,6 +266,7 @@ class CallWriter {
       remarks.push_back(
           phrase("{} sent it {} earlier",
                  {name_of_node(call.from), travel_time(call.sent_step, call.request_step)}));
+    if (is_uncommitted_write(call)) remarks.push_back(phrase("uncommitted"));
     if (is_ineffective(index) && !row.is_last_poll) remarks.push_back(phrase("changes no data"));
     return remarks;
   }
@@ -246,9 +310,12 @@ class CallWriter {
                      : mishap(phrase("the response"), call.responded_step, call.response_step)};
     } else if (row.part != Part::timeout) {
       remarks = request_remarks(index);
-      remarks.insert(remarks.begin(), is_retry(call) ? phrase("retry") : preceding_sleep(call));
+      remarks.insert(remarks.begin(), occasion_of(call));
     }
-    if (row.has_timeout) remarks.push_back(phrase("the call times out"));
+    if (row.has_timeout)
+      remarks.push_back(
+          phrase("the call times out after {}", {travel_time(call.sent_step, call.timeout_step)}));
+    if (row.has_timeout || row.part == Part::timeout) remarks.push_back(reaction_to_timeout(call));
     if (row.repeats > 0) remarks.push_back(phrase("{} times", {row.repeats + 1}));
     if (row.is_last_poll) remarks.push_back(phrase("an idle round of the loop"));
     return joined(remarks, "; ");
@@ -344,10 +411,22 @@ class CallWriter {
       made.fate = phrase("duplicate");
       made.sentence += " (" + made.fate + ")";
     }
-    if (step.kind == Kind::timer &&
-        run_.session.protocol().timers[run_.event_of(row.step).label].lease)
-      made.sentence = phrase("{}: the lease expires", {name_of_node(step.node)});
+    if (step.kind != Kind::timer) return made;
+    const TimerInfo& timer = run_.session.protocol().timers[run_.event_of(row.step).label];
+    if (const Phrase own = timer_sentence(timer, step.node); !own.empty()) made.sentence = own;
     return made;
+  }
+
+  // Empty unless the timer is a lease, or belongs to a built-in part.
+  Phrase timer_sentence(const TimerInfo& timer, NodeId node) const {
+    const std::string name = name_of_node(node);
+    if (timer.lease) return phrase("{}: the lease expires", {name});
+    if (!is_part(run_.session, node)) return {};
+    if (timer.name == "visibility") return phrase("{}: the visibility timeout expires", {name});
+    if (timer.name == "deduplication") return phrase("{}: the deduplication window ends", {name});
+    if (timer.name == "expiry") return phrase("{}: a key expires", {name});
+    if (timer.name == "idle") return phrase("{}: an idle transaction times out", {name});
+    return {};
   }
 
   Phrase left_out() const {
@@ -394,7 +473,7 @@ class CallWriter {
     }
     const bool is_complete = run_.first_inspected == 0 && !run_.trace.truncated();
     out_.code = run_.source.excerpt(
-        offsets, methods,
+        offsets, methods, out_.property,
         is_liveness && is_complete ? unreached_lines() : std::set<std::int64_t>());
   }
 

@@ -1,12 +1,14 @@
 #include "core/explain/design_source.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace netsplit::explain {
 namespace {
 
 constexpr std::int64_t whole_function_lines_max = 30;
 constexpr std::int64_t context_lines = 3;  // around a call in a longer function
+constexpr std::int64_t definition_lines_max = 15;
 constexpr std::size_t excerpt_lines_max = 70;
 constexpr std::size_t excerpt_line_bytes_max = 240;
 
@@ -16,6 +18,15 @@ std::string shortened_line(std::string_view line) {
   std::size_t end = excerpt_line_bytes_max;
   while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xc0) == 0x80) --end;
   return printable(line.substr(0, end)) + "…";
+}
+
+// The key `chargedOnce` defines the property `charged_once`.
+std::string folded_name(std::string_view name) {
+  std::string folded;
+  for (const char c : name) {
+    if (c != '_') folded += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  }
+  return folded;
 }
 
 }  // namespace
@@ -98,11 +109,96 @@ bool DesignSource::is_class_body(TokenIndex brace) const {
          (tokens_.is_keyword(brace - 2, "class") || tokens_.is_keyword(brace - 2, "extends"));
 }
 
+std::int64_t DesignSource::line_of(TokenIndex token) const {
+  return line_at(std::max<std::size_t>(tokens_[token].begin, 1));
+}
+
+TokenIndex DesignSource::outermost_bracket(TokenIndex token) const {
+  while (tokens_.parent(token) >= 0) token = tokens_.parent(token);
+  return token;
+}
+
+std::int64_t DesignSource::catching_line(std::size_t offset) const {
+  const TokenIndex open = token_at(offset);
+  TokenIndex before = open;
+  while (before >= 0 && !tokens_.is(before, {"await", ";", "try"})) --before;
+  for (TokenIndex i = open; i >= 0; i = tokens_.parent(i)) {
+    if (tokens_.is(i - 1, {"allSettled", "any", "race", "quorum", "retry"})) return 0;
+    const TokenIndex next = tokens_.partner(i) + 1;
+    if (tokens_.is(next, {"."}) && tokens_.is(next + 1, {"catch"})) return line_of(next + 1);
+    if (tokens_.is_keyword(i - 1, "try") && tokens_.is(next, {"catch"}))
+      return tokens_.is(before, {"await"}) ? line_of(next) : 0;
+  }
+  return 0;
+}
+
+bool DesignSource::may_catch(std::size_t offset) const {
+  const TokenIndex call = token_at(offset);
+  const TokenIndex own = outermost_bracket(call);
+  const auto may_retry_call = [&](TokenIndex retry) {
+    for (TokenIndex i = retry; i < tokens_.partner(retry + 1); ++i) {
+      if (i == call || tokens_.is(i, {"this"})) return true;
+    }
+    return !is_class_body(own);
+  };
+  for (TokenIndex i = 0; i < tokens_.size(); ++i) {
+    if (!tokens_.is(i, {"catch", "then", "allSettled", "any", "race", "quorum"}) &&
+        !(tokens_.is(i, {"retry"}) && may_retry_call(i)))
+      continue;
+    const TokenIndex other = outermost_bracket(i);
+    if (other == own || !is_class_body(other) || !is_class_body(own)) return true;
+  }
+  return false;
+}
+
+bool DesignSource::add_if_short(TokenIndex first, TokenIndex last,
+                                std::set<std::int64_t>& lines) const {
+  if (line_of(last) - line_of(first) >= definition_lines_max) return false;
+  for (std::int64_t line = line_of(first); line <= line_of(last); ++line) lines.insert(line);
+  return true;
+}
+
+// Also adds the top-level constants and functions that the definition names.
+void DesignSource::add_definition(TokenIndex first, TokenIndex last,
+                                  std::set<std::int64_t>& lines) const {
+  if (!add_if_short(first, last, lines)) return;
+  std::set<std::string_view> names;
+  for (TokenIndex i = first; i <= last; ++i) {
+    if (tokens_.is_word(i) && !tokens_.is(i - 1, {"."})) names.insert(tokens_[i].text);
+  }
+  const auto begins_statement = [&](TokenIndex i) {
+    return tokens_.parent(i) < 0 &&
+           tokens_.is(i, {"const", "let", "function", "class", "export", "import"});
+  };
+  for (TokenIndex i = 0; i + 1 < tokens_.size(); ++i) {
+    if (!begins_statement(i) || !tokens_.is(i, {"const", "function"}) ||
+        !names.contains(tokens_[i + 1].text))
+      continue;
+    TokenIndex end = i + 1;
+    while (end + 1 < tokens_.size() && !begins_statement(end + 1)) ++end;
+    add_if_short(i, end, lines);
+  }
+}
+
+void DesignSource::add_property_and_nodes(std::string_view property,
+                                          std::set<std::int64_t>& lines) const {
+  for (TokenIndex i = 0; i < tokens_.size(); ++i) {
+    if (tokens_.is_keyword(i, "design") && tokens_.is(i + 1, {"("}))
+      add_definition(i, tokens_.partner(i + 1), lines);
+    const TokenIndex list = tokens_.parent(i);
+    if (property.empty() || !tokens_.is(list - 2, {"always", "eventually"}) ||
+        !tokens_.is(i - 1, {"{", ","}) || folded_name(tokens_[i].text) != folded_name(property))
+      continue;
+    TokenIndex last = i;
+    while (last + 1 < tokens_.partner(list) && !tokens_.is(last + 1, {","}))
+      last = std::max(last + 1, tokens_.partner(last + 1));
+    add_definition(i, last, lines);
+    if (lines.contains(line_of(i))) lines.insert({line_of(list), line_of(tokens_.partner(list))});
+  }
+}
+
 // A call outside a method or a top-level function, as in a client's options, gets only its line.
 void DesignSource::add_function_around(TokenIndex token, std::set<std::int64_t>& lines) const {
-  const auto line_of = [&](TokenIndex i) {
-    return line_at(std::max<std::size_t>(tokens_[i].begin, 1));
-  };
   const std::int64_t own = line_of(token);
   lines.insert(own);
   TokenIndex body = token;
@@ -121,6 +217,7 @@ void DesignSource::add_function_around(TokenIndex token, std::set<std::int64_t>&
 
 std::vector<SourceLine> DesignSource::excerpt(const std::set<std::size_t>& offsets,
                                               const std::set<std::string>& methods,
+                                              std::string_view property,
                                               const std::set<std::int64_t>& unreached_lines) const {
   std::set<std::int64_t> lines;
   for (const std::size_t offset : offsets) {
@@ -137,6 +234,7 @@ std::vector<SourceLine> DesignSource::excerpt(const std::set<std::size_t>& offse
     lines.clear();
     for (const std::size_t offset : offsets) lines.insert(line_at(offset));
   }
+  add_property_and_nodes(property, lines);
   lines.erase(0);
   std::vector<SourceLine> excerpt;
   for (const std::int64_t line : lines) {

@@ -41,14 +41,25 @@ class DesignSource {
   // Whether the call is a statement of its own, so that nothing reads its result.
   bool ignores_result(std::size_t offset) const;
 
-  // The functions around these calls, and the methods with these names.
+  // The line of the `catch` around the call in its own method, or 0.
+  std::int64_t catching_line(std::size_t offset) const;
+  // Whether the call's class, or code outside classes, has any means to catch a failure.
+  bool may_catch(std::size_t offset) const;
+
+  // The functions around these calls, the methods with these names, the property, and the design's
+  // nodes. The last two are left out if they are long.
   std::vector<SourceLine> excerpt(const std::set<std::size_t>& offsets,
-                                  const std::set<std::string>& methods,
+                                  const std::set<std::string>& methods, std::string_view property,
                                   const std::set<std::int64_t>& unreached_lines) const;
 
  private:
   TokenIndex token_at(std::size_t offset) const;
   bool is_class_body(TokenIndex brace) const;
+  std::int64_t line_of(TokenIndex token) const;
+  TokenIndex outermost_bracket(TokenIndex token) const;
+  bool add_if_short(TokenIndex first, TokenIndex last, std::set<std::int64_t>& lines) const;
+  void add_definition(TokenIndex first, TokenIndex last, std::set<std::int64_t>& lines) const;
+  void add_property_and_nodes(std::string_view property, std::set<std::int64_t>& lines) const;
   void add_function_around(TokenIndex token, std::set<std::int64_t>& lines) const;
   const BundledFile* file_of(std::int64_t line) const;
 

@@ -148,6 +148,12 @@ void add_violating_lines(const InspectedRun& run, const PropertyState* violated,
     if (step.is_evidence && error == 0) lines.push_back(step.line);
   }
   std::erase(lines, 0);
+  // No single step violates a liveness property, so the last change stands for the outcome.
+  const auto last_change = std::find_if(
+      explanation.steps.rbegin(), explanation.steps.rend(),
+      [](const ExplainedStep& step) { return step.line > 0 && !step.changes.empty(); });
+  if (lines.empty() && violated != nullptr && last_change != explanation.steps.rend())
+    lines.push_back(last_change->line);
   std::sort(lines.begin(), lines.end());
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
 }
@@ -158,8 +164,8 @@ Phrase ending_of(const Session& run, const explain::Counterfactuals& counterfact
     return phrase("Nothing more happens, because no message or timer is pending.");
   const std::string end = exact_time(run.setup().manual ? run.now_us() : run.setup().until_us);
   if (!has_calls || !counterfactuals.persists()) return phrase("The run ends at {}.", {end});
-  return phrase("The run ends at {}. If it continues, the property is still violated at {}.",
-                {end, exact_time(counterfactuals.later_end_us())});
+  return phrase("Waiting does not help: the property is still violated at {}.",
+                {exact_time(counterfactuals.later_end_us())});
 }
 
 }  // namespace
@@ -176,6 +182,7 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
   const bool has_moment = violated != nullptr && violated->kind == PropertyKind::always;
 
   Explanation explanation;
+  if (violated != nullptr) explanation.property = violated->name;
   if (graph && options.detail == ExplainedDetail::calls) {
     const bool is_liveness = violated != nullptr && violated->kind == PropertyKind::finally;
     std::set<std::string> needed;
@@ -200,7 +207,6 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
                     [](const RunStep& step) { return step.kind != RunStep::Kind::silent; }));
   explanation.headline = phrase("No violation in this run");
   if (violated == nullptr) return explanation;
-  explanation.property = violated->name;
   explanation.why =
       violated->witness.why.empty() ? supplied(violated->sentence) : violated->witness.why_phrase();
   explanation.headline = explanation.why;

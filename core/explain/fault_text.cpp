@@ -64,8 +64,7 @@ Phrase node_fault(const InspectedRun& run, std::size_t index) {
 
 Phrase fault_sentence(std::size_t count, const Phrase& list, bool are_needed) {
   if (count == 0)
-    return are_needed ? phrase("It takes no injected fault.")
-                      : phrase("The run has no injected fault.");
+    return are_needed ? phrase("No fault is needed.") : phrase("The run has no injected fault.");
   if (count == 1) {
     return are_needed ? phrase("It takes one fault: {}.", {list})
                       : phrase("The run has one fault: {}.", {list});

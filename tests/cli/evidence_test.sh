@@ -115,7 +115,7 @@ json_has 'report.properties[0].injected.join() === "reorder"'
 verifies 1 poller-and-ttl.js
 # A property that holds at first is violated long after the scenario's end, without any fault.
 verifies 1 late-janitor.js
-prints "It takes no injected fault"
+prints "No fault is needed"
 after_edit 0 late-janitor.js 's/{ at: { below/{ paid: false, at: { below/' --property kept
 verifies 3 late-ttl.js
 prints "violated within 25h if the polling is skipped"

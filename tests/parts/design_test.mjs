@@ -96,6 +96,7 @@ test('agree compares two values in the end', () => {
   const eventually = () => ({ p: agree(({ cache }) => cache.value('a'), ({ cache }) => cache.value('b')) });
   assert.deepEqual(violations({ a: [1] }, [['b', [1]]], { eventually }), []);
   assert.deepEqual(violations({ a: [1] }, [], { eventually }), ["cache.value('a') is [1], but cache.value('b') is null."]);
+  assert.deepEqual(violations({ a: 'on' }, [], { eventually }), ["cache.value('a') is \"on\", but cache.value('b') is null."]);
 });
 
 test('mistakes in properties are explained', () => {

@@ -92,7 +92,7 @@ shop (Order #1), line 4: cache.get(1) → null
   console.log: charging 1
 shop (Order #1), line 6: payments.charge(1, 50)
   charged: [] → [1]
-shop (Order #1), line 6: payments.charge(…) → ok [the response is lost; the call times out]
+shop (Order #1), line 6: payments.charge(…) → ok [the response is lost; the call times out after 1.000 s; the handler throws]
 customer, line 11: shop.Order(…) → Failure("timeout")
 customer, line 11: shop.Order({ order: 1 }) [runs on shop as Order #2; retry]
 shop (Order #2), line 4: cache.get(1) → null
@@ -148,10 +148,11 @@ shop, line 3: db.transaction(…) → ok
 relay, line 12: db.select("outbox", {}) → [{ id: 1 }]
 relay, line 13: db.delete("outbox", 1) → 1
   outbox[1]: { id: 1 } → null
-relay, line 14: payments.charge(1, 50) [the request is lost; the call times out]
+relay, line 14: payments.charge(1, 50) [the request is lost; the call times out after 1.000 s; the handler throws]
 relay, line 12: db.select("outbox", {}) → [] [an idle round of the loop]
 )");
   CHECK(explanation.headline.english() == "Order 1 was charged 0 times.");
+  CHECK(explanation.handlers.back().name == "background");
   CHECK(explanation.left_out.english().ends_with(
       "; 8 calls for client requests that the violation does not need."));
 }
@@ -160,9 +161,61 @@ TEST_CASE("calls: a delayed commit splits, and its transaction stays unfolded") 
   const std::string text =
       text_of(explained(outbox(1), "{ at: 0, delay: { label: 'Commit' }, by: '2s' }"));
   CHECK(text.find("\nshop (Order #1), line 5: tx.insert(") != std::string::npos);
-  CHECK(text.find("COMMIT [the request is delayed; the call times out]") != std::string::npos);
+  CHECK(text.find("{ id: 1 }) → 1 [uncommitted]") != std::string::npos);
+  CHECK(text.find("COMMIT [the request is delayed; the call times out after 1.000 s") !=
+        std::string::npos);
   CHECK(text.find("[the request arrives after 2.050 s; the call has already timed out]") !=
         std::string::npos);
+}
+
+TEST_CASE("calls: a result follows the steps of another handler that precede it") {
+  const Explanation explanation = explained(R"(export class Shop {
+  async Take(ctx) {
+    await ctx.parts.db.transaction((tx) => tx.update("stock", 1, { left: { add: -1 } }));
+  }
+}
+const nodes = { shop: Shop,
+  db: Database.with({ tables: { stock: [{ id: 1, left: 1 }] } }),
+  customer: Client.with({ doubleSubmit: true, call: ({ shop }) => shop.Take({}) }) };
+const left = ({ db }) => db.row("stock", 1).left;
+export const eventually = {
+  other: () => undefined,
+  goal: ({ parts }) => left(parts) < 0 ? "Oversold." : undefined,
+};)",
+                                            "");
+  const std::string text = text_of(explanation);
+  CAPTURE(text);
+  CHECK(text.starts_with(R"(
+customer, line 8: shop.Take() [runs on shop as Take #1]
+customer, line 8: shop.Take() [runs on shop as Take #2; double submit]
+)"));
+  CHECK(text.ends_with("left: 0 → -1\ncustomer, line 8: shop.Take() → ok\n"));
+  CHECK(text.find("[waits 100 ms for a lock; uncommitted]") != std::string::npos);
+  CHECK(explanation.faults.english() == "No fault is needed.");
+  CHECK(explanation.fault_lines == std::vector{3});
+  std::vector<int> quoted;
+  for (const SourceLine& line : explanation.code) quoted.push_back(line.number);
+  CHECK(quoted == std::vector{1, 2, 3, 4, 6, 7, 8, 9, 10, 12, 13, 16});
+}
+
+TEST_CASE("calls: a timeout says what the handler does about it, if that is known") {
+  const auto reaction = [](const std::string& statement) {
+    const std::string text = text_of(
+        explained("export class Worker { async start(ctx) { const { cache } = ctx.parts;\n" +
+                      statement + "\n} }\nconst nodes = { worker: Worker, cache: Cache };",
+                  "{ at: 0, drop: { label: 'Get' } }"));
+    const std::size_t begin = text.find("after 1.000 s");
+    REQUIRE_MESSAGE(begin != std::string::npos, text);
+    return text.substr(begin, text.find(']', begin) - begin);
+  };
+  CHECK(reaction("await cache.get(1);") == "after 1.000 s; the handler throws");
+  CHECK(reaction("try { await cache.get(1); }\ncatch {}") ==
+        "after 1.000 s; line 3 catches the error");
+  CHECK(reaction("await cache.get(1).catch(() => 0);") ==
+        "after 1.000 s; line 2 catches the error");
+  CHECK(reaction("for (;;) try { return await cache.get(1); } catch {}") ==
+        "after 1.000 s; the handler retries");
+  CHECK(reaction("await Promise.allSettled([cache.get(1)]);") == "after 1.000 s");
 }
 
 TEST_CASE("calls: a handler that wakes from ctx.until keeps its own name") {

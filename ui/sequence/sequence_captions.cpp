@@ -92,6 +92,12 @@ float draw_code_excerpt(Surface surface, const Explanation& explanation, ImVec2 
   const std::vector<SourceLine>& code = explanation.code;
   const Palette& p = palette();
   float y = at.y;
+  if (!code.empty() && !explanation.fault_lines.empty()) {
+    y += px(6);
+    y += draw::paragraph(surface, at.x, y, width, Type::strong, p.text,
+                         t("A marked line is where a fault strikes, the violation shows or data "
+                           "last changes. The bug may be on another line."));
+  }
   for (std::size_t i = 0; i < code.size(); ++i) {
     const SourceLine& line = code[i];
     if (i == 0 || !follows(line, code[i - 1])) {
@@ -108,11 +114,6 @@ float draw_code_excerpt(Surface surface, const Explanation& explanation, ImVec2 
     }
     y += draw_code_line(surface, line, area);
   }
-  if (code.empty() || explanation.fault_lines.empty()) return y - at.y;
-  y += px(6);
-  y += draw::paragraph(surface, at.x, y, width, Type::caption, p.muted,
-                       t("A marked line is where a fault strikes or the violation shows. The bug "
-                         "may be on another line."));
   return y - at.y;
 }
 

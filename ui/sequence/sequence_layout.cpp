@@ -16,7 +16,8 @@ constexpr float widest_column_css = 320;
 constexpr float card_padding_css = 5;
 constexpr float step_gap_css = 8;
 constexpr float bar_width_css = 10;
-constexpr float lane_width_css = 13;
+constexpr float lane_width_css = 23;  // leaves room for an arrowhead between two bars
+constexpr float narrow_lane_width_css = 13;
 constexpr float rail_width_css = 5;
 constexpr std::size_t rails_max = 3;
 
@@ -169,6 +170,7 @@ std::size_t SequenceLayout::assign_rails() {
 
 void SequenceLayout::assign_lanes() {
   const std::vector<ExplainedHandler>& handlers = explanation_.handlers;
+  const float lane_width = px(column_width_ >= px(110) ? lane_width_css : narrow_lane_width_css);
   for (std::size_t i = 0; i < handlers.size(); ++i) {
     std::vector<std::size_t> taken;
     for (std::size_t other = 0; other < i; ++other) {
@@ -179,7 +181,7 @@ void SequenceLayout::assign_lanes() {
       bars_[other].overlaps = bars_[i].overlaps = true;
     }
     while (std::count(taken.begin(), taken.end(), bars_[i].lane) > 0) ++bars_[i].lane;
-    const float shift = px(lane_width_css) * static_cast<float>(bars_[i].lane);
+    const float shift = lane_width * static_cast<float>(bars_[i].lane);
     bars_[i].rect.x = column_x(handlers[i].node) - px(bar_width_css) / 2 + shift;
     bars_[i].rect.w = px(bar_width_css);
   }

@@ -8,6 +8,13 @@ import { shown } from "./part.js";
  */
 const witness = (texts, ...values) => ({ why: String.raw(texts, ...values), values });
 
+// Without its quotes, a string would read as a word of the sentence.
+/** @type {(value: unknown) => string} */
+const quoted = (value) => {
+  if (Array.isArray(value)) return `[${value.map(quoted).join(", ")}]`;
+  return typeof value === "string" ? JSON.stringify(value) : shown(value);
+};
+
 // A witness names what a selector picks by quoting its code, if that is short.
 /** @type {(select: Selector<unknown>, otherwise: string) => string} */
 const subject = (select, otherwise) => {
@@ -88,8 +95,8 @@ const effect_witness = (world, name, id, is_twice) => {
 };
 
 /** @type {(world: World, name: string, value: unknown) => Witness} */
-const repeated = (world, name, value) => effect_witness(world, name, shown(value), true) ??
-  witness`The value ${shown(value)} appears twice in ${name}.`;
+const repeated = (world, name, value) => effect_witness(world, name, quoted(value), true) ??
+  witness`The value ${quoted(value)} appears twice in ${name}.`;
 
 /** @type {(list: unknown[], value: unknown) => number} */
 const count_of = (list, value) => list.filter((other) => equal(other, value)).length;
@@ -126,8 +133,8 @@ export const exactlyOnce = (selectors, options) => {
       const count = count_of(list, value);
       if (count > 1) return sentence(value, count) ?? repeated(world, name, value);
       if (count === 1) continue;
-      return sentence(value, count) ?? effect_witness(world, name, shown(value), false) ??
-        witness`The value ${shown(value)} is in ${source}, but never appears in ${name}.`;
+      return sentence(value, count) ?? effect_witness(world, name, quoted(value), false) ??
+        witness`The value ${quoted(value)} is in ${source}, but never appears in ${name}.`;
     }
   };
 };
@@ -142,7 +149,8 @@ export const agree = (one, other, options) => {
     const [a, b] = [one(world.parts) ?? null, other(world.parts) ?? null];
     report(has_constant || [a, b]);
     if (equal(a, b)) return undefined;
-    return sentence(a, b) ?? witness`${names[0]} is ${shown(a)}, but ${names[1]} is ${shown(b)}.`;
+    return sentence(a, b) ??
+      witness`${names[0]} is ${quoted(a)}, but ${names[1]} is ${quoted(b)}.`;
   };
 };
 
