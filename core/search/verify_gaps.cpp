@@ -145,7 +145,7 @@ std::vector<Simplification> simplifications_of(const std::string& node) {
        false},
       {"endless webhook", phrase("a webhook that {} stops repeating", {node}), "webhookAttempts: 2",
        false},
-      {"idempotent email", phrase("an email service {} that ignores idempotency keys", {node})},
+      {"idempotent email", phrase("a provider behind {} that ignores idempotency keys", {node})},
   };
 }
 

@@ -370,6 +370,10 @@ test('a name that exists in no run, or an id of another type, gets a warning wit
     [{ unique: { t: ['emial'] } }, undefined, undefined, /no row ever had the column emial,/],
     [{}, ({ db }) => db.update('t', 1, { count: { add: 1 } }), undefined, /a row has no count/],
     [{}, ({ db }) => db.update('t', 1, { n: { decrement: 1 } }), undefined, /the only operator is add/],
+    [{}, ({ db }) => db.transaction(async (tx) => {
+      await tx.get('t', 1, { forUpdate: true });
+      await db.update('t', 1, { n: 0 });
+    }).catch(() => {}), undefined, /db.update\("t", …\) in this callback runs outside the transaction/],
     [{}, ({ db }) => db.get('t', '1'), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.insert('t', { id: '1' }), undefined, /"1" does not match 1/],
     [{}, ({ db }) => db.select('t', { n: { in: ['10'] } }), undefined, /the column n of the table t/],

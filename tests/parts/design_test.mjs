@@ -60,7 +60,7 @@ test('mistakes in the nodes are explained', () => {
 test('a duration without a unit gets a warning', () => {
   const warnings = (description) => JSON.parse(netsplit('run', description, '--json').stdout).warnings ?? [];
   const cached = (ttl) => ({ nodes: () => ({ cache: Cache }), drive: `({ cache }) => cache.set('k', 1, { ttl: ${ttl} })` });
-  assert.match(warnings(cached(60000)).join(), /under a second, because a number means microseconds/);
+  assert.match(warnings(cached(3600000)).join(), /has no unit, and a number means microseconds/);
   assert.deepEqual(warnings(cached('"60ms"')), []);
 });
 
@@ -106,6 +106,10 @@ test('mistakes in properties are explained', () => {
     [() => ({ p: neverNegative(({ cache }) => cache.value(1)) }), /is null: expected a number/],
     [() => ({ p: exactlyOnce(() => []) }), /exactlyOnce needs two selectors/],
   ]) assert_mistake({ nodes: () => ({ cache: Cache }), always }, message);
+  assert_mistake({
+    nodes: () => ({ user: [Client.with({ call: () => {} }), 2] }),
+    always: () => ({ p: atMostOnce(({ user }) => user.confirmed) }),
+  }, /write user.flatMap/);
 });
 
 const copy = () => ({ part: Copy });

@@ -169,11 +169,11 @@ test('times that cannot mean what they say get a warning', () => {
   for (const [drive, message] of [
     [({ cache }) => outcome(cache.get(1, { timeout: 5000 })), /line \d+.*always times out.*microseconds/],
     [({ cache }) => outcome(cache.get(1, { timeout: '80ms' })), /a round trip takes 100 ms/],
-    [({ cache }) => cache.set(1, 2, { ttl: 30000 }), /the ttl in cache.set is under a second/],
+    [({ cache }) => cache.set(1, 2, { ttl: 30000 }), /the ttl in cache.set has no unit/],
     [(parts, ctx) => ctx.sleep(1000), /the sleep is shorter/],
     [(parts, ctx) => { ctx.until(() => ctx.clock() > 5); }, /does not wake ctx.until/],
   ]) assert_warning({ nodes, drive }, message);
-  assert_warning({ nodes: () => ({ locks: Locks.with({ ttl: 10000 }) }) }, /the option ttl of locks/);
+  assert_warning({ nodes: () => ({ locks: Locks.with({ ttl: 3600000 }) }) }, /the option ttl of locks/);
   const drive = ({ cache }) => cache.get(1, { timeout: 5000 });
   assert.deepEqual(simulate({ nodes, drive, network: { latency: '1ms' } }).warnings, []);
 });

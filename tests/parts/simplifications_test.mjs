@@ -78,7 +78,7 @@ for (const [name, nodes, relies, does_not_rely, message, more] of [
     ({ cache }) => cache.set('a', 2), ({ cache }) => cache.set('b', 2), /^a failover of cache/],
   ['an email with a repeated key', () => ({ mail: Email }),
     async ({ mail }) => { for (const to of 'aa') await mail.send(to, { idempotencyKey: to }); },
-    ({ mail }) => mail.send('a', { idempotencyKey: 1 }), /^an email service mail/],
+    ({ mail }) => mail.send('a', { idempotencyKey: 1 }), /^a provider behind mail/],
   ['the retention of SQS', () => ({
     queue: Queue.with({ duplicates: false }),
     worker: class Worker {

@@ -15,7 +15,6 @@
 /**
  * @typedef {object} Runtime  what named_nodes.js uses of this file
  * @property {{latency_us: number}} network
- * @property {(what: string, time: unknown) => void} check_unit
  */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
   /** @type {Context} */ ctx) {
@@ -389,5 +388,5 @@
   const methods = { call: either_call, sleep: checked_sleep, until, every, retry, quorum };
   for (const [name, value] of Object.entries(methods)) Object.defineProperty(ctx, name, { value });
 
-  return { dispatch, wake, warn_unhandled, Failure, network, check_unit };
+  return { dispatch, wake, warn_unhandled, Failure, network };
 })

@@ -121,8 +121,11 @@
   const check_units = ({ name, role }) => {
     for (let base = role; "connect" in base; base = Object.getPrototypeOf(base)) {
       for (const [option, value] of Object.entries(base.options ?? {})) {
-        if (typeof value === "string" && /^\d/.test(value))
-          runtime.check_unit(`the option ${option} of ${name}`, role.options[option]);
+        const given = role.options[option];
+        if (typeof value !== "string" || !/^\d/.test(value)) continue;
+        if (typeof given !== "number" || given <= 0) continue;
+        native.note(`the option ${option} of ${name} has no unit, and a number means ` +
+          'microseconds: write "5s"');
       }
     }
   };

@@ -60,10 +60,8 @@ export const checked = {
     for (const bound of Array.isArray(value) ? value : [value]) {
       if (typeof bound !== "string" && typeof bound !== "number")
         refuse(what, value, 'a duration such as "5s"');
-      const is_tiny = typeof bound === "number" && bound > 0 &&
-        (bound < 1000 || (bound < 1_000_000 && bound % 10 === 0));
-      if (warns && is_tiny)
-        noteMistake(`${what} is under a second, because a number means microseconds: write "5s"`);
+      if (warns && typeof bound === "number" && bound > 0)
+        noteMistake(`${what} has no unit, and a number means microseconds: write "5s", or n + "us"`);
       if (microseconds(bound) < microseconds(min)) refuse(what, value, `at least ${min}${unit}`);
       if (max !== undefined && microseconds(bound) > microseconds(max))
         refuse(what, value, `at most ${max}${unit}`);

@@ -23,7 +23,7 @@ const check_values = (values, usage, may_add) => {
     const [operator, ...others] = is_record(change) ? Object.keys(change) : [];
     if (foreign_operators.includes(operator) && others.length === 0) {
       noteMistake(`{ ${operator} } is stored as a value, because the only operator is add: ` +
-        `write { ${column}: { add: -1 } }`);
+        `write { ${column}: { add: n } }, with a negative n to subtract`);
     }
     if (!is_addition(change)) continue;
     if (!may_add) {
@@ -44,6 +44,23 @@ const as_mistake = (failure) => {
   delete error.stack;
   Promise.reject(error);  // nothing handles this promise, so a caller's .catch() cannot hide it
   return Promise.reject(error);
+};
+
+// A write through the outer handle uses another connection. The database cannot tell it from another
+// handler's write, so this reads the callback's code: it locks rows, and then awaits such a write.
+/** @type {(name: string, body: Function) => void} */
+const check_outer_writes = (name, body) => {
+  const code = String(body).replace(/\/\/.*|\/\*[^]*?\*\//g, "");
+  if (!code.includes(`${name}.`)) return;
+  const tx = /^(?:async\b)?\s*(?:function\b[^(]*)?\(?\s*(\w+)/.exec(code)?.[1];
+  const writes = code.matchAll(/await (?:ctx\.parts\.)?(\w+)\.(update|delete)\(\s*["'](\w+)["']/g);
+  for (const { 1: handle, 2: method, 3: table, index } of writes) {
+    const lock = new RegExp(`\\b${tx}\\.((update|delete)\\(\\s*["']${table}["']|` +
+      `(get|select)\\(\\s*["']${table}["'][^;]*forUpdate)`);
+    if (handle !== name || handle === tx || !lock.test(code.slice(0, index))) continue;
+    noteMistake(`${name}.${method}("${table}", …) in this callback runs outside the transaction, ` +
+      `and hangs on any row that the transaction has locked: write ${tx}.${method}`);
+  }
 };
 
 // Runs statements that commit by themselves.
@@ -200,6 +217,7 @@ export const database_handle = (link, schema, check) => {
     async transaction(body, options = {}) {
       if (typeof body !== "function")
         throw new TypeError(`${link.name}.transaction needs a function: async (tx) => { … }`);
+      check_outer_writes(link.name, body);
       check(checkedOptions(`${link.name}.transaction`, options, ["isolation", "timeout"]));
       const tx =
         new Transaction(session, await session.request("Begin", {}, options, ["isolation"]));

@@ -30,7 +30,11 @@ const list_of = (select, world) => {
   const list = select(world.parts);
   if (!Array.isArray(list) && !(list instanceof Set)) {
     const name = subject(select, "the selector's result");
-    throw new TypeError(`${name} is ${shown(list)}: expected an array`);
+    const [, node, member] = /^(\w+)\.(.+)$/.exec(name) ?? [];
+    const is_group = Object.keys(world.parts).includes(node) && Array.isArray(world.parts[node]);
+    const hint = is_group
+      ? `; ${node} is a group, so write ${node}.flatMap((one) => one.${member})` : "";
+    throw new TypeError(`${name} is ${shown(list)}: expected an array${hint}`);
   }
   return [...list];
 };
