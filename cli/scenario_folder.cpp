@@ -9,6 +9,7 @@
 
 #include "cli/common.h"
 #include "core/base/plain_text.h"
+#include "core/scenario/script_file.h"
 
 namespace netsplit::cli {
 namespace {
@@ -27,8 +28,26 @@ bool declares_scenario(const std::string& source) {
   return false;
 }
 
-// Empty for a file that is to be run. One that cannot be read is run, so that it fails.
-std::string_view why_skipped(const std::filesystem::path& path) {
+// The files that these files import or name, directly or indirectly.
+std::set<std::filesystem::path> imported_by(const std::vector<std::string>& files) {
+  std::set<std::filesystem::path> imported;
+  for (const std::string& file : files) {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(file, ignored)) continue;
+    const Result<std::string> text = read_input(file);
+    if (!text) continue;
+    (void)with_script_beside(text.value(), file, [&](const std::string& name) {
+      const std::filesystem::path path = std::filesystem::path(file).parent_path() / name;
+      imported.insert(path.lexically_normal());
+      return read_input(path.string());
+    });
+  }
+  return imported;
+}
+
+// Empty for a file that is to be run. A file that cannot be read is run, so that it fails, and so
+// is a design that has lost its scenario.
+std::string_view why_skipped(const std::filesystem::path& path, bool is_imported) {
   static const std::set<std::string> settings{"jsconfig.json", "tsconfig.json", "package.json",
                                               "package-lock.json"};
   const std::string name = lower_case(path.filename().string());
@@ -38,7 +57,11 @@ std::string_view why_skipped(const std::filesystem::path& path) {
   const Result<std::string> bytes = read_input(path.string());
   if (!bytes) return {};
   const std::string text = plain_text(bytes.value());
-  if (!name.ends_with(".json")) return declares_scenario(text) ? "" : "it declares no scenario";
+  if (!name.ends_with(".json")) {
+    const bool is_design = !is_imported && text.find("netsplit/parts") != text.npos &&
+                           text.find("design(") != text.npos;
+    return is_design || declares_scenario(text) ? "" : "it declares no scenario";
+  }
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   return first != text.npos && text[first] == '[' ? "it is a schedule, for --script" : "";
 }
@@ -67,8 +90,10 @@ Result<std::vector<std::string>> scenarios_in(const std::string& folder) {
   if (fault) return Error{folder + ": " + fault.message()};
   std::sort(files.begin(), files.end());
   std::vector<std::string> scenarios;
+  const std::set<fs::path> imported = imported_by(files);
   for (const std::string& file : files) {
-    const std::string_view why = why_skipped(file);
+    const std::string_view why =
+        why_skipped(file, imported.contains(fs::path(file).lexically_normal()));
     if (why.empty()) {
       scenarios.push_back(file);
     } else {

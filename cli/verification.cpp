@@ -200,6 +200,15 @@ std::vector<TestCase> verification_tests(const VerifyOptions& options, const Ver
   return cases;
 }
 
+std::string unverified_headline(const std::string& name, const std::string& error) {
+  const std::string line = error.substr(0, error.find('\n'));
+  return "not verified: " + line.substr(line.starts_with(name + ": ") ? name.size() + 2 : 0);
+}
+
+TestCase unverified_test(const std::string& name, const std::string& error) {
+  return {name, "verify", 0, TestCase::Outcome::error, error, error};
+}
+
 int conclude_verification(const VerifyOptions& options, const Verification& done) {
   return with_warnings(exit_status_of(done.report.verdict()), done.warnings, options.strict);
 }

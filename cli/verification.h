@@ -62,6 +62,9 @@ void print_verification(const VerifyOptions& options, const Verification& done,
 std::string verification_json(const VerifyOptions& options, const Verification& done);
 std::string verification_markdown(const VerifyOptions& options, const Verification& done);
 std::vector<TestCase> verification_tests(const VerifyOptions& options, const Verification& done);
+// For a scenario that an error has kept from being verified.
+std::string unverified_headline(const std::string& name, const std::string& error);
+TestCase unverified_test(const std::string& name, const std::string& error);
 // Reports the warnings on standard error, and returns the exit status.
 int conclude_verification(const VerifyOptions& options, const Verification& done);
 

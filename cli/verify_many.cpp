@@ -24,7 +24,7 @@ struct ScenarioResult {
 
   const char* mark() const {
     if (status == as_expected) return is_sampled ? "~ " : "✓ ";
-    return status == undecided ? "? " : "✗ ";
+    return status == not_as_expected ? "✗ " : "? ";
   }
 };
 
@@ -88,8 +88,8 @@ class ManyVerifications {
   }
 
   void record_error(const std::string& name, int status, const std::string& error) {
-    results_.push_back({name, status, "not verified: " + error.substr(0, error.find('\n'))});
-    tests_.push_back({name, "verify", 0, TestCase::Outcome::error, error, error});
+    results_.push_back({name, status, unverified_headline(name, error)});
+    tests_.push_back(unverified_test(name, error));
     json_.push_back({{"name", name}, {"error", error}});
   }
 

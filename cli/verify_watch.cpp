@@ -13,6 +13,7 @@
 #include "core/platform/files.h"
 #include "core/platform/platform.h"
 #include "core/platform/watched_files.h"
+#include "core/report/explanation_text.h"
 #include "core/scenario/script_file.h"
 #include "core/search/finding_replay.h"
 
@@ -118,7 +119,21 @@ class Watcher {
       print_report("\nThis search missed the last counterexample, which still violates " +
                    failing->property + ". The design is not fixed.\n");
     }
-    return files.save(options_, done);
+    if (const Status saved = files.save(options_, done); !saved) note(saved.error());
+    return Done{};
+  }
+
+  // The reports of the previous round no longer describe the file.
+  void report_error(const std::string& error) const {
+    note(error);
+    const auto replace = [](const char* option, const std::string& path, const std::string& text) {
+      if (const Status written = write_whole_file(option, path, text); !written)
+        note(written.error());
+    };
+    replace("--junit", options_.junit, junit_xml({unverified_test(what_, error)}));
+    replace("--markdown", options_.markdown,
+            "# " + markdown_escaped(what_) +
+                "\n\nResult: " + markdown_escaped(unverified_headline(what_, error)) + "\n");
   }
 
  private:
@@ -161,7 +176,8 @@ int verify_on_each_save(const VerifyOptions& options) {
     SaveWatch watch(path);
     print(round == 1 ? "== " + path + "\n"
                      : "\n== " + path + ", after save " + std::to_string(round - 1) + "\n");
-    if (const Status verified = watcher.verify_once(watch); !verified) note(verified.error());
+    if (const Status verified = watcher.verify_once(watch); !verified)
+      watcher.report_error(verified.error());
     if (!watch.has_ended()) print("\nWaiting for the next save; press Ctrl-C to stop.\n");
     if (std::ferror(stdout) != 0) return bad_input;
     watch.await_save();

@@ -226,6 +226,13 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                "latencies.",
                {extent_phrase(proof->faults)}));
   }
+  if (property.status() == VerifiedStatus::no_violation && property.kind == PropertyKind::finally &&
+      property.random_runs < property.random_runs_made) {
+    details.push_back(
+        phrase("Only {} of the {} random runs decided it; the others stopped early or left the "
+               "fault model.",
+               {count_phrase(property.random_runs), count_phrase(property.random_runs_made)}));
+  }
   const check::FaultSet never_struck = property.allowed & ~property.struck;
   if (never_struck != 0 && property.kind != PropertyKind::sometimes) {
     details.push_back(phrase("The fault model also allows these faults, which never struck: {}.",

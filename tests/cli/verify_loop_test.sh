@@ -60,6 +60,23 @@ echo "export const scenario = {" >broken.js
 expect 2 verify broken.js designs/shop.js --runs 60 --json
 count 1 '"error": "broken.js'
 count 1 '"name": "designs/shop.js"'
+mkdir lost
+echo 'export { Cache } from "netsplit/parts";' >lost/helper.js
+echo 'import { design } from "netsplit/parts"; import { Cache } from "./helper.js";
+export default design({ cache: Cache });' >lost/default.js
+expect 2 verify lost --junit lost.xml
+notes "helper.js: skipped"
+prints "? lost/default.js"
+count 0 "not verified: lost/default.js"
+count 1 "<error " lost.xml
+cat >live.js <<'END'
+import { design } from "netsplit/parts";
+export class Poller { n = 0; start(ctx) { ctx.every("1s", () => { this.n += 1; }); } }
+export const scenario = design({ poller: Poller });
+export const eventually = { polls: { holds: ({ parts }) => parts.poller.n > 0 } };
+END
+expect 0 verify live.js --runs 20
+prints "random runs decided it"
 expect 2 verify designs --out bug.json
 notes "expected an existing folder"
 expect 2 verify --junit designs/safe.js designs/shop.js broken.js
@@ -101,7 +118,7 @@ count 2 "#v1." opened
 
 expect 2 verify designs --watch
 expect 2 verify designs/shop.js --watch --json
-"$netsplit" verify designs/shop.js --watch --runs 60 --junit watch.xml >out 2>err &
+"$netsplit" verify designs/shop.js --watch --runs 60 --junit watch.xml --markdown watch.md >out 2>err &
 watcher=$!
 awaits 1 "Waiting for the next save" out
 pay "/* a comment */"
@@ -110,6 +127,8 @@ prints "The last counterexample to charged_once still fails."
 pay "{ {"
 awaits 3 "Waiting for the next save" out
 notes "pay.js"
+count 1 "<error " watch.xml
+count 1 "not verified" watch.md
 pay "idempotencyKey: 1"
 awaits 4 "Waiting for the next save" out
 prints "now passes. That is only one run"
