@@ -455,7 +455,7 @@
     const successor = { lesson: 'mirror-lesson-title', challenge: 'mirror-challenge-goal' }[view] ?? 'mirror-title';
     netsplit.keep_focus(view === 'lab' ? view : `${view} ${title}`, successor, () => {
       set_text(by_id('mirror-title'), title);
-      netsplit.show_outline(by_id('mirror-start'), view === 'start' ? state.outline.filter(is_useful) : []);
+      netsplit.show_outline(by_id('mirror-start'), view === 'start' || state.code?.beside_result ? state.outline.filter(is_useful) : []);
       show_run(state);
       show_parts_of(view);
     });

@@ -106,10 +106,12 @@ struct JobResult {
   std::vector<JobFinding> findings;
   bool offers_small_setup = false;
   std::int64_t elapsed_ms = 0;
-  // These two are of a verification. The gaps are also among the lines of `coverage`.
+  // The rest is of a verification. The gaps are also among the lines of `coverage`.
   std::vector<JobCall> calls;
   std::vector<Gap> gaps;
-  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, calls, gaps)
+  std::uint64_t untried_faults = 0;  // single faults that a sampled pass had no time for
+  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, calls, gaps,
+         untried_faults)
 };
 
 // What a job last said: how far it is and what it has found by then, or what came out, or why

@@ -1,4 +1,5 @@
 // The window's job that verifies a scenario.
+#include <algorithm>
 #include <cstdint>
 #include <utility>
 
@@ -79,6 +80,11 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
   if (!report) return report.failure();
   JobResult result = result_of_verified(report.value(), true);
   result.coverage = verify_coverage(request.scenario, report.value(), control.elapsed_ms());
+  const fuzz::SingleFaultReport& single = report.value().single_faults;
+  const auto is_sampled = [](const JobFinding& finding) { return finding.is_sampled; };
+  if (result.standing == PropertyStatus::holds &&
+      std::any_of(result.findings.begin(), result.findings.end(), is_sampled))
+    result.untried_faults = single.faults - single.faults_tried;
   result.gaps = gaps_of(report.value());
   if (result.standing != PropertyStatus::violated) result.calls = calls_of_verified(report.value());
   return result;

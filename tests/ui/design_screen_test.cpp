@@ -10,6 +10,7 @@
 #include "tests/ui/drawn_text.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/jobs_at_once.h"
+#include "ui/panels/checks.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::design_screen_test {
@@ -127,6 +128,42 @@ TEST_CASE("design: a wrong fix still fails, and code that no longer charges does
   designer.types(replaced(checkout(), "await payments.charge(order, 50)", "true"));
   CHECK(designer.design("replay") == "no_longer_applies");
   CHECK(designer.draws("The run no longer applies"));
+}
+
+TEST_CASE("design: a typo neither hides nor replaces the finding") {
+  Designer designer;
+  designer.clicks("check");
+  designer.types(replaced(checkout(), "const saved", "const savd"));
+  designer.clicks("check");
+  CHECK(designer.draws("The code has an error"));
+  CHECK(designer.design("finding") == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  designer.types(checkout() + "\n");
+  CHECK(designer.design("replay") == "still_fails");
+}
+
+TEST_CASE("design: an outdated pass gives way to a violation that needs no fault") {
+  Designer designer;
+  designer.types(fixed_checkout());
+  designer.clicks("check");
+  REQUIRE(designer.design("shows") == "verdict");
+  designer.types(
+      replaced(fixed_checkout(), "    return paid;", "    await payments.charge(order, 50);"));
+  CHECK(designer.design("shows") == "steps");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+}
+
+TEST_CASE("design: a pass is green only with a property, and after every single fault") {
+  const Designer designer;
+  JobResult result;
+  result.kind = JobKind::verify;
+  result.standing = PropertyStatus::holds;
+  result.findings.emplace_back().name = supplied("no_fault");
+  CHECK(verdict_sign(result, false).ink == palette().orange);
+  result.findings.emplace_back().name = supplied("charged_once");
+  CHECK(verdict_sign(result, false).ink == palette().green);
+  result.untried_faults = 1;
+  CHECK(verdict_sign(result, false).ink == palette().orange);
 }
 
 TEST_CASE("design: a pass marks the call that never ran, and an error makes it outdated") {

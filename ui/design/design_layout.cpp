@@ -8,7 +8,6 @@
 #include "ui/design/verdict_page.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -85,12 +84,7 @@ void DesignScreen::draw_code(Workspace& workspace, const Rect& rect) {
 void DesignScreen::verify_button(Workspace& workspace, const Rect& rect) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.job.is_running()) {
-    const ButtonLook look{
-        .label = t("Verify"),
-        .tip = t("Find out whether the properties hold under faults, not only in this run"),
-        .tip_key = key_of("verify"),
-        .loud = true,
-        .type = Type::title};
+    const ButtonLook look{.label = t("Verify"), .loud = true, .type = Type::title};
     if (button(workspace.controls, "check", rect, look)) pressed_ = "verify";
     return;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/run/faulty_property.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/explained_run.h"
@@ -99,7 +100,13 @@ bool DesignLoop::advance(Workspace& workspace) {
   if (workspace.pending_seek && workspace.pending_seek->of_link()) return false;
   if (std::exchange(wants_result_, false)) return_to_code(workspace);
   design_ = own_design(workspace).setup;
+  const bool shows_own_run = workspace.found_from() < 0;
+  throws_by_itself_ = shows_own_run && handler_error(workspace.timeline->head().properties());
   take_verdict(workspace);
+  // An outdated pass must not hide that the edited code fails even without faults.
+  if (state_.page == ResultPage::verdict && current_verdict(workspace) == nullptr &&
+      shows_own_run && explained_violation(workspace) != nullptr)
+    state_.page = ResultPage::steps;
   const bool has_replayed = follow_replay(workspace);
   if (wants_finding_ && current_replay() != nullptr) open_replayed(workspace);
   // The previous steps stay on the screen until those of the edited code are known.
@@ -185,6 +192,7 @@ void DesignLoop::take_verdict(Workspace& workspace) {
     return;
   }
   if (state_.shows_run) return show_page(ResultPage::verdict);
+  if (throws_by_itself_) return cancel_check(workspace, JobKind::verify);
   // A later counterexample does not replace the one that the user is reading.
   if (!std::exchange(has_opened_finding_, true)) (void)open_counterexample(*first);
   if (are_all_violated(workspace, *task.result)) cancel_check(workspace, JobKind::verify);
@@ -208,13 +216,19 @@ void DesignLoop::before_edit(Workspace& workspace) {
   wants_finding_ = state_.finding.has_value();
 }
 
+void DesignLoop::forget_results(Workspace& workspace) {
+  state_ = {state_.document, state_.shows_run, ResultPage::steps, {}, {}, {}};
+  wants_finding_ = false;
+  workspace.sequence.explanation.reset();
+}
+
 void DesignLoop::after_edit(Workspace& workspace) {
   edited_s_ = workspace.now_s;
   job_.cancel();
+  if (state_.page == ResultPage::comparison) state_.page = ResultPage::steps;
   if (state_.shows_run) return;
   wants_finding_ = state_.finding.has_value();
   workspace.seek_time(0);  // the steps of a run without a violation end at the cursor
-  if (state_.page == ResultPage::comparison) state_.page = ResultPage::steps;
 }
 
 bool DesignLoop::follow_replay(Workspace& workspace) {
@@ -224,6 +238,7 @@ bool DesignLoop::follow_replay(Workspace& workspace) {
     set_finding(DesignFinding(finding));
     return false;
   }
+  if (throws_by_itself_) return false;
   std::optional<Result<JobNews>> news = job_.take_news();
   if (!workspace.host.jobs)
     news = Error{phrase("Checks need Web Workers, which this browser does not support.")};

@@ -41,10 +41,16 @@ class DesignLoop {
   // Call these before and after the workspace takes new code.
   void before_edit(Workspace& workspace);
   void after_edit(Workspace& workspace);
+  // For code that is another design altogether.
+  void forget_results(Workspace& workspace);
 
   // The finding has not been replayed on the current code yet.
   bool is_replaying() const { return state_.finding && !current_replay(); }
-  bool waits_to_replay() const { return is_replaying() && wants_finding_ && !job_.is_running(); }
+  bool waits_to_replay() const {
+    return is_replaying() && wants_finding_ && !job_.is_running() && !throws_by_itself_;
+  }
+  // A handler throws in the design's own run, as it does in half-typed code. The finding waits.
+  bool throws_by_itself() const { return throws_by_itself_; }
   bool has_job() const { return job_.is_running(); }
   // Null unless they are about the current code.
   const ReplayedFinding* current_replay() const;
@@ -63,6 +69,7 @@ class DesignLoop {
 
   DesignState& state_;
   Setup design_;  // of the current code
+  bool throws_by_itself_ = false;
   bool wants_result_ = false;
   bool wants_finding_ = false;  // the finding's run is to be opened as soon as it is known
   std::optional<RunKey> opened_run_;

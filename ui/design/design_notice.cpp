@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/names.h"
+#include "ui/panels/checks.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"
@@ -87,6 +88,8 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
   using Outcome = ReplayedFinding::Outcome;
   const Palette& p = palette();
   if (!loop.state().finding) return std::nullopt;
+  if (loop.throws_by_itself() && loop.is_replaying()) return code_error_notice();
+  const DesignVerdict* verdict = loop.current_verdict(workspace);
   const ReplayedFinding* replayed = loop.current_replay();
   if (replayed == nullptr) {
     return DesignNotice{Icon::restart, p.muted, std::string(t("Replaying the run")),
@@ -96,25 +99,27 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
     case Outcome::as_found:
       return std::nullopt;
     case Outcome::still_fails:
-      return DesignNotice{Icon::cross, p.vermilion, std::string(t("The run still fails")),
+      return DesignNotice{Icon::cross, p.vermilion,
+                          std::string(replayed->property == loop.state().finding->property
+                                          ? t("The run still fails")
+                                          : t("The run now fails in another way")),
                           t("The edited code violates {} in the run below.",
                             {quoted_property(replayed->property)})};
     case Outcome::no_longer_applies:
-      return DesignNotice{
-          Icon::question, p.orange, std::string(t("The run no longer applies")),
-          translated(replayed->reason) + " " + std::string(t("Verify searches the edited code."))};
+      return DesignNotice{Icon::question, verdict != nullptr ? p.muted : p.orange,
+                          std::string(t("The run no longer applies")),
+                          translated(replayed->reason)};
     case Outcome::now_passes:
       break;
   }
   // Only a verdict is green.
-  const DesignVerdict* verdict = loop.current_verdict(workspace);
-  const bool is_verified =
-      verdict != nullptr && verdict->is_final && verdict->result.standing == PropertyStatus::holds;
+  const bool is_verified = verdict != nullptr && verdict->is_final &&
+                           verdict_sign(verdict->result, false).ink == p.green;
   return DesignNotice{
       Icon::restart,
       is_verified ? p.green : p.sky,
       std::string(t("The run that failed now passes")),
-      std::string(is_verified ? t("The same faults strike, and no property is violated.")
+      std::string(is_verified ? t("Its replay on this code violates no property.")
                               : t("One run is no verdict. Verify tries the others.")),
       t("Compare"),
       "design:comparison"};
@@ -123,13 +128,21 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
 std::optional<DesignNotice> outdated_notice(const Workspace& workspace, const DesignLoop& loop) {
   if (!workspace.code_error.empty()) return code_error_notice();
   if (loop.current_verdict(workspace) != nullptr) return std::nullopt;
+  if (loop.state().verdict->design.setup.code == workspace.scenario.setup.code)
+    return DesignNotice{Icon::warning, palette().orange,
+                        std::string(t("This result is for the run before you changed it."))};
   return DesignNotice{Icon::warning, palette().orange,
                       std::string(t("This verdict is about an earlier version of the code")),
-                      std::string(t("Verify searches the edited code."))};
+                      std::string(t("Press Verify to search the edited code."))};
 }
 
 std::optional<DesignNotice> steps_notice(const Workspace& workspace, const DesignLoop& loop) {
   if (!workspace.code_error.empty()) return code_error_notice();
+  if (loop.throws_by_itself()) {
+    if (loop.is_replaying()) return code_error_notice();
+    return DesignNotice{Icon::warning, palette().orange, std::string(t("The code has an error")),
+                        std::string(t("A handler throws even without faults. Fix that first."))};
+  }
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.error.empty()) {
     return DesignNotice{Icon::cross, palette().vermilion, std::string(t("Verify has failed")),

@@ -16,6 +16,8 @@
 namespace netsplit::ui {
 namespace {
 
+constexpr std::int64_t longer_search_factor = 4;
+
 // Any other command acts on the network or the lab's panels, which it then brings into view.
 bool works_beside_result(std::string_view name) {
   constexpr std::array<std::string_view, 16> names{
@@ -79,10 +81,16 @@ Status DesignScreen::change_code(Workspace& workspace, const std::string& source
                                  CodeChange change) {
   if (change != CodeChange::typed) return LabScreen::change_code(workspace, source, change);
   loop_.before_edit(workspace);
-  const std::string before = *code_of(workspace);
+  const Scenario before = request_for(workspace, JobKind::verify).scenario;
+  const bool was_verifying = workspace.checker.task(JobKind::verify).job.is_running() &&
+                             loop_.current_verdict(workspace) == nullptr;
   Status changed = LabScreen::change_code(workspace, source, change);
   if (!changed) return changed;
-  move_marks(workspace.stage.code_marks, before, source);
+  if (was_verifying) workspace.say_toast(phrase("The edit has stopped the verification."));
+  if (workspace.scenario.title != before.title &&
+      workspace.scenario.setup.nodes != before.setup.nodes)
+    loop_.forget_results(workspace);
+  move_marks(workspace.stage.code_marks, *before.setup.code.text, source);
   loop_.after_edit(workspace);
   return changed;
 }
@@ -159,6 +167,14 @@ std::optional<Status> DesignScreen::result_command(Workspace& workspace, std::st
 
 std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_view name,
                                             std::string_view argument) {
+  if (name == "design" && argument == "longer") {
+    const std::int64_t usual_ms = workspace.checker.verify_ms_max;
+    const std::int64_t last_ms = workspace.checker.task(JobKind::verify).request.time_ms_max;
+    workspace.checker.verify_ms_max = longer_search_factor * std::max(usual_ms, last_ms);
+    loop_.verify(workspace);
+    workspace.checker.verify_ms_max = usual_ms;
+    return Done{};
+  }
   if (name == "design") return show(workspace, argument);
   if (!state_.shows_run) {
     if (std::optional<Status> done = result_command(workspace, name, argument)) return done;

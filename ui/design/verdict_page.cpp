@@ -56,11 +56,20 @@ class VerdictPage {
         column_(column),
         surface_(ImGui::GetWindowDrawList()),
         is_doubtful_(is_verdict_doubtful(workspace, loop)),
+        is_green_(verdict_sign(result_, is_doubtful_).ink == palette().green),
         is_narrow_(column.width() < px(520)) {}
 
   std::string draw() {
     notice(outdated_notice(workspace_, loop_));
     headline();
+    if (result_.untried_faults > 0 && !is_doubtful_) {
+      notice(
+          DesignNotice{Icon::warning, palette().orange, std::string(t("The search is incomplete")),
+                       translated(plural(result_.untried_faults,
+                                         "The time ran out before {} single fault was tried.",
+                                         "The time ran out before {} single faults were tried.")),
+                       t("Search longer"), "design:longer"});
+    }
     properties();
     notice(replay_notice(workspace_, loop_));
     if (!result_.calls.empty()) tried_calls();
@@ -122,7 +131,8 @@ class VerdictPage {
                        px(workspace_.touch || is_narrow_ ? 44 : 32)};
       const float width = column_.width() - (is_violated ? button_w + px(10) : 0);
       const VerdictSign sign =
-          verdict_sign(finding.standing, finding.expected, finding.is_sampled, is_doubtful_);
+          verdict_sign(finding.standing, finding.expected, finding.is_sampled,
+                       is_doubtful_ || (!is_green_ && result_.standing == PropertyStatus::holds));
       signed_line(sign.icon, sign.ink, Type::strong, palette().text,
                   capitalized(translated_name(finding.name.english())), width);
       text(px(22), width - px(22), Type::body, palette().text,
@@ -147,11 +157,11 @@ class VerdictPage {
     };
     if (has(call.happened)) {
       draw_icon(surface_, Icon::check, cell.center(), px(11),
-                is_doubtful_ ? palette().muted : palette().green);
+                is_green_ ? palette().green : palette().muted);
     } else {
       const bool is_missing = has(call.missing);
       draw::text_in(surface_, cell, Type::caption, is_missing ? palette().orange : palette().muted,
-                    is_missing ? t("never") : t("ruled out"), Align::center);
+                    is_missing ? t("never") : "–", Align::center);
     }
   }
 
@@ -167,7 +177,7 @@ class VerdictPage {
     std::vector<std::vector<std::string_view>> titles;
     std::size_t lines = 0;
     for (const auto& [outcome, title] : outcome_columns) {
-      titles.push_back(draw::lines(type, t(title), cell_w - px(4)));
+      titles.push_back(draw::lines(type, t(title), cell_w - px(10)));
       lines = std::max(lines, titles.back().size());
     }
     const Rect head = column_.take(static_cast<float>(lines) * face(type).line + px(6));
@@ -200,7 +210,7 @@ class VerdictPage {
     for (const Gap& gap : result_.gaps) {
       const bool repeats_heading = gap.label == phrase("Not tried");
       text(0, column_.width(), Type::body, palette().text,
-           capitalized(translated(repeats_heading ? gap.what : gap.label + ": " + gap.what)));
+           translated(repeats_heading ? gap.what : gap.label + ": " + gap.what));
       if (!gap.setting.empty())
         text(px(14), column_.width() - px(14), Type::mono, palette().sky, gap.setting);
       column_.skip(6);
@@ -213,6 +223,7 @@ class VerdictPage {
   Column& column_;
   Surface surface_;
   bool is_doubtful_;
+  bool is_green_;
   bool is_narrow_;
   std::string command_;
 };

@@ -313,7 +313,13 @@ VerdictSign verdict_sign(const JobResult& result, bool is_outdated) {
   const bool is_sampled = result.kind == JobKind::sweep || result.kind == JobKind::fuzz ||
                           std::any_of(result.findings.begin(), result.findings.end(),
                                       [](const JobFinding& one) { return one.is_sampled; });
-  return verdict_sign(result.standing, expected, is_sampled, is_outdated);
+  const VerdictSign sign = verdict_sign(result.standing, expected, is_sampled, is_outdated);
+  // A pass is not green before every single fault was tried, nor if the code states no property.
+  const bool has_no_property = result.kind == JobKind::verify && result.findings.size() == 1 &&
+                               result.findings.front().name.english() == "no_fault";
+  if (sign.ink == palette().green && (result.untried_faults > 0 || has_no_property))
+    return {Icon::question, palette().orange};
+  return sign;
 }
 
 void pending_property_rows(Workspace& workspace, Column& column) {

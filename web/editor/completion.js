@@ -45,7 +45,9 @@ function declared_options(context) {
     return missing(BUNDLED.api.named.exports, parent.getChildren('VariableDefinition').map((one) => script.text(one)));
   const is_key = ['Property', 'PatternProperty'].includes(parent.name) && parent.from === node.from;
   if (!is_key) return [];
-  return missing(script.expected_type(parent.parent), parent.parent?.getChildren(parent.name).map((one) => script.key(one)) ?? []);
+  const keys = missing(script.expected_type(parent.parent), parent.parent?.getChildren(parent.name).map((one) => script.key(one)) ?? []);
+  const needs_colon = parent.name === 'Property' && !parent.getChild(':');
+  return needs_colon ? keys.map((key) => ({ ...key, apply: `${key.label}: ` })) : keys;
 }
 
 /** @type {(context: CompletionContext) => Completion[]} */

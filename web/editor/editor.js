@@ -79,6 +79,7 @@ function hand_over(source, how) {
 
 function run(how = change.typed) {
   clearTimeout(run_timer);
+  run_timer = 0;
   const source = text();
   const begun_ms = performance.now();
   // The window remembers a refusal, and has to learn that the error is gone.
@@ -94,6 +95,8 @@ function run(how = change.typed) {
 
 // If another run was opened during the wait, as by Back, the text stays a draft and must not replace that run.
 function run_typed() {
+  clearTimeout(run_timer);
+  run_timer = 0;
   if (Module.ccall('page_code', 'string') === running) run();
   else keep();
 }
@@ -184,6 +187,7 @@ const design_running = (source) => designs.all().find((one) => one.running === s
 /** @type {(source: string, saved?: Design) => void} Shows the source that the window has, or else the saved design's text. */
 function take(source, saved = designs.create()) {
   clearTimeout(run_timer);
+  run_timer = 0;
   if (edited) keep();
   design = saved;
   own_entry = undefined;
@@ -420,5 +424,7 @@ status.addEventListener('mousedown', (event) => {
   if (host.classList.contains('above-keyboard')) event.preventDefault();  // a tap on the error leaves the keyboard open
 });
 addEventListener('pointerdown', () => { is_editing = false; }, { capture: true });
+// A click on Verify must find the text that was just typed.
+addEventListener('pointerdown', () => run_timer && run_typed(), { capture: true });
 addEventListener('pagehide', () => keep());
 netsplit.editor = { open, open_design, resume, follow, place, text };
