@@ -449,7 +449,7 @@
     netsplit.editor?.follow(state);
     const view = state.overlay === 'start' ? 'start' : state.view;
     const start_title = view === 'start' && state.outline.find(({ role }) => role === 'title')?.label;
-    const title = start_title || state.scenario.title || state.scenario.id;
+    const title = start_title || state.design?.title || state.scenario.title || state.scenario.id;
     const whole_title = words('{} – Netsplit', title);
     if (document.title !== whole_title) document.title = whole_title;
     const successor = { lesson: 'mirror-lesson-title', challenge: 'mirror-challenge-goal' }[view] ?? 'mirror-title';

@@ -133,13 +133,31 @@ TEST_CASE("design: a wrong fix still fails, and code that no longer charges does
 TEST_CASE("design: a typo neither hides nor replaces the finding") {
   Designer designer;
   designer.clicks("check");
+  const std::string charge = "const paid = await payments.charge(order, 50);";
+  for (const std::string& typo :
+       {replaced(checkout(), "const saved", "const savd"),
+        replaced(checkout(), "payments.charged", "payments.chargd"),
+        replaced(checkout(), charge,
+                 "const paid = await payments.charge(order, 50).catch(() => opps);")}) {
+    CAPTURE(typo);
+    designer.types(typo);
+    designer.clicks("check");
+    CHECK(designer.design("finding") == "charged_once");
+    designer.types(checkout() + "\n");
+    CHECK(designer.design("replay") == "still_fails");
+  }
   designer.types(replaced(checkout(), "const saved", "const savd"));
-  designer.clicks("check");
   CHECK(designer.draws("The code has an error"));
-  CHECK(designer.design("finding") == "charged_once");
   CHECK(designer.seen()["sequence"]["property"] == "charged_once");
-  designer.types(checkout() + "\n");
-  CHECK(designer.design("replay") == "still_fails");
+}
+
+TEST_CASE("design: a stray key keeps the result, and another design forgets it") {
+  Designer designer;
+  designer.clicks("check");
+  designer.key(ImGuiKey_X);
+  CHECK(designer.design("shows") == "steps");
+  designer.types(std::string(script::template_text("stock")));
+  CHECK(designer.design("finding").empty());
 }
 
 TEST_CASE("design: an outdated pass gives way to a violation that needs no fault") {

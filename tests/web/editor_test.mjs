@@ -43,6 +43,7 @@ const is_in_view = (at, code) => at.page.locator('#editor .cm-line', { hasText: 
 lab.test('marks have signs and names, scroll into view, and follow their lines during a syntax error', async (at) => {
   const source = '\n'.repeat(80) + await open_checkout(at);
   await at.replace_code(source);
+  await at.until(() => at.page.evaluate((source) => Module.ccall('page_code', 'string') === source, source), 'the window runs the code');
   await at.page.keyboard.press('Control+Home');
   await at.page.keyboard.insertText('oops (\n');
   await find(at, '#status', 'last working version').waitFor();

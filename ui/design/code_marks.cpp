@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <set>
 
 #include "core/run/script_bundle.h"
 #include "ui/text/strings.h"
@@ -99,6 +100,17 @@ void move_marks(std::vector<CodeMark>& marks, std::string_view before, std::stri
     if (mark.line > head && mark.line > std::ssize(old_lines) - tail)
       mark.line += std::ssize(new_lines) - std::ssize(old_lines);
   }
+}
+
+bool replaces_most_lines(std::string_view before, std::string_view after) {
+  const std::vector<std::string_view> new_lines = source_lines(after);
+  const std::set<std::string_view> kept(new_lines.begin(), new_lines.end());
+  int balance = 0;
+  for (const std::string_view line : source_lines(before)) {
+    const bool has_words = line.find_first_not_of(" \t\r{}()[];,") != line.npos;
+    if (has_words) balance += kept.contains(line) ? -1 : 1;
+  }
+  return balance > 0;
 }
 
 void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& marks,

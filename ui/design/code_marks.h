@@ -17,6 +17,8 @@ std::vector<CodeMark> code_marks(const Workspace& workspace, const DesignLoop& l
 // Moves the marks with their lines. The edit is taken to lie between the texts' common ends.
 void move_marks(std::vector<CodeMark>& marks, std::string_view before, std::string_view after);
 
+bool replaces_most_lines(std::string_view before, std::string_view after);
+
 // The desktop app has no editor, and shows the file that it follows.
 class CodeListing {
  public:

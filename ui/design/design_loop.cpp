@@ -32,6 +32,13 @@ Scenario declared_design(const Scenario& own) {
   return std::move(declared).value();
 }
 
+bool has_script_error(const Session& run) {
+  const std::vector<PropertyState>& properties = run.properties();
+  return handler_error(properties) != nullptr ||
+         std::any_of(properties.begin(), properties.end(),
+                     [](const PropertyState& state) { return is_faulty(state.witness); });
+}
+
 // An error in the code explains the other violations, and an expected violation is no news.
 std::optional<std::size_t> first_counterexample(const JobResult& result) {
   const auto rank = [&](std::size_t index) {
@@ -101,7 +108,7 @@ bool DesignLoop::advance(Workspace& workspace) {
   if (std::exchange(wants_result_, false)) return_to_code(workspace);
   design_ = own_design(workspace).setup;
   const bool shows_own_run = workspace.found_from() < 0;
-  throws_by_itself_ = shows_own_run && handler_error(workspace.timeline->head().properties());
+  throws_by_itself_ = shows_own_run && has_script_error(workspace.timeline->head());
   take_verdict(workspace);
   // An outdated pass must not hide that the edited code fails even without faults.
   if (state_.page == ResultPage::verdict && current_verdict(workspace) == nullptr &&
@@ -185,14 +192,19 @@ void DesignLoop::take_verdict(Workspace& workspace) {
     return;
   state_.verdict = {*task.result, task.request.scenario, is_final};
   const std::optional<std::size_t> first = first_counterexample(*task.result);
-  if (!first) {
+  if (first && throws_by_itself_ && !state_.shows_run)
+    return cancel_check(workspace, JobKind::verify);
+  // An error in an attempted fix must not displace the bug that the fix is for.
+  const bool is_side_error = first && !has_opened_finding_ && state_.finding &&
+                             state_.finding->property != "no_fault" &&
+                             task.result->findings[*first].name.english() == "no_fault";
+  if (!first || is_side_error) {
     // A search can miss what a replay shows, and the failing run then stays in view.
     const ReplayedFinding* replayed = current_replay();
     if (replayed == nullptr || !replayed->fails()) state_.page = ResultPage::verdict;
     return;
   }
   if (state_.shows_run) return show_page(ResultPage::verdict);
-  if (throws_by_itself_) return cancel_check(workspace, JobKind::verify);
   // A later counterexample does not replace the one that the user is reading.
   if (!std::exchange(has_opened_finding_, true)) (void)open_counterexample(*first);
   if (are_all_violated(workspace, *task.result)) cancel_check(workspace, JobKind::verify);

@@ -49,7 +49,7 @@ class DesignLoop {
   bool waits_to_replay() const {
     return is_replaying() && wants_finding_ && !job_.is_running() && !throws_by_itself_;
   }
-  // A handler throws in the design's own run, as it does in half-typed code. The finding waits.
+  // The code throws in the design's own run, as half-typed code does. The finding then waits.
   bool throws_by_itself() const { return throws_by_itself_; }
   bool has_job() const { return job_.is_running(); }
   // Null unless they are about the current code.

@@ -22,6 +22,9 @@ std::string quoted_property(std::string_view name) {
 }
 
 DesignNotice unverified_notice(const Workspace& workspace) {
+  const Explanation* explanation = workspace.sequence.explanation.get();
+  if (explanation != nullptr && !explanation->property.empty())
+    return {Icon::cross, palette().vermilion, std::string(t("The design's own run already fails"))};
   std::vector<Phrase> names;
   for (const PropertyState& state : workspace.session().properties()) {
     if (state.name != "no_fault" && is_verified_by_default(workspace.scenario, state))
@@ -108,7 +111,7 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
     case Outcome::no_longer_applies:
       return DesignNotice{Icon::question, verdict != nullptr ? p.muted : p.orange,
                           std::string(t("The run no longer applies")),
-                          translated(replayed->reason)};
+                          in_plain_words(translated(replayed->reason))};
     case Outcome::now_passes:
       break;
   }
@@ -141,7 +144,7 @@ std::optional<DesignNotice> steps_notice(const Workspace& workspace, const Desig
   if (loop.throws_by_itself()) {
     if (loop.is_replaying()) return code_error_notice();
     return DesignNotice{Icon::warning, palette().orange, std::string(t("The code has an error")),
-                        std::string(t("A handler throws even without faults. Fix that first."))};
+                        std::string(t("It throws even without faults. Fix that first."))};
   }
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.error.empty()) {

@@ -87,8 +87,8 @@ Status DesignScreen::change_code(Workspace& workspace, const std::string& source
   Status changed = LabScreen::change_code(workspace, source, change);
   if (!changed) return changed;
   if (was_verifying) workspace.say_toast(phrase("The edit has stopped the verification."));
-  if (workspace.scenario.title != before.title &&
-      workspace.scenario.setup.nodes != before.setup.nodes)
+  if (workspace.scenario.setup.nodes != before.setup.nodes &&
+      replaces_most_lines(*before.setup.code.text, source))
     loop_.forget_results(workspace);
   move_marks(workspace.stage.code_marks, *before.setup.code.text, source);
   loop_.after_edit(workspace);
@@ -216,6 +216,7 @@ void DesignScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   const bool is_current = loop_.current_verdict(workspace) != nullptr;
   out.key("design").open('{');
   out.key("shows").text(state_.shows_run ? "run" : enumerator_name_of(state_.page));
+  out.key("title").text(location(workspace).title);
   out.key("finding").text(state_.finding ? state_.finding->property : "");
   out.key("replay").text(replayed != nullptr ? enumerator_name_of(replayed->outcome) : "");
   out.key("verdict").text(!state_.verdict || !state_.verdict->is_final ? ""

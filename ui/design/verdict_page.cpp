@@ -39,6 +39,16 @@ std::vector<std::size_t> listed_findings(const JobResult& result) {
   return listed;
 }
 
+// A row of the table, for a screen reader.
+std::string outcomes_text(const JobCall& call) {
+  std::vector<Phrase> names;
+  for (const auto& [outcome, title] : outcome_columns) {
+    if (std::count(call.happened.begin(), call.happened.end(), outcome) > 0)
+      names.emplace_back(std::string(t(title)));
+  }
+  return call.has_run ? translated(joined(names, ", ")) : std::string(t("never ran"));
+}
+
 // A pass is not green if the code has changed since, or if a run is known that contradicts it.
 bool is_verdict_doubtful(const Workspace& workspace, const DesignLoop& loop) {
   const ReplayedFinding* replayed = loop.current_replay();
@@ -65,9 +75,8 @@ class VerdictPage {
     if (result_.untried_faults > 0 && !is_doubtful_) {
       notice(
           DesignNotice{Icon::warning, palette().orange, std::string(t("The search is incomplete")),
-                       translated(plural(result_.untried_faults,
-                                         "The time ran out before {} single fault was tried.",
-                                         "The time ran out before {} single faults were tried.")),
+                       translated(plural(result_.untried_faults, "{} single fault remains untried.",
+                                         "{} single faults remain untried.")),
                        t("Search longer"), "design:longer"});
     }
     properties();
@@ -195,6 +204,8 @@ class VerdictPage {
           (call.file.empty() ? "" : call.file + ":") + std::to_string(call.line);
       draw::text_in(surface_, {row.x, row.y, is_narrow_ ? row.w : name_w, row.h}, Type::mono,
                     call.has_run ? palette().text : palette().orange, place + " " + call.code);
+      workspace_.controls.add_text(OutlineRole::text,
+                                   place + " " + call.code + ": " + outcomes_text(call));
       const Rect cells = is_narrow_ ? column_.take(px(24)) : row;
       if (!call.has_run) {
         draw::text_in(surface_, Rect::between(cell(cells, 0).min(), cells.max()), Type::caption,

@@ -286,6 +286,7 @@ std::string_view why_outdated(const Workspace& workspace, JobKind kind) {
 
 // A headline may begin with a property's name, such as "no_stale_write".
 std::string headline_text(const Phrase& headline) {
+  if (headline.english() == "no_fault is violated") return std::string(t("The code has an error"));
   std::string text = capitalized(translated(headline));
   std::replace(text.begin(), text.end(), '_', ' ');
   return text;

@@ -143,6 +143,11 @@ void press_keys(Workspace& workspace, bool control) {
     const ScreenKind screen = workspace.screen->kind();
     const bool opens_lab = screen == ScreenKind::playground && command.title != nullptr;
     if (!works_on(screen, command.name) && !opens_lab) continue;
+    // Beside a result, a stray key was meant for the code, and must not open the lab.
+    const bool is_stray = workspace.stage.is_code_beside_result && !control &&
+                          !command.name.starts_with("step") && command.name != "verify" &&
+                          command.name != "let_go" && !works_on(ScreenKind::home, command.name);
+    if (is_stray) continue;
     workspace.command(command.name, command.argument);
     return;
   }
