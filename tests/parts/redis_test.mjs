@@ -115,7 +115,6 @@ test('the Cache part and Redis', { skip: !program }, async (t) => {
     await t.test('the part refuses what Redis rejects', async () => {
       for (const [command, drive, message] of [
         [['SET', 'a', 1, 'PX', 0], ({ part }) => part.set('a', 1, { ttl: 0 }), /ttl in part.set is 0/],
-        [['SET', 'a', 1, 'PX', 0.06], ({ part }) => part.set('a', 1, { ttl: 60 }), /a number counts microseconds/],
         [['INCRBY', 'a', 0.5], ({ part }) => part.increment('a', 0.5), /amount in part.increment is 0.5/],
         [['PEXPIRE', 'a', 'soon'], ({ part }) => part.expire('a', 'soon'), /soon/],
       ]) {

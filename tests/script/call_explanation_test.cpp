@@ -92,7 +92,8 @@ shop (Order #1), line 4: cache.get(1) → null
   console.log: charging 1
 shop (Order #1), line 6: payments.charge(1, 50)
   charged: [] → [1]
-shop (Order #1), line 6: payments.charge(…) → ok [the response is lost; the call times out after 1.000 s; the handler throws]
+shop (Order #1), line 6: payments.charge(…) → ok [the response is lost; )"
+                                R"(the call times out after 1.000 s; the handler throws]
 customer, line 11: shop.Order(…) → Failure("timeout")
 customer, line 11: shop.Order({ order: 1 }) [runs on shop as Order #2; retry]
 shop (Order #2), line 4: cache.get(1) → null
@@ -148,7 +149,8 @@ shop, line 3: db.transaction(…) → ok
 relay, line 12: db.select("outbox", {}) → [{ id: 1 }]
 relay, line 13: db.delete("outbox", 1) → 1
   outbox[1]: { id: 1 } → null
-relay, line 14: payments.charge(1, 50) [the request is lost; the call times out after 1.000 s; the handler throws]
+relay, line 14: payments.charge(1, 50) [the request is lost; )"
+                                R"(the call times out after 1.000 s; the handler throws]
 relay, line 12: db.select("outbox", {}) → [] [an idle round of the loop]
 )");
   CHECK(explanation.headline.english() == "Order 1 was charged 0 times.");

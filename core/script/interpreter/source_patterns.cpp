@@ -391,6 +391,10 @@ std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& 
         continue;
       if (tokens[i].depth == 1 && tokens.is(i, {"caption"}) && tokens.is(i + 3, {"{"}))
         i = tokens.partner(i + 3);  // it is only displayed
+      // Variables are matched by name, and a property's variable may share a handler's name.
+      if (tokens[i].depth == 0 && tokens.is(i, {"always", "eventually", "sometimes", "meters"}) &&
+          tokens.is(i + 2, {"{"}))
+        i = tokens.partner(i + 2);
       if (const std::string_view field = field_bound_to(tokens, i); !field.empty())
         fields[tokens[i].text].insert(field);
       TokenRange operand = operand_before(tokens, i + 1);
