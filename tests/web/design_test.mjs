@@ -58,7 +58,7 @@ for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['ph
     for (const key of ['ArrowLeft', 'ArrowLeft']) await at.page.keyboard.press(key);
     await at.page.keyboard.insertText(', { idempotencyKey: ctx.uniqueId() }');
     await replay_is(at, 'still_fails');
-    for (let i = 0; i < 'ctx.uniqueId() }'.length; ++i) await at.page.keyboard.press('Backspace');
+    for (let i = 0; i < 'ctx.uniqueId() }'.length; ++i) await at.page.keyboard.press('Shift+ArrowLeft');
     await at.page.keyboard.insertText('order }');
     assert.notEqual((await replay_is(at, 'now_passes')).design.verdict, 'current');
     await at.press('check');

@@ -36,6 +36,7 @@ lab.test('one key verifies the code, and the steps of its counterexample mark th
   await at.page.locator('#editor .ran', { hasText: 'Pay(ctx, from' }).waitFor();
   await at.page.locator('#mirror-sequence button').first().evaluate((button) => button.click());
   await at.page.locator('#editor .ran', { hasText: 'pay(ctx)' }).waitFor();
+  await at.command('sequence', 'on');  // the lab has the button
   await at.press('sequence.copy_picture');
   await at.until(() => at.page.evaluate(async () => (await navigator.clipboard.read())[0]?.types.includes('image/png')), 'the picture is copied');
 }, options);
