@@ -278,7 +278,7 @@ TEST_CASE("desktop: each save of a design replays its finding, also one from the
   std::string source(script::template_text("checkout"));
   put("shop.js", source);
   const auto await = [](Window& window, std::string_view replay) {
-    while (window.seen()["design"]["replay"] == "") window.settle();
+    while (window.seen()["design"]["replay"].get<std::string>().empty()) window.settle();
     CHECK(window.seen()["design"]["replay"] == replay);
   };
   std::string link;

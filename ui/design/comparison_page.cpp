@@ -26,7 +26,7 @@ bool ComparisonPage::frame(Workspace& workspace, const DesignFinding& finding, c
     const std::string_view name = is_before ? "comparison.before" : "comparison.after";
     const std::string_view title = is_before ? t("Before: fails") : t("After the edit: passes");
     const float half = (head.w - (shows_both ? 0 : height)) / 2;
-    const Rect label{head.right() - (is_before ? 2 : 1) * half, head.y, half, head.h};
+    const Rect label{head.right() - (is_before ? 2 * half : half), head.y, half, head.h};
     if (shows_both) {
       draw::text_in(ImGui::GetWindowDrawList(), label, Type::title,
                     is_before ? palette().vermilion : palette().sky, title, Align::center);

@@ -70,7 +70,7 @@ void SequenceDrawing::draw_names(Surface surface, ImVec2 origin) const {
   const Palette& p = palette();
   const bool staggers = layout_.staggers_names();
   const Type type = staggers ? Type::caption_strong : Type::strong;
-  const float room = (staggers ? 2 : 1) * layout_.column_width() - px(4);
+  const float room = (staggers ? 2.f : 1.f) * layout_.column_width() - px(4);
   for (std::size_t node = 0; node < explanation_.nodes.size(); ++node) {
     const std::string& name = explanation_.nodes[node];
     const float x = origin.x + layout_.column_x(node);

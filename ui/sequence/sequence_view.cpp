@@ -66,7 +66,7 @@ class SequenceFooter {
     has_two_rows_ = !fits();
   }
 
-  float height() const { return row_height() * (has_two_rows_ ? 2 : 1) + px(button_gap_css); }
+  float height() const { return row_height() * (has_two_rows_ ? 2.f : 1.f) + px(button_gap_css); }
 
   void frame() {
     const Surface surface = ImGui::GetWindowDrawList();
