@@ -13,7 +13,7 @@ namespace {
 
 constexpr float narrowest_column_css = 42;
 constexpr float widest_column_css = 320;
-constexpr float card_padding_css = 5;
+constexpr float step_card_padding_css = 5;
 constexpr float step_gap_css = 8;
 constexpr float bar_width_css = 10;
 constexpr float lane_width_css = 23;  // leaves room for an arrowhead between two bars
@@ -262,11 +262,11 @@ float SequenceLayout::lay_out_note(std::size_t index, float y) {
     row.label = plain_text(Type::strong, step.sentence, room, 4);
   }
   const float center = is_wide ? (gutter_ + width_) / 2 : column_x(step.node);
-  place(row.label, center - row.label.rect.w / 2, y + px(card_padding_css));
+  place(row.label, center - row.label.rect.w / 2, y + px(step_card_padding_css));
   row.line_y = std::round(row.label.rect.center().y);
   row.fate = plain_text(Type::caption_strong, step.fate, room, 2);
   place(row.fate, row.label.rect.x, 0);
-  return row.label.rect.bottom() + px(card_padding_css + 1);
+  return row.label.rect.bottom() + px(step_card_padding_css + 1);
 }
 
 // Everything below the arrow shares one band, and moves down only where it would collide.
@@ -311,7 +311,7 @@ float SequenceLayout::lay_out_remarks(std::size_t index, float y) {
   const Type type = step.is_code ? Type::mono_small : Type::caption;
   const float room =
       std::min(text_room(), std::max(1.7f * column_width_, px(step.is_code ? 480 : 300)));
-  const float padding = px(card_padding_css);
+  const float padding = px(step_card_padding_css);
   row.changes = plain_text(type, step.changes, room, step.is_evidence ? 12 : 8);
   stack(row.changes, column_x(step.node) - row.changes.rect.w / 2, padding);
   row.sender_changes = plain_text(type, step.sender_changes, room, 8);
