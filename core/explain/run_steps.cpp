@@ -6,8 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "core/faults/latency_bound.h"
-
 namespace netsplit::explain {
 namespace {
 
@@ -248,17 +246,7 @@ bool is_fault(const RunStep& step, const Event& event, const Setup& setup) {
 
 std::vector<RunStep> steps_of(const Trace& trace, EventIndex end, const Setup& setup) {
   std::vector<RunStep> steps = StepBuilder(trace, end, setup.manual).build();
-  // A model checker also writes an ordinary latency as a delay.
-  Time ordinary_us = check::latency_bound(setup.network.link.latency);
-  for (const LinkException& exception : setup.links)
-    ordinary_us = std::min(ordinary_us, check::latency_bound(exception.link.latency));
-  for (RunStep& step : steps) {
-    const Event& event = trace[step.event];
-    if (step.kind == StepKind::message && event.cause >= trace.first() && !setup.manual &&
-        event.at_us - trace[event.cause].at_us <= ordinary_us)
-      step.is_delayed = false;
-    step.is_fault = is_fault(step, event, setup);
-  }
+  for (RunStep& step : steps) step.is_fault = is_fault(step, trace[step.event], setup);
   return steps;
 }
 

@@ -125,7 +125,9 @@ void describe_message(const InspectedRun& run, std::size_t index, ExplainedStep&
   made.sender = static_cast<std::size_t>((arrives ? event.peer : event.node).value);
   made.node = static_cast<std::size_t>((arrives ? event.node : event.peer).value);
   made.message = message_of(run, index);
-  made.is_late = arrives && (step.is_late || step.is_delayed);
+  // The timed check also writes jitter as delays. Only a script's are reduced to the needed ones.
+  const bool is_script = run.session.setup().code.text != nullptr;
+  made.is_late = arrives && (step.is_late || (step.is_delayed && is_script));
   if (arrives) return;
   const std::string receiver = run.session.node_name(event.peer);
   if (step.kind == RunStep::Kind::lost) {
