@@ -271,7 +271,7 @@ class CallWriter {
     return remarks;
   }
 
-  // Whether a fault stops the caller while its request is under way.
+  // Whether a fault stops the caller while its request is in flight.
   bool is_struck_in_flight(const Exchange& call) const {
     for (std::size_t i = call.sent_step + 1; i < call.request_step; ++i) {
       if (run_.steps[i].kind == Kind::fault && run_.steps[i].node == call.from) return true;
@@ -353,10 +353,10 @@ class CallWriter {
       return;
     }
     const RunStep& fate = run_.steps[made.is_response ? call.response_step : call.request_step];
-    const bool is_under_way =
+    const bool is_in_flight =
         row.part == Part::sending ||
         (fate.kind == Kind::message && made.is_response && call.timeout_step < call.response_step);
-    made.kind = is_under_way ? Kind::in_flight : fate.kind;
+    made.kind = is_in_flight ? Kind::in_flight : fate.kind;
     made.is_fault = fate.is_fault;
     for (std::size_t i = 0; i < index && row.part == Part::request; ++i) {
       if (rows_[i].exchange == row.exchange) made.first_half = i;
@@ -373,8 +373,9 @@ class CallWriter {
     made.event = event.index;
     made.run_step = event.step;
     made.at_us = event.at_us;
-    made.line = run_.source.main_line(run_.source.line_at(call.offset));
-    made.place = run_.source.place(run_.source.line_at(call.offset));
+    const std::int64_t line = run_.source.line_at(call.offset);
+    made.line = run_.source.main_line(line);
+    made.place = run_.source.place(line);
     made.message = label_of(row);
     made.is_code = true;
     made.fate = fate_of(index);

@@ -35,8 +35,8 @@ class DesignSource {
   // As named_line, but with the name of the main file if that is known.
   Phrase place(std::int64_t line) const;
 
-  // Of the call whose parenthesis is at the offset: `db` and `get` in `ctx.parts.db.get(…)`. Both
-  // are empty if it is written otherwise.
+  // Returns `db` and `get` if the offset is at the parenthesis of `ctx.parts.db.get(…)`. Both are
+  // empty if the call has another form.
   std::pair<std::string_view, std::string_view> object_and_method(std::size_t offset) const;
   // Whether the call is a statement of its own, so that nothing reads its result.
   bool ignores_result(std::size_t offset) const;
