@@ -44,10 +44,12 @@ static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b);
 #include "quickjs_patched.c" /* quickjs.c with quickjs.patch applied */
 #undef pow
 
+#include "core/script/interpreter/quickjs_private.h"
+
 /* Counted, since the bytes that a call takes differ from one build to the next. */
 static int calls_are_too_deep(JSRuntime* rt) {
   int depth = 0;
-  for (JSStackFrame* frame = rt->current_stack_frame; frame; frame = frame->prev_frame) depth++;
+  for (JSStackFrame* frame = running_frame(rt); frame; frame = calling_frame(frame)) depth++;
   return depth >= QUICKJS_CALLS_MAX;
 }
 
@@ -152,7 +154,7 @@ static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst 
     if (js_poll_interrupts(ctx)) return JS_EXCEPTION;
   }
   const JSValue made = js_call_c_function(ctx, function, self, count, given, flags);
-  if (JS_VALUE_HAS_REF_COUNT(made) && ((JSRefCountHeader*)JS_VALUE_GET_PTR(made))->ref_count == 1)
+  if (JS_VALUE_HAS_REF_COUNT(made) && reference_count(JS_VALUE_GET_PTR(made)) == 1)
     count_elements(ctx, elements_of(made));
   return made;
 }
@@ -201,17 +203,17 @@ QuickjsKind quickjs_kind(JSValueConst object) {
 
 int quickjs_is_shared(JSValueConst object) {
   const JSObject* p = JS_VALUE_GET_OBJ(object);
-  return p->header.ref_count > 1 && p->extensible;
+  return reference_count(p) > 1 && p->extensible;
 }
 
 QuickjsExtras quickjs_extras(JSContext* ctx, JSValueConst object) {
   const JSObject* p = JS_VALUE_GET_OBJ(object);
   const BOOL is_plain = p->class_id == JS_CLASS_OBJECT;
-  if (!p->shape->proto) return QUICKJS_NO_PROTOTYPE;
-  if (!is_plain && p->shape->proto != JS_VALUE_GET_OBJ(ctx->class_proto[p->class_id]))
+  if (!prototype_of(p)) return QUICKJS_NO_PROTOTYPE;
+  if (!is_plain && prototype_of(p) != JS_VALUE_GET_OBJ(ctx->class_proto[p->class_id]))
     return QUICKJS_SUBCLASS;
-  for (int i = p->class_id == JS_CLASS_ARRAY; i < p->shape->prop_count; i++) { /* 0 is `length` */
-    const JSShapeProperty* property = &get_shape_prop(p->shape)[i];
+  for (int i = p->class_id == JS_CLASS_ARRAY; i < property_count(p); i++) { /* 0 is `length` */
+    const JSShapeProperty* property = property_at(p, i);
     const JSAtom name = property->atom;
     if (name == JS_ATOM_NULL || name == JS_ATOM_Private_brand) continue;
     const BOOL is_element = p->class_id == JS_CLASS_ARRAY && __JS_AtomIsTaggedInt(name);
@@ -252,9 +254,9 @@ static BOOL seem_equal(JSContext* ctx, JSValueConst a, JSValueConst b, int* budg
       if (!seem_equal(ctx, quickjs_element(a, i), quickjs_element(b, i), budget)) return FALSE;
     return TRUE;
   }
-  if (p->class_id != JS_CLASS_OBJECT || p->shape->prop_count != q->shape->prop_count) return FALSE;
-  for (int i = 0; *budget > 0 && i < p->shape->prop_count; i++) {
-    const JSAtom name = get_shape_prop(p->shape)[i].atom;
+  if (p->class_id != JS_CLASS_OBJECT || property_count(p) != property_count(q)) return FALSE;
+  for (int i = 0; *budget > 0 && i < property_count(p); i++) {
+    const JSAtom name = property_at(p, i)->atom;
     if (!seem_equal(ctx, quickjs_own(a, name), quickjs_own(b, name), budget)) return FALSE;
   }
   return TRUE;
@@ -268,21 +270,20 @@ static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b) {
 }
 
 const void* quickjs_prototype(JSValueConst object) {
-  return JS_VALUE_GET_OBJ(object)->shape->proto;
+  return prototype_of(JS_VALUE_GET_OBJ(object));
 }
 
 int quickjs_each_field(JSContext* ctx, JSValueConst object, QuickjsVisitField* visit, void* to) {
   JSObject* p = JS_VALUE_GET_OBJ(object);
-  JSShape* shape = p->shape;
-  for (int i = 0; i < shape->prop_count; i++) {
-    const JSShapeProperty* property = &get_shape_prop(shape)[i];
+  for (int i = 0; i < property_count(p); i++) {
+    const JSShapeProperty* property = property_at(p, i);
     int stop;
     if (property->atom == JS_ATOM_NULL || !(property->flags & JS_PROP_ENUMERABLE)) continue;
     if ((property->flags & JS_PROP_TMASK) != JS_PROP_NORMAL ||
         JS_AtomGetKind(ctx, property->atom) != JS_ATOM_KIND_STRING)
       stop = visit(to, JS_ATOM_NULL, JS_UNDEFINED);
     else
-      stop = visit(to, property->atom, p->prop[i].u.value);
+      stop = visit(to, property->atom, slot_at(p, i)->u.value);
     if (stop != 0) return stop;
   }
   return 0;
@@ -296,7 +297,7 @@ JSValueConst quickjs_own(JSValueConst object, JSAtom name) {
 }
 
 uint32_t quickjs_length(JSValueConst array) {
-  const JSValueConst length = JS_VALUE_GET_OBJ(array)->prop[0].u.value;
+  const JSValueConst length = slot_at(JS_VALUE_GET_OBJ(array), 0)->u.value;
   return JS_VALUE_GET_TAG(length) == JS_TAG_INT ? (uint32_t)JS_VALUE_GET_INT(length) : UINT32_MAX;
 }
 
@@ -323,13 +324,13 @@ int quickjs_each_entry(JSValueConst map, QuickjsVisitEntry* visit, void* to) {
 }
 
 JSValue quickjs_new_like(JSContext* ctx, JSValueConst model, const JSValue* values) {
-  JSShape* shape = JS_VALUE_GET_OBJ(model)->shape;
-  const JSValue made = JS_NewObjectFromShape(ctx, js_dup_shape(shape), JS_CLASS_OBJECT);
-  for (int i = 0; i < shape->prop_count; i++) {
+  const JSObject* p = JS_VALUE_GET_OBJ(model);
+  const JSValue made = JS_NewObjectFromShape(ctx, js_dup_shape(shape_of(p)), JS_CLASS_OBJECT);
+  for (int i = 0; i < property_count(p); i++) {
     if (JS_IsException(made))
       JS_FreeValue(ctx, values[i]);
     else
-      JS_VALUE_GET_OBJ(made)->prop[i].u.value = values[i];
+      slot_at(JS_VALUE_GET_OBJ(made), i)->u.value = values[i];
   }
   return made;
 }
@@ -397,11 +398,9 @@ int quickjs_fix_heap(JSContext* ctx) {
   int result = guard_maps(ctx);
   JS_RunGC(rt);
   rt->malloc_gc_threshold = -1; /* the list stays as it is, but for new ones at its end */
-  for (struct list_head* el = rt->gc_obj_list.next; result == 0 && el != &rt->gc_obj_list;
-       el = el->next) {
-    JSGCObjectHeader* header = list_entry(el, JSGCObjectHeader, link);
-    JSObject* p = (JSObject*)header;
-    if (header->gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT) continue;
+  for (Item* item = NULL; result == 0 && (item = next_item(ctx, item));) {
+    JSObject* p = item_object(item);
+    if (!p) continue;
     switch (p->class_id) {
       case JS_CLASS_MODULE_NS:
       case JS_CLASS_PROXY:
@@ -421,7 +420,7 @@ int quickjs_fix_heap(JSContext* ctx) {
         result = quickjs_fix(ctx, JS_MKPTR(JS_TAG_OBJECT, p));
     }
     if (result == 0 && p->class_id == JS_CLASS_REGEXP) { /* matching assigns to lastIndex */
-      JSShapeProperty* last_index = get_shape_prop(p->shape);
+      JSShapeProperty* last_index = property_at(p, 0);
       result = js_update_property_flags(ctx, p, &last_index, JS_PROP_WRITABLE);
     }
   }
@@ -433,53 +432,46 @@ int quickjs_fix_heap(JSContext* ctx) {
 struct QuickjsVariables {
   int count;
   struct {
-    JSGCObjectHeader* owner; /* a variable or a regular expression */
+    Item* owner; /* a variable or a regular expression */
     JSValue* place;
     JSValue value;
   } all[];
 };
 
-static int is_regexp(const JSGCObjectHeader* header) {
-  return header->gc_obj_type == JS_GC_OBJ_TYPE_JS_OBJECT &&
-         ((const JSObject*)header)->class_id == JS_CLASS_REGEXP;
+static int is_regexp(const Item* item) {
+  return item_object(item) && item_object(item)->class_id == JS_CLASS_REGEXP;
 }
 
 /* Marks the variables that some function has, and not as a constant. */
-static void mark_changeable(struct list_head* list) {
-  struct list_head* el;
-  list_for_each(el, list) {
-    JSObject* p = (JSObject*)list_entry(el, JSGCObjectHeader, link);
-    if (p->header.gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT || !js_class_has_bytecode(p->class_id) ||
-        !p->u.func.var_refs)
-      continue;
+static void mark_changeable(JSContext* ctx) {
+  for (Item* item = NULL; (item = next_item(ctx, item));) {
+    const JSObject* p = item_object(item);
+    if (!p || !js_class_has_bytecode(p->class_id) || !p->u.func.var_refs) continue;
     const JSFunctionBytecode* code = p->u.func.function_bytecode;
     for (int i = 0; i < code->closure_var_count; i++) {
       JSVarRef* variable = p->u.func.var_refs[i];
-      if (variable && !code->closure_var[i].is_const) variable->header.mark = 1;
+      if (variable && !code->closure_var[i].is_const) set_mark((Item*)variable, TRUE);
     }
   }
 }
 
 QuickjsVariables* quickjs_remember_variables(JSContext* ctx) {
-  struct list_head *list = &ctx->rt->gc_obj_list, *el;
   QuickjsVariables* variables;
   int count = 0;
-  list_for_each(el, list) {
-    const JSGCObjectHeader* header = list_entry(el, JSGCObjectHeader, link);
-    count += header->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF || is_regexp(header);
-  }
+  for (Item* item = NULL; (item = next_item(ctx, item));)
+    count += item_type(item) == JS_GC_OBJ_TYPE_VAR_REF || is_regexp(item);
   JS_RunGC(ctx->rt);
   variables = js_malloc(ctx, sizeof(*variables) + count * sizeof(variables->all[0]));
   if (!variables) return NULL;
   variables->count = 0;
-  mark_changeable(list);
-  list_for_each(el, list) {
-    JSGCObjectHeader* owner = list_entry(el, JSGCObjectHeader, link);
-    const int is_variable = owner->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF && owner->mark;
+  mark_changeable(ctx);
+  for (Item* owner = NULL; (owner = next_item(ctx, owner));) {
+    const int is_variable = item_type(owner) == JS_GC_OBJ_TYPE_VAR_REF && is_marked(owner);
     if (!is_variable && !is_regexp(owner)) continue;
-    JSValue* place = is_variable ? ((JSVarRef*)owner)->pvalue : &((JSObject*)owner)->prop->u.value;
-    owner->mark = 0; /* as the collector expects it */
-    owner->ref_count++;
+    JSValue* place =
+        is_variable ? variable_value((JSVarRef*)owner) : &slot_at(item_object(owner), 0)->u.value;
+    set_mark(owner, FALSE);
+    retain_item(owner);
     variables->all[variables->count].owner = owner;
     variables->all[variables->count].place = place;
     variables->all[variables->count++].value = JS_DupValue(ctx, *place);
@@ -507,7 +499,7 @@ QuickjsChange quickjs_restore_variables(JSContext* ctx, QuickjsVariables* variab
     JSValue* now = variables->all[i].place;
     if (is_same(*now, variables->all[i].value)) continue;
     set_value(ctx, now, JS_DupValue(ctx, variables->all[i].value));
-    const JSGCObjectHeader* owner = variables->all[i].owner;
+    const Item* owner = variables->all[i].owner;
     changed = is_regexp(owner) ? QUICKJS_REGEXP_CHANGED : QUICKJS_VARIABLE_CHANGED;
   }
   return changed;
@@ -517,11 +509,7 @@ void quickjs_free_variables(JSContext* ctx, QuickjsVariables* variables) {
   if (!variables) return;
   for (int i = 0; i < variables->count; i++) {
     JS_FreeValue(ctx, variables->all[i].value);
-    JSGCObjectHeader* owner = variables->all[i].owner;
-    if (is_regexp(owner))
-      JS_FreeValue(ctx, JS_MKPTR(JS_TAG_OBJECT, owner));
-    else
-      free_var_ref(ctx->rt, (JSVarRef*)owner);
+    release_item(ctx, variables->all[i].owner);
   }
   js_free(ctx, variables);
 }

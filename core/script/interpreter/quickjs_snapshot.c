@@ -9,8 +9,6 @@
 
 enum { SNAPSHOT_BYTES_MAX = 1 << 20, SNAPSHOT_DEPTH_MAX = 100 };
 
-typedef JSGCObjectHeader Item; /* an object, a stack frame, a variable or a function's bytecode */
-
 /* --- Maps from addresses to numbers ----------------------------------------------------------- */
 
 static JSValue address_key(JSContext* ctx, const void* address) {
@@ -44,7 +42,7 @@ static Item* heap_item(const QuickjsHeap* heap, size_t i) { return ((Item**)heap
 
 static void number_item(JSRuntime* rt, Item* item) {
   QuickjsHeap* heap = rt->user_opaque;
-  if (item->gc_obj_type == JS_GC_OBJ_TYPE_SHAPE) { /* builds may share shapes differently */
+  if (item_type(item) == JS_GC_OBJ_TYPE_SHAPE) { /* builds may share shapes differently */
     mark_children(rt, item, number_item);
   } else if (!heap->failed && find_address(heap->ctx, heap->numbers, item) < 0) {
     heap->failed = put_address(heap->ctx, heap->numbers, item, heap_size(heap)) < 0 ||
@@ -53,8 +51,8 @@ static void number_item(JSRuntime* rt, Item* item) {
 }
 
 static BOOL is_pending_promise(const Item* item) {
-  const JSObject* p = (const JSObject*)item;
-  return item->gc_obj_type == JS_GC_OBJ_TYPE_JS_OBJECT && p->class_id == JS_CLASS_PROMISE &&
+  const JSObject* p = item_object(item);
+  return p && p->class_id == JS_CLASS_PROMISE &&
          p->u.promise_data->promise_state == JS_PROMISE_PENDING;
 }
 
@@ -75,7 +73,7 @@ QuickjsHeap* quickjs_number_heap(JSContext* ctx, const JSValue* roots, int count
   for (size_t i = 0; i < heap_size(heap) && !heap->failed; i++) {
     Item* item = heap_item(heap, i);
     mark_children(ctx->rt, item, number_item);
-    if (item->gc_obj_type == JS_GC_OBJ_TYPE_FUNCTION_BYTECODE)
+    if (item_type(item) == JS_GC_OBJ_TYPE_FUNCTION_BYTECODE)
       heap->fingerprint = heap->fingerprint * 31 + i + ((JSFunctionBytecode*)item)->byte_code_len;
     if (is_pending_promise(item)) {
       JS_ThrowTypeError(ctx, "a global promise would keep state between handlers: create it in "
@@ -102,7 +100,7 @@ JSValue quickjs_global_data(JSContext* ctx) {
   QuickjsHeap* heap = quickjs_number_heap(ctx, NULL, 0, "");
   JSValue list = heap ? JS_NewArray(ctx) : JS_EXCEPTION;
   for (size_t i = 0; !JS_IsException(list) && i < heap_size(heap); i++) {
-    if (heap_item(heap, i)->gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT) continue;
+    if (!item_object(heap_item(heap, i))) continue;
     const JSValue object = JS_MKPTR(JS_TAG_OBJECT, heap_item(heap, i));
     if (quickjs_kind(object) > QUICKJS_SET) continue;
     if (quickjs_append(ctx, list, JS_DupValue(ctx, object)) < 0)
@@ -128,7 +126,7 @@ int quickjs_is_async_function(JSValueConst value) {
 /* --- The caller's position -------------------------------------------------------------------- */
 
 static JSStackFrame* awaiting_frame(JSStackFrame* frame) {
-  if (!quickjs_is_async_function(frame->cur_func)) return NULL;
+  if (!quickjs_is_async_function(frame_function(frame))) return NULL;
   const JSValueConst resolve = container_of(frame, JSAsyncFunctionState, frame)->resolving_funcs[0];
   const JSPromiseFunctionData* function = JS_GetOpaque(resolve, JS_CLASS_PROMISE_RESOLVE_FUNCTION);
   JSPromiseData* promise = function ? JS_GetOpaque(function->promise, JS_CLASS_PROMISE) : NULL;
@@ -146,14 +144,14 @@ static BOOL atom_ends_with(JSContext* ctx, JSAtom atom, const char* suffix) {
 }
 
 int quickjs_calling_line(JSContext* ctx, const char* file, int* column) {
-  JSStackFrame* frame = ctx->rt->current_stack_frame;
+  JSStackFrame* frame = running_frame(ctx->rt);
   BOOL is_running = TRUE;
   for (int depth = 0; frame && depth < QUICKJS_CALLS_MAX; depth++) {
-    JSFunctionBytecode* code = JS_GetFunctionBytecode(frame->cur_func);
+    JSFunctionBytecode* code = frame_code(frame);
     if (code && code->has_debug && atom_ends_with(ctx, code->debug.filename, file))
-      return find_line_num(ctx, code, frame->cur_pc - code->byte_code_buf - 1, column);
-    is_running = is_running && frame->prev_frame;
-    frame = is_running ? frame->prev_frame : awaiting_frame(frame);
+      return find_line_num(ctx, code, frame_offset(frame) - 1, column);
+    is_running = is_running && calling_frame(frame);
+    frame = is_running ? calling_frame(frame) : awaiting_frame(frame);
   }
   return 0;
 }
@@ -191,7 +189,8 @@ static void transfer_all(Snapshot* s, JSValue* root) {
 }
 
 static void end_snapshot(Snapshot* s) {
-  for (size_t i = 0; s->restoring && i < entry_count(s); i++) release(s, entry_at(s, i)->item);
+  for (size_t i = 0; s->restoring && i < entry_count(s); i++)
+    release_item(s->ctx, entry_at(s, i)->item);
   dbuf_free(&s->out);
   dbuf_free(&s->entries);
   dbuf_free(&s->places);

@@ -6,10 +6,6 @@ static JSCFunctionData* const promise_closures[] = {
     js_promise_all_resolve_element, js_promise_finally_value_thunk, js_promise_finally_thrower,
     js_promise_then_finally_func};
 
-static JSFunctionBytecode* bytecode_of(const JSAsyncFunctionState* state) {
-  return JS_VALUE_GET_OBJ(state->frame.cur_func)->u.func.function_bytecode;
-}
-
 /* --- Allocation ------------------------------------------------------------------------------- */
 
 /* Takes `data`, which becomes the object's internal data. */
@@ -39,7 +35,7 @@ static JSObject* transfer_new_function(Snapshot* s, JSObject* p, JSObject* proto
   JSVarRef** variables = allocate(s, (code->closure_var_count + 1) * sizeof(JSVarRef*));
   p = new_object(s, prototype, class_id, variables);
   if (!p) return NULL;
-  code->header.ref_count++;
+  retain_item((Item*)code);
   p->u.func.function_bytecode = code;
   p->u.func.var_refs = variables;
   p->u.func.home_object = NULL;
@@ -69,7 +65,7 @@ static JSObject* transfer_new_resolver(Snapshot* s, JSObject* p, JSObject* proto
     js_free(s->ctx, data);
     return p;
   }
-  entry->resolved->ref_count++;
+  retain_resolution(entry->resolved);
   data->presolved = entry->resolved;
   data->promise = JS_DupValue(s->ctx, JS_MKPTR(JS_TAG_OBJECT, promise));
   p->u.promise_function_data = data;
@@ -154,7 +150,7 @@ static void fail_for_class(Snapshot* s, int class_id) {
 /* `p` is null when restoring. */
 static JSObject* transfer_new_object(Snapshot* s, JSObject* p) {
   const int class_id = transfer_number(s, p ? p->class_id : 0) % JS_CLASS_INIT_COUNT;
-  JSObject* prototype = transfer_object(s, p ? p->shape->proto : NULL);
+  JSObject* prototype = transfer_object(s, p ? prototype_of(p) : NULL);
   if (s->failed) return NULL;
   if (class_id == JS_CLASS_OBJECT) return transfer_new_plain_object(s, p, prototype);
   if (js_class_has_bytecode(class_id)) return transfer_new_function(s, p, prototype, class_id);
@@ -187,7 +183,8 @@ static JSObject* transfer_new_object(Snapshot* s, JSObject* p) {
 static JSAsyncFunctionState* transfer_new_frame(Snapshot* s, JSAsyncFunctionState* state) {
   if (state && state->is_completed) fail_damaged(s);
   if (s->failed) return NULL;
-  JSObject* function = transfer_object(s, state ? JS_VALUE_GET_OBJ(state->frame.cur_func) : NULL);
+  JSObject* function =
+      transfer_object(s, state ? JS_VALUE_GET_OBJ(frame_function(&state->frame)) : NULL);
   if (state || !function) return state;
   state = async_func_init(s->ctx, JS_MKPTR(JS_TAG_OBJECT, function), JS_UNDEFINED, 0, NULL);
   if (!state) s->failed = TRUE;
@@ -196,13 +193,14 @@ static JSAsyncFunctionState* transfer_new_frame(Snapshot* s, JSAsyncFunctionStat
 
 /* A closure's variable either lives in a suspended frame, or has outlived its frame. */
 static JSVarRef* transfer_new_variable(Snapshot* s, JSVarRef* variable) {
-  JSAsyncFunctionState* state = variable && !variable->is_detached ? variable->async_func : NULL;
+  JSAsyncFunctionState* state = variable ? variable_owner(variable) : NULL;
   state = (JSAsyncFunctionState*)transfer_item(s, (Item*)state, JS_GC_OBJ_TYPE_ASYNC_FUNCTION);
   if (state) {
     JSStackFrame* frame = &state->frame;
-    const BOOL is_argument = transfer_number(s, variable && variable->pvalue < frame->var_buf);
-    const JSValue* first = is_argument ? frame->arg_buf : frame->var_buf;
-    const int index = transfer_number(s, variable ? variable->pvalue - first : 0);
+    const JSValue* value = variable ? variable_value(variable) : NULL;
+    const BOOL is_argument = transfer_number(s, variable && value < frame_locals(frame));
+    const JSValue* first = is_argument ? frame_arguments(frame) : frame_locals(frame);
+    const int index = transfer_number(s, variable ? value - first : 0);
     if (!variable && !s->failed) variable = get_var_ref(s->ctx, frame, index, is_argument);
   } else if (!variable && !s->failed) {
     variable = js_create_module_var(s->ctx, FALSE);
@@ -214,7 +212,7 @@ static JSVarRef* transfer_new_variable(Snapshot* s, JSVarRef* variable) {
 /* Returns a new reference when restoring. */
 static Item* transfer_new_item(Snapshot* s, Item* item) {
   if (s->restoring) item = NULL;
-  switch (transfer_number(s, item ? item->gc_obj_type : 0)) {
+  switch (transfer_number(s, item ? item_type(item) : 0)) {
     case JS_GC_OBJ_TYPE_JS_OBJECT:
       return (Item*)transfer_new_object(s, (JSObject*)item);
     case JS_GC_OBJ_TYPE_ASYNC_FUNCTION:
@@ -234,13 +232,12 @@ static void transfer_values(Snapshot* s, JSValue* values, size_t count) {
 
 static void transfer_frame(Snapshot* s, JSAsyncFunctionState* state) {
   JSStackFrame* frame = &state->frame;
-  JSFunctionBytecode* code = bytecode_of(state);
-  const uint32_t pc = transfer_number(s, frame->cur_pc - code->byte_code_buf);
-  const uint32_t count = transfer_number(s, frame->cur_sp - frame->var_buf);
+  JSFunctionBytecode* code = frame_code(frame);
+  const uint32_t pc = transfer_number(s, frame_offset(frame));
+  const uint32_t count = transfer_number(s, frame_local_count(frame));
   if (pc > code->byte_code_len || count > code->var_count + code->stack_size) fail_damaged(s);
   if (s->failed) return;
-  frame->cur_pc = code->byte_code_buf + pc;
-  while (frame->cur_sp < frame->var_buf + count) *frame->cur_sp++ = JS_UNDEFINED;
+  advance_frame(frame, pc, count);
   if (!s->restoring && !s->is_behind_script && code->debug.filename == s->heap->script_file) {
     int column = 0;
     const int line = find_line_num(s->ctx, code, pc - 1, &column);
@@ -249,8 +246,8 @@ static void transfer_frame(Snapshot* s, JSAsyncFunctionState* state) {
   }
   transfer_value(s, &state->this_val);
   transfer_values(s, state->resolving_funcs, 2);
-  transfer_values(s, frame->arg_buf, code->arg_count);
-  transfer_values(s, frame->var_buf, count);
+  transfer_values(s, frame_arguments(frame), code->arg_count);
+  transfer_values(s, frame_locals(frame), count);
 }
 
 static void transfer_promise(Snapshot* s, JSPromiseData* promise) {
@@ -286,7 +283,7 @@ static void transfer_elements(Snapshot* s, JSObject* p) {
         JS_DefinePropertyValueUint32(s->ctx, array, i, element, JS_PROP_C_W_E) < 0)
       s->failed = TRUE;
   }
-  if (s->restoring && !s->failed) p->prop[0].u.value = JS_NewUint32(s->ctx, length);
+  if (s->restoring && !s->failed) slot_at(p, 0)->u.value = JS_NewUint32(s->ctx, length);
 }
 
 static JSMapRecord* next_record(JSMapState* map, struct list_head* link) {
@@ -315,7 +312,7 @@ static void transfer_records(Snapshot* s, JSObject* p) {
    passed. Restoring moves those keys to the front. Requires: all maps have their records. */
 static void transfer_map_position(Snapshot* s, Item* item) {
   const JSObject* p = (JSObject*)item;
-  if (item->gc_obj_type != JS_GC_OBJ_TYPE_JS_OBJECT ||
+  if (item_type(item) != JS_GC_OBJ_TYPE_JS_OBJECT ||
       (p->class_id != JS_CLASS_MAP_ITERATOR && p->class_id != JS_CLASS_SET_ITERATOR))
     return;
   JSMapIteratorData* iterator = p->u.map_iterator_data;
@@ -342,7 +339,7 @@ static void transfer_map_position(Snapshot* s, Item* item) {
     link = &record->link;
     iterator->cur_record = record;
   }
-  if (iterator->cur_record) iterator->cur_record->ref_count++;
+  if (iterator->cur_record) retain_record(iterator->cur_record);
 }
 
 static void transfer_for_in(Snapshot* s, JSForInIterator* iterator) {
@@ -416,24 +413,24 @@ static BOOL is_transferred(JSContext* ctx, JSObject* p, const JSShapeProperty* p
 
 /* `index` is -1 when restoring. */
 static void transfer_property(Snapshot* s, JSObject* p, int index) {
-  const JSShapeProperty own = index >= 0 ? get_shape_prop(p->shape)[index] : (JSShapeProperty){0};
+  const JSShapeProperty own = index >= 0 ? *property_at(p, index) : (JSShapeProperty){0};
   const JSAtom name = transfer_atom(s, own.atom);
   const int flags = transfer_number(s, own.flags);
   const JSValue object = JS_MKPTR(JS_TAG_OBJECT, p);
   int defined = 0;
   if ((flags & JS_PROP_TMASK) == JS_PROP_GETSET) {
     JSValue accessors[] = {JS_UNDEFINED, JS_UNDEFINED};
-    if (index >= 0 && p->prop[index].u.getset.getter)
-      accessors[0] = JS_MKPTR(JS_TAG_OBJECT, p->prop[index].u.getset.getter);
-    if (index >= 0 && p->prop[index].u.getset.setter)
-      accessors[1] = JS_MKPTR(JS_TAG_OBJECT, p->prop[index].u.getset.setter);
+    if (index >= 0 && slot_at(p, index)->u.getset.getter)
+      accessors[0] = JS_MKPTR(JS_TAG_OBJECT, slot_at(p, index)->u.getset.getter);
+    if (index >= 0 && slot_at(p, index)->u.getset.setter)
+      accessors[1] = JS_MKPTR(JS_TAG_OBJECT, slot_at(p, index)->u.getset.setter);
     transfer_values(s, accessors, 2);
     if (s->restoring) {
       defined = JS_DefinePropertyGetSet(s->ctx, object, name, accessors[0], accessors[1],
                                         flags & JS_PROP_C_W_E);
     }
   } else {
-    JSValue value = index >= 0 ? p->prop[index].u.value : JS_UNDEFINED;
+    JSValue value = index >= 0 ? slot_at(p, index)->u.value : JS_UNDEFINED;
     transfer_value(s, &value);
     if (s->restoring)
       defined = JS_DefinePropertyValue(s->ctx, object, name, value, flags & JS_PROP_C_W_E);
@@ -444,12 +441,12 @@ static void transfer_property(Snapshot* s, JSObject* p, int index) {
 
 static void transfer_properties(Snapshot* s, JSObject* p) {
   enum { MORE = 1, SEALED = 2, CONSTRUCTOR = 4, FROZEN_ARRAY = 8 };
-  for (int i = 0; !s->restoring && i < p->shape->prop_count; i++) {
-    if (is_transferred(s->ctx, p, &get_shape_prop(p->shape)[i]) && transfer_number(s, MORE))
+  for (int i = 0; !s->restoring && i < property_count(p); i++) {
+    if (is_transferred(s->ctx, p, property_at(p, i)) && transfer_number(s, MORE))
       transfer_property(s, p, i);
   }
   uint32_t end = (p->extensible ? 0 : SEALED) | (p->is_constructor ? CONSTRUCTOR : 0);
-  if (p->class_id == JS_CLASS_ARRAY && !(get_shape_prop(p->shape)->flags & JS_PROP_WRITABLE))
+  if (p->class_id == JS_CLASS_ARRAY && !(property_at(p, 0)->flags & JS_PROP_WRITABLE))
     end |= FROZEN_ARRAY;
   while ((end = transfer_number(s, end)) == MORE) transfer_property(s, p, -1);
   if (!s->restoring) return;
@@ -459,11 +456,11 @@ static void transfer_properties(Snapshot* s, JSObject* p) {
 }
 
 static void transfer_contents(Snapshot* s, Item* item) {
-  if (item->gc_obj_type == JS_GC_OBJ_TYPE_ASYNC_FUNCTION) {
+  if (item_type(item) == JS_GC_OBJ_TYPE_ASYNC_FUNCTION) {
     transfer_frame(s, (JSAsyncFunctionState*)item);
-  } else if (item->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF) {
+  } else if (item_type(item) == JS_GC_OBJ_TYPE_VAR_REF) {
     JSVarRef* variable = (JSVarRef*)item;
-    if (variable->is_detached) transfer_value(s, &variable->value);
+    if (!variable_owner(variable)) transfer_value(s, variable_value(variable));
   } else {
     transfer_internal_data(s, (JSObject*)item);
     transfer_properties(s, (JSObject*)item);

@@ -60,23 +60,13 @@ static JSValue check(Snapshot* s, JSValue value) {
 static size_t entry_count(const Snapshot* s) { return s->entries.size / sizeof(Entry); }
 static Entry* entry_at(const Snapshot* s, size_t i) { return (Entry*)s->entries.buf + i; }
 
-static void release(Snapshot* s, Item* item) {
-  if (item->gc_obj_type == JS_GC_OBJ_TYPE_VAR_REF) {
-    free_var_ref(s->ctx->rt, (JSVarRef*)item);
-  } else if (item->gc_obj_type == JS_GC_OBJ_TYPE_ASYNC_FUNCTION) {
-    async_func_free(s->ctx->rt, (JSAsyncFunctionState*)item);
-  } else {
-    JS_FreeValue(s->ctx, JS_MKPTR(JS_TAG_OBJECT, item));
-  }
-}
-
 /* Takes a reference to the item when restoring. Returns the item, or null after a failure. */
 static Item* add_entry(Snapshot* s, Item* item, BOOL has_contents) {
   if (!item) return NULL;
   const Entry entry = {item, has_contents, s->is_behind_script, NULL};
   s->last_entry = entry_count(s);
   if (dbuf_put(&s->entries, (const uint8_t*)&entry, sizeof entry) < 0) {
-    if (s->restoring) release(s, item);
+    if (s->restoring) release_item(s->ctx, item);
     fail(s, "out of memory");
   }
   if (!s->restoring && !s->failed && put_address(s->ctx, s->entry_numbers, item, s->last_entry) < 0)
@@ -148,7 +138,7 @@ static BOOL find_place(Snapshot* s, JSValueConst value, Place place) {
   if (p->class_id != JS_CLASS_OBJECT && p->class_id != JS_CLASS_ARRAY &&
       p->class_id != JS_CLASS_MAP && p->class_id != JS_CLASS_SET)
     return FALSE;
-  const BOOL is_shared = p->header.ref_count > 1;
+  const BOOL is_shared = reference_count(p) > 1;
   if (is_shared ? find_address(s->ctx, s->place_numbers, p) >= 0 : !find_places_in(s, p))
     return FALSE;
   if (put_address(s->ctx, s->place_numbers, p, s->places.size / sizeof place) < 0 ||
@@ -173,11 +163,12 @@ static BOOL find_places_in(Snapshot* s, JSObject* parent) {
       found |= find_place(s, parent->u.array.u.values[i], place);
     }
   } else {
-    for (int i = 0; i < parent->shape->prop_count; i++) {
-      const JSShapeProperty* field = &get_shape_prop(parent->shape)[i];
+    for (int i = 0; i < property_count(parent); i++) {
+      const JSShapeProperty* field = property_at(parent, i);
       if (field->atom != JS_ATOM_NULL &&
           (field->flags & (JS_PROP_TMASK | JS_PROP_ENUMERABLE)) == JS_PROP_ENUMERABLE)
-        found |= find_place(s, parent->prop[i].u.value, (Place){parent, field->atom, JS_UNDEFINED});
+        found |= find_place(s, slot_at(parent, i)->u.value,
+                            (Place){parent, field->atom, JS_UNDEFINED});
     }
   }
   s->depth--;
@@ -222,7 +213,7 @@ typedef enum { ITEM_NONE, ITEM_SEEN, ITEM_FROZEN, ITEM_LEAF, ITEM_IN_FIELD, ITEM
 static ItemKind kind_of_item(Snapshot* s, Item* item, int* number) {
   if (!item) return ITEM_NONE;
   if ((*number = find_address(s->ctx, s->entry_numbers, item)) >= 0) return ITEM_SEEN;
-  const JSObject* p = item->gc_obj_type == JS_GC_OBJ_TYPE_JS_OBJECT ? (JSObject*)item : NULL;
+  const JSObject* p = item_object(item);
   if (p && p->class_id >= JS_CLASS_INIT_COUNT) return ITEM_LEAF;
   if ((*number = find_address(s->ctx, s->heap->numbers, item)) >= 0) return ITEM_FROZEN;
   if ((*number = find_address(s->ctx, s->place_numbers, item)) >= 0) return ITEM_IN_FIELD;
@@ -264,14 +255,14 @@ static Item* transfer_item(Snapshot* s, Item* item, JSGCObjectTypeEnum type) {
     item = add_entry(s, transfer_new_item(s, item), TRUE);
   }
   s->depth--;
-  if (!item || item->gc_obj_type != type) fail_damaged(s);
+  if (!item || item_type(item) != type) fail_damaged(s);
   return s->failed ? NULL : item;
 }
 
 /* For a pointer that owns a reference to its item. */
 static void* transfer_owned(Snapshot* s, void* owned, JSGCObjectTypeEnum type) {
   Item* item = transfer_item(s, owned, type);
-  if (s->restoring && item) item->ref_count++;
+  if (s->restoring && item) retain_item(item);
   return s->restoring ? item : owned;
 }
 
