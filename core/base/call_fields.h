@@ -1,0 +1,41 @@
+// The hidden fields with which the script runtime implements calls. No identifier contains a #, so
+// they cannot collide with a script's own fields. The names are part of the trace hash.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace netsplit::call_fields {
+
+inline constexpr std::string_view prefix = "_#";
+
+// --- In messages, timers and the tickets of suspended handlers ----------------------------------
+
+// The number of an awaited call. A call with callbacks has its number in the visible field `call`.
+inline constexpr std::string_view call = "_#call";
+// Marks a request: the list of its caller and its callee.
+inline constexpr std::string_view route = "_#route";
+// Marks a response: the node that was called.
+inline constexpr std::string_view callee = "_#callee";
+// Marks a timeout or a sleep: the lowest number that no other one for the same callee had.
+inline constexpr std::string_view slot = "_#slot";
+// Marks an event that ends an await, and says how to read its result.
+inline constexpr std::string_view wait = "_#wait";
+
+// --- In a node's state --------------------------------------------------------------------------
+
+// The number of the last call to each callee. It survives a crash.
+inline constexpr std::string_view numbers = "_#numbers";
+// The calls with callbacks that have not ended, by callee.
+inline constexpr std::string_view pending = "_#pending";
+// The count of ctx.uniqueId(). It survives a crash.
+inline constexpr std::string_view ids = "_#ids";
+// The state of the parts' client libraries, by part.
+inline constexpr std::string_view memories = "_#memories";
+// The snapshot of the async handlers in progress, and the lines at which they wait.
+inline constexpr std::string_view suspended = "_#suspended";
+inline constexpr std::string_view lines = "_#lines";
+
+inline constexpr std::array of_node{numbers, pending, ids, memories, suspended, lines};
+
+}  // namespace netsplit::call_fields
