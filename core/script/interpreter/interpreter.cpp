@@ -206,9 +206,12 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   machine.names().tidy();
   machine.asked = 0;
   std::string state;
-  state.reserve(node.content.bytes.size() + 8);
+  state.reserve(node.content.bytes.size() + node.content.bytes.size() / 8 + 8);
+  CollectionCache* cache = nullptr;
+  if (node.content.bytes.size() >= CollectionCache::state_bytes_min)
+    cache = &machine.collections_of(around.self(), false);
   const bool done = [&] {
-    const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get());
+    const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get(), cache);
     if (self.failed()) return false;
     JS_PreventExtensions(machine.context(), self.get());
     JSValueConst given[4] = {machine.context_object.get(), JS_UNDEFINED, JS_UNDEFINED,
@@ -250,9 +253,12 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
       return false;
     }
     const Place place{nullptr, role.name, -1};
-    if (!role.is_own) return machine.values().write_group(saved.get(), place, state);
     PackedValues::StateNotes notes;
-    if (!machine.values().write_state(saved.get(), true, place, state, notes)) return false;
+    {
+      const CollectionCache::Use use(machine.values(), cache);
+      if (!role.is_own) return machine.values().write_group(saved.get(), place, state);
+      if (!machine.values().write_state(saved.get(), true, place, state, notes)) return false;
+    }
     machine.mistakes.note_saved_state(role, function, notes);
     machine.mistakes.note_deleted_fields(role, self.get());
     return true;

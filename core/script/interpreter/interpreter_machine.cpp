@@ -328,7 +328,13 @@ std::string Machine::improved(std::string message, std::size_t offset) const {
   return message;
 }
 
-Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype) {
+CollectionCache& Machine::collections_of(NodeId id, bool is_for_properties) {
+  if (quickjs_heap_bytes(context_) > memory_max / 2) collections_.clear();
+  return collections_[{id, is_for_properties}];
+}
+
+Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype, CollectionCache* cache) {
+  const CollectionCache::Use use(values_, cache);
   Owned object = own(values_.read_group(state, prototype));
   if (object.failed()) return object;
   for (const Role::Field& field : role.fields) {

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "core/script/declaration.h"
+#include "core/script/interpreter/collection_cache.h"
 #include "core/script/interpreter/interpreter_names.h"
 #include "core/script/interpreter/mistakes.h"
 #include "core/script/interpreter/packed_values.h"
@@ -125,7 +127,9 @@ class Machine {
   Fault located(std::string_view stack, std::string_view word, std::string text) const;
 
   // An object of the role with this state.
-  Owned object_of(const Role& role, std::string_view state, JSValueConst prototype);
+  Owned object_of(const Role& role, std::string_view state, JSValueConst prototype, CollectionCache* cache = nullptr);
+  // Handlers and properties have separate caches. The result is valid until the next call.
+  CollectionCache& collections_of(NodeId id, bool is_for_properties);
 
   // --- Reading and making values, for the parts --------------------------------------------------
   Owned own(JSValue value) const { return {context_, value}; }
@@ -231,6 +235,7 @@ class Machine {
   std::int32_t interrupts_ = 0;
   std::vector<std::int64_t> parameter_values_;
   Owned parameter_object_;
+  std::map<std::pair<NodeId, bool>, CollectionCache> collections_;
 };
 
 // The parts. What they make stands before `behind`, which speaks when something is misspelt.

@@ -249,11 +249,11 @@ JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
   return JS_UNDEFINED;
 }
 
-Owned seen_anew(Machine& machine, const Node& node, NodeId id) {
+Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* cache = nullptr) {
   JSContext* context = machine.context();
   const Role& role = machine.roles.at(node.kind);
   machine.values().fixed = true;
-  Owned object = machine.object_of(role, node.content.bytes, role.view.get());
+  Owned object = machine.object_of(role, node.content.bytes, role.view.get(), cache);
   machine.values().fixed = false;
   if (object.failed()) return object;
   JS_DefinePropertyValueStr(context, object.get(), "node", machine.node(id), 0);
@@ -307,8 +307,12 @@ JSValue seen_node(Machine& machine, Surroundings& view, NodeId id) {
   if (seen != nullptr && seen->object.exists() && seen->kind == node.kind &&
       seen->state == node.content.bytes)
     return JS_DupValue(context, seen->object.get());
-  Owned object =
-      id.value < few_nodes ? seen_again(machine, node, id) : seen_anew(machine, node, id);
+  CollectionCache* cache = nullptr;
+  if (seen != nullptr && node.content.bytes.size() >= CollectionCache::state_bytes_min) {
+    seen->object = Owned();  // its collections are about to change
+    cache = &machine.collections_of(id, true);
+  }
+  Owned object = id.value < few_nodes && cache == nullptr ? seen_again(machine, node, id) : seen_anew(machine, node, id, cache);
   if (seen == nullptr || object.failed()) return object.release();
   seen->state = node.content.bytes;
   seen->kind = node.kind;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/encode.h"
+#include "core/script/interpreter/collection_cache.h"
 #include "core/script/interpreter/quickjs_inside.h"
 
 namespace netsplit::script {
@@ -40,6 +41,14 @@ std::string text_of(const Place& place, bool numbered = true) {
 }
 
 }  // namespace
+
+bool key_before(std::string_view a, std::string_view b) {
+  if (a[0] != b[0]) return a[0] < b[0];
+  ByteReader first(a.substr(1));
+  ByteReader second(b.substr(1));
+  if (static_cast<PackedKind>(a[0]) == PackedKind::text) return first.text() < second.text();
+  return unzigzag(first.integer()) < unzigzag(second.integer());
+}
 
 JSValue throw_text(JSContext* context, const std::string& text, std::string_view word) {
   const JSValue error = JS_NewError(context);
@@ -125,6 +134,7 @@ JSValue PackedValues::find_or_make(const Number& key) {
 // --- From bytes ---------------------------------------------------------------------------------
 
 JSValue PackedValues::read(std::string_view bytes, bool is_disk) {
+  input_ = bytes;
   ByteReader from(bytes);
   return read_value(from, 0, is_disk);
 }
@@ -132,6 +142,7 @@ JSValue PackedValues::read(std::string_view bytes, bool is_disk) {
 JSValue PackedValues::read_group(std::string_view bytes, JSValueConst prototype) {
   if (JS_IsUndefined(prototype)) prototype = made_by_[plain];
   if (bytes.empty()) return JS_NewObjectProto(context_, prototype);
+  input_ = bytes;
   ByteReader from(bytes);
   if (from.integer() != static_cast<std::uint64_t>(PackedKind::group))
     return throw_text(context_, "unreadable bytes instead of a group");
@@ -204,6 +215,9 @@ bool PackedValues::read_fields(ByteReader& from, int depth, JSValueConst object,
 
 JSValue PackedValues::read_list(ByteReader& from, int depth) {
   const std::uint64_t count = from.integer();
+  if (cache_ != nullptr) {
+    if (const auto list = cache_->read(*this, from, count, PackedKind::list, depth)) return *list;
+  }
   const JSValue list = JS_NewArray(context_);
   for (std::uint64_t i = 0; i < count && !JS_IsException(list); ++i) {
     const JSValue value = read_value(from, depth + 1, false);
@@ -217,6 +231,10 @@ JSValue PackedValues::read_list(ByteReader& from, int depth) {
 
 JSValue PackedValues::read_entries(ByteReader& from, int depth, bool is_set) {
   const std::uint64_t count = from.integer();
+  if (cache_ != nullptr) {
+    const PackedKind kind = is_set ? PackedKind::set : PackedKind::map;
+    if (const auto map = cache_->read(*this, from, count, kind, depth)) return *map;
+  }
   const JSValue map = quickjs_new_map(context_, is_set ? 1 : 0);
   for (std::uint64_t i = 0; i < count && !JS_IsException(map); ++i) {
     const JSValue key = read_value(from, depth + 1, false);
@@ -527,6 +545,9 @@ bool PackedValues::write_elements(JSValueConst value, const Place& place, std::s
                                   int depth) {
   const std::uint32_t count = quickjs_length(value);
   add_integer(bytes, count);
+  if (cache_ != nullptr) {
+    if (const auto written = cache_->write(value, place, bytes, depth)) return *written;
+  }
   for (std::uint32_t i = 0; i < count; ++i) {
     const Place inside{&place, {}, i};
     if (!write_value(quickjs_element(value, i), inside, bytes, depth + 1)) return false;
@@ -545,15 +566,6 @@ struct Writing {
   std::string* bytes;
   std::vector<std::size_t> begins;  // of the entries in them
 };
-
-// Of entries that begin with different keys, as packed_before has it.
-bool key_before(std::string_view a, std::string_view b) {
-  if (a[0] != b[0]) return a[0] < b[0];
-  ByteReader first(a.substr(1));
-  ByteReader second(b.substr(1));
-  if (static_cast<PackedKind>(a[0]) == PackedKind::text) return first.text() < second.text();
-  return unzigzag(first.integer()) < unzigzag(second.integer());
-}
 
 // The entries at the end of `bytes`, by their keys. Returns whether their order has changed.
 bool sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
@@ -580,26 +592,31 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
   const std::uint32_t count = quickjs_entries(value);
   add_kind(bytes, is_set ? PackedKind::set : PackedKind::map);
   add_integer(bytes, count);
+  if (cache_ != nullptr) {
+    if (const auto written = cache_->write(value, place, bytes, depth)) return *written;
+  }
   Writing writing{this, &place, depth, is_set, &bytes, {}};
   writing.begins.reserve(count);
   const auto visit = [](void* to, JSValueConst key, JSValueConst entry) {
     auto& in = *static_cast<Writing*>(to);
-    if (JS_IsObject(key) && number_of(key) == nullptr) {
-      in.values->refuse(*in.place,
-                        "a Set or Map whose keys are objects or lists, which lose their identity "
-                        "when stored: use a number, a string, a node or a token");
-      return 1;
-    }
     in.begins.push_back(in.bytes->size());
-    const Place inside{in.place, "key", -1};
-    if (!in.values->write_value(key, inside, *in.bytes, in.depth + 1)) return 1;
-    const Place at{in.place, "value", -1};
-    if (!in.is_set && !in.values->write_value(entry, at, *in.bytes, in.depth + 1)) return 1;
-    return in.bytes->size() <= bytes_max || in.values->refuse_size(*in.place) ? 0 : 1;
+    return in.values->write_entry(key, entry, *in.place, *in.bytes, in.depth, in.is_set) ? 0 : 1;
   };
   if (quickjs_each_entry(value, visit, &writing) != 0) return false;
   if (sort_entries(bytes, writing.begins)) note_loss(Loss::order, place);
   return true;
+}
+
+bool PackedValues::write_entry(JSValueConst key, JSValueConst value, const Place& place,
+                               std::string& bytes, int depth, bool is_set) {
+  if (JS_IsObject(key) && number_of(key) == nullptr) {
+    return refuse(place,
+                  "a Set or Map whose keys are objects or lists, which lose their identity "
+                  "when stored: use a number, a string, a node or a token");
+  }
+  if (!write_value(key, Place{&place, "key", -1}, bytes, depth + 1)) return false;
+  if (!is_set && !write_value(value, Place{&place, "value", -1}, bytes, depth + 1)) return false;
+  return bytes.size() <= bytes_max || refuse_size(place);
 }
 
 bool PackedValues::write_lock(JSValueConst value, const Place& place, std::string& bytes,

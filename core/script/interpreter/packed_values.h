@@ -29,6 +29,11 @@ struct Place {
   std::int64_t index = -1;  // in a list; of a map's or set's entry -1
 };
 
+// Orders the packed entries of a map or set that begin with different keys.
+bool key_before(std::string_view a, std::string_view b);
+
+class CollectionCache;
+
 class PackedValues {
  public:
   static constexpr std::size_t bytes_max = std::size_t{1} << 20;
@@ -114,6 +119,9 @@ class PackedValues {
   static const Number* number_of(JSValueConst value);
 
  private:
+  friend class CachedCollection;
+  friend class CollectionCache;
+
   struct Hash {
     std::size_t operator()(const Number& of) const {
       return static_cast<std::size_t>(static_cast<std::uint64_t>(of.number) * 16 +
@@ -128,6 +136,9 @@ class PackedValues {
 
   JSValue find_or_make(const Number& key);
 
+  std::string_view rest_of(const ByteReader& from) const {
+    return input_.substr(input_.size() - static_cast<std::size_t>(from.remaining()));
+  }
   JSValue read_value(ByteReader& from, int depth, bool is_disk);
   JSValue read_unfixed(ByteReader& from, int depth, bool is_disk);
   JSValue read_list(ByteReader& from, int depth);
@@ -146,6 +157,8 @@ class PackedValues {
   bool write_elements(JSValueConst value, const Place& place, std::string& bytes, int depth);
   bool write_entries(JSValueConst value, const Place& place, std::string& bytes, int depth,
                      bool is_set);
+  bool write_entry(JSValueConst key, JSValueConst value, const Place& place, std::string& bytes,
+                   int depth, bool is_set);
   bool write_lock(JSValueConst value, const Place& place, std::string& bytes, int depth);
   bool write_log(JSValueConst value, const Place& place, std::string& bytes, int depth);
   bool write_number(double value, const Place& place, std::string& bytes);
@@ -166,6 +179,8 @@ class PackedValues {
   std::vector<Field> fields_;                // of the objects that are being written
   StateNotes* notes_ = nullptr;              // while a state is written
   std::unordered_map<const void*, std::string> shared_;  // its objects with several references
+  CollectionCache* cache_ = nullptr;
+  std::string_view input_;  // the bytes that are being read
   JSAtom owner_;
   JSAtom entries_;
   JSAtom dropped_;

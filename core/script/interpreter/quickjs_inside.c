@@ -313,6 +313,12 @@ JSValueConst quickjs_element(JSValueConst array, uint32_t index) {
 }
 
 int quickjs_each_entry(JSValueConst map, QuickjsVisitEntry* visit, void* to) {
+  if (quickjs_kind(map) == QUICKJS_ARRAY) {
+    int stop = 0;
+    for (uint32_t i = 0; stop == 0 && i < quickjs_length(map); i++)
+      stop = visit(to, quickjs_element(map, i), JS_UNDEFINED);
+    return stop;
+  }
   JSMapState* state = JS_VALUE_GET_OBJ(map)->u.map_state;
   struct list_head* el;
   list_for_each(el, &state->records) {
@@ -386,6 +392,16 @@ static int guard_maps(JSContext* ctx) {
 }
 
 int quickjs_fix(JSContext* ctx, JSValueConst object) {
+  JSObject* p = JS_VALUE_GET_OBJ(object);
+  /* Object.freeze() would list, sort and redefine the elements. */
+  if (p->class_id == JS_CLASS_ARRAY && p->fast_array && p->u.array.count > 0 &&
+      property_count(p) == 1) {
+    if (convert_fast_array_to_array(ctx, p) < 0) return -1; /* it now has a shape of its own */
+    for (int i = 0; i < property_count(p); i++)
+      property_at(p, i)->flags &= ~(JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+    p->extensible = FALSE;
+    return 0;
+  }
   const JSValue same = js_object_seal(ctx, JS_UNDEFINED, 1, &object, 1);
   if (JS_IsException(same)) return -1;
   JS_FreeValue(ctx, same);
@@ -479,7 +495,7 @@ QuickjsVariables* quickjs_remember_variables(JSContext* ctx) {
   return variables;
 }
 
-static int is_same(JSValueConst a, JSValueConst b) {
+static inline int is_same(JSValueConst a, JSValueConst b) {
   const int tag = JS_VALUE_GET_NORM_TAG(a);
   if (tag != JS_VALUE_GET_NORM_TAG(b)) return 0;
   if (tag == JS_TAG_INT || tag == JS_TAG_BOOL) return JS_VALUE_GET_INT(a) == JS_VALUE_GET_INT(b);
@@ -524,3 +540,5 @@ int quickjs_count_steps(JSContext* ctx, size_t steps) {
     if (js_poll_interrupts(ctx)) return -1;
   return 0;
 }
+
+#include "core/script/interpreter/quickjs_collections.inc"

@@ -62,7 +62,7 @@ typedef int QuickjsVisitField(void* to, JSAtom name, JSValueConst value);
 typedef int QuickjsVisitEntry(void* to, JSValueConst key, JSValueConst value);
 /* A field that is computed or has no name is visited as JS_ATOM_NULL. */
 int quickjs_each_field(JSContext* ctx, JSValueConst object, QuickjsVisitField* visit, void* to);
-/* Of a set `value` is undefined. */
+/* Of a set or an array `value` is undefined. */
 int quickjs_each_entry(JSValueConst map, QuickjsVisitEntry* visit, void* to);
 uint32_t quickjs_entries(JSValueConst map);
 

@@ -286,14 +286,6 @@ static void transfer_elements(Snapshot* s, JSObject* p) {
   if (s->restoring && !s->failed) slot_at(p, 0)->u.value = JS_NewUint32(s->ctx, length);
 }
 
-static JSMapRecord* next_record(JSMapState* map, struct list_head* link) {
-  for (link = link->next; link != &map->records; link = link->next) {
-    JSMapRecord* record = list_entry(link, JSMapRecord, link);
-    if (!record->empty) return record;
-  }
-  return NULL;
-}
-
 static void transfer_records(Snapshot* s, JSObject* p) {
   JSMapState* map = p->u.map_state;
   JSMapRecord* record = next_record(map, &map->records);

@@ -1,0 +1,103 @@
+// Keeps the large arrays, Maps and Sets of one node alive between its steps, so that a step unpacks
+// and packs only the entries that have changed. The other entries are merely compared.
+//
+// The packed state remains the only truth, and the cache may be used with any state:
+// 1. Reading reuses an entry only where the state has the bytes from which the entry was built.
+// 2. Writing copies those bytes only if the entry still matches its imprint.
+// 3. Every other entry is discarded, and so is a collection that a handler has received but that
+//    was not written afterwards.
+#pragma once
+
+#include <quickjs.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/script/interpreter/packed_values.h"
+#include "core/script/interpreter/quickjs_collections.h"
+
+namespace netsplit::script {
+
+class CachedCollection {
+ public:
+  CachedCollection(PackedValues& values, PackedKind kind, int depth);
+  ~CachedCollection();
+  CachedCollection(const CachedCollection&) = delete;
+  CachedCollection& operator=(const CachedCollection&) = delete;
+
+  bool can_read(PackedKind kind, int depth) const {
+    return phase_ == Phase::verified && kind == kind_ && depth == depth_;
+  }
+  // Reads `count` entries. Returns nothing, and consumes nothing, if their keys are not sorted.
+  std::optional<JSValue> read(ByteReader& from, std::uint64_t count);
+
+  bool can_write(JSValueConst collection, int depth) const;
+  // Appends the entries. Returns false with an exception.
+  bool write(const Place& place, std::string& bytes, int depth);
+
+ private:
+  enum class Phase : std::uint8_t { verified, lent, unusable };
+  struct FreeImprint {
+    void operator()(QuickjsImprint* imprint) const { quickjs_free_imprint(imprint); }
+  };
+  struct Entry {
+    std::uint32_t begin = 0;  // in `bytes_`
+    std::uint32_t size = 0;
+    bool round_trips = false;  // writing the entry is known to give the same bytes
+    std::unique_ptr<QuickjsImprint, FreeImprint> imprint;
+  };
+  struct Writer;
+
+  std::string_view bytes_of(const Entry& entry) const {
+    return {bytes_.data() + entry.begin, entry.size};
+  }
+  template <class Matches>
+  Entry* find_from(std::size_t& next, Matches matches);
+  bool is_in_order(std::size_t index) const;
+
+  PackedValues& values_;
+  JSContext* context_;
+  PackedKind kind_;
+  int depth_;
+  JSValue object_;
+  Phase phase_ = Phase::verified;
+  std::string bytes_;
+  std::vector<Entry> entries_;        // those of `object_`, in order, except for the stale ones
+  std::vector<std::uint32_t> stale_;  // indexes in `object_`
+};
+
+class CollectionCache {
+ public:
+  // Smaller states and collections are cheaper to rebuild.
+  static constexpr std::size_t state_bytes_min = 2'048;
+  static constexpr std::uint64_t entries_min = 32;
+
+  // Makes `values` use a cache, which may be null, to read or write one state. Reading changes the
+  // collections of the previous state, so no script may see that state again.
+  class Use {
+   public:
+    Use(PackedValues& values, CollectionCache* cache);
+    ~Use();
+    Use(const Use&) = delete;
+    Use& operator=(const Use&) = delete;
+
+   private:
+    PackedValues& values_;
+  };
+
+  // Each returns nothing if the caller must do the work itself.
+  std::optional<JSValue> read(PackedValues& values, ByteReader& from, std::uint64_t count,
+                              PackedKind kind, int depth);
+  std::optional<bool> write(JSValueConst collection, const Place& place, std::string& bytes,
+                            int depth);
+
+ private:
+  std::vector<std::unique_ptr<CachedCollection>> collections_;  // in the order of the state
+  std::size_t next_ = 0;
+};
+
+}  // namespace netsplit::script

@@ -1,0 +1,199 @@
+/* A part of quickjs_inside.c: implements quickjs_collections.h. */
+#include "core/script/interpreter/quickjs_collections.h"
+
+/* A cell holds references to its shape and value, so neither can change or be replaced by another
+   one at the same address. The cell of an object is followed by the cells of its contents. */
+typedef struct {
+  JSShape* shape; /* null for an immutable value */
+  union {
+    JSValue value;
+    struct {
+      uint32_t class_id;
+      uint32_t entries;
+    };
+  };
+} Cell;
+
+struct QuickjsImprint {
+  JSRuntime* rt;
+  size_t count;
+  Cell cells[];
+};
+
+static BOOL is_map_or_set(const JSObject* p) {
+  return p->class_id == JS_CLASS_MAP || p->class_id == JS_CLASS_SET;
+}
+
+static JSMapRecord* next_record(JSMapState* map, struct list_head* link) {
+  for (link = link->next; link != &map->records; link = link->next) {
+    JSMapRecord* record = list_entry(link, JSMapRecord, link);
+    if (!record->empty) return record;
+  }
+  return NULL;
+}
+
+static JSMapRecord* record_after(const JSObject* p, JSMapRecord* record) {
+  return next_record(p->u.map_state, record ? &record->link : &p->u.map_state->records);
+}
+
+/* The elements of a sparse array are properties, and do not count here. */
+static uint32_t entry_count_of(const JSObject* p) {
+  if (p->fast_array) return p->u.array.count;
+  return is_map_or_set(p) ? p->u.map_state->record_count : 0;
+}
+
+/* Tokens and nodes have a class of their own, and are immutable. */
+static BOOL add_cells(DynBuf* cells, JSValueConst value, int depth) {
+  if (!JS_IsObject(value) || JS_VALUE_GET_OBJ(value)->class_id >= JS_CLASS_INIT_COUNT) {
+    const Cell cell = {.value = value};
+    return dbuf_put(cells, (const uint8_t*)&cell, sizeof cell) == 0;
+  }
+  const JSObject* p = JS_VALUE_GET_OBJ(value);
+  const Cell cell = {.shape = shape_of(p), .class_id = p->class_id, .entries = entry_count_of(p)};
+  BOOL ok = ++depth <= QUICKJS_IMPRINT_DEPTH_MAX && quickjs_kind(value) <= QUICKJS_SET &&
+            reference_count(p) == 1 && p->extensible && has_shareable_shape(p) &&
+            dbuf_put(cells, (const uint8_t*)&cell, sizeof cell) == 0;
+  for (int i = 0; ok && i < property_count(p); i++) {
+    ok = (property_at(p, i)->flags & JS_PROP_TMASK) == JS_PROP_NORMAL &&
+         add_cells(cells, slot_at(p, i)->u.value, depth);
+  }
+  for (uint32_t i = 0; ok && p->fast_array && i < cell.entries; i++)
+    ok = add_cells(cells, p->u.array.u.values[i], depth);
+  for (JSMapRecord* at = NULL; ok && is_map_or_set(p) && (at = record_after(p, at));)
+    ok = add_cells(cells, at->key, depth) && add_cells(cells, at->value, depth);
+  return ok;
+}
+
+QuickjsImprint* quickjs_new_imprint(JSContext* ctx, JSValueConst key, JSValueConst value) {
+  const QuickjsImprint header = {ctx->rt, 0};
+  DynBuf cells;
+  dbuf_init(&cells);
+  if (dbuf_put(&cells, (const uint8_t*)&header, sizeof header) != 0 || !add_cells(&cells, key, 0) ||
+      !add_cells(&cells, value, 0)) {
+    dbuf_free(&cells);
+    return NULL;
+  }
+  QuickjsImprint* imprint = (QuickjsImprint*)cells.buf;
+  imprint->count = (cells.size - sizeof header) / sizeof(Cell);
+  for (const Cell* cell = imprint->cells; cell < imprint->cells + imprint->count; cell++) {
+    if (cell->shape) {
+      js_dup_shape(cell->shape);
+    } else {
+      JS_DupValue(ctx, cell->value);
+    }
+  }
+  return imprint;
+}
+
+void quickjs_free_imprint(QuickjsImprint* imprint) {
+  for (const Cell* cell = imprint->cells; cell < imprint->cells + imprint->count; cell++) {
+    if (cell->shape) {
+      js_free_shape(imprint->rt, cell->shape);
+    } else {
+      JS_FreeValueRT(imprint->rt, cell->value);
+    }
+  }
+  (free)(imprint); /* quickjs.c has a macro of this name */
+}
+
+static const Cell* match_object(const Cell* cell, const JSObject* p);
+
+/* Returns the cell after those of the value; null if they differ, or if `cell` is null. */
+static inline const Cell* match_value(const Cell* cell, JSValueConst value) {
+  if (!cell) return NULL;
+  if (!cell->shape) return is_same(cell->value, value) ? cell + 1 : NULL;
+  return JS_IsObject(value) ? match_object(cell, JS_VALUE_GET_OBJ(value)) : NULL;
+}
+
+static const Cell* match_object(const Cell* cell, const JSObject* p) {
+  if (shape_of(p) != cell->shape || p->class_id != cell->class_id || reference_count(p) != 1 ||
+      !p->extensible || entry_count_of(p) != cell->entries)
+    return NULL;
+  cell++;
+  for (int i = 0; i < property_count(p); i++) cell = match_value(cell, slot_at(p, i)->u.value);
+  for (uint32_t i = 0; cell && p->fast_array && i < p->u.array.count; i++)
+    cell = match_value(cell, p->u.array.u.values[i]);
+  for (JSMapRecord* at = NULL; cell && is_map_or_set(p) && (at = record_after(p, at));)
+    cell = match_value(match_value(cell, at->key), at->value);
+  return cell;
+}
+
+int quickjs_matches_imprint(const QuickjsImprint* imprint, JSValueConst key, JSValueConst value) {
+  return imprint && match_value(match_value(imprint->cells, key), value);
+}
+
+int quickjs_is_plain_collection(JSContext* ctx, JSValueConst collection) {
+  const JSObject* p = JS_VALUE_GET_OBJ(collection);
+  if (quickjs_extras(ctx, collection) != QUICKJS_NO_EXTRAS) return FALSE;
+  return is_map_or_set(p) || (p->fast_array && p->u.array.count == quickjs_length(collection) &&
+                              (property_at(p, 0)->flags & JS_PROP_WRITABLE));
+}
+
+void quickjs_remove_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
+                            size_t count) {
+  JSObject* p = JS_VALUE_GET_OBJ(collection);
+  if (count == 0) return;
+  if (is_map_or_set(p)) { /* backwards, because new entries are at the end */
+    struct list_head* link = p->u.map_state->records.prev;
+    for (uint32_t i = entry_count_of(p); count > 0;) {
+      JSMapRecord* record = list_entry(link, JSMapRecord, link);
+      link = link->prev;
+      if (record->empty || --i != indexes[count - 1]) continue;
+      js_map_delete(ctx, collection, 1, &record->key, p->class_id - JS_CLASS_MAP);
+      count--;
+    }
+    return;
+  }
+  JSValue* values = p->u.array.u.values;
+  for (uint32_t i = indexes[0], removed = 0; i < p->u.array.count; i++) {
+    if (removed < count && i == indexes[removed]) {
+      JS_FreeValue(ctx, values[i]);
+      removed++;
+    } else {
+      values[i - removed] = values[i];
+    }
+  }
+  p->u.array.count -= count;
+  slot_at(p, 0)->u.value = JS_NewInt32(ctx, p->u.array.count);
+}
+
+int quickjs_move_last_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
+                              size_t count) {
+  JSObject* p = JS_VALUE_GET_OBJ(collection);
+  uint32_t others = entry_count_of(p) - count;
+  if (count == 0 || indexes[0] == others) return 0;
+  if (is_map_or_set(p)) {
+    struct list_head* moved = &p->u.map_state->records;
+    for (size_t i = 0; i < count; i++) moved = moved->prev;
+    JSMapRecord* successor = record_after(p, NULL);
+    for (uint32_t i = 0, passed = 0; i < count && indexes[i] - i < others; i++) {
+      for (; passed < indexes[i] - i; passed++) successor = record_after(p, successor);
+      struct list_head* next = moved->next;
+      list_del(moved);
+      list_add_tail(moved, &successor->link);
+      moved = next;
+    }
+    return 0;
+  }
+  JSValue* values = p->u.array.u.values;
+  JSValue* moved = js_malloc(ctx, count * sizeof *moved);
+  if (!moved) return -1;
+  memcpy(moved, values + others, count * sizeof *moved);
+  for (uint32_t i = p->u.array.count - 1; count > 0; i--)
+    values[i] = i == indexes[count - 1] ? moved[--count] : values[--others];
+  js_free(ctx, moved);
+  return 0;
+}
+
+JSValue quickjs_copy_array(JSContext* ctx, JSValueConst array) {
+  const uint32_t count = quickjs_length(array);
+  const JSValue copy = js_allocate_fast_array(ctx, count);
+  if (JS_IsException(copy)) return copy;
+  JSObject* p = JS_VALUE_GET_OBJ(copy);
+  for (uint32_t i = 0; i < count; i++)
+    p->u.array.u.values[i] = JS_DupValue(ctx, quickjs_element(array, i));
+  slot_at(p, 0)->u.value = JS_NewInt32(ctx, count);
+  return copy;
+}
+
+size_t quickjs_heap_bytes(JSContext* ctx) { return ctx->rt->malloc_state.malloc_size; }
