@@ -11,18 +11,43 @@ enum { SNAPSHOT_BYTES_MAX = 1 << 20, SNAPSHOT_DEPTH_MAX = 100 };
 
 /* --- Maps from addresses to numbers ----------------------------------------------------------- */
 
-static JSValue address_key(JSContext* ctx, const void* address) {
-  return JS_NewInt64(ctx, (int64_t)((uintptr_t)address / 4));
+typedef struct {
+  const void* address;
+  int number;
+} AddressSlot;
+
+/* A hash table with linear probing, which is at most half full. All zeros is an empty map. */
+typedef struct {
+  AddressSlot* slots;
+  uint32_t capacity; /* a power of two */
+  uint32_t count;
+} AddressMap;
+
+static AddressSlot* address_slot(const AddressMap* map, const void* address) {
+  for (uint32_t i = (uintptr_t)address * UINT64_C(0x9e3779b97f4a7c15) >> 32;; i++) {
+    AddressSlot* slot = &map->slots[i & (map->capacity - 1)];
+    if (!slot->address || slot->address == address) return slot;
+  }
 }
 
-static int find_address(JSContext* ctx, JSValueConst map, const void* address) {
-  const JSMapRecord* record =
-      map_find_record(ctx, JS_VALUE_GET_OBJ(map)->u.map_state, address_key(ctx, address));
-  return record ? JS_VALUE_GET_INT(record->value) : -1;
+static int find_address(const AddressMap* map, const void* address) {
+  const AddressSlot* slot = map->count > 0 ? address_slot(map, address) : NULL;
+  return slot && slot->address ? slot->number : -1;
 }
 
-static int put_address(JSContext* ctx, JSValueConst map, const void* address, size_t number) {
-  return quickjs_put(ctx, map, address_key(ctx, address), JS_NewInt32(ctx, (int32_t)number));
+static int put_address(JSContext* ctx, AddressMap* map, const void* address, size_t number) {
+  if (2 * map->count >= map->capacity) {
+    AddressMap larger = {NULL, max_uint32(256, 2 * map->capacity), map->count};
+    larger.slots = js_mallocz(ctx, larger.capacity * sizeof(AddressSlot));
+    if (!larger.slots) return -1;
+    for (uint32_t i = 0; i < map->capacity; i++)
+      if (map->slots[i].address) *address_slot(&larger, map->slots[i].address) = map->slots[i];
+    js_free(ctx, map->slots);
+    *map = larger;
+  }
+  *address_slot(map, address) = (AddressSlot){address, (int)number};
+  map->count++;
+  return 0;
 }
 
 /* --- The frozen heap -------------------------------------------------------------------------- */
@@ -30,7 +55,7 @@ static int put_address(JSContext* ctx, JSValueConst map, const void* address, si
 struct QuickjsHeap {
   JSContext* ctx;
   DynBuf items; /* of Item*, by number */
-  JSValue numbers;
+  AddressMap numbers;
   uint32_t fingerprint; /* differs if another version of Netsplit has loaded the same script */
   JSAtom leaf_marker;
   JSAtom script_file;
@@ -44,8 +69,8 @@ static void number_item(JSRuntime* rt, Item* item) {
   QuickjsHeap* heap = rt->user_opaque;
   if (item_type(item) == JS_GC_OBJ_TYPE_SHAPE) { /* builds may share shapes differently */
     mark_children(rt, item, number_item);
-  } else if (!heap->failed && find_address(heap->ctx, heap->numbers, item) < 0) {
-    heap->failed = put_address(heap->ctx, heap->numbers, item, heap_size(heap)) < 0 ||
+  } else if (!heap->failed && find_address(&heap->numbers, item) < 0) {
+    heap->failed = put_address(heap->ctx, &heap->numbers, item, heap_size(heap)) < 0 ||
                    dbuf_put(&heap->items, (const uint8_t*)&item, sizeof item) < 0;
   }
 }
@@ -62,10 +87,8 @@ QuickjsHeap* quickjs_number_heap(JSContext* ctx, const JSValue* roots, int count
   if (!heap) return NULL;
   heap->ctx = ctx;
   js_dbuf_init(ctx, &heap->items);
-  heap->numbers = quickjs_new_map(ctx, 0);
   heap->leaf_marker = JS_NewAtom(ctx, "_#call");
   heap->script_file = JS_NewAtom(ctx, script_file);
-  heap->failed = JS_IsException(heap->numbers);
   void* const user_opaque = ctx->rt->user_opaque;
   ctx->rt->user_opaque = heap; /* a JS_MarkFunc gets no other argument */
   for (int i = 0; i < count; i++) JS_MarkValue(ctx->rt, roots[i], number_item);
@@ -90,7 +113,7 @@ QuickjsHeap* quickjs_number_heap(JSContext* ctx, const JSValue* roots, int count
 void quickjs_free_heap(JSContext* ctx, QuickjsHeap* heap) {
   if (!heap) return;
   dbuf_free(&heap->items);
-  JS_FreeValue(ctx, heap->numbers);
+  js_free(ctx, heap->numbers.slots);
   JS_FreeAtom(ctx, heap->leaf_marker);
   JS_FreeAtom(ctx, heap->script_file);
   js_free(ctx, heap);
@@ -169,6 +192,8 @@ static void begin_snapshot(Snapshot* s, JSContext* ctx, const QuickjsHeap* heap,
   js_dbuf_init(ctx, &s->out);
   js_dbuf_init(ctx, &s->entries);
   js_dbuf_init(ctx, &s->places);
+  dbuf_realloc(&s->entries, 128 * sizeof(Entry)); /* a failure shows at the first use */
+  if (!s->restoring) dbuf_realloc(&s->out, 2048);
   s->next_leaf = 1;
   if (s->restoring) JS_DupValue(ctx, self);
   add_entry(s, &JS_VALUE_GET_OBJ(self)->header, FALSE);
@@ -194,16 +219,14 @@ static void end_snapshot(Snapshot* s) {
   dbuf_free(&s->out);
   dbuf_free(&s->entries);
   dbuf_free(&s->places);
-  JS_FreeValue(s->ctx, s->entry_numbers);
-  JS_FreeValue(s->ctx, s->place_numbers);
+  js_free(s->ctx, s->entry_numbers.slots);
+  js_free(s->ctx, s->place_numbers.slots);
 }
 
 JSValue quickjs_save(JSContext* ctx, const QuickjsHeap* heap, JSValueConst root, JSValueConst self,
                      JSValueConst lines) {
   Snapshot s = {.lines = lines};
   s.leaves = check(&s, JS_NewArray(ctx));
-  s.entry_numbers = check(&s, quickjs_new_map(ctx, 0));
-  s.place_numbers = check(&s, quickjs_new_map(ctx, 0));
   if (!s.failed && quickjs_append(ctx, s.leaves, JS_NULL) < 0) s.failed = TRUE;
   begin_snapshot(&s, ctx, heap, self);
   if (!s.failed) find_places_in(&s, JS_VALUE_GET_OBJ(self));

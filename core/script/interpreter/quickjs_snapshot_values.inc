@@ -29,8 +29,8 @@ typedef struct {
   /* For saving. */
   DynBuf out;
   DynBuf places;
-  JSValue entry_numbers;
-  JSValue place_numbers;
+  AddressMap entry_numbers;
+  AddressMap place_numbers;
   JSValueConst lines;
 
   /* For restoring. */
@@ -69,14 +69,14 @@ static Item* add_entry(Snapshot* s, Item* item, BOOL has_contents) {
     if (s->restoring) release_item(s->ctx, item);
     fail(s, "out of memory");
   }
-  if (!s->restoring && !s->failed && put_address(s->ctx, s->entry_numbers, item, s->last_entry) < 0)
+  if (!s->restoring && !s->failed &&
+      put_address(s->ctx, &s->entry_numbers, item, s->last_entry) < 0)
     s->failed = TRUE;
   return s->failed ? NULL : item;
 }
 
 /* Six bits go into each byte, so that the snapshot is an ASCII string. */
-static uint32_t transfer_number(Snapshot* s, uint32_t number) {
-  if (s->failed) return 0;
+static no_inline uint32_t transfer_any_number(Snapshot* s, uint32_t number) {
   if (s->restoring) {
     number = 0;
     for (int shift = 0; s->in < s->in_end && shift < 32; shift += 6) {
@@ -91,6 +91,19 @@ static uint32_t transfer_number(Snapshot* s, uint32_t number) {
   if (dbuf_putc(&s->out, rest) < 0 || s->out.size > SNAPSHOT_BYTES_MAX)
     fail(s, "the handlers in progress hold more than 1 MiB of data");
   return number;
+}
+
+/* Most numbers take one byte. */
+static inline uint32_t transfer_number(Snapshot* s, uint32_t number) {
+  if (s->failed) return 0;
+  if (s->restoring) {
+    if (s->in < s->in_end && *s->in < 0x40) return *s->in++;
+  } else if (number < 0x40 && s->out.size < s->out.allocated_size &&
+             s->out.size < SNAPSHOT_BYTES_MAX) {
+    s->out.buf[s->out.size++] = number;
+    return number;
+  }
+  return transfer_any_number(s, number);
 }
 
 static void transfer_string(Snapshot* s, JSValue* value) {
@@ -139,9 +152,9 @@ static BOOL find_place(Snapshot* s, JSValueConst value, Place place) {
       p->class_id != JS_CLASS_MAP && p->class_id != JS_CLASS_SET)
     return FALSE;
   const BOOL is_shared = reference_count(p) > 1;
-  if (is_shared ? find_address(s->ctx, s->place_numbers, p) >= 0 : !find_places_in(s, p))
+  if (is_shared ? find_address(&s->place_numbers, p) >= 0 : !find_places_in(s, p))
     return FALSE;
-  if (put_address(s->ctx, s->place_numbers, p, s->places.size / sizeof place) < 0 ||
+  if (put_address(s->ctx, &s->place_numbers, p, s->places.size / sizeof place) < 0 ||
       dbuf_put(&s->places, (const uint8_t*)&place, sizeof place) < 0)
     fail(s, "out of memory");
   if (is_shared) find_places_in(s, p);
@@ -212,11 +225,11 @@ typedef enum { ITEM_NONE, ITEM_SEEN, ITEM_FROZEN, ITEM_LEAF, ITEM_IN_FIELD, ITEM
 
 static ItemKind kind_of_item(Snapshot* s, Item* item, int* number) {
   if (!item) return ITEM_NONE;
-  if ((*number = find_address(s->ctx, s->entry_numbers, item)) >= 0) return ITEM_SEEN;
+  if ((*number = find_address(&s->entry_numbers, item)) >= 0) return ITEM_SEEN;
   const JSObject* p = item_object(item);
   if (p && p->class_id >= JS_CLASS_INIT_COUNT) return ITEM_LEAF;
-  if ((*number = find_address(s->ctx, s->heap->numbers, item)) >= 0) return ITEM_FROZEN;
-  if ((*number = find_address(s->ctx, s->place_numbers, item)) >= 0) return ITEM_IN_FIELD;
+  if ((*number = find_address(&s->heap->numbers, item)) >= 0) return ITEM_FROZEN;
+  if ((*number = find_address(&s->place_numbers, item)) >= 0) return ITEM_IN_FIELD;
   return p && find_own_property1((JSObject*)p, s->heap->leaf_marker) ? ITEM_LEAF : ITEM_NEW;
 }
 
