@@ -26,10 +26,6 @@ struct Node {
   friend bool operator==(const Node&, const Node&) = default;
 };
 
-// The hidden fields of a node with async handlers in progress: their snapshot, and their lines.
-inline constexpr std::string_view suspended_field = "_#suspended";
-inline constexpr std::string_view awaited_lines_field = "_#lines";
-
 // A message, a timer or a request: a group of its arguments.
 struct Event {
   std::uint16_t kind = 0;  // in the order of the declaration

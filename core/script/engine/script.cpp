@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/linearizability/history_property.h"
@@ -77,7 +78,7 @@ PackedTree* disk_in(PackedTree& state) {
 // The counters of ctx.call() and ctx.uniqueId() (see prelude.js) must survive every kind of crash.
 // Otherwise an id would repeat, and a later call could accept the response to an earlier call.
 void keep_counters(const PackedTree& before, Node& node) {
-  for (const std::string_view counter : {"_#ids", "_#numbers"}) {
+  for (const std::string_view counter : {call_fields::ids, call_fields::numbers}) {
     const auto name = std::find(before.names.begin(), before.names.end(), counter);
     if (name == before.names.end()) continue;
     auto after = packed_tree(node.content.bytes);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/script/engine/script_verdicts.h"
 #include "core/script/engine/script_views.h"
@@ -103,15 +104,15 @@ std::string ScriptSession::caption(NodeId id) const {
 
 Session::Suspended ScriptSession::suspended(NodeId id) const {
   const std::string& bytes = world_.node(id).state.content.bytes;
-  if (bytes.find(suspended_field) == std::string::npos) return {};
+  if (bytes.find(call_fields::suspended) == std::string::npos) return {};
   const PackedTree state = packed_tree(bytes).value_or(PackedTree());
   Suspended found;
   for (std::size_t i = 0; i < state.names.size(); ++i) {
-    if (state.names[i] == suspended_field) {
+    if (state.names[i] == call_fields::suspended) {
       Hasher hasher;
       hasher.text(packed_of(state.parts[i]).bytes);
       found.hash = hasher.digest();
-    } else if (state.names[i] == awaited_lines_field) {
+    } else if (state.names[i] == call_fields::lines) {
       for (const PackedTree& line : state.parts[i].parts) found.lines.push_back(line.number);
     }
   }

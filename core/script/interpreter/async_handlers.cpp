@@ -77,16 +77,10 @@ Owned run_runtime_file(Machine& machine, std::string_view source, const char* na
 }
 
 // Removes a hidden field, which the script must not be able to replace.
-Owned take_field(Machine& machine, JSValueConst object, std::string_view name) {
-  const JSAtom atom = machine.names().atom(name);
+Owned take_field(Machine& machine, JSValueConst object, JSAtom atom) {
   Owned value = machine.own(JS_DupValue(machine.context(), quickjs_own(object, atom)));
   if (value.exists()) JS_DeleteProperty(machine.context(), object, atom, 0);
   return value;
-}
-
-bool put_field(Machine& machine, JSValueConst object, std::string_view name, Owned value) {
-  return JS_DefinePropertyValue(machine.context(), object, machine.names().atom(name),
-                                value.release(), JS_PROP_C_W_E | JS_PROP_THROW) >= 0;
 }
 
 }  // namespace
@@ -138,7 +132,7 @@ bool AsyncHandlers::number_heap() {
 
 bool AsyncHandlers::may_end_wait(const Happening& happening) {
   const auto* event = static_cast<const Event*>(happening.content);
-  return event != nullptr && event->content.bytes.find("_#wait") != std::string::npos;
+  return event != nullptr && event->content.bytes.find(call_fields::wait) != std::string::npos;
 }
 
 void AsyncHandlers::blame_first_of(JSValueConst lines) {
@@ -151,13 +145,11 @@ bool AsyncHandlers::resume(JSValueConst self, HandlerCalls& calls) {
   quickjs_discard_jobs(context);  // those of properties and views
   JS_SetHostPromiseRejectionTracker(JS_GetRuntime(context), track_rejection, this);
   blamed_line_ = 0;
-  blame_first_of(take_field(machine_, self, awaited_lines_field).get());
-  const Owned snapshot = take_field(machine_, self, suspended_field);
+  blame_first_of(take_field(machine_, self, lines_field_).get());
+  const Owned snapshot = take_field(machine_, self, snapshot_field_);
   waits_ = machine_.own(snapshot.exists() ? quickjs_restore(context, heap_, snapshot.get(), self)
                                           : JS_NewArray(context));
-  if (waits_.failed() || JS_IsException(calls.frame()) != 0) return false;
-  return JS_SetPropertyStr(context, calls.frame(), "waits", JS_DupValue(context, waits_.get())) >=
-         0;
+  return !waits_.failed() && JS_IsException(calls.frame(waits_.get())) == 0;
 }
 
 void AsyncHandlers::track_rejection(JSContext* context, JSValueConst promise, JSValueConst reason,
@@ -215,15 +207,16 @@ bool AsyncHandlers::run(JSValueConst handler, std::span<const JSValueConst> give
   return true;
 }
 
-bool AsyncHandlers::suspend(JSValueConst self, JSValueConst state) {
+bool AsyncHandlers::suspend(JSValueConst self, PackedValues::HiddenFields& fields) {
   if (quickjs_length(waits_.get()) == 0) return true;
   JSContext* context = machine_.context();
-  Owned lines = machine_.own(JS_NewArray(context));
-  if (lines.failed()) return false;
-  Owned snapshot = machine_.own(quickjs_save(context, heap_, waits_.get(), self, lines.get()));
-  blame_first_of(lines.get());
-  return !snapshot.failed() && put_field(machine_, state, suspended_field, std::move(snapshot)) &&
-         put_field(machine_, state, awaited_lines_field, std::move(lines));
+  lines_ = machine_.own(JS_NewArray(context));
+  if (lines_.failed()) return false;
+  snapshot_ = machine_.own(quickjs_save(context, heap_, waits_.get(), self, lines_.get()));
+  blame_first_of(lines_.get());
+  fields.emplace_back(lines_field_, lines_.get());
+  fields.emplace_back(snapshot_field_, snapshot_.get());
+  return !snapshot_.failed();
 }
 
 void AsyncHandlers::finish() {
@@ -231,6 +224,8 @@ void AsyncHandlers::finish() {
   quickjs_discard_jobs(machine_.context());
   rejections_.clear();
   waits_ = Owned();
+  snapshot_ = Owned();
+  lines_ = Owned();
 }
 
 }  // namespace netsplit::script

@@ -10,6 +10,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/call_fields.h"
 #include "core/script/interpreter/interpreter_machine.h"
 #include "core/script/interpreter/quickjs_snapshot.h"
 
@@ -40,8 +41,8 @@ class AsyncHandlers {
   bool resume(JSValueConst self, HandlerCalls& calls);
   // Calls the handler, which may be undefined, and everything that then stops waiting.
   bool run(JSValueConst handler, std::span<const JSValueConst> given);
-  // Adds the suspended handlers to `state`, which has the fields of `self`.
-  bool suspend(JSValueConst self, JSValueConst state);
+  // Adds the suspended handlers to the hidden fields of `self`. They are valid until finish().
+  bool suspend(JSValueConst self, PackedValues::HiddenFields& fields);
   // Ends the step, whether or not it has failed.
   void finish();
 
@@ -59,6 +60,8 @@ class AsyncHandlers {
   void blame_first_of(JSValueConst lines);
 
   Machine& machine_;
+  JSAtom snapshot_field_ = machine_.names().atom(call_fields::suspended);
+  JSAtom lines_field_ = machine_.names().atom(call_fields::lines);
   Owned prelude_;
   Owned runtime_;
   Owned dispatch_;
@@ -71,6 +74,8 @@ class AsyncHandlers {
   QuickjsHeap* heap_ = nullptr;
 
   Owned waits_;
+  Owned snapshot_;
+  Owned lines_;
   std::vector<Rejection> rejections_;
   std::int32_t blamed_line_ = 0;
 };

@@ -20,7 +20,7 @@
   /** @type {Context} */ ctx) {
   "use strict";
 
-  const { Promise, say, guard, is_record, payload, call_tables, checked_options } = prelude;
+  const { Promise, say, guard, is_record, payload, checked_options } = prelude;
   const default_timeout = "3s";
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
@@ -65,14 +65,26 @@
   // As in JSON, an undefined field is omitted, and an undefined element becomes null.
   /** @type {typeof withoutUndefined} */
   const without_undefined = (value) => {
-    if (Array.isArray(value)) return Array.from(value, (part) => without_undefined(part) ?? null);
-    if (!is_record(value)) return value;
-    return Object.fromEntries(
-      defined_entries(value).map(([name, part]) => [name, without_undefined(part)]));
+    if (typeof value !== "object") return value;
+    if (Array.isArray(value)) return Array.from(value, defined_element);
+    return is_record(value) ? defined_fields(value, true) : value;
   };
-  /** @param {Fields} record */
-  const defined_entries = (record) =>
-    Object.entries(record).filter(([, value]) => value !== undefined);
+  /** @param {unknown} element */
+  const defined_element = (element) => without_undefined(element) ?? null;
+  /** @type {(record: Fields, is_deep: boolean) => Fields} */
+  const defined_fields = (record, is_deep) => {
+    /** @type {Fields} */
+    let copy = {};
+    const names = Object.keys(record);
+    for (let i = 0; i < names.length; ++i) {
+      const name = names[i];
+      const value = is_deep ? without_undefined(record[name]) : record[name];
+      if (value === undefined) continue;
+      if (name === "__proto__") copy = { ...copy, [name]: value };  // assigning would call a setter
+      else copy[name] = value;
+    }
+    return copy;
+  };
 
   Object.defineProperties(globalThis, {
     Promise: { value: Promise },
@@ -97,26 +109,37 @@
   const rank = ({ ticket }) => ticket ? ticket.to?.id ?? -1 : Infinity;
 
   // The list is ordered by receiver, so the order of calls to different nodes leaves no trace.
-  /** @type {(wait: Omit<Wait, "resolve">, can_fail?: boolean) => Promise<any>} */
-  const wait_for = (wait, can_fail = false) => new Promise((resolve, reject) => {
-    const added = can_fail ? { ...wait, resolve, reject } : { ...wait, resolve };
+  // This function and the next ones run in every step, so they avoid closures and iterators.
+  /** @type {(wait: any, can_fail?: boolean) => Promise<any>} */
+  const wait_for = (wait, can_fail = false) => {
+    const { promise, resolve, reject } = Promise.withResolvers();
+    wait.resolve = resolve;
+    if (can_fail) wait.reject = reject;
     const list = waits();
-    const later = list.findIndex((other) => rank(other) > rank(added));
-    list.splice(later < 0 ? list.length : later, 0, added);
-  });
+    let index = 0;
+    while (index < list.length && !(rank(list[index]) > rank(wait))) ++index;
+    if (index === list.length) list.push(wait);
+    else list.splice(index, 0, wait);
+    return promise;
+  };
 
-  // A timer takes the lowest free slot, as in prelude.js, so that a loop sets the same timer again.
   /** @param {NetworkNode | null | undefined} to  undefined for a sleep */
   const free_slot = (to) => {
-    const taken = waits().filter(({ ticket }) => ticket && ticket.to === to);
-    let slot = 0;
-    while (taken.some(({ ticket }) => ticket?.["_#slot"] === slot)) ++slot;
-    return slot;
+    const taken = [];
+    for (let list = waits(), i = 0; i < list.length; ++i) {
+      const { ticket } = list[i];
+      if (ticket && ticket.to === to) taken.push(ticket["_#slot"]);
+    }
+    return prelude.free_slot(taken);
   };
 
   /** @param {Fields} ticket */
-  const timeout_fields = ({ request, to, "_#slot": slot }) =>
-    ({ request, to, "_#slot": slot, "_#wait": ending.timer });
+  const timeout_fields = (ticket) => {
+    /** @type {Fields} */
+    const fields = prelude.timeout_fields(ticket.request, ticket.to, ticket["_#slot"]);
+    fields["_#wait"] = ending.timer;
+    return fields;
+  };
 
   // The scenario's shortest latency, which named_nodes.js sets. It is used only for warnings.
   const network = { latency_us: 0 };
@@ -145,16 +168,14 @@
     const { timeout = default_timeout } = checked_options("an awaited call", options, ["timeout"]);
     if (Array.isArray(to))
       say("an awaited call has one receiver: use Promise.all(nodes.map(…)) to call several");
-    const request = payload(message,
-      is_record(fields) ? Object.fromEntries(defined_entries(fields)) : fields,
-      'await ctx.call(to, "Get", { key })');
+    // The request is not kept, so a shallow copy is enough.
+    const request = typeof message === "string" && is_record(fields)
+      ? prelude.without_route(message, defined_fields(fields, false))
+      : payload(message, fields, 'await ctx.call(to, "Get", { key })');
     check_timeout(to, timeout);
-    const numbers = call_tables()["_#numbers"];
-    const number = (numbers.get(to) ?? 0) + 1;
+    const number = prelude.send_request(ctx, to, message, request, "_#call");
     const slot = free_slot(to);
     const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
-    ctx.send(to, message, { ...request, "_#call": number, "_#route": [ctx.self, to] });
-    numbers.set(to, number);
     native.observeCall(observed.sent, to, number, message);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
     return wait_for({ ticket }, true);
@@ -174,9 +195,12 @@
     return wait_for({ condition });
   };
 
+  /** @param {Wait} wait */
+  const is_met = ({ condition }) => condition?.();
+
   // Ends one wait, so that the next condition sees what the resumed function has done.
   const wake = () => {
-    const index = waits().findIndex(({ condition }) => condition?.());
+    const index = waits().findIndex(is_met);
     if (index < 0) return false;
     native.observeCall(observed.met, ctx.self, index - waits().findIndex((wait) => !wait.ticket));
     waits().splice(index, 1)[0].resolve();
@@ -192,7 +216,7 @@
       ? ticket["_#slot"] === slot && ticket.to === fields.to
       : ticket["_#call"] === number && ticket.to === callee));
     if (index < 0) return native.observeCall(observed.late, callee, number);
-    const [{ ticket = {}, resolve, reject }] = waits().splice(index, 1);
+    const { ticket = {}, resolve, reject } = waits().splice(index, 1)[0];
     if (!reject) return resolve();
     if (kind === ending.timer || kind === ending.failure)
       native.frame().failed_call = ticket.request;
@@ -293,12 +317,14 @@
   };
 
   // --- Running a handler ------------------------------------------------------------------------
-  /** @type {(ticket: Fields, message: string, fields: object, kind: number) => void} */
-  const respond = ({ "_#route": [caller, callee], "_#call": number, awaited }, message, fields,
-    kind) => {
-    const own = awaited ? { "_#call": number, "_#wait": kind } : { call: number };
-    ctx.send(caller, message, { ...fields, ...own, "_#callee": callee });
-    native.observeCall(observed.responded, caller, number);
+  // Adds the hidden fields to `fields`.
+  /** @type {(ticket: Fields, message: string, fields: Fields, kind: number) => void} */
+  const respond = ({ "_#route": route, "_#call": number, awaited }, message, fields, kind) => {
+    fields[awaited ? "_#call" : "call"] = number;
+    fields["_#callee"] = route[1];
+    if (awaited) fields["_#wait"] = kind;
+    ctx.send(route[0], message, fields);
+    native.observeCall(observed.responded, route[0], number);
   };
 
   /** @type {(ticket: Fields, value: unknown) => void} */

@@ -1,6 +1,9 @@
 #include "core/script/interpreter/calls.h"
 
+#include <array>
 #include <string>
+
+#include "core/base/call_fields.h"
 
 namespace netsplit::script {
 namespace {
@@ -24,11 +27,12 @@ HandlerCalls::HandlerCalls(Machine& machine, JSValueConst self, JSValueConst con
 HandlerCalls::~HandlerCalls() { machine_.calls = nullptr; }
 
 void HandlerCalls::add_natives(Machine& machine, JSValueConst native) {
-  machine.response_marker = machine.names().atom("_#callee");
-  machine.timeout_marker = machine.names().atom("_#slot");
-  machine.wait_marker = machine.names().atom("_#wait");
-  machine.call_numbers_field = machine.names().atom("_#numbers");
-  machine.id_count_field = machine.names().atom("_#ids");
+  machine.response_marker = machine.names().atom(call_fields::callee);
+  machine.timeout_marker = machine.names().atom(call_fields::slot);
+  machine.wait_marker = machine.names().atom(call_fields::wait);
+  FieldNames& names = machine.names();
+  machine.table_fields = {names.atom(call_fields::ids), names.atom(call_fields::memories),
+                          names.atom(call_fields::numbers), names.atom(call_fields::pending)};
   machine.add_function(native, "frame", 0,
                        [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
                          HandlerCalls* calls = Machine::of(context).calls;
@@ -39,14 +43,22 @@ void HandlerCalls::add_natives(Machine& machine, JSValueConst native) {
   machine.add_function(native, "copy", 2, deep_copy);
 }
 
-JSValueConst HandlerCalls::frame() {
-  if (!frame_.exists()) {
-    JSContext* context = machine_.context();
-    frame_ = machine_.own(JS_NewObject(context));
-    if (frame_.failed()) return frame_.get();
-    JS_SetPropertyStr(context, frame_.get(), "self", JS_DupValue(context, self_));
-    JS_SetPropertyStr(context, frame_.get(), "content", JS_DupValue(context, content_));
-  }
+// The model is created after the heap is frozen, or the fields of its copies would be read-only.
+void HandlerCalls::add_frame_model(Machine& machine) {
+  machine.frame_model = machine.own(JS_NewObject(machine.context()));
+  for (const char* name : {"self", "content", "waits"})
+    JS_SetPropertyStr(machine.context(), machine.frame_model.get(), name, JS_UNDEFINED);
+  for (const JSAtom name : machine.table_fields)
+    JS_SetProperty(machine.context(), machine.frame_model.get(), name, JS_UNDEFINED);
+}
+
+JSValueConst HandlerCalls::frame(JSValueConst waits) {
+  if (frame_.exists()) return frame_.get();
+  const auto table = [&](std::size_t i) { return quickjs_own(self_, machine_.table_fields[i]); };
+  const std::array values{self_, content_, waits, table(0), table(1), table(2), table(3)};
+  for (const JSValueConst value : values) JS_DupValue(machine_.context(), value);
+  frame_ =
+      machine_.own(quickjs_new_like(machine_.context(), machine_.frame_model.get(), values.data()));
   return frame_.get();
 }
 
@@ -61,11 +73,12 @@ Owned HandlerCalls::end_call() {
   return machine_.call(machine_.end_pending_call.get(), JS_UNDEFINED, 1, &ctx);
 }
 
-Owned HandlerCalls::state() {
-  const auto has = [&](JSAtom name) { return !JS_IsUndefined(quickjs_own(self_, name)); };
-  if (!frame_.exists() && !has(machine_.call_numbers_field) && !has(machine_.id_count_field))
-    return machine_.own(JS_DupValue(machine_.context(), self_));
-  return machine_.call(machine_.state_with_calls.get(), JS_UNDEFINED, 0, nullptr);
+void HandlerCalls::add_tables_to(PackedValues::HiddenFields& fields) const {
+  const JSValueConst holder = JS_IsObject(frame_.get()) ? frame_.get() : self_;
+  for (const JSAtom name : machine_.table_fields) {
+    const JSValueConst table = quickjs_own(holder, name);
+    if (!JS_IsUndefined(table)) fields.emplace_back(name, table);
+  }
 }
 
 }  // namespace netsplit::script

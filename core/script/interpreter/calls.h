@@ -17,15 +17,16 @@ class HandlerCalls {
 
   // Gives the prelude the functions that it needs. Call this once for each machine.
   static void add_natives(Machine& machine, JSValueConst native);
+  static void add_frame_model(Machine& machine);
 
   // Whether the content is the response to a call, or the timeout of a call.
   bool ends_a_call() const;
   // Removes that call from the pending calls and returns it; undefined if it has already ended.
   Owned end_call();
-  // The object to save as the node's state: `self`, with the call tables if they were needed.
-  Owned state();
+  // Adds the hidden fields that the node's state has beside the fields of `self`.
+  void add_tables_to(PackedValues::HiddenFields& fields) const;
   // The prelude's `Frame`; an exception if it cannot be created.
-  JSValueConst frame();
+  JSValueConst frame(JSValueConst waits = JS_UNDEFINED);
 
  private:
   Machine& machine_;

@@ -69,7 +69,8 @@ std::optional<JSValue> CachedCollection::read(ByteReader& from, std::uint64_t co
       if (!reader.ok()) return std::nullopt;
       Entry& entry = entries.emplace_back();
       entry.size = static_cast<std::uint32_t>(rest.size() - reader.remaining());
-      if (!values_.fixed) entry.imprint.reset(quickjs_new_imprint(context_, key.get(), value.get()));
+      if (!values_.fixed)
+        entry.imprint.reset(quickjs_new_imprint(context_, key.get(), value.get()));
       added.push_back(i);
       added_values.emplace_back(std::move(key), std::move(value));
     }
@@ -156,9 +157,9 @@ struct CachedCollection::Writer {
     if (has_moved) std::sort(changed.begin(), changed.end(), before);
     const std::vector<Entry>& others = cached.entries_;
     for (Changed& entry : changed) {
-      const auto successor = std::partition_point(others.begin(), others.end(), [&](const Entry& other) {
-        return key_before(cached.bytes_of(other), bytes_of(entry));
-      });
+      const auto successor = std::partition_point(
+          others.begin(), others.end(),
+          [&](const Entry& other) { return key_before(cached.bytes_of(other), bytes_of(entry)); });
       const auto position = static_cast<std::size_t>(successor - others.begin());
       if (std::exchange(entry.position, position) != position) has_moved = true;
     }

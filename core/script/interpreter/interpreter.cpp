@@ -132,6 +132,7 @@ class QuickjsInterpreter final : public Interpreter {
 
  private:
   std::unique_ptr<Machine> machine_;
+  PackedValues::HiddenFields hidden_;  // a member only to reuse its memory
 };
 
 std::string with_line(const Fault& fault) {
@@ -246,9 +247,9 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     if (async != nullptr ? !async->run(function, {given, static_cast<std::size_t>(count)})
                          : machine.call(function, self.get(), count, given).failed())
       return false;
-    const Owned saved = calls.state();
-    if (saved.failed()) return false;
-    if (async != nullptr && !async->suspend(self.get(), saved.get())) {
+    hidden_.clear();
+    calls.add_tables_to(hidden_);
+    if (async != nullptr && !async->suspend(self.get(), hidden_)) {
       function = JS_UNDEFINED;  // the await is to blame
       return false;
     }
@@ -256,8 +257,9 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     PackedValues::StateNotes notes;
     {
       const CollectionCache::Use use(machine.values(), cache);
-      if (!role.is_own) return machine.values().write_group(saved.get(), place, state);
-      if (!machine.values().write_state(saved.get(), true, place, state, notes)) return false;
+      if (!role.is_own) return machine.values().write_group(self.get(), place, state, hidden_);
+      if (!machine.values().write_state(self.get(), true, place, state, notes, hidden_))
+        return false;
     }
     machine.mistakes.note_saved_state(role, function, notes);
     machine.mistakes.note_deleted_fields(role, self.get());

@@ -112,6 +112,10 @@ std::optional<Fault> Machine::run_prelude_text() {
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                  return JS_NewBool(context, PackedValues::number_of(given[0]) != nullptr);
                });
+  add_function(native.get(), "isRecord", 1,
+               [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                 return JS_NewBool(context, Machine::of(context).values().is_record(given[0]));
+               });
   add_function(native.get(), "condition", 1, condition_of);
   add_function(native.get(), "print", 2,
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
@@ -135,7 +139,6 @@ std::optional<Fault> Machine::run_prelude_text() {
   view_of = field(made.get(), "view_of");
   scenario = field(made.get(), "scenario");
   end_pending_call = field(made.get(), "end_call");
-  state_with_calls = field(made.get(), "state_with_calls");
   values_.set_prototype(PackedValues::lock, field(made.get(), "lock").release());
   values_.set_prototype(PackedValues::log, field(made.get(), "log").release());
   values_.set_prototype(PackedValues::row, field(made.get(), "row").release());
@@ -196,6 +199,8 @@ std::optional<Fault> Machine::run_script() {
   if (quickjs_fix_heap(context_) < 0) return fault();
   variables_ = quickjs_remember_variables(context_);
   if (async_handlers && !async_handlers->number_heap()) return fault();
+  HandlerCalls::add_frame_model(*this);
+  if (frame_model.failed()) return fault();
   names_.keep();
   return std::nullopt;
 }
@@ -333,7 +338,8 @@ CollectionCache& Machine::collections_of(NodeId id, bool is_for_properties) {
   return collections_[{id, is_for_properties}];
 }
 
-Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype, CollectionCache* cache) {
+Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype,
+                         CollectionCache* cache) {
   const CollectionCache::Use use(values_, cache);
   Owned object = own(values_.read_group(state, prototype));
   if (object.failed()) return object;

@@ -127,7 +127,8 @@ class Machine {
   Fault located(std::string_view stack, std::string_view word, std::string text) const;
 
   // An object of the role with this state.
-  Owned object_of(const Role& role, std::string_view state, JSValueConst prototype, CollectionCache* cache = nullptr);
+  Owned object_of(const Role& role, std::string_view state, JSValueConst prototype,
+                  CollectionCache* cache = nullptr);
   // Handlers and properties have separate caches. The result is valid until the next call.
   CollectionCache& collections_of(NodeId id, bool is_for_properties);
 
@@ -163,12 +164,11 @@ class Machine {
   Owned view_of;
   Owned scenario;
   Owned end_pending_call;
-  Owned state_with_calls;
+  Owned frame_model;                      // has the fields of a `Frame`
   JSAtom response_marker = JS_ATOM_NULL;  // the hidden fields of the events that end a call
   JSAtom timeout_marker = JS_ATOM_NULL;
-  JSAtom wait_marker = JS_ATOM_NULL;         // of the events that end an await instead
-  JSAtom call_numbers_field = JS_ATOM_NULL;  // hidden fields of a node
-  JSAtom id_count_field = JS_ATOM_NULL;
+  JSAtom wait_marker = JS_ATOM_NULL;     // of the events that end an await instead
+  std::array<JSAtom, 4> table_fields{};  // the hidden fields that a `Frame` takes from its node
 
   Owned context_object;  // `ctx`
   Owned world_object;    // `world`

@@ -70,7 +70,7 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
           machine, role, name.text,
           "properties use this name for the node's own " + name.text + ": rename the field");
     }
-    if (name.text.starts_with("_#"))
+    if (name.text.starts_with(call_fields::prefix))
       return at_member(machine, role, name.text, "names that begin with _# are reserved");
     field.name = name.atom;
     field.is_disk = name.text == "disk";

@@ -312,7 +312,8 @@ JSValue seen_node(Machine& machine, Surroundings& view, NodeId id) {
     seen->object = Owned();  // its collections are about to change
     cache = &machine.collections_of(id, true);
   }
-  Owned object = id.value < few_nodes && cache == nullptr ? seen_again(machine, node, id) : seen_anew(machine, node, id, cache);
+  Owned object = id.value < few_nodes && cache == nullptr ? seen_again(machine, node, id)
+                                                          : seen_anew(machine, node, id, cache);
   if (seen == nullptr || object.failed()) return object.release();
   seen->state = node.content.bytes;
   seen->kind = node.kind;

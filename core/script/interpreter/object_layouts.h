@@ -4,21 +4,21 @@
 
 #include <quickjs.h>
 
+#include <algorithm>
 #include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/call_fields.h"
 #include "core/script/interpreter/interpreter_names.h"
-#include "core/script/script_types.h"
 
 namespace netsplit::script {
 
 // The fields that the runtime adds to a node's state are not enumerable.
 inline int flags_of_field(std::string_view name, int flags) {
-  const bool is_hidden = name == "_#numbers" || name == "_#pending" || name == "_#ids" ||
-                         name == "_#memories" || name == suspended_field ||
-                         name == awaited_lines_field;
+  const bool is_hidden =
+      std::count(call_fields::of_node.begin(), call_fields::of_node.end(), name) != 0;
   return is_hidden ? flags & ~JS_PROP_ENUMERABLE : flags;
 }
 

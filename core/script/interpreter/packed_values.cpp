@@ -86,6 +86,13 @@ void PackedValues::set_number_prototype(PackedKind kind, JSValue object) {
   number_prototypes_[static_cast<std::size_t>(kind)] = object;
 }
 
+bool PackedValues::is_record(JSValueConst value) const {
+  if (!JS_IsObject(value) || quickjs_kind(value) == QUICKJS_FUNCTION) return false;
+  const void* own = quickjs_prototype(value);
+  return own == prototype(plain) || own == prototype(message) || own == prototype(row) ||
+         own == prototype(declared_row) || own == nullptr;
+}
+
 // --- Tokens, epochs, log indexes, nodes --------------------------------------------------------
 
 void PackedValues::add_class(JSRuntime* runtime) {
@@ -327,15 +334,18 @@ bool PackedValues::write(JSValueConst value, const Place& place, std::string& by
   return write_value(value, place, bytes, 0);
 }
 
-bool PackedValues::write_group(JSValueConst object, const Place& place, std::string& bytes) {
+bool PackedValues::write_group(JSValueConst object, const Place& place, std::string& bytes,
+                               const HiddenFields& hidden) {
   fields_.clear();
+  for (const auto& [name, value] : hidden) fields_.push_back({&names_.of(name), value});
   return write_fields(object, place, bytes, 0);
 }
 
 bool PackedValues::write_state(JSValueConst value, bool is_whole, const Place& place,
-                               std::string& bytes, StateNotes& notes) {
+                               std::string& bytes, StateNotes& notes, const HiddenFields& hidden) {
   notes_ = &notes;
-  const bool written = is_whole ? write_group(value, place, bytes) : write(value, place, bytes);
+  const bool written =
+      is_whole ? write_group(value, place, bytes, hidden) : write(value, place, bytes);
   notes_ = nullptr;
   if (!shared_.empty()) shared_.clear();
   return written;
@@ -476,8 +486,7 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
   const auto is_made_by = [&](Prototype which) {
     return JS_IsObject(made_by_[which]) && prototype == JS_VALUE_GET_PTR(made_by_[which]);
   };
-  if (is_made_by(plain) || is_made_by(disk) || is_made_by(message) || is_made_by(row) ||
-      is_made_by(declared_row) || prototype == nullptr) {
+  if (is_record(value) || is_made_by(disk)) {
     if (constant) return write_constant(value, *constant, place, bytes, depth);
     return write_fields(value, place, bytes, depth);
   }
@@ -501,7 +510,7 @@ bool PackedValues::write_constant(JSValueConst value, std::uint32_t number, cons
 
 bool PackedValues::write_fields(JSValueConst value, const Place& place, std::string& bytes,
                                 int depth, std::optional<std::uint32_t> constant) {
-  const std::size_t begin = fields_.size();
+  const std::size_t begin = depth == 0 ? 0 : fields_.size();  // with the hidden fields
   const auto visit = [](void* to, JSAtom name, JSValueConst field) {
     auto& self = *static_cast<PackedValues*>(to);
     if (name == JS_ATOM_NULL) return 1;

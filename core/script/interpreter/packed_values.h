@@ -49,6 +49,8 @@ class PackedValues {
   // Takes the object.
   void set_prototype(Prototype which, JSValue object);
   const void* prototype(Prototype which) const { return JS_VALUE_GET_PTR(made_by_[which]); }
+  // Whether the value is a plain object, a message or a row.
+  bool is_record(JSValueConst value) const;
   // Once for a runtime: the class of tokens, epochs, log indexes and nodes.
   static void add_class(JSRuntime* runtime);
   // Takes the object.
@@ -80,7 +82,10 @@ class PackedValues {
 
   // False with an exception when the value cannot be packed.
   bool write(JSValueConst value, const Place& place, std::string& bytes);
-  bool write_group(JSValueConst object, const Place& place, std::string& bytes);
+  // The hidden fields are written as if the object had them. Their values are borrowed.
+  using HiddenFields = std::vector<std::pair<JSAtom, JSValueConst>>;
+  bool write_group(JSValueConst object, const Place& place, std::string& bytes,
+                   const HiddenFields& hidden = {});
 
   // An object that stands in two places of a state.
   struct Alias {
@@ -104,7 +109,7 @@ class PackedValues {
   // Writes the state of one of the script's own roles, or one of its fields. Unlike a message, a
   // state keeps the identity of constants.
   bool write_state(JSValueConst value, bool is_whole, const Place& place, std::string& bytes,
-                   StateNotes& notes);
+                   StateNotes& notes, const HiddenFields& hidden = {});
 
   Constants& constants() { return constants_; }
 

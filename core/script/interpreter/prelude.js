@@ -8,6 +8,7 @@
  * @property {(name: string) => string} snake
  * @property {(object: object) => boolean} isProxy
  * @property {(object: object) => boolean} isCounted  true for a node too
+ * @property {Prelude["is_record"]} isRecord
  * @property {(node: NetworkNode) => string} condition
  * @property {(object: object, name: string) => string} missingField  the warning, or ""
  * @property {(kind: string, name: string, exists: boolean) => string} schemaWarning  or ""
@@ -15,7 +16,7 @@
  * @property {(text: string) => void} note  warns at the script's line that is running
  * @property {(name: string) => void} simplification
  * @property {(line: string, stack: string | undefined) => void} print
- * @property {() => Frame} frame  throws if no handler is running
+ * @property {() => Frame & CallTables} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
  * @property {(time: Duration) => number} microseconds  these five only in a script with async
  * @property {(value: unknown) => boolean} isAsync
@@ -31,7 +32,12 @@
  * @property {(value: unknown) => value is Record<string, any>} is_record
  * @property {(what: string, options: unknown, names: string[]) => any} checked_options
  * @property {(message: unknown, fields: unknown, usage: string) => object} payload
+ * @property {(message: string, copy: Record<string, any>) => object} without_route
  * @property {() => CallTables} call_tables
+ * @property {(ctx: Context, to: any, message: string, request: object, field: string) => number}
+ *   send_request
+ * @property {(taken: number[]) => number} free_slot
+ * @property {(request: string, to: any, slot: number) => PendingCall["fields"]} timeout_fields
  * @property {(from: NetworkNode, request: object) => boolean} receive  set by named_nodes.js
  * @property {typeof noteSchema} note_schema
  * @property {typeof watchedRow} watched_row
@@ -41,8 +47,6 @@
  * @typedef {object} Frame  the handler that is running
  * @property {Record<string, any>} self
  * @property {Record<string, any> | undefined} content  its message, timer or request
- * @property {CallTables} [tables]
- * @property {number} [id_count]  after this handler has called ctx.uniqueId()
  * @property {string} [failed_call]  the request whose failure this handler delivers
  * @property {Wait[]} waits  only in a script with async
  */
@@ -58,8 +62,9 @@
  * @typedef {{
  *   "_#numbers": Map<NetworkNode | null, number>,
  *   "_#pending": Map<NetworkNode | null, PendingCall[]>,
+ *   "_#ids"?: number,
  *   "_#memories"?: Map<NetworkNode, Map<any, any>>,
- * }} CallTables
+ * }} CallTables  calls.cpp copies these fields from the node to the frame, and saves them
  */
 (function (/** @type {Native} */ native) {
   "use strict";
@@ -303,47 +308,59 @@
   // receiver, which survives a crash (core/script/engine/script.cpp), and its pending calls. Both
   // are kept per receiver, so that calling several nodes in a loop preserves symmetry.
   //
-  // A request has the hidden field "_#route", a response "_#callee", and a timeout "_#slot". No
-  // identifier contains a #, so these names cannot collide with a script's fields.
+  // core/base/call_fields.h describes every hidden field.
   /** @type {() => CallTables} */
   const call_tables = () => {
     const frame = native.frame();
-    frame.tables ??=
-      { "_#numbers": new Map(), "_#pending": new Map(), ...hidden_fields(frame.self) };
-    return frame.tables;
+    frame["_#numbers"] ??= new Map();
+    frame["_#pending"] ??= new Map();
+    return frame;
   };
-  // These are not enumerable (object_layouts.h), so spreading `self` omits them.
-  /** @param {Record<string, any>} self */
-  const hidden_fields = (self) => {
-    /** @type {Record<string, any>} */
-    const fields = {};
-    for (const name of Object.getOwnPropertyNames(self)) {
-      if (name.startsWith("_#")) fields[name] = self[name];
-    }
-    return fields;
+
+  // Calls with callbacks and awaited calls share the next three functions. This one returns the
+  // call's number, which the request carries in `field`.
+  /** @type {Prelude["send_request"]} */
+  const send_request = (ctx, to, message, request, field) => {
+    const numbers = call_tables()["_#numbers"];
+    const number = (numbers.get(to) ?? 0) + 1;
+    ctx.send(to, message, { ...request, [field]: number, "_#route": [ctx.self, to] });
+    numbers.set(to, number);
+    return number;
   };
-  const state_with_calls = () => {
-    const { self, tables = hidden_fields(self), id_count } = native.frame();
-    return id_count ? { ...self, ...tables, "_#ids": id_count } : { ...self, ...tables };
+
+  // A timer has the lowest free slot instead of the call's number. A retry therefore sets the same
+  // timer again, and the model checker's bound on repeats applies to it.
+  /** @type {Prelude["free_slot"]} */
+  const free_slot = (taken) => {
+    if (taken.length === 0) return 0;
+    const slots = new Set(taken);
+    let slot = 0;
+    while (slots.has(slot)) ++slot;
+    return slot;
   };
+
+  /** @type {Prelude["timeout_fields"]} */
+  const timeout_fields = (request, to, slot) => ({ request, to, "_#slot": slot });
 
   // The count survives a crash like the numbers of calls.
   /** @param {Context} ctx */
   const unique_id = (ctx) => {
     const frame = native.frame();
-    frame.id_count = (frame.id_count ?? hidden_fields(frame.self)["_#ids"] ?? 0) + 1;
-    return `${ctx.self.name}-${frame.id_count}`;
+    frame["_#ids"] = (frame["_#ids"] ?? 0) + 1;
+    return `${ctx.self.name}-${frame["_#ids"]}`;
   };
 
-  /** @type {(value: unknown) => value is Record<string, any>} */
-  const is_record = (value) => typeof value === "object" && value !== null &&
-    [Object.prototype, watcher, row, declared_row, null].includes(Object.getPrototypeOf(value));
+  const is_record = native.isRecord;
 
   /** @type {Prelude["checked_options"]} */
-  const checked_options = (what, options = {}, names) => {
+  const checked_options = (what, options, names) => {
+    if (options === undefined) return {};
     if (!is_record(options))
       say(`the options of ${what} are ${shown(options)}: expected { ${names.join(", ")} }`);
-    for (const name of Object.keys(options).filter((one) => !names.includes(one))) {
+    const given = Object.keys(options);
+    for (let i = 0; i < given.length; ++i) {
+      const name = given[i];
+      if (names.includes(name)) continue;
       const meant = native.nearest(name, names);
       say(`${what} has no option ${name}: ` +
         (meant ? `did you mean ${meant}?` : `expected ${names.join(", ")}`), name);
@@ -351,13 +368,19 @@
     return { ...options };
   };
 
-  // Returns a copy of a message's fields. A request that is passed on loses its number and route.
+  // Returns a copy of a message's fields.
   /** @type {(message: unknown, fields: unknown, usage: string) => object} */
   const payload = (message, fields, usage) => {
     if (typeof message !== "string") say(`name the method that handles the message: ${usage}`);
     const copy = native.copy(fields === undefined ? {} : fields, message);
     if (!is_record(copy))
       say(`${message} is given ${shown(fields)}: name its fields, as in {value: 1}`);
+    return without_route(message, copy);
+  };
+
+  // A request that is passed on loses its number and route.
+  /** @type {Prelude["without_route"]} */
+  const without_route = (message, copy) => {
     if ("call" in copy && !("_#route" in copy))
       say(`${message} has a field named call, which is reserved for the call's number: rename it`);
     delete copy.call;
@@ -384,21 +407,15 @@
 
   /** @type {(ctx: Context, ...given: Parameters<Context["call"]>) => void} */
   const start_call = (ctx, receivers, message, fields, options) => {
-    const { "_#numbers": numbers, "_#pending": pending } = call_tables();
+    const pending = call_tables()["_#pending"];
     const usage = 'ctx.call(to, "Get", { key }, { timeout: "1s", onTimeout: "gaveUp" })';
     const { timeout, onTimeout, context } = call_options(options, usage);
     for (const to of Array.isArray(receivers) ? receivers : [receivers]) {
       const request = payload(message, fields, usage);
-      const call = (numbers.get(to) ?? 0) + 1;
-      ctx.send(to, message, { ...request, call, "_#route": [ctx.self, to] });
-      numbers.set(to, call);
-      // A timer has the lowest free slot instead of the call's number. A retry therefore sets the
-      // same timer again, and the model checker's bound on repeats applies to it.
+      const call = send_request(ctx, to, message, request, "call");
       const calls = pending.get(to) ?? [];
-      const taken = new Set(calls.map((other) => other.fields["_#slot"]));
-      let slot = 0;
-      while (taken.has(slot)) ++slot;
-      const timer = { request: message, to, "_#slot": slot };
+      const slot = free_slot(calls.map((other) => other.fields["_#slot"]));
+      const timer = timeout_fields(message, to, slot);
       ctx.after(timeout, onTimeout, timer);
       calls.push({
         call, timer: onTimeout, fields: timer, request, context: native.copy(context, "context"),
@@ -502,8 +519,8 @@
 
   return {
     lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario,
-    add_calls, end_call, state_with_calls, row, declared_row, note_schema, watched_row,
+    add_calls, end_call, row, declared_row, note_schema, watched_row,
     Promise: PromiseOfOurs, say, is_record, checked_options, payload, call_tables, node_entry,
-    receive: () => true,
+    without_route, send_request, free_slot, timeout_fields, receive: () => true,
   };
 })
