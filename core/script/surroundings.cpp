@@ -2,6 +2,7 @@
 
 #include <mutex>
 #include <set>
+#include <type_traits>
 #include <utility>
 
 #include "core/script/warnings.h"
@@ -17,7 +18,30 @@ std::vector<T> kept_of(const AppendLog<T, 64>& log) {
   return all;
 }
 
+template <auto method, class... Arguments>
+std::uint32_t result_of(ScriptContext& context, Arguments... arguments) {
+  if constexpr (std::is_void_v<decltype((context.*method)(arguments...))>) {
+    (context.*method)(std::move(arguments)...);
+    return 0;
+  } else {
+    return (context.*method)(std::move(arguments)...);
+  }
+}
+
 }  // namespace
+
+template <auto method, class... Arguments>
+std::uint32_t EngineSurroundings::perform(Arguments... arguments) {
+  if (!in_routine()) return result_of<method>(*context_, std::move(arguments)...);
+  const std::size_t index = routine_->steps.size();
+  Routine::Step& step = routine_->steps.emplace_back();
+  step.perform = [... kept = std::move(arguments)](ScriptContext& context) {
+    return result_of<method>(context, kept...);
+  };
+  const std::vector<std::uint32_t>& performed = routine_->performed;
+  step.result = index < performed.size() ? performed[index] : step.perform(*context_);
+  return step.result;
+}
 
 std::string EngineSurroundings::name(NodeId id) {
   return topology_ != nullptr ? topology_->name(id) : name_of(id, names_);
@@ -56,30 +80,41 @@ void EngineSurroundings::print(const std::string& line) {
 }
 
 void EngineSurroundings::send(NodeId to, Event message) {
-  if (in_routine()) routine_->steps.push_back({Routine::Step::send, message, to});
-  context_->send(to, std::move(message));
+  if (in_routine()) routine_->event_bytes += message.content.bytes.capacity();
+  perform<&ScriptContext::send>(to, std::move(message));
 }
 
 void EngineSurroundings::set_timer(Event timer, Time low_us, Time high_us) {
-  if (in_routine())
-    routine_->steps.push_back({Routine::Step::set_timer, timer, nobody, low_us, high_us});
+  constexpr void (ScriptContext::*set_in_window)(Event, Time, Time) = &ScriptContext::set_timer;
+  if (in_routine()) routine_->event_bytes += timer.content.bytes.capacity();
   observe({Observation::Kind::timer_set, nobody, timer.kind, high_us});
-  context_->set_timer(std::move(timer), low_us, high_us);
+  perform<set_in_window>(std::move(timer), low_us, high_us);
 }
 
 void EngineSurroundings::cancel_timer(Event timer) {
-  if (in_routine()) routine_->steps.push_back({Routine::Step::cancel_timer, timer, nobody});
-  context_->cancel_timer(std::move(timer));
+  if (in_routine()) routine_->event_bytes += timer.content.bytes.capacity();
+  perform<&ScriptContext::cancel_timer>(std::move(timer));
 }
 
-void EngineSurroundings::work(Time duration_us) {
-  if (in_routine()) routine_->steps.push_back({Routine::Step::work, {}, nobody, duration_us});
-  context_->work(duration_us);
+std::uint32_t EngineSurroundings::choose(std::uint32_t n) {
+  return perform<&ScriptContext::choose>(n);
+}
+bool EngineSurroundings::chance(std::int64_t ppm) {
+  return perform<&ScriptContext::chance>(ppm) != 0;
+}
+void EngineSurroundings::work(Time duration_us) { perform<&ScriptContext::work>(duration_us); }
+void EngineSurroundings::sync() { perform<&ScriptContext::sync>(); }
+void EngineSurroundings::establish(const Fact& fact) { perform<&ScriptContext::establish>(fact); }
+void EngineSurroundings::took_effect(NodeId client, std::int64_t key) {
+  perform<&ScriptContext::took_effect>(client, key);
+}
+std::uint32_t EngineSurroundings::invoke(const Operation& operation) {
+  return perform<&ScriptContext::invoke>(operation);
 }
 
 void EngineSurroundings::complete(std::uint32_t number, Outcome outcome, std::int64_t result) {
   if (outcome == Outcome::ok) observe({Observation::Kind::operation_succeeded});
-  no_routine().complete(number, outcome, result);
+  perform<&ScriptContext::complete>(number, outcome, result);
 }
 
 const Node& EngineSurroundings::state(NodeId id) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -104,17 +105,15 @@ struct Reading {
   bool has(const Node& node) const { return (roles & role_of(node)) != 0; }
 };
 
-// What a handler did, as long as it only sends, sets timers and works (script_routines.h).
+// What a handler did, as long as it reads no clock and prints nothing (script_routines.h).
 struct Routine {
   struct Step {
-    enum Kind : std::uint8_t { send, set_timer, cancel_timer, work };
-    Kind kind{};
-    Event event;
-    NodeId to;
-    Time low_us = 0;
-    Time high_us = 0;
+    std::function<std::uint32_t(ScriptContext&)> perform;
+    std::uint32_t result = 0;  // a choice, or the number of an operation
   };
   std::vector<Step> steps;
+  std::vector<std::uint32_t> performed;  // the results of the first steps, which have taken effect
+  std::size_t event_bytes = 0;
   std::vector<Observation> observations;
   std::string output;  // of console.log
   bool repeats = true;
@@ -144,20 +143,16 @@ class EngineSurroundings final : public Surroundings {
   void send(NodeId to, Event message) override;
   void set_timer(Event timer, Time low_us, Time high_us) override;
   void cancel_timer(Event timer) override;
-  std::uint32_t choose(std::uint32_t n) override { return no_routine().choose(n); }
-  bool chance(std::int64_t ppm) override { return no_routine().chance(ppm); }
+  std::uint32_t choose(std::uint32_t n) override;
+  bool chance(std::int64_t ppm) override;
   void work(Time duration_us) override;
-  void sync() override { no_routine().sync(); }
+  void sync() override;
   Time monotonic() override { return no_routine().monotonic(); }
   Time wall_clock() override;
-  std::uint32_t invoke(const Operation& operation) override {
-    return no_routine().invoke(operation);
-  }
+  std::uint32_t invoke(const Operation& operation) override;
   void complete(std::uint32_t number, Outcome outcome, std::int64_t result) override;
-  void took_effect(NodeId client, std::int64_t key) override {
-    no_routine().took_effect(client, key);
-  }
-  void establish(const Fact& fact) override { no_routine().establish(fact); }
+  void took_effect(NodeId client, std::int64_t key) override;
+  void establish(const Fact& fact) override;
   void print(const std::string& line) override;
 
   const Node& state(NodeId id) override;
@@ -172,6 +167,8 @@ class EngineSurroundings final : public Surroundings {
 
  private:
   bool in_routine() const { return routine_ != nullptr && routine_->repeats; }
+  template <auto method, class... Arguments>
+  std::uint32_t perform(Arguments... arguments);
   ScriptContext& no_routine() {
     if (routine_ != nullptr) routine_->repeats = false;
     return *context_;

@@ -1,5 +1,6 @@
-// What a run does again and again, heartbeats for one, without the interpreter: a handler that asks
-// for neither time nor chance does the same whenever the same happens to the same state.
+// What a run does again and again, heartbeats for one, without the interpreter: a handler that
+// reads no clock does the same whenever the same happens to the same state and its choices are the
+// same.
 #pragma once
 
 #include <array>
@@ -9,6 +10,7 @@
 #include <mutex>
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 #include "core/script/surroundings.h"
 
@@ -35,13 +37,16 @@ class Routines {
   };
   struct Shard {
     std::mutex guard;
-    std::unordered_map<std::string, Known> known;  // by node, happening and state
+    std::unordered_map<std::string, std::vector<Known>> known;  // by node, happening and state
     std::size_t bytes = 0;
   };
   struct Shared {
     std::array<Shard, 16> shards;
     std::atomic<bool> is_large = false;
   };
+
+  static const Known* replay(const std::vector<Known>& outcomes, ScriptContext& context,
+                             std::vector<std::uint32_t>& performed);
 
   std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };
