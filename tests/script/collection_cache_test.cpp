@@ -32,6 +32,9 @@ const changes = [
   (all, n, one) => all.map.set(n, one),
   (all, n) => all.map.set(n, row(n)).set(`key ${n}`, row(n)).set(-n, row(n)),
   (all, n) => range(4).forEach((i) => all.map.delete(n + 7 * i)),
+  (all, n) => all.map.set([null, true, -0, token(1)][n % 4], row(n)).get(undefined),
+  (all, n) => all.map.forEach((one) => { one.n = n; }),
+  (all, n) => { all.set.clear(n); range(32 + n).forEach((i) => all.set.add(i)); },
   (all, n) => all.set.delete(n) || all.set.add(n),
   (all, n) => all.set.delete(n) && all.set.add(n),
   (all, n) => { all.zeros[n % 40] ^= 1; },
@@ -59,11 +62,13 @@ export class Store {
   };
   sum = null;
   change(ctx) {
-    const rows = [...this.all.list, ...this.all.map.values()];
-    changes[ctx.choose(changes.length)](this.all, ctx.choose(80), rows[ctx.choose(rows.length)]);
+    const { list, map } = this.all;
+    const one = ctx.chance("20%") ? [...map.values()][ctx.choose(map.size)]
+      : map.get(ctx.choose(80)) ?? list[ctx.choose(list.length)];
+    changes[ctx.choose(changes.length)](this.all, ctx.choose(80), one);
   }
   Go(ctx, from, message) {
-    if ("all" in message && dump(this.all, new Set()) !== dump(message.all, new Set()))
+    if (ctx.chance("30%") && dump(this.all, new Set()) !== dump(message.all, new Set()))
       throw new Error("differs");
     while (this.all.log.last() < 40) this.all.log.append(0);
     this.change(ctx);
@@ -72,6 +77,11 @@ export class Store {
   }
   async start(ctx) {
     for (;;) {
+      const held = this.all.map.get(2 * ctx.choose(34)) ?? row(0);
+      await ctx.sleep("1s");
+      ++held.n;
+      this.sum = hash(this.all);
+      await ctx.sleep("1s");
       for (const [key, one] of this.all.map) {
         if (ctx.chance("80%")) continue;
         const before = this.sum = hash(this.all);

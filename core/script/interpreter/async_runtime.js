@@ -109,10 +109,9 @@
   const rank = ({ ticket }) => ticket ? ticket.to?.id ?? -1 : Infinity;
 
   // The list is ordered by receiver, so the order of calls to different nodes leaves no trace.
-  // This function and the next ones run in every step, so they avoid closures and iterators.
+  // This function and the next ones run in every step, so they use plain loops.
   /** @type {(wait: any, can_fail?: boolean) => Promise<any>} */
-  const wait_for = (wait, can_fail = false) => {
-    const { promise, resolve, reject } = Promise.withResolvers();
+  const wait_for = (wait, can_fail = false) => new Promise((resolve, reject) => {
     wait.resolve = resolve;
     if (can_fail) wait.reject = reject;
     const list = waits();
@@ -120,8 +119,7 @@
     while (index < list.length && !(rank(list[index]) > rank(wait))) ++index;
     if (index === list.length) list.push(wait);
     else list.splice(index, 0, wait);
-    return promise;
-  };
+  });
 
   /** @param {NetworkNode | null | undefined} to  undefined for a sleep */
   const free_slot = (to) => {

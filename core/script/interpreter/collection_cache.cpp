@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/script/interpreter/interpreter_machine.h"
+#include "core/base/assert.h"
 
 namespace netsplit::script {
 
@@ -35,73 +35,161 @@ bool CachedCollection::is_in_order(std::size_t index) const {
          key_before(bytes_of(entries_[index - 1]), bytes_of(entries_[index]));
 }
 
-std::optional<JSValue> CachedCollection::read(ByteReader& from, std::uint64_t count) {
-  phase_ = Phase::unusable;
-  if (JS_IsException(object_) != 0) return object_;
-  quickjs_remove_entries(context_, object_, stale_.data(), stale_.size());
-  stale_.clear();
+std::size_t CachedCollection::position_of(std::string_view key) const {
+  const auto is_before = [&](const Entry& entry) { return key_before(bytes_of(entry), key); };
+  return static_cast<std::size_t>(
+      std::partition_point(entries_.begin(), entries_.end(), is_before) - entries_.begin());
+}
 
-  const std::string_view all = values_.rest_of(from);
-  std::string_view rest = all;
-  std::vector<Entry> entries;
-  entries.reserve(entries_.size() + stale_.capacity());
-  std::vector<std::uint32_t> removed;
-  std::vector<std::uint32_t> added;
-  std::vector<std::pair<Owned, Owned>> added_values;
-  std::size_t next = 0;
-  const auto remove = [&](std::size_t first, std::size_t end) {
-    for (; first < end; ++first) removed.push_back(static_cast<std::uint32_t>(first));
-  };
-  // No packed value is a prefix of another one.
-  const auto is_next = [&](const Entry& old) { return rest.starts_with(bytes_of(old)); };
-  for (std::uint32_t i = 0; i < count; ++i) {
-    const std::size_t expected = next;
-    if (Entry* old = find_from(next, is_next)) {
-      remove(expected, next - 1);
-      entries.push_back(std::move(*old));
-    } else {
-      ByteReader reader(rest);
-      Owned key(context_, values_.read_value(reader, depth_ + 1, false));
-      Owned value;
-      if (kind_ == PackedKind::map && !key.failed())
-        value = Owned(context_, values_.read_value(reader, depth_ + 1, false));
-      if (key.failed() || value.failed()) return JS_EXCEPTION;
-      if (!reader.ok()) return std::nullopt;
-      Entry& entry = entries.emplace_back();
-      entry.size = static_cast<std::uint32_t>(rest.size() - reader.remaining());
-      if (!values_.fixed)
-        entry.imprint.reset(quickjs_new_imprint(context_, key.get(), value.get()));
-      added.push_back(i);
-      added_values.emplace_back(std::move(key), std::move(value));
+// Finds the difference between the cached entries and the bytes. Its functions return false with an
+// exception.
+struct CachedCollection::Reader {
+  CachedCollection& cached;
+  std::string_view rest;
+  PackedValues& values = cached.values_;
+  JSContext* context = cached.context_;
+  std::vector<Entry> entries = {};
+  std::vector<std::uint32_t> removed = {};  // indexes in the old entries
+  std::vector<std::uint32_t> added = {};    // and in the new ones
+  std::vector<std::pair<Owned, Owned>> added_values = {};
+
+  bool compare(std::uint64_t count) {
+    const std::size_t size = rest.size();
+    const auto remove = [&](std::size_t first, std::size_t end) {
+      for (; first < end; ++first) removed.push_back(static_cast<std::uint32_t>(first));
+    };
+    // No packed value is a prefix of another one.
+    const auto is_next = [&](const Entry& old) { return rest.starts_with(cached.bytes_of(old)); };
+    entries.reserve(static_cast<std::size_t>(std::min<std::uint64_t>(count, size)));
+    std::size_t next = 0;
+    while (entries.size() < count) {
+      const std::size_t expected = next;
+      if (Entry* old = cached.find_from(next, is_next)) {
+        remove(expected, next - 1);
+        entries.push_back(std::move(*old));
+      } else if (!unpack()) {
+        return false;
+      }
+      Entry& entry = entries.back();
+      entry.begin = static_cast<std::uint32_t>(size - rest.size());
+      rest.remove_prefix(entry.size);
+      if (entry.imprint == nullptr) cached.must_compare_all_ = true;
     }
-    entries.back().begin = static_cast<std::uint32_t>(all.size() - rest.size());
-    rest.remove_prefix(entries.back().size);
+    remove(next, cached.entries_.size());
+    return true;
   }
-  remove(next, entries_.size());
-  entries_ = std::move(entries);
-  if (!added.empty() || all.size() - rest.size() != bytes_.size())
-    bytes_ = all.substr(0, all.size() - rest.size());
-  for (const std::uint32_t index : added)
-    if (!is_in_order(index) || !is_in_order(index + 1)) return std::nullopt;
 
-  const bool is_list = kind_ == PackedKind::list;
-  quickjs_remove_entries(context_, object_, removed.data(), removed.size());
-  for (auto& [key, value] : added_values) {
-    const int result = is_list ? quickjs_append(context_, object_, key.release())
-                               : quickjs_put(context_, object_, key.release(), value.release());
-    if (result < 0) return JS_EXCEPTION;
+  Owned read(ByteReader& from) {
+    return {context, values.read_value(from, cached.depth_ + 1, false)};
   }
-  if (!is_list && quickjs_entries(object_) != count) return std::nullopt;  // two keys are equal
-  if (quickjs_move_last_entries(context_, object_, added.data(), added.size()) < 0)
+  Owned key_at(std::size_t index) {
+    ByteReader from(cached.bytes_of(cached.entries_[index]));
+    return read(from);
+  }
+
+  bool unpack() {
+    ByteReader from(rest);
+    Owned key = read(from);
+    Owned value = cached.kind_ == PackedKind::map && !key.failed() ? read(from) : Owned();
+    if (key.failed() || value.failed()) return false;
+    added.push_back(static_cast<std::uint32_t>(entries.size()));
+    Entry& entry = entries.emplace_back();
+    entry.size = static_cast<std::uint32_t>(rest.size() - from.remaining());
+    if (!values.fixed) {
+      // Bytes that a handler has not written itself may be written differently.
+      std::string written;
+      if (!cached.pack(key.get(), value.get(), {}, 0, written, 0)) {
+        JS_FreeValue(context, JS_GetException(context));
+      } else if (written == rest.substr(0, entry.size)) {
+        entry.imprint.reset(quickjs_new_imprint(context, key.get(), value.get()));
+      }
+    }
+    added_values.emplace_back(std::move(key), std::move(value));
+    return true;
+  }
+
+  bool remove_old() {
+    if (cached.kind_ == PackedKind::list) {
+      for (const auto* indexes : {&cached.stale_indexes_, &removed})
+        quickjs_remove_elements(context, cached.object_, indexes->data(), indexes->size());
+      cached.stale_indexes_.clear();
+      return true;
+    }
+    for (const std::uint32_t index : removed)
+      if (cached.stale_keys_.emplace_back(key_at(index)).failed()) return false;
+    for (const Owned& key : cached.stale_keys_)
+      quickjs_remove_entry(context, cached.object_, key.get());
+    cached.stale_keys_.clear();
+    return true;
+  }
+
+  // Requires: `cached` has the new entries.
+  bool insert_new() {
+    const JSValueConst object = cached.object_;
+    if (cached.kind_ == PackedKind::list) {
+      for (auto& entry : added_values)
+        if (quickjs_append(context, object, entry.first.release()) < 0) return false;
+      return quickjs_move_last_elements(context, object, added.data(), added.size()) == 0;
+    }
+    for (auto& [key, value] : added_values)
+      if (quickjs_put(context, object, JS_DupValue(context, key.get()), value.release()) < 0)
+        return false;
+    for (std::size_t i = added.size(); i-- > 0;) {
+      if (added.size() - i == cached.entries_.size() - added[i]) continue;  // it belongs at the end
+      const Owned successor = key_at(added[i] + 1);
+      if (successor.failed()) return false;
+      quickjs_move_entry(context, object, added_values[i].first.get(), successor.get());
+    }
+    return true;
+  }
+};
+
+std::optional<JSValue> CachedCollection::read(ByteReader& from, std::uint64_t count) {
+  const bool is_list = kind_ == PackedKind::list;
+  phase_ = Phase::unusable;
+  touched_.clear();
+  must_compare_all_ = is_list;
+  const std::string_view all = values_.rest_of(from);
+  Reader reader{*this, all};
+  if (JS_IsException(object_) != 0 || !reader.compare(count) || !reader.remove_old())
     return JS_EXCEPTION;
-  from = ByteReader(rest);
+  entries_ = std::move(reader.entries);
+  const std::size_t size = all.size() - reader.rest.size();
+  if (!reader.added.empty() || size != bytes_.size()) bytes_ = all.substr(0, size);
+  for (const std::uint32_t index : reader.added)
+    if (!is_in_order(index) || !is_in_order(index + 1)) return std::nullopt;
+  if (!reader.insert_new()) return JS_EXCEPTION;
+  if (!is_list && quickjs_entries(object_) != count) return std::nullopt;  // two keys are equal
+  from = ByteReader(reader.rest);
   phase_ = values_.fixed ? Phase::verified : Phase::lent;
   // A frozen array could not be edited again.
   if (values_.fixed && is_list) return quickjs_copy_array(context_, object_);
   return JS_DupValue(context_, object_);
 }
 
-// Packs the changed entries, and moves the unchanged ones to the front of `entries_`.
+void CachedCollection::note_touch(JSValueConst map, const JSValue* key) {
+  constexpr std::size_t touched_max = 16;
+  if (phase_ != Phase::lent || must_compare_all_ ||
+      JS_VALUE_GET_PTR(map) != JS_VALUE_GET_PTR(object_))
+    return;
+  must_compare_all_ = key == nullptr || touched_.size() == touched_max ||
+                      (JS_IsObject(*key) != 0 && PackedValues::number_of(*key) == nullptr);
+  if (must_compare_all_) return;
+  for (const Touch& touch : touched_)
+    if (JS_SameValueZero(context_, touch.key.get(), *key) != 0) return;
+  QuickjsEntry entry{};
+  const bool existed = quickjs_find_entry(context_, object_, *key, &entry) != 0;
+  touched_.push_back({Owned(context_, JS_DupValue(context_, existed ? entry.key : *key)), existed});
+}
+
+bool CachedCollection::pack(JSValueConst key, JSValueConst value, const Place& place,
+                            std::uint32_t index, std::string& bytes, int depth) {
+  if (kind_ == PackedKind::list)
+    return values_.write_value(key, Place{&place, {}, index}, bytes, depth + 1);
+  return values_.write_entry(key, value, place, bytes, depth, kind_ == PackedKind::set);
+}
+
+// Packs the changed entries, and leaves only the unchanged ones in `entries_`.
 struct CachedCollection::Writer {
   struct Changed {
     std::size_t begin = 0;  // in `packed`
@@ -120,50 +208,77 @@ struct CachedCollection::Writer {
     return std::string_view(packed).substr(entry.begin, entry.size);
   }
 
-  bool add(JSValueConst key, JSValueConst value) {
+  bool add_changed(JSValueConst key, JSValueConst value) {
+    const auto index = static_cast<std::uint32_t>(unchanged + changed.size());
+    const std::size_t begin = packed.size();
+    if (!cached.pack(key, value, place, index, packed, depth)) return false;
+    changed.push_back({begin, packed.size() - begin, unchanged});
+    if (cached.kind_ == PackedKind::list) {
+      cached.stale_indexes_.push_back(index);
+    } else {
+      cached.stale_keys_.emplace_back(cached.context_, JS_DupValue(cached.context_, key));
+    }
+    return true;
+  }
+
+  bool compare(JSValueConst key, JSValueConst value) {
     Entry* old = cached.find_from(next, [&](const Entry& entry) {
       return quickjs_matches_imprint(entry.imprint.get(), key, value) != 0;
     });
-    if (old == nullptr || !old->round_trips) {
-      const auto index = static_cast<std::uint32_t>(unchanged + changed.size());
-      const std::size_t begin = packed.size();
-      if (!pack(key, value, index)) return false;
-      const Changed entry{begin, packed.size() - begin, unchanged};
-      if (old == nullptr || bytes_of(entry) != cached.bytes_of(*old)) {
-        changed.push_back(entry);
-        cached.stale_.push_back(index);
-        return true;
-      }
-      packed.resize(begin);
-      old->round_trips = true;
-    }
+    if (old == nullptr) return add_changed(key, value);
     if (Entry& slot = cached.entries_[unchanged++]; &slot != old) slot = std::move(*old);
     return true;
   }
 
-  bool pack(JSValueConst key, JSValueConst value, std::uint32_t index) {
-    if (cached.kind_ == PackedKind::list)
-      return cached.values_.write_value(key, Place{&place, {}, index}, packed, depth + 1);
-    const bool is_set = cached.kind_ == PackedKind::set;
-    return cached.values_.write_entry(key, value, place, packed, depth, is_set);
+  bool compare_all() {
+    const auto visit = [](void* to, JSValueConst key, JSValueConst value) {
+      return static_cast<Writer*>(to)->compare(key, value) ? 0 : 1;
+    };
+    if (quickjs_each_entry(cached.object_, visit, this) != 0) return false;
+    cached.entries_.resize(unchanged);
+    return true;
   }
 
-  // Returns whether any entry has moved.
-  bool sort_by_key() {
-    const auto before = [&](const Changed& a, const Changed& b) {
-      return key_before(bytes_of(a), bytes_of(b));
-    };
-    bool has_moved = !std::is_sorted(changed.begin(), changed.end(), before);
-    if (has_moved) std::sort(changed.begin(), changed.end(), before);
-    const std::vector<Entry>& others = cached.entries_;
-    for (Changed& entry : changed) {
-      const auto successor = std::partition_point(
-          others.begin(), others.end(),
-          [&](const Entry& other) { return key_before(cached.bytes_of(other), bytes_of(entry)); });
-      const auto position = static_cast<std::size_t>(successor - others.begin());
-      if (std::exchange(entry.position, position) != position) has_moved = true;
+  bool add_touched() {
+    for (const Touch& touch : cached.touched_) {
+      if (touch.existed) {
+        std::string key;
+        if (!cached.values_.write_value(touch.key.get(), place, key, depth + 1)) return false;
+        const std::size_t position = cached.position_of(key);
+        NETSPLIT_ASSERT(position < cached.entries_.size() &&
+                        cached.bytes_of(cached.entries_[position]).starts_with(key));
+        cached.entries_.erase(cached.entries_.begin() + static_cast<std::ptrdiff_t>(position));
+      }
+      QuickjsEntry entry{};
+      if (quickjs_find_entry(cached.context_, cached.object_, touch.key.get(), &entry) != 0 &&
+          !add_changed(entry.key, entry.value))
+        return false;
     }
-    return has_moved;
+    return true;
+  }
+
+  // The unchanged entries are sorted, so only a changed one can be out of order.
+  bool has_unsorted_keys() const {
+    const auto descends = [&](JSValueConst first, JSValueConst second) {
+      std::string a;
+      std::string b;
+      return JS_IsUndefined(first) == 0 && JS_IsUndefined(second) == 0 &&
+             cached.values_.write_value(first, place, a, depth + 1) &&
+             cached.values_.write_value(second, place, b, depth + 1) && key_before(b, a);
+    };
+    return std::any_of(cached.stale_keys_.begin(), cached.stale_keys_.end(), [&](const Owned& key) {
+      QuickjsEntry entry{};
+      return quickjs_find_entry(cached.context_, cached.object_, key.get(), &entry) != 0 &&
+             (descends(entry.previous, entry.key) || descends(entry.key, entry.next));
+    });
+  }
+
+  void sort_by_key() {
+    if (has_unsorted_keys()) cached.values_.note_loss(PackedValues::Loss::order, place);
+    std::sort(changed.begin(), changed.end(), [&](const Changed& a, const Changed& b) {
+      return key_before(bytes_of(a), bytes_of(b));
+    });
+    for (Changed& entry : changed) entry.position = cached.position_of(bytes_of(entry));
   }
 
   void merge_into(std::string& bytes) const {
@@ -194,13 +309,8 @@ bool CachedCollection::can_write(JSValueConst collection, int depth) const {
 bool CachedCollection::write(const Place& place, std::string& bytes, int depth) {
   phase_ = Phase::unusable;
   Writer writer{*this, place, depth};
-  const auto visit = [](void* to, JSValueConst key, JSValueConst value) {
-    return static_cast<Writer*>(to)->add(key, value) ? 0 : 1;
-  };
-  if (quickjs_each_entry(object_, visit, &writer) != 0) return false;
-  entries_.resize(writer.unchanged);
-  if (kind_ != PackedKind::list && writer.sort_by_key())
-    values_.note_loss(PackedValues::Loss::order, place);
+  if (!(must_compare_all_ ? writer.compare_all() : writer.add_touched())) return false;
+  if (kind_ != PackedKind::list) writer.sort_by_key();
   writer.merge_into(bytes);
   phase_ = Phase::verified;
   return bytes.size() <= PackedValues::bytes_max || values_.refuse_size(place);
@@ -212,6 +322,14 @@ CollectionCache::Use::Use(PackedValues& values, CollectionCache* cache) : values
 }
 
 CollectionCache::Use::~Use() { values_.cache_ = nullptr; }
+
+CollectionCache::Watch::Watch(CollectionCache* cache) {
+  const auto note = [](void* to, JSValueConst map, const JSValue* key) {
+    for (const auto& cached : static_cast<CollectionCache*>(to)->collections_)
+      cached->note_touch(map, key);
+  };
+  if (cache != nullptr) quickjs_watch_maps(note, cache);
+}
 
 std::optional<JSValue> CollectionCache::read(PackedValues& values, ByteReader& from,
                                              std::uint64_t count, PackedKind kind, int depth) {

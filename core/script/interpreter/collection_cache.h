@@ -1,9 +1,10 @@
 // Keeps the large arrays, Maps and Sets of one node alive between its steps, so that a step unpacks
-// and packs only the entries that have changed. The other entries are merely compared.
+// and packs only the entries that have changed.
 //
 // The packed state remains the only truth, and the cache may be used with any state:
 // 1. Reading reuses an entry only where the state has the bytes from which the entry was built.
-// 2. Writing copies those bytes only if the entry still matches its imprint.
+// 2. Writing copies those bytes only if the entry is unchanged. Either the handler has used a Map
+//    or Set only through other keys, or the entry still matches its imprint.
 // 3. Every other entry is discarded, and so is a collection that a handler has received but that
 //    was not written afterwards.
 #pragma once
@@ -17,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/script/interpreter/owned.h"
 #include "core/script/interpreter/packed_values.h"
 #include "core/script/interpreter/quickjs_collections.h"
 
@@ -35,6 +37,8 @@ class CachedCollection {
   // Reads `count` entries. Returns nothing, and consumes nothing, if their keys are not sorted.
   std::optional<JSValue> read(ByteReader& from, std::uint64_t count);
 
+  void note_touch(JSValueConst map, const JSValue* key);
+
   bool can_write(JSValueConst collection, int depth) const;
   // Appends the entries. Returns false with an exception.
   bool write(const Place& place, std::string& bytes, int depth);
@@ -47,9 +51,13 @@ class CachedCollection {
   struct Entry {
     std::uint32_t begin = 0;  // in `bytes_`
     std::uint32_t size = 0;
-    bool round_trips = false;  // writing the entry is known to give the same bytes
-    std::unique_ptr<QuickjsImprint, FreeImprint> imprint;
+    std::unique_ptr<QuickjsImprint, FreeImprint> imprint;  // null if it must always be written
   };
+  struct Touch {
+    Owned key;
+    bool existed = false;
+  };
+  struct Reader;
   struct Writer;
 
   std::string_view bytes_of(const Entry& entry) const {
@@ -57,6 +65,9 @@ class CachedCollection {
   }
   template <class Matches>
   Entry* find_from(std::size_t& next, Matches matches);
+  std::size_t position_of(std::string_view key) const;
+  bool pack(JSValueConst key, JSValueConst value, const Place& place, std::uint32_t index,
+            std::string& bytes, int depth);
   bool is_in_order(std::size_t index) const;
 
   PackedValues& values_;
@@ -66,8 +77,11 @@ class CachedCollection {
   JSValue object_;
   Phase phase_ = Phase::verified;
   std::string bytes_;
-  std::vector<Entry> entries_;        // those of `object_`, in order, except for the stale ones
-  std::vector<std::uint32_t> stale_;  // indexes in `object_`
+  std::vector<Entry> entries_;  // those of `object_`, in order, except for the stale ones
+  std::vector<std::uint32_t> stale_indexes_;  // of an array
+  std::vector<Owned> stale_keys_;             // of a Map or Set
+  std::vector<Touch> touched_;
+  bool must_compare_all_ = false;
 };
 
 class CollectionCache {
@@ -87,6 +101,14 @@ class CollectionCache {
 
    private:
     PackedValues& values_;
+  };
+
+  // Tells a cache, which may be null, what a handler touches. It must last from reading to writing.
+  struct Watch {
+    explicit Watch(CollectionCache* cache);
+    ~Watch() { quickjs_watch_maps(nullptr, nullptr); }
+    Watch(const Watch&) = delete;
+    Watch& operator=(const Watch&) = delete;
   };
 
   // Each returns nothing if the caller must do the work itself.

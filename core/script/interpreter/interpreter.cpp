@@ -212,6 +212,7 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   if (node.content.bytes.size() >= CollectionCache::state_bytes_min)
     cache = &machine.collections_of(around.self(), false);
   const bool done = [&] {
+    const CollectionCache::Watch watch(cache);
     const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get(), cache);
     if (self.failed()) return false;
     JS_PreventExtensions(machine.context(), self.get());

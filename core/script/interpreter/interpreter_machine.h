@@ -19,6 +19,7 @@
 #include "core/script/interpreter/collection_cache.h"
 #include "core/script/interpreter/interpreter_names.h"
 #include "core/script/interpreter/mistakes.h"
+#include "core/script/interpreter/owned.h"
 #include "core/script/interpreter/packed_values.h"
 #include "core/script/interpreter/quickjs_inside.h"
 #include "core/script/interpreter/small_blocks.h"
@@ -33,30 +34,6 @@ class HandlerCalls;
 
 // The name that the script has in stack traces.
 inline constexpr const char* script_file_name = "protocol.js";
-
-// A value of the script that is freed with its owner.
-class Owned {
- public:
-  Owned() = default;
-  Owned(JSContext* context, JSValue value) : context_(context), value_(value) {}
-  Owned(Owned&& other) noexcept : context_(other.context_), value_(other.release()) {}
-  Owned& operator=(Owned&& other) noexcept {
-    std::swap(context_, other.context_);
-    std::swap(value_, other.value_);
-    return *this;
-  }
-  ~Owned() {
-    if (context_ != nullptr) JS_FreeValue(context_, value_);
-  }
-  JSValueConst get() const { return value_; }
-  JSValue release() { return std::exchange(value_, JS_UNDEFINED); }
-  bool failed() const { return JS_IsException(value_); }
-  bool exists() const { return !JS_IsUndefined(value_) && !JS_IsNull(value_); }
-
- private:
-  JSContext* context_ = nullptr;
-  JSValue value_ = JS_UNDEFINED;
-};
 
 struct Role {
   std::string name;

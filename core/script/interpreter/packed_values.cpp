@@ -44,6 +44,7 @@ std::string text_of(const Place& place, bool numbered = true) {
 
 bool key_before(std::string_view a, std::string_view b) {
   if (a[0] != b[0]) return a[0] < b[0];
+  if (static_cast<PackedKind>(a[0]) < PackedKind::integer) return false;  // the kind is the key
   ByteReader first(a.substr(1));
   ByteReader second(b.substr(1));
   if (static_cast<PackedKind>(a[0]) == PackedKind::text) return first.text() < second.text();

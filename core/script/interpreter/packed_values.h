@@ -29,7 +29,7 @@ struct Place {
   std::int64_t index = -1;  // in a list; of a map's or set's entry -1
 };
 
-// Orders the packed entries of a map or set that begin with different keys.
+// Orders the packed entries of a map or set by their keys.
 bool key_before(std::string_view a, std::string_view b);
 
 class CollectionCache;

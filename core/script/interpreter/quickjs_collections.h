@@ -24,12 +24,25 @@ int quickjs_matches_imprint(const QuickjsImprint* imprint, JSValueConst key, JSV
 /* Whether the collection differs from a new one only in its entries. */
 int quickjs_is_plain_collection(JSContext* ctx, JSValueConst collection);
 
-/* Both require ascending indexes, and an array must be plain. The second function moves the last
-   `count` entries, so that they end up at the indexes. It returns -1 with an exception. */
-void quickjs_remove_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
-                            size_t count);
-int quickjs_move_last_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
-                              size_t count);
+/* Both require a plain array and ascending indexes. The second function moves the last `count`
+   elements, so that they end up at the indexes. It returns -1 with an exception. */
+void quickjs_remove_elements(JSContext* ctx, JSValueConst array, const uint32_t* indexes,
+                             size_t count);
+int quickjs_move_last_elements(JSContext* ctx, JSValueConst array, const uint32_t* indexes,
+                               size_t count);
+
+/* An entry of a Map or Set, with the keys of its neighbours or undefined. All are borrowed. */
+typedef struct {
+  JSValueConst key, value, previous, next;
+} QuickjsEntry;
+int quickjs_find_entry(JSContext* ctx, JSValueConst map, JSValueConst key, QuickjsEntry* entry);
+void quickjs_remove_entry(JSContext* ctx, JSValueConst map, JSValueConst key);
+void quickjs_move_entry(JSContext* ctx, JSValueConst map, JSValueConst key, JSValueConst successor);
+
+/* The callback, which may be null, runs before a script on this thread obtains or changes an entry
+   of a Map or Set. `key` is null if that may be any entry. It must not run a script. */
+typedef void QuickjsOnTouch(void* to, JSValueConst map, const JSValue* key);
+void quickjs_watch_maps(QuickjsOnTouch* callback, void* to);
 
 /* Returns a shallow copy of a plain array. */
 JSValue quickjs_copy_array(JSContext* ctx, JSValueConst array);

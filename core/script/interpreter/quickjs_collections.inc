@@ -129,21 +129,10 @@ int quickjs_is_plain_collection(JSContext* ctx, JSValueConst collection) {
                               (property_at(p, 0)->flags & JS_PROP_WRITABLE));
 }
 
-void quickjs_remove_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
-                            size_t count) {
-  JSObject* p = JS_VALUE_GET_OBJ(collection);
+void quickjs_remove_elements(JSContext* ctx, JSValueConst array, const uint32_t* indexes,
+                             size_t count) {
+  JSObject* p = JS_VALUE_GET_OBJ(array);
   if (count == 0) return;
-  if (is_map_or_set(p)) { /* backwards, because new entries are at the end */
-    struct list_head* link = p->u.map_state->records.prev;
-    for (uint32_t i = entry_count_of(p); count > 0;) {
-      JSMapRecord* record = list_entry(link, JSMapRecord, link);
-      link = link->prev;
-      if (record->empty || --i != indexes[count - 1]) continue;
-      js_map_delete(ctx, collection, 1, &record->key, p->class_id - JS_CLASS_MAP);
-      count--;
-    }
-    return;
-  }
   JSValue* values = p->u.array.u.values;
   for (uint32_t i = indexes[0], removed = 0; i < p->u.array.count; i++) {
     if (removed < count && i == indexes[removed]) {
@@ -157,24 +146,11 @@ void quickjs_remove_entries(JSContext* ctx, JSValueConst collection, const uint3
   slot_at(p, 0)->u.value = JS_NewInt32(ctx, p->u.array.count);
 }
 
-int quickjs_move_last_entries(JSContext* ctx, JSValueConst collection, const uint32_t* indexes,
-                              size_t count) {
-  JSObject* p = JS_VALUE_GET_OBJ(collection);
+int quickjs_move_last_elements(JSContext* ctx, JSValueConst array, const uint32_t* indexes,
+                               size_t count) {
+  JSObject* p = JS_VALUE_GET_OBJ(array);
   uint32_t others = entry_count_of(p) - count;
   if (count == 0 || indexes[0] == others) return 0;
-  if (is_map_or_set(p)) {
-    struct list_head* moved = &p->u.map_state->records;
-    for (size_t i = 0; i < count; i++) moved = moved->prev;
-    JSMapRecord* successor = record_after(p, NULL);
-    for (uint32_t i = 0, passed = 0; i < count && indexes[i] - i < others; i++) {
-      for (; passed < indexes[i] - i; passed++) successor = record_after(p, successor);
-      struct list_head* next = moved->next;
-      list_del(moved);
-      list_add_tail(moved, &successor->link);
-      moved = next;
-    }
-    return 0;
-  }
   JSValue* values = p->u.array.u.values;
   JSValue* moved = js_malloc(ctx, count * sizeof *moved);
   if (!moved) return -1;
@@ -183,6 +159,59 @@ int quickjs_move_last_entries(JSContext* ctx, JSValueConst collection, const uin
     values[i] = i == indexes[count - 1] ? moved[--count] : values[--others];
   js_free(ctx, moved);
   return 0;
+}
+
+static JSMapRecord* record_of(JSContext* ctx, JSValueConst map, JSValueConst key) {
+  return map_find_record(ctx, JS_VALUE_GET_OBJ(map)->u.map_state, map_normalize_key(ctx, key));
+}
+
+int quickjs_find_entry(JSContext* ctx, JSValueConst map, JSValueConst key, QuickjsEntry* entry) {
+  const JSObject* p = JS_VALUE_GET_OBJ(map);
+  JSMapRecord* record = record_of(ctx, map, key);
+  if (!record) return FALSE;
+  const JSMapRecord* next = record_after(p, record);
+  *entry = (QuickjsEntry){record->key, record->value, JS_UNDEFINED, JS_UNDEFINED};
+  if (next) entry->next = next->key;
+  for (struct list_head* link = record->link.prev;
+       link != &p->u.map_state->records && JS_IsUndefined(entry->previous); link = link->prev)
+    entry->previous = list_entry(link, JSMapRecord, link)->key; /* undefined if it is deleted */
+  return TRUE;
+}
+
+void quickjs_remove_entry(JSContext* ctx, JSValueConst map, JSValueConst key) {
+  js_map_delete(ctx, map, 1, &key, JS_VALUE_GET_OBJ(map)->class_id - JS_CLASS_MAP);
+}
+
+void quickjs_move_entry(JSContext* ctx, JSValueConst map, JSValueConst key,
+                        JSValueConst successor) {
+  JSMapRecord* moved = record_of(ctx, map, key);
+  JSMapRecord* next = record_of(ctx, map, successor);
+  if (!moved || !next || moved == next) return;
+  list_del(&moved->link);
+  list_add_tail(&moved->link, &next->link);
+}
+
+static _Thread_local QuickjsOnTouch* on_touch;
+static _Thread_local void* touch_listener;
+
+void quickjs_watch_maps(QuickjsOnTouch* callback, void* to) {
+  on_touch = callback;
+  touch_listener = to;
+}
+
+static void note_touch(JSValueConst map, const JSValue* key) {
+  if (on_touch) on_touch(touch_listener, map, key);
+}
+
+/* A script reaches the entries of a map only through built-in functions whose `this` is the map,
+   and through a restored snapshot. */
+static void note_map_method(const JSObject* function, JSValueConst self, const JSValue* key) {
+  if (!JS_IsObject(self) || !is_map_or_set(JS_VALUE_GET_OBJ(self))) return;
+  const JSCFunctionType is = function->u.cfunc.c_function;
+  if (is.generic_magic == js_map_has || is.getter_magic == js_map_get_size) return;
+  const BOOL changes_one =
+      is.generic_magic == change_map && function->u.cfunc.magic >> 1 != CHANGE_CLEAR;
+  note_touch(self, changes_one || is.generic_magic == js_map_get ? key : NULL);
 }
 
 JSValue quickjs_copy_array(JSContext* ctx, JSValueConst array) {

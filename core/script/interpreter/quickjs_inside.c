@@ -137,6 +137,8 @@ static void compare_with_constant_keys(JSContext* ctx, JSValueConst map, JSValue
   }
 }
 
+static void note_map_method(const JSObject* function, JSValueConst self, const JSValue* key);
+
 /* A built-in function, counted by what it goes through and what it makes. */
 static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst self, int count,
                             JSValueConst* given, int flags) {
@@ -148,6 +150,7 @@ static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst 
     for (int i = 0; i < count; i++) note_rank_read(ctx, given[i]);
   }
   if (count > 0 && is_collection(given[0])) compare_with_constant_keys(ctx, self, given[0]);
+  note_map_method(JS_VALUE_GET_OBJ(function), self, count > 0 ? given : NULL);
   const uint32_t elements = elements_of(self);
   if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
     count_elements(ctx, elements);

@@ -309,6 +309,7 @@ static void transfer_map_position(Snapshot* s, Item* item) {
     return;
   JSMapIteratorData* iterator = p->u.map_iterator_data;
   if (!JS_IsObject(iterator->obj)) return;
+  note_touch(iterator->obj, NULL);
   JSMapState* map = JS_VALUE_GET_OBJ(iterator->obj)->u.map_state;
   struct list_head* link = &map->records;
   if (!s->restoring) {

@@ -207,6 +207,7 @@ static Item* transfer_place(Snapshot* s, Item* item, Place place) {
   }
   const uint32_t class_id = transfer_number(s, s->restoring ? 0 : ((JSObject*)item)->class_id);
   if (!s->restoring) return item;
+  if (is_map) note_touch(parent, &place.key);
   const JSValue found = check(s, is_map ? js_map_get(s->ctx, parent, 1, &place.key, 0)
                                         : JS_GetProperty(s->ctx, parent, place.name));
   JS_FreeValue(s->ctx, place.key);
