@@ -80,8 +80,12 @@ void EngineSurroundings::print(const std::string& line) {
 }
 
 void EngineSurroundings::send(NodeId to, Event message) {
-  if (in_routine()) routine_->event_bytes += message.content.bytes.capacity();
-  perform<&ScriptContext::send>(to, std::move(message));
+  if (in_routine()) {
+    routine_->event_bytes += message.content.bytes.size();
+    routine_->steps.push_back({nullptr, to, message});
+    if (routine_->steps.size() <= routine_->performed.size()) return;
+  }
+  context_->send(to, std::move(message));
 }
 
 void EngineSurroundings::set_timer(Event timer, Time low_us, Time high_us) {

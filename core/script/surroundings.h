@@ -108,7 +108,9 @@ struct Reading {
 // What a handler did, as long as it reads no clock and prints nothing (script_routines.h).
 struct Routine {
   struct Step {
-    std::function<std::uint32_t(ScriptContext&)> perform;
+    std::function<std::uint32_t(ScriptContext&)> perform;  // empty for a send
+    NodeId to;
+    Event message;
     std::uint32_t result = 0;  // a choice, or the number of an operation
   };
   std::vector<Step> steps;

@@ -8,6 +8,7 @@
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/linearizability/history_property.h"
+#include "core/script/engine/call_renaming.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_world.h"
 
@@ -145,6 +146,7 @@ bool move_to_back(List& list, Is is) {
 
 Script::Script(std::string source, Declaration declaration)
     : source_(std::move(source)),
+      may_rename_calls_(hides_call_numbers(source_)),
       declaration_(std::move(declaration)),
       nodes_(kinds_of(declaration_.roles,
                       [](const auto& role) {

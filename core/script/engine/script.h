@@ -39,6 +39,9 @@ class Script : public std::enable_shared_from_this<Script> {
   const SessionRules& rules() const { return rules_; }
   const WorldTypes& types() const { return types_; }
 
+  // See call_renaming.h.
+  bool may_rename_calls() const { return may_rename_calls_; }
+
   std::vector<std::string> warnings() const;
 
   // The calling thread's own.
@@ -60,6 +63,7 @@ class Script : public std::enable_shared_from_this<Script> {
   Verdict judge_faults(const RunView& view) const;
 
   std::string source_;
+  bool may_rename_calls_;
   Declaration declaration_;
   Kinds<Node> nodes_;
   Kinds<Event> messages_;

@@ -9,24 +9,33 @@
 namespace netsplit::script {
 namespace {
 
-constexpr std::size_t shard_bytes_max = 32 << 10;
-constexpr std::size_t large_shard_bytes_max = 1 << 20;
 constexpr std::size_t outcomes_max = 16;  // of one occasion
 
-// It ends with the state.
-std::string occasion_of(const Node& node, NodeId self, const Happening& happening) {
+struct Occasion {
+  std::string key;
+  CallNumbers numbers;
+  bool is_abstract = false;  // the key has indexes in `numbers` instead of the calls' numbers
+};
+
+Occasion occasion_of(const Node& node, NodeId self, const Happening& happening, bool is_abstract) {
   const auto* event = static_cast<const Event*>(happening.content);
+  const std::string_view content = event != nullptr ? event->content.bytes : std::string_view();
   ByteWriter key;
-  key.bytes.reserve(node.content.bytes.size() + 128);
+  key.bytes.reserve(node.content.bytes.size() + content.size() + 16);
+  key.integer(static_cast<std::uint64_t>(is_abstract));
   key.integer(static_cast<std::uint64_t>(self.value));
   key.integer(static_cast<std::uint64_t>(happening.kind));
   key.integer(zigzag(happening.from.value));
-  if (event != nullptr) {
-    key.integer(event->kind);
-    key.text(event->content.bytes);
+  if (event != nullptr) key.integer(event->kind);
+  key.integer(static_cast<std::uint64_t>(content.empty()));  // any other value shows its own end
+  CallNumbers numbers;
+  if (!is_abstract) {
+    key.bytes.append(content).append(node.content.bytes);
+  } else if (!numbers.abstract(content, key.bytes) ||
+             !numbers.abstract(node.content.bytes, key.bytes)) {
+    return occasion_of(node, self, happening, false);
   }
-  key.bytes += node.content.bytes;
-  return std::move(key.bytes);
+  return {std::move(key.bytes), std::move(numbers), is_abstract};
 }
 
 Observation handler_ran(const Declaration& declaration, const Happening& happening) {
@@ -51,9 +60,43 @@ void call_handler(Node& node, ScriptContext& context, const Happening& happening
   context.establish(script.fact_of(*fault));
 }
 
+bool Routines::Known::can_be_renamed() const {
+  std::string unused;
+  for (const Routine::Step& step : routine.steps)
+    if (!numbers.rename(step.message.content.bytes, step.to, numbers, unused)) return false;
+  for (Observation observation : routine.observations)
+    if (!numbers.rename(observation, numbers)) return false;
+  return numbers.rename(state.bytes, std::nullopt, numbers, unused);
+}
+
+std::uint32_t Routines::Known::perform(std::size_t index, const CallNumbers& actual,
+                                       ScriptContext& context) const {
+  const Routine::Step& step = routine.steps[index];
+  if (step.perform) return step.perform(context);
+  Event message = step.message;
+  if (numbers != actual)
+    numbers.rename(step.message.content.bytes, step.to, actual, message.content.bytes);
+  context.send(step.to, std::move(message));
+  return 0;
+}
+
+void Routines::Known::finish(const CallNumbers& actual, NodeId self, Node& node) const {
+  if (numbers == actual) {
+    if (changes_state) node.content = state;
+    for (const Observation& observation : routine.observations) notify_probe(self, observation);
+    return;
+  }
+  if (changes_state) numbers.rename(state.bytes, std::nullopt, actual, node.content.bytes);
+  for (Observation observation : routine.observations) {
+    numbers.rename(observation, actual);
+    notify_probe(self, observation);
+  }
+}
+
 // Performs the steps of the outcome that agrees with the context's choices. If there is none, the
 // handler must run after all, and `performed` has the results of the steps so far.
-const Routines::Known* Routines::replay(const std::vector<Known>& outcomes, ScriptContext& context,
+const Routines::Known* Routines::replay(const std::vector<Known>& outcomes,
+                                        const CallNumbers& numbers, ScriptContext& context,
                                         std::vector<std::uint32_t>& performed) {
   const auto agrees = [&](const Known& other) {
     const std::vector<Routine::Step>& steps = other.routine.steps;
@@ -64,7 +107,7 @@ const Routines::Known* Routines::replay(const std::vector<Known>& outcomes, Scri
   auto outcome = outcomes.begin();
   for (std::size_t i = 0; i < outcome->routine.steps.size(); ++i) {
     const std::vector<Routine::Step>& steps = outcome->routine.steps;
-    const std::uint32_t result = steps[i].perform(context);
+    const std::uint32_t result = outcome->perform(i, numbers, context);
     if (result == steps[i].result) continue;
     while (performed.size() < i) performed.push_back(steps[performed.size()].result);
     performed.push_back(result);
@@ -74,49 +117,52 @@ const Routines::Known* Routines::replay(const std::vector<Known>& outcomes, Scri
   return &*outcome;
 }
 
-bool Routines::handle(Node& node, ScriptContext& context, const Happening& happening,
-                      std::string& output) {
-  const std::size_t bytes_max = shared_->is_large ? large_shard_bytes_max : shard_bytes_max;
-  std::string occasion = occasion_of(node, context.self(), happening);
-  const std::size_t state_at = occasion.size() - node.content.bytes.size();
-  const auto has_changed = [&] {
-    return std::string_view(occasion).substr(state_at) != node.content.bytes;
-  };
-  Routine routine;
-  // A single run starts each node only once.
-  routine.repeats =
-      2 * occasion.size() < bytes_max && (happening.content != nullptr || shared_->is_large);
-  const std::size_t hash = routine.repeats ? std::hash<std::string>()(occasion) : 0;
-  Shard& shard = shared_->shards[hash % shared_->shards.size()];
-  if (routine.repeats) {
-    const std::lock_guard lock(shard.guard);
-    const auto found = shard.known.find(occasion);
-    const Known* known =
-        found != shard.known.end() ? replay(found->second, context, routine.performed) : nullptr;
-    if (known != nullptr) {
-      node.content = known->state;
-      for (const Observation& one : known->routine.observations) notify_probe(context.self(), one);
-      return has_changed();
-    }
-    routine.steps.reserve(4);
-  }
-  call_handler(node, context, happening, &routine);
-  output = std::exchange(routine.output, {});
-  const bool changed = has_changed();
-  if (!routine.repeats) return changed;
-  constexpr std::size_t step_bytes = 128;  // with its closure
-  const std::size_t bytes = sizeof(Known) + occasion.capacity() + node.content.bytes.size() +
+void Routines::remember(Shard& shard, std::string key, Known known) {
+  const Routine& routine = known.routine;
+  const std::size_t bytes = sizeof(Known) + key.capacity() + known.state.bytes.size() +
                             routine.observations.capacity() * sizeof(Observation) +
-                            routine.steps.size() * step_bytes + routine.event_bytes;
+                            routine.steps.capacity() * sizeof(Routine::Step) + routine.event_bytes;
   const std::lock_guard lock(shard.guard);
-  std::vector<Known>& outcomes = shard.known[std::move(occasion)];
-  if (outcomes.size() == outcomes_max) return changed;
-  outcomes.push_back({node.content, std::move(routine)});
+  std::vector<Known>& outcomes = shard.known[std::move(key)];
+  if (outcomes.size() == outcomes_max) return;
+  outcomes.push_back(std::move(known));
   shard.bytes += bytes;
-  if (shard.bytes > bytes_max) {
+  if (shard.bytes > shard_bytes_max()) {
     shard.known.clear();
     shard.bytes = 0;
   }
+}
+
+bool Routines::handle(Node& node, ScriptContext& context, const Happening& happening,
+                      std::string& output) {
+  Routine routine;
+  // A single run starts each node only once.
+  routine.repeats = 2 * node.content.bytes.size() < shard_bytes_max() &&
+                    (happening.content != nullptr || shared_->is_large);
+  Occasion occasion;
+  if (routine.repeats)
+    occasion =
+        occasion_of(node, context.self(), happening, context.params().script->may_rename_calls());
+  Shard& shard = shared_->shards[std::hash<std::string>()(occasion.key) % shared_->shards.size()];
+  if (routine.repeats) {
+    const std::lock_guard lock(shard.guard);
+    if (const auto found = shard.known.find(occasion.key); found != shard.known.end()) {
+      if (const Known* known =
+              replay(found->second, occasion.numbers, context, routine.performed)) {
+        known->finish(occasion.numbers, context.self(), node);
+        return known->changes_state;
+      }
+    }
+  }
+  const Packed before = node.content;
+  call_handler(node, context, happening, &routine);
+  output = std::exchange(routine.output, {});
+  const bool changed = node.content != before;
+  if (!routine.repeats) return changed;
+  Known known{changed ? node.content : Packed(), std::move(routine), std::move(occasion.numbers),
+              changed};
+  if (!occasion.is_abstract || known.can_be_renamed())
+    remember(shard, std::move(occasion.key), std::move(known));
   return changed;
 }
 

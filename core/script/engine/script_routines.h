@@ -12,6 +12,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "core/script/engine/call_renaming.h"
 #include "core/script/surroundings.h"
 
 namespace netsplit::script {
@@ -32,8 +33,15 @@ class Routines {
 
  private:
   struct Known {
-    Packed state;  // afterwards
+    Packed state;  // afterwards, if it changes
     Routine routine;
+    CallNumbers numbers;
+    bool changes_state = false;
+
+    bool can_be_renamed() const;
+    std::uint32_t perform(std::size_t index, const CallNumbers& actual,
+                          ScriptContext& context) const;
+    void finish(const CallNumbers& actual, NodeId self, Node& node) const;
   };
   struct Shard {
     std::mutex guard;
@@ -45,8 +53,10 @@ class Routines {
     std::atomic<bool> is_large = false;
   };
 
-  static const Known* replay(const std::vector<Known>& outcomes, ScriptContext& context,
-                             std::vector<std::uint32_t>& performed);
+  void remember(Shard& shard, std::string key, Known known);
+  std::size_t shard_bytes_max() const { return shared_->is_large ? 1 << 20 : 32 << 10; }
+  static const Known* replay(const std::vector<Known>& outcomes, const CallNumbers& numbers,
+                             ScriptContext& context, std::vector<std::uint32_t>& performed);
 
   std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };
