@@ -102,9 +102,6 @@ const effect_witness = (world, name, id, is_twice) => {
 const repeated = (world, name, value) => effect_witness(world, name, quoted(value), true) ??
   witness`The value ${quoted(value)} appears twice in ${name}.`;
 
-/** @type {(list: unknown[], value: unknown) => number} */
-const count_of = (list, value) => list.filter((other) => equal(other, value)).length;
-
 /** @type {typeof import("netsplit/parts").atMostOnce} */
 export const atMostOnce = (select, options) => {
   const name = subject(select, "the list");
@@ -112,6 +109,8 @@ export const atMostOnce = (select, options) => {
   return (world) => {
     const list = list_of(select, world);
     report(list);
+    const keys = list.every(Number.isSafeInteger) ? list : list.map(hash);
+    if (new Set(keys).size === list.length) return undefined;
     const seen = new Set();
     for (const value of list) {
       if (seen.size === seen.add(hash(value)).size)
@@ -133,8 +132,12 @@ export const exactlyOnce = (selectors, options) => {
     const list = list_of(actual, world);
     const wanted = list_of(required, world);
     report(wanted);
+    if (wanted.length === 0) return undefined;
+    /** @type {Map<number, number>} */
+    const counts = new Map();
+    for (const key of list.map(hash)) counts.set(key, (counts.get(key) ?? 0) + 1);
     for (const value of wanted) {
-      const count = count_of(list, value);
+      const count = list.length > 0 ? counts.get(hash(value)) ?? 0 : 0;
       if (count > 1) return sentence(value, count) ?? repeated(world, name, value);
       if (count === 1) continue;
       return sentence(value, count) ?? effect_witness(world, name, quoted(value), false) ??
