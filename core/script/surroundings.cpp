@@ -81,7 +81,7 @@ void EngineSurroundings::print(const std::string& line) {
 
 void EngineSurroundings::send(NodeId to, Event message) {
   if (in_routine()) {
-    routine_->event_bytes += message.content.bytes.size();
+    routine_->held_bytes += message.content.bytes.size();
     routine_->steps.push_back({nullptr, to, message});
     if (routine_->steps.size() <= routine_->performed.size()) return;
   }
@@ -90,13 +90,13 @@ void EngineSurroundings::send(NodeId to, Event message) {
 
 void EngineSurroundings::set_timer(Event timer, Time low_us, Time high_us) {
   constexpr void (ScriptContext::*set_in_window)(Event, Time, Time) = &ScriptContext::set_timer;
-  if (in_routine()) routine_->event_bytes += timer.content.bytes.capacity();
+  if (in_routine()) routine_->held_bytes += timer.content.bytes.capacity();
   observe({Observation::Kind::timer_set, nobody, timer.kind, high_us});
   perform<set_in_window>(std::move(timer), low_us, high_us);
 }
 
 void EngineSurroundings::cancel_timer(Event timer) {
-  if (in_routine()) routine_->event_bytes += timer.content.bytes.capacity();
+  if (in_routine()) routine_->held_bytes += timer.content.bytes.capacity();
   perform<&ScriptContext::cancel_timer>(std::move(timer));
 }
 

@@ -115,7 +115,7 @@ struct Routine {
   };
   std::vector<Step> steps;
   std::vector<std::uint32_t> performed;  // the results of the first steps, which have taken effect
-  std::size_t event_bytes = 0;
+  std::size_t held_bytes = 0;            // on the heap, beside these vectors
   std::vector<Observation> observations;
   std::string output;  // of console.log
   bool repeats = true;
@@ -126,8 +126,9 @@ class EngineSurroundings final : public Surroundings {
  public:
   explicit EngineSurroundings(ScriptContext& context, Routine* routine = nullptr)
       : topology_(&context.topology()), context_(&context), routine_(routine) {}
-  explicit EngineSurroundings(const RunView& view, Reading* read = nullptr)
-      : topology_(&view.topology()), view_(&view), read_(read) {}
+  explicit EngineSurroundings(const RunView& view, Reading* read = nullptr,
+                              Routine* routine = nullptr)
+      : topology_(&view.topology()), routine_(routine), view_(&view), read_(read) {}
   EngineSurroundings(const RunView& view, std::vector<RecentStep> recent)
       : topology_(&view.topology()), view_(&view), recent_(std::move(recent)) {}
   explicit EngineSurroundings(NodeNames names) : names_(names) {}

@@ -99,6 +99,36 @@ TEST_CASE("handler cache: the numbers of calls are not renamed if the script can
   compare_runs("this.last = (this['_#numbers'].get(ctx.self) ?? 0) % 2;");
 }
 
+TEST_CASE("handler cache: a restarted session reaches the verdicts of a new one") {
+  script::run_scripts();
+  Setup setup = scenario_of_script(R"js(
+class Die { n = 0; start(ctx) { ctx.every("1s", () => { this.n = ctx.choose(4); }); } }
+export class Red extends Die {}
+export class Blue extends Die {}
+export const scenario = { nodes: { red: Red, blue: Blue }, until: "4s" };
+const red = (world) => world.first(Red).n;
+export const always = {
+  roles(world) { if (red(world) === 3 && world.first(Blue).n > 1) return `${world.first(Blue).n}`; },
+  time(world) { if (red(world) === 2 && world.now > 2e6) return `${world.now}`; },
+};
+export const eventually = { low(world) { if (red(world) > 1) return `${red(world)}`; } };)js",
+                                   "dice.js")
+                    .value()
+                    .setup;
+  const std::unique_ptr<Session> reused = make_session(setup).value();
+  for (setup.seed = 1; setup.seed <= 60; ++setup.seed) {
+    CAPTURE(setup.seed);
+    reused->restart(std::make_shared<const Setup>(setup));
+    const std::unique_ptr<Session> fresh = make_session(setup).value();
+    while (fresh->step_unrecorded()) REQUIRE(reused->step_unrecorded());
+    REQUIRE_FALSE(reused->step_unrecorded());
+    for (std::size_t i = 0; i < fresh->properties().size(); ++i) {
+      CHECK(reused->properties()[i].witness.why == fresh->properties()[i].witness.why);
+      CHECK(reused->properties()[i].first_step == fresh->properties()[i].first_step);
+    }
+  }
+}
+
 TEST_CASE("handler cache: the runtime has no other hidden fields than those of call_fields.h") {
   using namespace call_fields;
   std::vector<std::string_view> known{call, route, callee, slot, call_fields::wait};

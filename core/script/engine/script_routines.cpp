@@ -11,6 +11,8 @@ namespace {
 
 constexpr std::size_t outcomes_max = 16;  // of one occasion
 
+enum class KeyKind : std::uint8_t { exact_step, abstract_step, verdict };
+
 struct Occasion {
   std::string key;
   CallNumbers numbers;
@@ -22,7 +24,8 @@ Occasion occasion_of(const Node& node, NodeId self, const Happening& happening, 
   const std::string_view content = event != nullptr ? event->content.bytes : std::string_view();
   ByteWriter key;
   key.bytes.reserve(node.content.bytes.size() + content.size() + 16);
-  key.integer(static_cast<std::uint64_t>(is_abstract));
+  key.integer(
+      static_cast<std::uint64_t>(is_abstract ? KeyKind::abstract_step : KeyKind::exact_step));
   key.integer(static_cast<std::uint64_t>(self.value));
   key.integer(static_cast<std::uint64_t>(happening.kind));
   key.integer(zigzag(happening.from.value));
@@ -36,6 +39,28 @@ Occasion occasion_of(const Node& node, NodeId self, const Happening& happening, 
     return occasion_of(node, self, happening, false);
   }
   return {std::move(key.bytes), std::move(numbers), is_abstract};
+}
+
+// Nothing if the key would cost more than it can save.
+std::optional<std::string> verdict_key(const Script& script, std::size_t property,
+                                       std::uint64_t roles, const RunView& view) {
+  constexpr std::size_t key_bytes_max = 8 << 10;
+  ByteWriter key;
+  key.integer(static_cast<std::uint64_t>(KeyKind::verdict));
+  key.integer(property);
+  key.integer(roles);
+  for (NodeId id{0}; id.value < view.topology().node_count(); ++id.value) {
+    const Node& node = *static_cast<const Node*>(view.state(id));
+    if ((roles & Reading::role_of(node)) == 0) continue;
+    if (key.bytes.size() + node.content.bytes.size() > key_bytes_max) return std::nullopt;
+    key.integer(static_cast<std::uint64_t>(node.content.bytes.empty()));
+    if (!script.may_rename_calls()) {
+      key.bytes += node.content.bytes;
+    } else if (!CallNumbers().abstract(node.content.bytes, key.bytes)) {
+      return std::nullopt;
+    }
+  }
+  return std::move(key.bytes);
 }
 
 Observation handler_ran(const Declaration& declaration, const Happening& happening) {
@@ -117,19 +142,25 @@ const Routines::Known* Routines::replay(const std::vector<Known>& outcomes,
   return &*outcome;
 }
 
-void Routines::remember(Shard& shard, std::string key, Known known) {
+void Routines::remember(Shard& shard, std::string key, Known known) const {
   const Routine& routine = known.routine;
   const std::size_t bytes = sizeof(Known) + key.capacity() + known.state.bytes.size() +
                             routine.observations.capacity() * sizeof(Observation) +
-                            routine.steps.capacity() * sizeof(Routine::Step) + routine.event_bytes;
+                            routine.steps.capacity() * sizeof(Routine::Step) + routine.held_bytes;
   const std::lock_guard lock(shard.guard);
-  std::vector<Known>& outcomes = shard.known[std::move(key)];
-  if (outcomes.size() == outcomes_max) return;
-  outcomes.push_back(std::move(known));
+  Outcomes& outcomes = shard.known[std::move(key)];
+  if (outcomes.all.size() == outcomes_max) return;
+  outcomes.all.push_back(std::move(known));
+  outcomes.bytes += bytes;
   shard.bytes += bytes;
-  if (shard.bytes > shard_bytes_max()) {
-    shard.known.clear();
-    shard.bytes = 0;
+  if (shard.bytes <= shard_bytes_max()) return;
+  shard.bytes = 0;
+  for (auto at = shard.known.begin(); at != shard.known.end();) {
+    if (std::exchange(at->second.was_reused, false) && shard.bytes < shard_bytes_max() / 4 * 3) {
+      shard.bytes += (at++)->second.bytes;
+    } else {
+      at = shard.known.erase(at);
+    }
   }
 }
 
@@ -143,12 +174,13 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
   if (routine.repeats)
     occasion =
         occasion_of(node, context.self(), happening, context.params().script->may_rename_calls());
-  Shard& shard = shared_->shards[std::hash<std::string>()(occasion.key) % shared_->shards.size()];
+  Shard& shard = shard_of(occasion.key);
   if (routine.repeats) {
     const std::lock_guard lock(shard.guard);
     if (const auto found = shard.known.find(occasion.key); found != shard.known.end()) {
       if (const Known* known =
-              replay(found->second, occasion.numbers, context, routine.performed)) {
+              replay(found->second.all, occasion.numbers, context, routine.performed)) {
+        found->second.was_reused = true;
         known->finish(occasion.numbers, context.self(), node);
         return known->changes_state;
       }
@@ -164,6 +196,43 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
   if (!occasion.is_abstract || known.can_be_renamed())
     remember(shard, std::move(occasion.key), std::move(known));
   return changed;
+}
+
+Verdict Routines::judge(const Script& script, std::size_t property, const RunView& view,
+                        Reading& read) const {
+  constexpr std::int32_t nodes_max = 32;
+  std::uint64_t roles = 0;
+  std::optional<std::string> key;
+  if (shared_->is_large && view.topology().node_count() <= nodes_max &&
+      property < shared_->roles_read.size() && !shared_->reads_more[property]) {
+    roles = shared_->roles_read[property];
+    key = verdict_key(script, property, roles, view);
+  }
+  if (!key) return script.interpreter().judge(EngineSurroundings(view, &read), property);
+  Shard& shard = shard_of(*key);
+  std::unique_lock lock(shard.guard);
+  if (const auto found = shard.known.find(*key); found != shard.known.end()) {
+    found->second.was_reused = true;
+    const Known& known = found->second.all.front();
+    for (const Observation& one : known.routine.observations) notify_probe(nobody, one);
+    read = known.verdict->second;
+    return known.verdict->first;
+  }
+  lock.unlock();
+  Known known;
+  Verdict verdict =
+      script.interpreter().judge(EngineSurroundings(view, &read, &known.routine), property);
+  if (read.parts != 0) {
+    shared_->reads_more[property] = true;
+  } else if ((read.roles & ~roles) != 0) {
+    shared_->roles_read[property] |= read.roles;
+  } else {
+    known.verdict = std::make_unique<const std::pair<Verdict, Reading>>(verdict, read);
+    known.routine.held_bytes =
+        sizeof(*known.verdict) + verdict.why.size() + verdict.nodes.size() * sizeof(NodeId);
+    remember(shard, *std::move(key), std::move(known));
+  }
+  return verdict;
 }
 
 }  // namespace netsplit::script

@@ -10,8 +10,10 @@
 #include <mutex>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
+#include "core/run/property.h"
 #include "core/script/engine/call_renaming.h"
 #include "core/script/surroundings.h"
 
@@ -30,6 +32,9 @@ class Routines {
 
   // As call_handler. Returns whether the node's state has changed.
   bool handle(Node& node, ScriptContext& context, const Happening& happening, std::string& output);
+  // As Interpreter::judge. A search reuses the verdicts of properties that read only nodes' fields.
+  Verdict judge(const Script& script, std::size_t property, const RunView& view,
+                Reading& read) const;
 
  private:
   struct Known {
@@ -37,23 +42,35 @@ class Routines {
     Routine routine;
     CallNumbers numbers;
     bool changes_state = false;
+    std::unique_ptr<const std::pair<Verdict, Reading>> verdict = nullptr;  // of a property
 
     bool can_be_renamed() const;
     std::uint32_t perform(std::size_t index, const CallNumbers& actual,
                           ScriptContext& context) const;
     void finish(const CallNumbers& actual, NodeId self, Node& node) const;
   };
+  struct Outcomes {
+    std::vector<Known> all;
+    std::size_t bytes = 0;
+    bool was_reused = false;  // since its shard was last full
+  };
   struct Shard {
     std::mutex guard;
-    std::unordered_map<std::string, std::vector<Known>> known;  // by node, happening and state
+    std::unordered_map<std::string, Outcomes> known;  // by node, happening and state
     std::size_t bytes = 0;
   };
   struct Shared {
     std::array<Shard, 16> shards;
     std::atomic<bool> is_large = false;
+    // What each property has ever read.
+    std::array<std::atomic<std::uint64_t>, 64> roles_read{};
+    std::array<std::atomic<bool>, 64> reads_more{};
   };
 
-  void remember(Shard& shard, std::string key, Known known);
+  void remember(Shard& shard, std::string key, Known known) const;
+  Shard& shard_of(const std::string& key) const {
+    return shared_->shards[std::hash<std::string>()(key) % shared_->shards.size()];
+  }
   std::size_t shard_bytes_max() const { return shared_->is_large ? 1 << 20 : 32 << 10; }
   static const Known* replay(const std::vector<Known>& outcomes, const CallNumbers& numbers,
                              ScriptContext& context, std::vector<std::uint32_t>& performed);

@@ -140,7 +140,7 @@ Verdict judge_after_step(const ScriptWorld& world, std::size_t property, const R
   last.states_changed = world.states_changed();
   if (stands) return nothing_found(script, property);
   last.read = {};
-  Verdict verdict = script.interpreter().judge(EngineSurroundings(view, &last.read), property);
+  Verdict verdict = world.routines().judge(script, property, view, last.read);
   last.repeatable = is_repeatable(script, property, verdict, last.read);
   return verdict;
 }

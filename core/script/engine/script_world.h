@@ -25,6 +25,7 @@ class ScriptWorld final : public HandlerWorld<Node, Event, Event, Parameters> {
   // How many handlers have left their node other than they found it.
   std::uint64_t states_changed() const { return states_changed_; }
   std::uint64_t clock_reads() const { return clock_reads_; }
+  const Routines& routines() const { return routines_; }
 
  private:
   void handle(NodeId id, const Happening& happening, Recorder* recorder) override;
