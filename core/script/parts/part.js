@@ -78,11 +78,12 @@ export class Part {
 // request; `names` lists the options that the method accepts beside `timeout`.
 /** @type {typeof import("netsplit/parts").requester} */
 export const requester = (link) => (message, fields, options, names = []) => {
-  const { timeout = "1s", ...rest } = checkedOptions(
+  const { timeout = "1s", ...rest } = options === undefined ? {} : checkedOptions(
     `${link.name}.${message[0].toLowerCase()}${message.slice(1)}`, options, [...names, "timeout"]);
-  for (const [name, value] of Object.entries(fields)) {
-    if (value === undefined)
-      throw new TypeError(`the ${name} in this call to ${link.name} is undefined`);
+  const missing = Object.values(fields).indexOf(undefined);
+  if (missing >= 0) {
+    throw new TypeError(
+      `the ${Object.keys(fields)[missing]} in this call to ${link.name} is undefined`);
   }
   return link.call(message, { ...fields, ...rest }, { timeout });
 };
