@@ -38,6 +38,7 @@ const changes = [
   (all, n) => all.set.delete(n) || all.set.add(n),
   (all, n) => all.set.delete(n) && all.set.add(n),
   (all, n) => { all.zeros[n % 40] ^= 1; },
+  (all, n) => { all.twins[n % 20] = all.twins[30]; },
   (all, n) => { all.spare = [null, all.list, all.map, null][n % 4]; },
   (all, n) => all.log.dropThrough(all.log.append(n) - 40),
   (all) => Object.freeze(all.list),
@@ -59,6 +60,7 @@ export class Store {
   all = {
     spare: null, list: range(34).map(row), map: new Map(range(34).map((n) => [n, row(n)])),
     set: new Set(range(40)), zeros: Array(40).fill(0), log: log(),
+    twins: range(40).map(() => [0]),
   };
   sum = null;
   change(ctx) {
@@ -77,12 +79,14 @@ export class Store {
   }
   async start(ctx) {
     for (;;) {
+      this.sum = hash(this.all);
       const held = this.all.map.get(2 * ctx.choose(34)) ?? row(0);
       await ctx.sleep("1s");
       ++held.n;
       this.sum = hash(this.all);
       await ctx.sleep("1s");
       for (const [key, one] of this.all.map) {
+        ++one.n;
         if (ctx.chance("80%")) continue;
         const before = this.sum = hash(this.all);
         await ctx.sleep("1s");

@@ -44,7 +44,7 @@ static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b);
 #include "quickjs_patched.c" /* quickjs.c with quickjs.patch applied */
 #undef pow
 
-#include "core/script/interpreter/quickjs_private.h"
+#include "core/script/interpreter/quickjs_private.inc"
 
 /* Counted, since the bytes that a call takes differ from one build to the next. */
 static int calls_are_too_deep(JSRuntime* rt) {

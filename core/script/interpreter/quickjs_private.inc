@@ -1,6 +1,5 @@
 /* Access to the reference counts, shapes and stack frames of QuickJS. Their layout is private and
    changes between releases, so no other file names their members. Include this after quickjs.c. */
-#pragma once
 
 /* --- Reference counts and the garbage collector ----------------------------------------------- */
 
