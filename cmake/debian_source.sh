@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Fetches the upstream part of a Debian source package: debian_source.sh FOLDER SUITE PACKAGE VERSION SHA256
+# Fetches the upstream part of a Debian source package: debian_source.sh FOLDER SUITE PACKAGE SHA256
 #
 # The machine may well follow an older suite without source entries. So apt is given a private sources file, made
 # from the mirror the machine already uses, and private list folders: the machine's package state is not touched.
-# apt checks the signatures. When the suite has moved on from VERSION, what it has now is taken, with a notice.
+# apt checks the signatures. Any Debian revision will do, provided that its upstream archive has this checksum.
 set -euo pipefail
-folder=$1 suite=$2 package=$3 version=$4 sha256=$5
+folder=$1 suite=$2 package=$3 sha256=$4
 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
 
 mirror=$(apt-get indextargets --format '$(ORIGIN) $(LABEL) $(REPO_URI)' 'Created-By: Packages' |
@@ -26,12 +26,12 @@ options=(-qq
 apt-get "${options[@]}" update
 
 cd "$work"
-if apt-get "${options[@]}" source --download-only "$package=$version" >/dev/null 2>&1; then
-  echo "$sha256 $(ls ./*.orig.tar.*)" | sha256sum --check --quiet
-else
-  echo "Debian $suite no longer has $package $version: taking the version it has." >&2
-  apt-get "${options[@]}" source --download-only "$package" >/dev/null
-fi
+version=$(apt-cache "${options[@]}" showsrc --only-source "$package" |
+  awk -v sha256="$sha256" '$1 == "Version:" { version = $2 } $1 == sha256 { found = version } END { print found }')
+[[ -n $version ]] || { echo "Debian $suite no longer has that version of $package." >&2; exit 1; }
+apt-get "${options[@]}" source --download-only --only-source "$package=$version" >/dev/null
+rm -f ./*.asc
+echo "$sha256 $(ls ./*.orig.tar.*)" | sha256sum --check --quiet
 mkdir "$work/unpacked"
 tar -xf ./*.orig.tar.* -C "$work/unpacked" --strip-components=1
 mkdir -p "$(dirname "$folder")"

@@ -3,36 +3,38 @@
 # Looked for in this order: a folder the builder names (NETSPLIT_<NAME>_DIR, as a CMake or environment variable);
 # the project's cache .cache/deps; the pinned upstream commit by git; Debian's source package.
 #
-# Only git is always pinned. Debian's package is checked against its pinned checksum while the suite still has that version;
-# after that, debian_source.sh prints a notice and takes the current version, verified only by apt's signatures. A named
-# folder and the cache are used as they are.
+# Both downloads are pinned: git by its commit, and Debian's package by the checksum of its upstream archive. A named folder
+# or an old cache can hold anything, so NAME_STAMP checks the version of each library whose private interfaces we use.
 
 set(NETSPLIT_CACHE ${PROJECT_SOURCE_DIR}/.cache/deps CACHE PATH "Where fetched sources are kept")
 
-# NAME_DEBIAN is the suite, the source package, its version and the checksum of its upstream archive.
+# NAME_DEBIAN is the suite, the source package and the checksum. Name a stable suite if one has the version, because testing
+# moves on. NAME_STAMP is a file of the sources, and a regular expression that one of its lines must match.
 set(imgui_VERSION 1.92.2b)
 set(imgui_GIT https://github.com/ocornut/imgui.git 45acd5e0e82f4c954432533ae9985ff0e1aad6d5)
-set(imgui_DEBIAN forky imgui 1.92.2b+ds-1 e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
+set(imgui_DEBIAN forky imgui e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
+set(imgui_STAMP imgui.h "^#define IMGUI_VERSION +\"${imgui_VERSION}\"")
 
 set(zlib_VERSION 1.3.1)
 set(zlib_GIT https://github.com/madler/zlib.git 51b7f2abdade71cd9bb0e7a373ef2610ec6f9daf)
-set(zlib_DEBIAN forky zlib 1:1.3.dfsg+really1.3.1-1 60dd315c07f616887caa029408308a018ace66e3d142726a97db164b3b8f69fb)
+set(zlib_DEBIAN trixie zlib 60dd315c07f616887caa029408308a018ace66e3d142726a97db164b3b8f69fb)
 
 set(benchmark_VERSION 1.9.1)
 set(benchmark_GIT https://github.com/google/benchmark.git c58e6d0710581e3a08d65c349664128a8d9a2461)
-set(benchmark_DEBIAN forky benchmark 1.9.1-1 32131c08ee31eeff2c8968d7e874f3cb648034377dfc32a4c377fa8796d84981)
+set(benchmark_DEBIAN trixie benchmark 32131c08ee31eeff2c8968d7e874f3cb648034377dfc32a4c377fa8796d84981)
 
 set(quickjs_VERSION 2025.04.26)
 set(quickjs_GIT https://github.com/bellard/quickjs.git 19abf1888db5884a5758036ff6e7fa2b340acedc)
-set(quickjs_DEBIAN forky quickjs 2025.04.26-1 ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
+set(quickjs_DEBIAN trixie quickjs ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
+set(quickjs_STAMP VERSION "^${quickjs_VERSION}$")  # each dot matches a hyphen
 
 set(glfw_VERSION 3.4)
 set(glfw_GIT https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)
-set(glfw_DEBIAN trixie glfw3 3.4-3 c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01)
+set(glfw_DEBIAN trixie glfw3 c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01)
 
 set(sdl_VERSION 3.2.10)
 set(sdl_GIT https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)
-set(sdl_DEBIAN trixie libsdl3 3.2.10+ds-1 dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335)
+set(sdl_DEBIAN trixie libsdl3 dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335)
 
 # Leaves `folder` filled on success and absent otherwise. Without a network git gives up at once; on a bad one it
 # gives up after a minute.
@@ -55,19 +57,40 @@ function(netsplit_fetch_git folder url commit)
   file(RENAME ${folder}.part ${folder})
 endfunction()
 
-function(netsplit_fetch_debian folder suite package version sha256)
+function(netsplit_fetch_debian folder suite package sha256)
   find_program(APT_GET apt-get)
   if(NOT APT_GET OR NOT EXISTS /etc/debian_version)
     return()
   endif()
   execute_process(
-    COMMAND bash ${PROJECT_SOURCE_DIR}/cmake/debian_source.sh ${folder} ${suite} ${package} ${version} ${sha256}
-    RESULT_VARIABLE failed)
+    COMMAND bash ${PROJECT_SOURCE_DIR}/cmake/debian_source.sh ${folder} ${suite} ${package} ${sha256}
+    ERROR_VARIABLE error ERROR_STRIP_TRAILING_WHITESPACE)
+  set(debian_error "${error}" PARENT_SCOPE)
+endfunction()
+
+function(netsplit_refuse_sources name reason)
+  string(TOUPPER ${name} upper)
+  list(JOIN ${name}_GIT " at commit " upstream)
+  message(FATAL_ERROR "Netsplit needs the sources of ${name} ${${name}_VERSION}, but ${reason}\n"
+    "Check out ${upstream}, and name its folder with -DNETSPLIT_${upper}_DIR=FOLDER or in that environment variable.")
+endfunction()
+
+function(netsplit_check_version name folder file pattern)
+  set(stamp "")
+  if(EXISTS ${folder}/${file})
+    file(STRINGS ${folder}/${file} stamp REGEX "${pattern}")
+  endif()
+  if(NOT stamp)
+    netsplit_refuse_sources(${name} "${folder}/${file} does not name that version. No other version is known to work.")
+  endif()
 endfunction()
 
 function(netsplit_fetch name probe)
   string(TOUPPER ${name} upper)
   set(NETSPLIT_${upper}_DIR "$ENV{NETSPLIT_${upper}_DIR}" CACHE PATH "A folder with the sources of ${name}")
+  if(NOT NETSPLIT_${upper}_DIR)  # an earlier attempt may have cached an empty value
+    set(NETSPLIT_${upper}_DIR "$ENV{NETSPLIT_${upper}_DIR}")
+  endif()
   set(folder ${NETSPLIT_CACHE}/${name}-${${name}_VERSION})
   if(NETSPLIT_${upper}_DIR)
     set(folder ${NETSPLIT_${upper}_DIR})
@@ -78,10 +101,14 @@ function(netsplit_fetch name probe)
     if(NOT EXISTS ${folder}/${probe})
       netsplit_fetch_debian(${folder} ${${name}_DEBIAN})
     endif()
+    if(NOT EXISTS ${folder}/${probe})
+      netsplit_refuse_sources(${name} "neither git nor Debian could supply them. ${debian_error}")
+    endif()
   endif()
   if(NOT EXISTS ${folder}/${probe})
-    message(FATAL_ERROR "The sources of ${name} ${${name}_VERSION} could not be fetched: no upstream git, no Debian "
-      "source package. Put them in a folder and name it with -DNETSPLIT_${upper}_DIR=FOLDER.")
+    netsplit_refuse_sources(${name} "${folder} has no ${probe}.")
+  elseif(${name}_STAMP)
+    netsplit_check_version(${name} ${folder} ${${name}_STAMP})
   endif()
   set(${name}_SOURCE ${folder} PARENT_SCOPE)
 endfunction()
