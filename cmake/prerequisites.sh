@@ -50,6 +50,7 @@ make     command:make                make                 -                    M
 matrix   command:firefox             firefox-esr          -                    Firefox
 matrix   command:WebKitWebDriver     webkit2gtk-driver    -                    WebKitGTK and its WebDriver
 bench    header:benchmark/benchmark.h libbenchmark-dev    google-benchmark     Google Benchmark
+bench    package                     time                 gnu-time             GNU time
 format   command:clang-format        clang-format         clang-format         clang-format
 package  package                     dpkg-dev             -                    dpkg-shlibdeps
 package  command:file                file                 -                    file

@@ -1,0 +1,218 @@
+// Measures how far `verify` gets on realistic designs, and what their runs cost, against the goals.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+
+const usage = `Usage: node tests/bench/designs_bench.mjs PROGRAM [OPTION…]
+  --baseline PROGRAM  Measure this program too, and compare the two
+  --rows LIST         Measure only these rows [default: corpus,clients,runs,calls,traffic,link]
+  --designs TEXT      In the first three rows, use only the designs whose name contains TEXT
+  --repeat N          Take the median of N timings in the rows calls and link [default: 3]
+  --cap N             Stop a process after N seconds of CPU time [default: 120]`;
+
+/** @typedef {{ seconds: number, megabytes: number, report: any }} Measurement */
+/** @typedef {{ name: string, faults: number, until_us: number, text: string }} Proof */
+
+/** @type {(message: string) => never} */
+function refuse(message) {
+  console.error(`${message}\n${usage}`);
+  process.exit(2);
+}
+
+function read_options() {
+  const text = /** @type {const} */ ({ type: 'string' });
+  try {
+    const { values, positionals } = parseArgs({
+      options: { baseline: text, rows: text, designs: text, repeat: text, cap: text }, allowPositionals: true,
+    });
+    const { baseline, rows, designs = '', repeat = '3', cap = '120' } = values;
+    if (positionals.length !== 1) refuse('Name the netsplit program.');
+    if (![repeat, cap].every((n) => /^[1-9]\d*$/.test(n))) refuse('--repeat and --cap need a positive whole number.');
+    const programs = baseline ? [...positionals, baseline] : positionals;
+    return { programs, rows: rows?.split(','), designs, repeat: Number(repeat), cap: Number(cap) };
+  } catch (error) {
+    refuse(String(error));
+  }
+}
+
+const options = read_options();
+const { programs } = options;
+const designs = fileURLToPath(new URL('../designs', import.meta.url));
+const work = mkdtempSync(join(tmpdir(), 'netsplit-bench-'));
+process.on('exit', () => rmSync(work, { recursive: true }));
+delete process.env.NETSPLIT_TRUST_LINKS;
+
+/** @type {(folder: string, suffix: string) => string[]} */
+function designs_in(folder, suffix) {
+  const names = readdirSync(join(designs, folder)).filter((name) => name.endsWith(suffix) && name.includes(options.designs));
+  if (names.length === 0) refuse(`No design of this row has ${options.designs} in its name.`);
+  return names.map((name) => join(designs, folder, name));
+}
+
+/** @type {(label: string, cells: string[]) => void} */
+const print = (label, cells) => console.log([label, ...cells].map((cell) => cell.padEnd(39)).join(' ').trimEnd());
+
+/** @type {(text: string, is_met: boolean) => void} */
+const print_goal = (text, is_met) => console.log(`Goal: ${text}: ${is_met ? 'met' : 'MISSED'}`);
+
+/**
+ * The CPU time includes the sandbox's child processes. The report is null if the process reached the cap.
+ * @type {(program: string, words: string[]) => Measurement}
+ */
+function measure(program, words) {
+  const gnu_time = process.platform === 'darwin' ? 'gtime' : 'time';
+  const capped = ['sh', '-c', `ulimit -t ${options.cap}; exec "$@"`, 'sh', program, ...words, '--json'];
+  const { stdout, stderr, error } = spawnSync(gnu_time, ['-q', '-f', '%U %S %M', '-o', join(work, 'time'), ...capped],
+    { encoding: 'utf8', maxBuffer: Infinity });
+  if (error) throw error;
+  const [user, system, kibibytes] = readFileSync(join(work, 'time'), 'utf8').split(' ').map(Number);
+  const seconds = user + system;
+  if (!stdout && seconds < 0.9 * options.cap) throw new Error(`${program} ${words[0]} printed no report: ${stderr}`);
+  return { seconds, megabytes: kibibytes * 1024 / 1e6, report: stdout ? JSON.parse(stdout) : null };
+}
+
+/** @type {(program: string, words: string[]) => Measurement} */
+function median(program, words) {
+  const all = Array.from({ length: options.repeat }, () => measure(program, words));
+  return all.sort((a, b) => a.seconds - b.seconds)[Math.floor(all.length / 2)];
+}
+
+/** @type {(property: any) => Proof} A proof counts only if it covers every kind of fault in the design. */
+function proof_of({ name, status, exhaustive }) {
+  const none = { name, faults: 0, until_us: 0 };
+  if (status !== 'holds' || !exhaustive?.exact) return { ...none, text: status.replace('no_violation', 'sampled') };
+  if (exhaustive.sampled.length > 0) return { ...none, text: `not for ${exhaustive.sampled.join(', ')}` };
+  const { faults, until_us } = exhaustive;
+  const text = `${faults ?? 'any number'}${until_us === null ? '' : `, until ${until_us / 1e6} s`}`;
+  return { name, faults: faults ?? Infinity, until_us: until_us ?? Infinity, text };
+}
+
+/** @type {(files: string[]) => number[][]} For each program and design, the faults for which every property holds. */
+function proved_faults(files) {
+  let peak_megabytes = 0;
+  const by_design = files.map((file) => {
+    const results = programs.map((program) => measure(program, ['verify', file]));
+    if (results.some(({ report }) => !report)) refuse('verify reached the cap.');
+    peak_megabytes = Math.max(peak_megabytes, results[0].megabytes);
+    print(basename(file), results.map(({ seconds, megabytes }) => `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`));
+    /** @type {Proof[][]} */
+    const proofs = results.map(({ report }) =>
+      report.properties.filter((/** @type {any} */ { kind }) => kind !== 'sometimes').map(proof_of));
+    for (const proof of proofs[0]) {
+      const baseline = proofs[1]?.find(({ name }) => name === proof.name);
+      if (baseline && proof.faults > 0 && proof.until_us < baseline.until_us)
+        Object.assign(proof, { faults: 0, text: `${proof.text} (too short)` });
+      print(`  ${proof.name}`, [proof.text, baseline?.text ?? '']);
+    }
+    return proofs.map((list) => Math.min(...list.map(({ faults }) => faults)));
+  });
+  print_goal('under 1 GB', peak_megabytes < 1000);
+  return programs.map((_, index) => by_design.map((faults) => faults[index]));
+}
+
+function corpus() {
+  const files = designs_in('corpus', '-fixed.js');
+  const proved = proved_faults(files);
+  const [one, two] = [1, 2].map((least) => proved.map((list) => list.filter((faults) => faults >= least).length));
+  print('designs that hold for one fault', one.map((count) => `${count} of ${files.length}`));
+  print('designs that hold for two faults', two.map((count) => `${count} of ${files.length}`));
+  print_goal('9 for one fault', one[0] >= 9);
+  print_goal('6 for two faults', two[0] >= 6);
+}
+
+function clients() {
+  const [proved] = proved_faults(designs_in('scale', '-clients.js'));
+  print_goal('both for three faults', proved.filter((faults) => faults >= 3).length >= 2);
+}
+
+// Two versions of the fuzzer may make runs of different lengths, so the table also shows the steps.
+function runs() {
+  const ratios = designs_in('corpus', '-fixed.js').map((file) => {
+    const rates = programs.map((program) => {
+      const { report, seconds } = measure(program, ['fuzz', file, '--runs', '2000', '--threads', '1']);
+      return { runs: report?.runs / seconds, steps: report?.steps / seconds };
+    });
+    print(basename(file), rates.map((rate) => `${rate.runs.toFixed(0)} runs, ${rate.steps.toFixed(0)} steps`));
+    return rates[0].runs / rates[1]?.runs;
+  });
+  if (programs.length === 1) return console.log('The ratio is skipped, because there is no baseline.');
+  const mean = ratios.reduce((product, ratio) => product * ratio, 1) ** (1 / ratios.length);
+  print('geometric mean of the ratios', [mean.toFixed(2)]);
+  print_goal("3 times the baseline's runs", mean >= 3);
+}
+
+/** @type {(label: string, ratio_max: number, measure_both: (program: string) => Measurement[]) => void} */
+function compare(label, ratio_max, measure_both) {
+  const pairs = programs.map(measure_both);
+  print(label, pairs.map(([slow, fast]) => `${slow.seconds.toFixed(2)} s / ${fast.seconds.toFixed(2)} s` +
+    (slow.report && fast.report ? ` = ${(slow.seconds / fast.seconds).toFixed(1)}` : ', unfinished')));
+  const [slow, fast] = pairs[0];
+  print_goal(`at most ${ratio_max} times`, slow.report && fast.report && slow.seconds <= ratio_max * fast.seconds);
+}
+
+/** @type {(name: string, text: string) => string} */
+function temporary_file(name, text) {
+  writeFileSync(join(work, name), text);
+  return join(work, name);
+}
+
+/** @type {(count: number) => string} */
+const checkout_with_calls = (count) => temporary_file('checkout.js',
+  readFileSync(join(designs, 'scale/thousand-calls.js'), 'utf8').replace('calls: 1000', `calls: ${count}`));
+
+/** @type {(run: Measurement, least: number, most: number) => Measurement} A run that skips work counts as unfinished. */
+function requiring_calls(run, least, most) {
+  if (!run.report) return run;
+  const { value } = run.report.meters.find((/** @type {any} */ { name }) => name === 'operations_ok');
+  if (run.report.as_expected && least <= value && value <= most) return run;
+  console.log(`Expected ${least} to ${most} successful calls, but found ${value}, with the verdict ${run.report.verdict}.`);
+  return { ...run, report: null };
+}
+
+function calls() {
+  compare('1,000 calls / 100 calls', 15, (program) => [1000, 100].map((count) =>
+    requiring_calls(median(program, ['run', checkout_with_calls(count)]), count, count)));
+}
+
+// Linear growth gives a ratio of 6. The goal has the same margin of a half as the goal for the calls.
+function traffic() {
+  const calls_per_second = 2;
+  const schedule = temporary_file('traffic.json', JSON.stringify([{ at: '0', traffic: `${calls_per_second}/s` }]));
+  compare('an hour / ten minutes', 9, (program) => [3600, 600].map((seconds) => {
+    const run = measure(program, ['run', checkout_with_calls(1), '--script', schedule, '--until', `${seconds}s`]);
+    return requiring_calls(run, 0.8 * calls_per_second * seconds, 1.2 * calls_per_second * seconds);
+  }));
+}
+
+function link() {
+  for (const [command, path, ...budget] of [
+    ['sweep', '../../core/script/starter.js', '--count', '3000'],
+    ['verify', 'corpus/outbox-fixed.js', '--runs', '200'],
+    ['sweep', '../../core/protocols/raft.js', '--count', '50'],
+  ]) {
+    const file = join(designs, path);
+    compare(`${command} ${basename(file)}`, 3, (program) => {
+      const share_link = spawnSync(program, ['link', file], { encoding: 'utf8' }).stdout.trim();
+      return [share_link, file].map((source) => median(program, [command, source, ...budget, '--threads', '1']));
+    });
+  }
+}
+
+const rows = [
+  { measure_row: corpus, title: 'Faults proved: the corpus' },
+  { measure_row: clients, title: 'Faults proved: several clients' },
+  { measure_row: runs, title: 'Random runs in a second of CPU time' },
+  { measure_row: calls, title: 'CPU time of many calls' },
+  { measure_row: traffic, title: 'CPU time of traffic' },
+  { measure_row: link, title: 'CPU time of a share link / its file' },
+];
+const selected = options.rows?.map((name) =>
+  rows.find((row) => row.measure_row.name === name) ?? refuse(`There is no row ${name}.`));
+for (const { measure_row, title } of selected ?? rows) {
+  print(title, ['this program', 'baseline'].slice(0, programs.length));
+  measure_row();
+  console.log();
+}
