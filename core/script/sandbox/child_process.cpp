@@ -9,15 +9,19 @@ namespace {
 
 constexpr std::size_t frame_head_bytes = 5;  // the kind and the length
 constexpr std::uint32_t frame_bytes_max = 1U << 30;
+constexpr std::size_t unsent_bytes_max = 16 << 10;
 
 }  // namespace
 
-bool FrameSocket::send(Kind kind, std::string_view bytes) const {
-  std::string frame(frame_head_bytes, static_cast<char>(kind));
+bool FrameSocket::send(Kind kind, std::string_view bytes) {
+  std::string head(frame_head_bytes, static_cast<char>(kind));
   const auto length = static_cast<std::uint32_t>(bytes.size());
-  std::memcpy(frame.data() + 1, &length, sizeof length);
-  frame += bytes;
-  return connection_->send(frame);
+  std::memcpy(head.data() + 1, &length, sizeof length);
+  unsent_.append(head).append(bytes);
+  if (kind == Kind::notice && unsent_.size() < unsent_bytes_max) return true;
+  const bool is_sent = connection_->send(unsent_);
+  unsent_.clear();
+  return is_sent;
 }
 
 bool FrameSocket::fill(std::size_t bytes) {

@@ -17,8 +17,9 @@ inline constexpr std::string_view sandbox_argument = "--script-sandbox";
 // One end of the socket between parent and child.
 class FrameSocket {
  public:
-  // A callback asks the engine something during a call; an answer ends the call.
-  enum class Kind : char { call = 'c', callback = 'b', answer = 'a' };
+  // A callback asks the engine something during a call; an answer ends the call. A notice is a
+  // callback that gets no answer, and may stay in a buffer until another kind of frame is sent.
+  enum class Kind : char { call = 'c', callback = 'b', notice = 'n', answer = 'a' };
   struct Frame {
     Kind kind{};
     std::string bytes;
@@ -26,13 +27,14 @@ class FrameSocket {
 
   explicit FrameSocket(std::unique_ptr<platform::Connection> connection)
       : connection_(std::move(connection)) {}
-  bool send(Kind kind, std::string_view bytes) const;
+  bool send(Kind kind, std::string_view bytes);
   // Nothing when the other end is gone, or announces an absurd length.
   std::optional<Frame> receive();
 
  private:
   bool fill(std::size_t bytes);
   std::unique_ptr<platform::Connection> connection_;
+  std::string unsent_;
   std::string received_;
 };
 

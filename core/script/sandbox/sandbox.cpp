@@ -13,15 +13,12 @@
 #include "core/platform/platform.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/script/sandbox/child_process.h"
+#include "core/script/sandbox/child_channel.h"
 #include "core/script/sandbox/untrusted_interpreter.h"
-#include "core/script/wire/interpreter_service.h"
 #include "core/script/wire/remote_interpreter.h"
 
 namespace netsplit::script {
 namespace {
-
-using FrameKind = FrameSocket::Kind;
 
 std::atomic<bool> has_seen_link_code{false};
 std::atomic<bool> has_consent{false};
@@ -52,32 +49,6 @@ class SourceSet {
 SourceSet trusted_sources;
 SourceSet refused_sources;
 
-// Returns the child's answer, or nothing when the child is gone.
-std::optional<std::string> call_child(FrameSocket& child, std::string_view call) {
-  bool connected = child.send(FrameKind::call, call);
-  while (connected) {
-    std::optional<FrameSocket::Frame> frame = child.receive();
-    if (!frame) break;
-    if (frame->kind == FrameKind::answer) return std::move(frame->bytes);
-    connected = child.send(FrameKind::answer, answer_interpreter(frame->bytes));
-  }
-  return std::nullopt;
-}
-
-// A child that has crashed is replaced for the next call.
-Channel channel_to(std::shared_ptr<FrameSocket> child) {
-  return [child = std::move(child)](std::string_view call) mutable {
-    if (child == nullptr) {
-      Result<std::unique_ptr<FrameSocket>> started = start_confined_child();
-      if (!started) return std::string();
-      child = std::move(started).value();
-    }
-    std::optional<std::string> answer = call_child(*child, call);
-    if (!answer) child.reset();
-    return std::move(answer).value_or("");
-  };
-}
-
 Interpreter::OrFault read_script(std::string_view source) {
   if (refused_sources.contains(source)) has_seen_link_code = true;
   if (!has_seen_link_code) trusted_sources.add(source);
@@ -103,19 +74,10 @@ void serve_if_sandbox(int count, char** words) {
   if (connection == nullptr) return;
   FrameSocket parent(std::move(connection));
   const Status dropped = platform::drop_rights();
-  if (!parent.send(FrameKind::answer, dropped ? "" : dropped.error()) || !dropped) std::_Exit(2);
-  const auto exchange = [&](FrameKind kind, std::string_view bytes) {
-    std::optional<FrameSocket::Frame> next;
-    if (parent.send(kind, bytes)) next = parent.receive();
-    if (!next) std::_Exit(0);
-    return std::move(next->bytes);
-  };
-  InterpreterService service(
-      [&](std::string_view callback) { return exchange(FrameKind::callback, callback); });
-  std::optional<FrameSocket::Frame> first = parent.receive();
-  if (!first) std::_Exit(0);
-  for (std::string call = std::move(first->bytes);;)
-    call = exchange(FrameKind::answer, service.answer(call));
+  if (!parent.send(FrameSocket::Kind::answer, dropped ? "" : dropped.error()) || !dropped)
+    std::_Exit(2);
+  serve_parent(parent);
+  std::_Exit(0);
 }
 
 void run_scripts_with_sandbox() {
