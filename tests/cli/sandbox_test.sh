@@ -16,6 +16,16 @@ expect 0 link "$scripts/silent-typos.js"
 expect 1 run "$(cat "$work/out")" --strict
 notes "did you mean term?"
 
+# A search repeats most calls from the parent's cache, which must not change its report.
+for file in core/protocols/{lease_lock,two_phase_commit}.js tests/designs/corpus/lease-rmw-fixed.js; do
+  file=$(dirname "$0")/../../$file
+  "$netsplit" verify "$file" --runs 30 --threads 1 --json >"$work/from_file"
+  status=$?
+  expect "$status" verify "$("$netsplit" link "$file")" --runs 30 --threads 1 --json
+  prints '"properties"'
+  diff "$work/from_file" "$work/out" || fail "verify reports the same for $file and for its link"
+done
+
 # children WHAT: the children of a long sweep of WHAT, once it is under way.
 children() {
   rm -f "$work/sweep.jsonl"

@@ -41,8 +41,8 @@ bool is_read(std::string_view callback) {
 
 bool is_effect(std::string_view callback) {
   return is_one_of<&S::send, &S::set_timer, &S::cancel_timer, &S::work, &S::sync, &S::complete,
-                   &S::took_effect, &S::establish, &S::print, &S::warn, &S::refute_warning>(
-      callback);
+                   &S::took_effect, &S::establish, &S::print, &S::warn, &S::refute_warning,
+                   &S::observe>(callback);
 }
 
 // What the child did during one call.

@@ -24,9 +24,7 @@ class RemoteSurroundings final : public Surroundings {
   }
 
  public:
-  // The observations travel with the call's result, which saves a round trip for each.
-  explicit RemoteSurroundings(const Channel& engine, std::vector<Observation>* observed = nullptr)
-      : engine_(engine), observed_(observed) {}
+  explicit RemoteSurroundings(const Channel& engine) : engine_(engine) {}
 
   std::string name(NodeId id) override { return ask<&S::name>(id); }
   std::int32_t node_count() override {
@@ -61,9 +59,7 @@ class RemoteSurroundings final : public Surroundings {
   void print(const std::string& line) override { ask<&S::print>(line); }
   void warn(const Fault& warning) override { ask<&S::warn>(warning); }
   void refute_warning(const std::string& text) override { ask<&S::refute_warning>(text); }
-  void observe(const Observation& observation) override {
-    if (observed_ != nullptr) observed_->push_back(observation);
-  }
+  void observe(const Observation& observation) override { ask<&S::observe>(observation); }
 
   const Node& state(NodeId id) override { return state_ = ask<&S::state>(id); }
   Condition condition(NodeId id) override { return ask<&S::condition>(id); }
@@ -81,7 +77,6 @@ class RemoteSurroundings final : public Surroundings {
 
  private:
   const Channel& engine_;
-  std::vector<Observation>* observed_;
   std::int32_t node_count_ = 0;
   std::optional<Parameters> parameters_;
   Node state_;
@@ -95,10 +90,8 @@ std::string handled(Interpreter& script, const Channel& engine, ByteReader& in) 
   const bool has_content = wire::take<bool>(in);
   const auto content = wire::take<Event>(in);
   if (has_content) happening.content = &content;
-  std::vector<Observation> observed;
-  const std::optional<Fault> fault =
-      script.handle(RemoteSurroundings(engine, &observed), node, happening);
-  return wire::bytes(true, node, fault, observed);
+  const std::optional<Fault> fault = script.handle(RemoteSurroundings(engine), node, happening);
+  return wire::bytes(true, node, fault);
 }
 
 }  // namespace
@@ -121,12 +114,8 @@ std::string InterpreterService::answer(std::string_view call) {
       return bytes(true, script.declaration());
     case Call::handle:
       return handled(script, engine_, in);
-    case Call::judge: {
-      std::vector<Observation> observed;
-      const Verdict verdict =
-          script.judge(RemoteSurroundings(engine_, &observed), take<std::size_t>(in));
-      return bytes(true, verdict, observed);
-    }
+    case Call::judge:
+      return bytes(true, script.judge(RemoteSurroundings(engine_), take<std::size_t>(in)));
     case Call::read_meter:
       return bytes(true, script.read_meter(RemoteSurroundings(engine_), take<std::size_t>(in)));
     case Call::stopwatch_runs: {

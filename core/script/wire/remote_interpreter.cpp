@@ -12,13 +12,6 @@ constexpr const char* broke_down = "this needs more stack or memory than the int
 thread_local Surroundings* asked = nullptr;
 thread_local std::int64_t scripts_read = 0;
 
-template <class Value>
-Value take_with_observations(ByteReader& in, Surroundings& around) {
-  auto value = wire::take<Value>(in);
-  for (const Observation& one : wire::take<std::vector<Observation>>(in)) around.observe(one);
-  return value;
-}
-
 class RemoteInterpreter final : public Interpreter {
  public:
   RemoteInterpreter(Channel channel, std::string_view source)
@@ -47,12 +40,12 @@ class RemoteInterpreter final : public Interpreter {
                                      content != nullptr ? *content : none));
     if (!in.ok()) return Fault{0, 0, broke_down};
     wire::get(in, node);
-    return take_with_observations<std::optional<Fault>>(in, around);
+    return wire::take<std::optional<Fault>>(in);
   }
 
   Verdict judge(Surroundings&& around, std::size_t property) override {
     ByteReader in = call(around, wire::Call::judge, wire::bytes(property));
-    return in.ok() ? take_with_observations<Verdict>(in, around) : undecided(broke_down);
+    return in.ok() ? wire::take<Verdict>(in) : undecided(broke_down);
   }
 
   Measure read_meter(Surroundings&& around, std::size_t meter) override {

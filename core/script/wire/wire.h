@@ -164,7 +164,7 @@ using Callbacks =
             &S::set_timer, &S::cancel_timer, &S::choose, &S::chance, &S::work, &S::monotonic,
             &S::wall_clock, &S::invoke, &S::complete, &S::took_effect, &S::establish, &S::state,
             &S::condition, &S::now_us, &S::history, &S::facts, &S::contradiction, &S::messages,
-            &S::recent_steps, &S::warn, &S::print, &S::sync, &S::is_model_state,
-            &S::refute_warning>;
+            &S::recent_steps, &S::warn, &S::print, &S::sync, &S::is_model_state, &S::refute_warning,
+            &S::observe>;
 
 }  // namespace netsplit::script::wire
