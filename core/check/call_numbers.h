@@ -4,8 +4,11 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <string_view>
 #include <vector>
 
+#include "core/base/packed.h"
 #include "core/base/value_type.h"
 #include "core/check/checked_protocol.h"
 
@@ -22,12 +25,12 @@ struct CallReference {
 struct BlankedValue {
   Content content;  // without the numbers; null if the value has no trace of calls
   std::vector<CallReference> references;
-  int call_tables = 0;  // a node's own, and each copy that `{ ...this }` has made
 };
 
 enum class CallRole : std::uint8_t { none, request, response };
 
 // Only the message's own fields count, and not those of a value that it carries.
+CallRole call_role(PackedTree& message);
 CallRole call_role(const ValueType& type, const void* message);
 
 struct CallMessage {
@@ -40,9 +43,15 @@ CallMessage awaited_call_of(const Session& run, MessageId id);
 // `value` is a node's state, a message or a timer.
 BlankedValue without_call_numbers(const ValueType& type, const void* value, bool blanks_slots);
 
-// The value with other numbers, in reverse order, in the requests that it is or holds. Null if it
-// has no request. A handler that behaves differently then has read the numbers.
-Content with_other_call_numbers(const ValueType& type, const void* value);
+// Visits each number and slot in the value, and may change it. The order does not depend on the
+// numbers, so this first sorts the pending calls. A call's slot directly follows its number, unless
+// the call has callbacks. Returns whether there is such a call, whose number is not hidden.
+using VisitCallNumber = std::function<void(const CallReference&, std::int64_t& number)>;
+bool visit_call_numbers(PackedTree& value, const VisitCallNumber& visit);
+
+// Null if the group has no such member.
+PackedTree* member_of(PackedTree& group, std::string_view name);
+void erase_member(PackedTree& group, std::string_view name);
 
 // Numbers the calls of one state in the order in which they are first mentioned.
 class CallRenaming {

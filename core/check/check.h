@@ -38,12 +38,44 @@ std::set<NodeId> left_down(const std::vector<Input>& script);
 
 struct CheckedProperty;
 
-// The reductions that the timed check may use. Only tests and benchmarks turn them off.
+// The reductions that the timed check may use. It turns off each one whose precondition fails; see
+// timed/reductions.h. docs/checker-internals.md describes them.
 struct TimedReductions {
-  bool covers_zones = true;  // timed/zone_covers.h; the next two need this one
-  bool ignores_shifts = true;
-  bool renames_calls = true;         // call_numbers.h
-  bool drops_late_responses = true;  // those that the caller is going to ignore
+  enum Kind : std::uint32_t {
+    zone_inclusion = 1 << 0,
+    time_shifts = 1 << 1,
+    renamed_calls = 1 << 2,
+    renamed_transactions = 1 << 3,
+    late_responses = 1 << 4,
+    needless_timeouts = 1 << 5,
+    abandoned_reads = 1 << 6,
+    unread_history = 1 << 7,
+    finished_clients = 1 << 8,
+    separate_tasks = 1 << 9,
+    symmetry = 1 << 10,
+    ordered_ties = 1 << 11,
+    postponed_crashes = 1 << 12,
+    atomic_calls = 1 << 13,
+    all = (1 << 14) - 1,
+  };
+  // What a search has found out about the nodes, with a bit for each.
+  struct Nodes {
+    std::uint64_t read = 0;       // by a property
+    std::uint64_t coupled = 0;    // a safety or reachability property reads it with another node
+    std::uint64_t stateful = 0;   // its handlers can affect each other
+    std::uint64_t addressed = 0;  // it receives other messages than responses
+
+    void add(const Nodes& more) {
+      *this = {read | more.read, coupled | more.coupled, stateful | more.stateful,
+               addressed | more.addressed};
+    }
+    friend bool operator==(const Nodes&, const Nodes&) = default;
+  };
+  std::uint32_t kinds = all;
+  std::uint32_t forced = 0;  // for tests: these kinds ignore their preconditions
+  Nodes nodes = {};
+
+  bool has(Kind kind) const { return (kinds & kind) != 0; }
   friend bool operator==(const TimedReductions&, const TimedReductions&) = default;
 };
 
@@ -65,6 +97,14 @@ struct TimedBounds {
   // Otherwise the search only reports runs that go idle without satisfying a liveness property,
   // and can merge more states.
   bool proves_liveness = true;
+  // Follows the runs for all time, until each goes idle or reaches a known state. The search gives
+  // up if it still finds new states after the scenario's end, or if a handler reads a clock.
+  bool is_endless = false;
+  // Lets the events happen in any order, which covers any number of delays, pauses and losses. A
+  // violation may then be impossible in time, so it only leaves its property undecided.
+  // It also covers any number of crashes, and gives up unless it can use atomic calls.
+  // Requires: is_endless, no duplicates, and no liveness property.
+  bool ignores_time = false;
   TimedReductions reductions;
   std::set<NodeId> never_pause;
   std::set<NodeId> never_step;
@@ -180,6 +220,8 @@ struct CheckReport {
   // With symmetry: who can change places with whom, by name, and in how many ways in all.
   std::vector<std::vector<std::string>> interchangeable;
   std::uint64_t renamings = 1;
+  TimedReductions reductions;  // that the timed check used in the end
+  bool needs_end = false;      // an endless timed check gave up
 };
 
 // Reasons that the timed and the untimed check share.

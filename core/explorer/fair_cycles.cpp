@@ -96,19 +96,23 @@ class CycleFinder {
         low_(graph.expanded()),
         component_(graph.expanded()) {}
 
+  std::vector<std::vector<EdgeId>> all_components() {
+    std::vector<EdgeId> all;
+    for (EdgeId id = 0; id < is_active_.size(); ++id) {
+      if (graph_.edge(id).target < graph_.expanded()) all.push_back(id);
+    }
+    return components(all);
+  }
+
   FairCycleSearch run(const PruneEdges& prune) {
     StateId start = 0;
     while (start < graph_.expanded() && !(is_bad_[start] && graph_.obligations(start).empty()))
       ++start;
     if (start < graph_.expanded()) return {FairCycle{start, {}}, false};
 
-    std::vector<EdgeId> all;
-    for (EdgeId id = 0; id < is_active_.size(); ++id) {
-      if (graph_.edge(id).target < graph_.expanded()) all.push_back(id);
-    }
     FairCycleSearch result;
     std::vector<EdgeId> best;
-    std::vector<std::vector<EdgeId>> candidates = components(all);
+    std::vector<std::vector<EdgeId>> candidates = all_components();
     while (!candidates.empty()) {
       std::vector<EdgeId> edges = std::move(candidates.back());
       candidates.pop_back();
@@ -255,6 +259,10 @@ class CycleFinder {
 };
 
 }  // namespace
+
+std::vector<std::vector<FairGraph::EdgeId>> cyclic_components(const FairGraph& graph) {
+  return CycleFinder(graph, {}).all_components();
+}
 
 FairCycleSearch find_fair_cycle(const FairGraph& graph, const std::vector<bool>& is_bad,
                                 const PruneEdges& prune) {

@@ -51,6 +51,9 @@ class FairGraph {
   std::vector<std::uint32_t> first_obligation_{0};
 };
 
+// The edges that lie on a cycle of expanded states, grouped by their strongly connected component.
+std::vector<std::vector<FairGraph::EdgeId>> cyclic_components(const FairGraph& graph);
+
 struct FairCycle {
   FairGraph::StateId start = 0;
   // Leads from `start` back to it. Empty if `start` has no obligation, so that a run may end there.

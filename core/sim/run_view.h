@@ -38,6 +38,13 @@ struct Moment {
   const Facts* facts = nullptr;
   mutable bool asked_for_more = false;
   mutable bool asked_for_messages = false;
+  // What the property may have read. Only a script's properties narrow this down.
+  struct Reads {
+    std::uint64_t nodes = UINT64_MAX;  // a bit for each node's state
+    bool operations = true;
+    bool more_than_states = true;  // operations, facts, messages, or whether a node is up
+  };
+  mutable Reads reads;
 };
 
 class RunView {

@@ -1,4 +1,4 @@
-// What each reduction saves in a timed check of two independent orders.
+// What each reduction saves in a timed check of a design with one fault.
 #ifndef __EMSCRIPTEN__
 #include <benchmark/benchmark.h>
 
@@ -17,37 +17,37 @@
 namespace netsplit::bench {
 namespace {
 
-constexpr const char* two_orders_file = "tests/cli/searches/two-orders.js";
+constexpr const char* reduced_design_file = "tests/designs/corpus/lease-rmw-fixed.js";
 
-Result<CheckPlan> plan_two_orders() {
+Result<CheckPlan> plan_reduced_design() {
   script::run_scripts();
-  std::ifstream file(two_orders_file);
+  std::ifstream file(reduced_design_file);
   if (!file) return Error{"run this benchmark in the repository's top folder"};
   Result<Scenario> scenario =
-      parse_scenario(std::string(std::istreambuf_iterator<char>(file), {}), two_orders_file);
+      parse_scenario(std::string(std::istreambuf_iterator<char>(file), {}), reduced_design_file);
   if (!scenario) return scenario.failure();
-  scenario.value().setup.parameters = {{"fix", 1}};
   CheckRequest request;
   request.timed = true;
-  request.delays = 1;
-  return plan_check(std::move(scenario).value(), request);
+  Result<CheckPlan> plan = plan_check(std::move(scenario).value(), request);
+  if (plan) plan.value().options.faults_in_total = 1;
+  return plan;
 }
 
 void timed_reductions(benchmark::State& state) {
-  constexpr std::array<std::pair<const char*, check::TimedReductions>, 5> rows{{
-      {"no reduction", {false, false, false, false}},
-      {"and zone inclusion", {true, false, false, false}},
-      {"and time shifts", {true, true, false, false}},
-      {"and renamed calls", {true, true, true, false}},
-      {"and late responses", {true, true, true, true}},
-  }};
-  Result<CheckPlan> plan = plan_two_orders();
+  // In the order of the bits of TimedReductions::Kind.
+  constexpr std::array names{"no reduction", "zone inclusion", "time shifts", "renamed calls",
+      "renamed transactions", "late responses", "needless timeouts", "abandoned reads",
+      "unread history", "finished clients", "separate tasks", "symmetry", "ordered ties",
+      "postponed crashes", "atomic calls"};
+  static_assert((1U << (names.size() - 1)) - 1 == check::TimedReductions::all);
+  Result<CheckPlan> plan = plan_reduced_design();
   if (!plan) return state.SkipWithError(plan.error().c_str());
   double first_ms = 0;
   double first_states = 0;
   for ([[maybe_unused]] auto iteration : state) {
-    for (const auto& [name, reductions] : rows) {
-      plan.value().options.timed->reductions = reductions;
+    std::uint32_t kinds = 0;
+    for (const char* name : names) {
+      plan.value().options.timed->reductions = {std::exchange(kinds, kinds << 1 | 1)};
       const double begun_ms = processor_ms();
       const check::CheckReport report =
           explore_setup(plan.value().scenario.setup, plan.value().options).value();

@@ -14,7 +14,9 @@
 namespace netsplit::test::timed_reductions_test {
 namespace {
 
-constexpr check::TimedReductions no_reductions{false, false, false, false};
+constexpr check::TimedReductions no_reductions{0};
+using enum check::TimedReductions::Kind;
+constexpr check::TimedReductions without_renaming{all & ~renamed_calls};
 
 // A client calls a server, and retries twice.
 Scenario with_server(const std::string& handler, const std::string& property) {
@@ -53,14 +55,14 @@ TEST_CASE("timed reductions: renamed calls and late responses save states") {
   const auto states = [&](const check::TimedReductions& reductions) {
     return check_with(scenario, reductions).exploration.distinct;
   };
-  CHECK(states({true, true, false, false}) < states(no_reductions));
-  CHECK(states({}) < states({true, true, false, false}));
+  CHECK(states(without_renaming) < states(no_reductions));
+  CHECK(states({}) < states(without_renaming));
 }
 
 TEST_CASE("timed reductions: a handler that reads a call's number turns the renaming off") {
   const Scenario scenario = with_server("this.seen.push(request.call);", "false");
   CHECK(check_with(scenario, {}).exploration.distinct ==
-        check_with(scenario, {true, true, false, true}).exploration.distinct);
+        check_with(scenario, without_renaming).exploration.distinct);
   const Scenario broken =
       with_server("this.seen.push(request.call);", "w.first(Server).seen.join() === '3,1'");
   CHECK(check_with(broken, {}).properties[0].standing == PropertyStatus::violated);
@@ -100,7 +102,7 @@ export const scenario = { nodes: { p: Primary, b: Backup }, faultModel: { reorde
     const check::CheckReport report = check_with(scenario, {});
     CHECK(report.properties[0].standing == PropertyStatus::violated);
     CHECK(report.exploration.distinct ==
-          check_with(scenario, {true, true, false, false}).exploration.distinct);
+          check_with(scenario, without_renaming).exploration.distinct);
   }
 }
 

@@ -203,7 +203,7 @@ TEST_CASE("verify: generated protocols and fault models get one verdict from all
 
     CHECK(includes(violated, violated_in_random_runs(scenario)));
     const Checked reduced = timed_check(scenario, {});
-    const Checked plain = timed_check(scenario, {false, false, false, false});
+    const Checked plain = timed_check(scenario, {0});
     CHECK(includes(violated, reduced.violated));
     if (reduced.is_complete && plain.is_complete) {
       CHECK(reduced.violated == plain.violated);

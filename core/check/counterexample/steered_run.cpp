@@ -104,9 +104,6 @@ class SteeredRun {
     const Input* entry;  // a schedule entry that has to act on the message, or null
   };
 
-  std::uint64_t content_hash(std::uint64_t key) const {
-    return model_.handlers().shared().values.find(key)->content_hash;
-  }
   MessageKey key_of(const MessageRecord& message, const void* content) const {
     return {message.from, message.to, hash_of(*world_->types().message.schema, content)};
   }
@@ -126,7 +123,7 @@ class SteeredRun {
       const Input* entry = send.armed_entry ? &entries_[*send.armed_entry].input : nullptr;
       const bool is_armed = entry != nullptr && !prescribed_.contains(entry->at_us);
       if (is_armed && entry->action == Action::drop) continue;
-      messages_[{step.node, send.to, content_hash(send.content)}].push_back(
+      messages_[{step.node, send.to, send.content.key}].push_back(
           {send.fate, one.extra_latency_us[i],
            is_armed || send.fate == Fate::dropped ? nullptr : entry});
     }
@@ -137,14 +134,14 @@ class SteeredRun {
       group_of(step.node).joins_later = true;
     if (step.kind == TimedStep::Kind::handle && step.event.kind == PendingEvent::Kind::request &&
         !applies_entry(one))
-      deferred_.insert(step.event.content);
+      deferred_.insert(step.event.content.key);
   }
 
   // If a node sets the same timer twice at one instant, the last call of this function counts.
   void plan_timers(const ConcreteStep& one) {
     const TimedStep& step = one.step;
     for (std::size_t i = 0; i < step.timers.size(); ++i)
-      timers_[{step.node, one.at_us, content_hash(step.timers[i].content)}] = one.deadlines[i];
+      timers_[{step.node, one.at_us, step.timers[i].content.key}] = one.deadlines[i];
   }
 
   // Inputs and steps.
@@ -251,7 +248,7 @@ class SteeredRun {
   // The message with the event's content that has been due the longest, or null.
   const MessageRecord* find_due_message(const PendingEvent& event,
                                         const std::set<MessageId>& excluded = {}) const {
-    const MessageKey key{event.from, event.node, content_hash(event.content)};
+    const MessageKey key{event.from, event.node, event.content.key};
     const auto rank = [](const MessageRecord& message) {
       return std::tuple(message.due_us, message.status == MessageStatus::in_flight, message.id);
     };
@@ -292,7 +289,7 @@ class SteeredRun {
   // filter may select another message than on the path.
   MessageChoice target_of(const ConcreteStep& one, const Input& entry) const {
     const PendingEvent& event = one.step.event;
-    const MessageKey key{event.from, event.node, content_hash(event.content)};
+    const MessageKey key{event.from, event.node, event.content.key};
     const MessageRecord* target = nullptr;
     world_->each_message([&](const MessageRecord& message, const void* content) {
       const bool is_in_place = event.at == no_variable ? message.status == MessageStatus::waiting
@@ -306,7 +303,7 @@ class SteeredRun {
   // The input that handles the event now, or nothing if no such event is due.
   std::optional<Input> handler_input(const PendingEvent& event) const {
     if (event.kind == PendingEvent::Kind::request)
-      return made_immediate(entries_[static_cast<std::size_t>(event.content)].input);
+      return made_immediate(entries_[static_cast<std::size_t>(event.content.key)].input);
     if (event.kind == PendingEvent::Kind::message) {
       const MessageRecord* message = find_due_message(event);
       if (message == nullptr) return std::nullopt;
@@ -317,7 +314,7 @@ class SteeredRun {
     world_->each_timer(event.node, [&](const TimerRecord& timer, const void* content) {
       const TimerKey key = key_of(timer, content);
       const auto plan = timers_.find(key);
-      if (plan == timers_.end() || std::get<2>(key) != content_hash(event.content)) return;
+      if (plan == timers_.end() || std::get<2>(key) != event.content.key) return;
       if (plan->second.at_us <= now_us) input = timer_input(*world_, event.node, content);
     });
     return input;

@@ -1,8 +1,11 @@
 #include "core/check/counterexample/timed_run.h"
 
+#include <algorithm>
 #include <deque>
 #include <set>
 #include <utility>
+
+#include "core/check/counterexample/simulator_values.h"
 
 namespace netsplit::check {
 namespace {
@@ -49,7 +52,8 @@ class EarliestTimes {
 // Follows a path, and gives the variables of all its zones one common numbering.
 class PathWalk {
  public:
-  explicit PathWalk(const TimedModel& model) : model_(model), state_(model.initial_state()) {}
+  explicit PathWalk(const TimedModel& model)
+      : model_(model), state_(model.initial_state()), values_(model) {}
 
   void take(std::uint32_t action) {
     TimedModel::Memory memory;
@@ -83,6 +87,11 @@ class PathWalk {
       for (const TimedStep::TimerStart& timer : one.step.timers)
         one.deadlines.push_back({times_[timer.at], happened.contains(timer.at)});
     }
+    // The model takes some steps ahead of time.
+    std::stable_sort(
+        steps_.begin(), steps_.end(),
+        [](const ConcreteStep& a, const ConcreteStep& b) { return a.at_us < b.at_us; });
+    for (ConcreteStep& one : steps_) values_.fill_in(one);
     return std::move(steps_);
   }
 
@@ -90,19 +99,33 @@ class PathWalk {
   void record(const TimedState& before, const TimedTransition& transition,
               std::span<const Variable> kept) {
     while (std::ssize(common_) < transition.zone.size()) common_.push_back(times_.add_variable());
-    const auto common = [&](Variable own) {
-      return own == no_variable ? own : common_[static_cast<std::size_t>(own)];
-    };
     for (const Difference& one : transition.zone.log()) {
       const bool is_consistent = times_.require({common(one.a), common(one.b), one.most_us});
       NETSPLIT_ASSERT(is_consistent);
     }
-    TimedStep step = transition.step;
+    const TimedState* from = &before;
+    for (const TimedStep& step : transition.earlier_steps) {
+      record_step(step, *from, transition.state);
+      from = &transition.state;
+    }
+    record_step(transition.step, *from, transition.state);
+    const TimedStep& step =
+        transition.earlier_steps.empty() ? transition.step : transition.earlier_steps.front();
     for (const PendingEvent& other : before.pending) {
       const bool competes = other.node == step.node || other.kind == PendingEvent::Kind::crash;
       if (competes && other.at != no_variable && other.at != step.at)
         ties_.emplace_back(common(step.at), common(other.at));
     }
+    std::vector<Variable> next{time_zero};
+    for (const Variable own : kept) next.push_back(common(own));
+    common_ = std::move(next);
+  }
+
+  Variable common(Variable own) const {
+    return own == no_variable ? own : common_[static_cast<std::size_t>(own)];
+  }
+
+  void record_step(TimedStep step, const TimedState& before, const TimedState& after) {
     step.at = common(step.at);
     step.event.at = common(step.event.at);
     for (TimedStep::Send& send : step.sends) {
@@ -110,14 +133,13 @@ class PathWalk {
       send.arrival = common(send.arrival);
     }
     for (TimedStep::TimerStart& timer : step.timers) timer.at = common(timer.at);
-    steps_.push_back({std::move(step), before, transition.state, 0, never_us, {}, {}});
-    std::vector<Variable> next{time_zero};
-    for (const Variable own : kept) next.push_back(common(own));
-    common_ = std::move(next);
+    steps_.push_back({std::move(step), before, after, 0, never_us, {}, {}});
+    values_.trace(steps_.back());
   }
 
   const TimedModel& model_;
   TimedModel::State state_;
+  SimulatorValues values_;
   std::vector<Variable> common_{time_zero};  // by variable of the current zone
   EarliestTimes times_;
   std::vector<std::pair<Variable, Variable>> ties_;  // the first should come strictly earlier

@@ -13,6 +13,8 @@ struct TimerDeadline {
   bool is_reached = false;  // otherwise the path cancels the timer or ends first
 };
 
+// In `step` and in `before.inbox`, the key of a message or timer is the hash of its content in the
+// simulator, which numbers calls and transactions otherwise than the model.
 struct ConcreteStep {
   TimedStep step;
   TimedState before;

@@ -1,10 +1,12 @@
 #include "core/check/timed/handler_cache.h"
 
 #include <algorithm>
+#include <bitset>
 #include <utility>
 
 #include "core/base/inspect.h"
 #include "core/check/model/choice_enumeration.h"
+#include "core/check/timed/state_bytes.h"
 
 namespace netsplit::check {
 namespace {
@@ -52,22 +54,46 @@ std::int64_t HandlerResult::bytes_elsewhere() const {
   return static_cast<std::int64_t>(bytes);
 }
 
-std::uint64_t HandlerCache::store(const ValueType& type, Content content, Tables& own) const {
-  const std::uint64_t content_hash = hash_of(*type.schema, content.get());
+LocalNames::LocalNames(const Names& state, const Names& event) {
+  state.for_each([&](Name name) { names_[size_++] = name; });
+  event.for_each([&](Name name) {
+    std::size_t index = state.index_of(name);
+    if (index == state.size()) names_[index = size_++] = name;
+    of_event_.push_back(static_cast<Name>(index + 1));
+  });
+}
+
+bool LocalNames::extend(std::size_t count, const TimedState& state) {
+  if (count <= size_) return true;
+  std::bitset<UINT8_MAX + 1> used;
+  const auto use = [&](Name name) { used[name] = true; };
+  std::for_each_n(names_.begin(), size_, use);
+  for (const TimedNode& node : state.nodes) node.state.names.for_each(use);
+  for (const Task& task : state.tasks) task.state.names.for_each(use);
+  for (const PendingEvent& event : state.pending) event.content.names.for_each(use);
+  for (const PendingEvent& event : state.inbox) event.content.names.for_each(use);
+  for (std::size_t name = 1; name < used.size() && size_ < std::min(count, capacity); ++name) {
+    if (!used[name]) names_[size_++] = static_cast<Name>(name);
+  }
+  return size_ == count;
+}
+
+NamedValue LocalNames::global(const NamedValue& local) const {
+  NamedValue value{local.key};
+  local.names.for_each([&](Name name) { value.names.push_back(names_[name - 1U]); });
+  return value;
+}
+
+NamedValue HandlerCache::store(const ValueType& type, Content content, NodeId holder,
+                               Numbering& numbering, Tables& own) const {
   const WorldTypes& types = *protocol_.types;
+  TemplateMaker maker(type, std::move(content), holder, plan_, numbering);
+  if (!maker.is_faithful()) own.refuted |= Reduction::renamed_calls;
   const std::uint64_t salt = &type == &types.node ? 1 : &type == &types.message ? 2 : 3;
-  const std::uint64_t key = mix64(content_hash + salt);
-  if (find(&Tables::values, key, own) != nullptr) return key;
-  const std::int64_t bytes = type.size + bytes_elsewhere(*type.schema, content.get());
-  BlankedValue blanked = without_call_numbers(type, content.get(), true);
-  const std::uint64_t blanked_key =
-      blanked.content == nullptr ? key : mix64(hash_of(*type.schema, blanked.content.get()) + salt);
-  if (blanked.call_tables > (&type == &types.node ? 1 : 0)) own.has_copied_calls = true;
-  const bool is_response = &type == &types.message && !blanked.references.empty() &&
-                           call_role(type, content.get()) == CallRole::response;
-  own.values.add(key, {std::move(content), content_hash, bytes, blanked_key,
-                       std::move(blanked.references), is_response});
-  return key;
+  const NamedValue named{mix64(maker.content_hash() + salt), maker.names()};
+  if (find(&Tables::values, named.key, own) == nullptr)
+    own.values.add(named.key, maker.describe(&type == &types.node));
+  return named;
 }
 
 std::uint64_t HandlerCache::store(ClientHistory history, Tables& own) const {
@@ -78,18 +104,25 @@ std::uint64_t HandlerCache::store(ClientHistory history, Tables& own) const {
   return key;
 }
 
-std::uint64_t HandlerCache::initial_state(NodeId node, Tables& own) const {
+NamedValue HandlerCache::initial_state(NodeId node, Tables& own) const {
   const ValueType& type = protocol_.types->node;
   const auto state = make_value(type);
   hold_alternative(*type.schema, state.get(), static_cast<std::uint64_t>(topology_.role(node)));
-  return store(type, state, own);
+  Numbering numbering(0);
+  const NamedValue named = store(type, state, node, numbering, own);
+  if (value(named, own).has_objects) own.nodes.stateful |= bit_of(node);
+  return named;
 }
 
-std::uint64_t HandlerCache::state_after_crash(std::uint64_t state, Tables& own) const {
+NamedValue HandlerCache::state_after_crash(NodeId node, const NamedValue& state,
+                                           Tables& own) const {
+  const LocalNames names(state.names, {});
+  if (const NamedValue* known = find(&Tables::crashed, state.key, own)) return names.global(*known);
   const WorldTypes& types = *protocol_.types;
   const auto copy = copy_value(types.node, value(state, own).content.get());
   types.forget_memory(types, copy.get());
-  return store(types.node, copy, own);
+  Numbering numbering(names.size());
+  return names.global(own.crashed.add(state.key, store(types.node, copy, node, numbering, own)));
 }
 
 std::uint64_t HandlerCache::history_after(std::uint64_t history, NodeId client,
@@ -107,34 +140,41 @@ std::uint64_t HandlerCache::history_after(std::uint64_t history, NodeId client,
                                  store(this->history(history, own).after(client, effects), own));
 }
 
-HandlerOutcome HandlerCache::outcome_of(Content state, std::uint32_t operations,
-                                        ErasedEffects effects, Tables& own) const {
+HandlerOutcome HandlerCache::outcome_of(NodeId node, Content state, ErasedEffects effects,
+                                        Numbering numbering, Tables& own) const {
   const WorldTypes& types = *protocol_.types;
   HandlerOutcome outcome;
-  outcome.state = store(types.node, std::move(state), own);
-  outcome.operations = operations;
+  outcome.state = store(types.node, std::move(state), node, numbering, own);
+  outcome.is_suspended = value(outcome.state, own).is_suspended;
   outcome.work_us = effects.work_us;
   ByteWriter writer;
-  writer.integer(outcome.state);
+  write_fields(writer, outcome.state);
   encode(writer, outcome.work_us);
   writer.integer(effects.sends.size());
   for (ErasedEffects::Send& send : effects.sends) {
-    const std::uint64_t content = store(types.message, std::move(send.message), own);
+    const NamedValue content =
+        store(types.message, std::move(send.message), send.to, numbering, own);
     outcome.sends.push_back({send.to, content, send.work_before_us});
-    writer.integer(content);
+    write_fields(writer, content);
     encode(writer, send.to);
     encode(writer, send.work_before_us);
   }
   writer.integer(effects.timers.size());
   for (ErasedEffects::Timer& timer : effects.timers) {
-    const std::uint64_t content = store(types.timer, std::move(timer.timer), own);
+    const NamedValue content = store(types.timer, std::move(timer.timer), node, numbering, own);
     outcome.timers.push_back({content, timer.is_set, timer.low_us, timer.high_us});
-    writer.integer(content);
+    write_fields(writer, content);
     encode(writer, timer.is_set);
     encode(writer, timer.low_us);
     encode(writer, timer.high_us);
   }
+  if (plan_.has(Reduction::unread_history)) {
+    std::erase_if(effects.history, [](const HistoryEffect& effect) {
+      return effect.kind != HistoryEffect::Kind::establish;
+    });
+  }
   for (const HistoryEffect& effect : effects.history) write_effect(writer, effect);
+  outcome.name_count = numbering.size();
   outcome.history = std::move(effects.history);
   Hasher hasher;
   hasher.text(writer.bytes);
@@ -143,34 +183,41 @@ HandlerOutcome HandlerCache::outcome_of(Content state, std::uint32_t operations,
 }
 
 HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& node,
-                                    const void* before, Time monotonic_us, Time wall_us,
+                                    bool reverses_numbers, Time monotonic_us, Time wall_us,
                                     Tables& own) const {
   const WorldTypes& types = *protocol_.types;
   HandlerResult result;
   result.node = call.node;
   result.kind = call.kind;
-  if (call.content != nullptr) {
-    result.label = label_of(call.kind == Happening::Kind::message ? types.message
-                            : call.kind == Happening::Kind::timer ? types.timer
-                                                                  : types.request,
-                            call.content);
+  const LocalNames names(node.state.names, call.content.names);
+  const Numbering numbering(names.size(), reverses_numbers);
+  const Content before = instantiate(types.node, value(node.state, own),
+                                     LocalNames({}, node.state.names).of_event(), numbering);
+  Content event;
+  if (call.has_value()) {
+    const ValueType& type = call.kind == Happening::Kind::message ? types.message : types.timer;
+    event = instantiate(type, value(call.content, own), names.of_event(), numbering);
+    result.label = label_of(type, event.get());
   }
+  if (call.request != nullptr) result.label = label_of(types.request, call.request);
+  const void* content = event != nullptr ? event.get() : call.request;
   Hasher hash;
   Hasher shape;
   const auto run = [&](Choices& choices) {
-    const auto state = copy_value(types.node, before);
+    const auto state = copy_value(types.node, before.get());
     std::uint32_t operations = node.operations;
     ErasedEffects effects;
     protocol_.call(
         {call.node, state.get(), operations, topology_, params_.get(), monotonic_us, wall_us},
-        {call.kind, no_event, call.from, call.content}, choices, effects);
+        {call.kind, no_event, call.from, content}, choices, effects);
     result.reads_clock = result.reads_clock || effects.read_a_clock;
     for (const ErasedEffects::Timer& timer : effects.timers)
       result.sets_timer = result.sets_timer || timer.is_set;
     if (effects.read_a_clock) add_shape(shape, types, state.get(), effects);
-    HandlerOutcome outcome = outcome_of(state, operations, std::move(effects), own);
+    HandlerOutcome outcome = outcome_of(call.node, state, std::move(effects), numbering, own);
+    outcome.operations = operations;
     hash.integer(outcome.hash);
-    encode(shape, outcome.state == node.state);
+    encode(shape, outcome.state.key == node.state.key);
     return outcome;
   };
   result.is_cut_short = !enumerate_outcomes(
@@ -181,24 +228,46 @@ HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& no
   return result;
 }
 
-std::uint64_t HandlerCache::blanked_hash(const HandlerResult& result, const Tables& own) const {
-  ByteWriter writer;
+void HandlerCache::check_preconditions(const HandlerResult& result, const TimedNode& node,
+                                       Tables& own) const {
+  if (result.reads_clock) own.refuted |= Reduction::time_shifts | Reduction::atomic_calls;
+  const auto is_shared = [&](const HandlerOutcome::TimerChange& timer) {
+    return !value(timer.content, own).ends_wait;
+  };
   for (const HandlerOutcome& outcome : result.outcomes) {
-    writer.integer(value(outcome.state, own).blanked_key);
-    encode(writer, outcome.work_us);
+    const StoredValue& state = value(outcome.state, own);
+    if (state.fields_hash != value(node.state, own).fields_hash || outcome.work_us > 0 ||
+        outcome.operations != node.operations ||
+        std::any_of(outcome.timers.begin(), outcome.timers.end(), is_shared))
+      own.nodes.stateful |= bit_of(result.node);
+    if (outcome.work_us > 0) own.refuted |= Reduction::needless_timeouts;
+    if (state.fields_name_instance && has_bit(plan_.reductions.nodes.read, result.node))
+      own.refuted |= Reduction::symmetry;
     for (const HandlerOutcome::Send& send : outcome.sends) {
-      encode(writer, send.to);
-      writer.integer(value(send.content, own).blanked_key);
+      // A message to the sender's own instance takes no time.
+      if (send.to == result.node && has_bit(plan_.instances, send.to))
+        own.refuted |= Reduction::symmetry;
+      if (value(send.content, own).role != CallRole::response)
+        own.nodes.addressed |= bit_of(send.to);
     }
-    for (const HandlerOutcome::TimerChange& timer : outcome.timers) {
-      encode(writer, timer.is_set ? timer.high_us : -1);
-      writer.integer(value(timer.content, own).blanked_key);
-    }
-    for (const HistoryEffect& effect : outcome.history) write_effect(writer, effect);
   }
-  Hasher hasher;
-  hasher.text(writer.bytes);
-  return hasher.digest();
+}
+
+// Returns null if `from` lacks the result.
+const HandlerResult* HandlerCache::copy_result(std::uint64_t key, const Tables& from,
+                                               Tables& to) const {
+  const HandlerResult* result = from.results.find(key);
+  if (result == nullptr || to.results.find(key) != nullptr) return to.results.find(key);
+  const auto copy = [&](const NamedValue& named) {
+    if (find(&Tables::values, named.key, to) == nullptr)
+      to.values.add(named.key, value(named, from));
+  };
+  for (const HandlerOutcome& outcome : result->outcomes) {
+    copy(outcome.state);
+    for (const HandlerOutcome::Send& send : outcome.sends) copy(send.content);
+    for (const HandlerOutcome::TimerChange& timer : outcome.timers) copy(timer.content);
+  }
+  return &to.results.add(key, *result);
 }
 
 // A handler that does not read a clock at one time does not read it at any other time either, so
@@ -209,39 +278,48 @@ const HandlerResult& HandlerCache::call(const HandlerCall& call, const TimedNode
   encode(hasher, call.node);
   encode(hasher, call.kind);
   encode(hasher, call.from);
-  hasher.integer(call.content_key);
-  hasher.integer(node.state);
+  hasher.integer(call.content.key);
+  write_fields(hasher, LocalNames(node.state.names, call.content.names).of_event());
+  hasher.integer(node.state.key);
   hasher.integer(node.operations);
   const std::uint64_t timeless_key = hasher.digest();
   if (const HandlerResult* known = find(&Tables::results, timeless_key, own)) return *known;
   encode(hasher, monotonic_us);
   encode(hasher, wall_us);
   if (const HandlerResult* known = find(&Tables::results, hasher.digest(), own)) return *known;
-  const WorldTypes& types = *protocol_.types;
-  const void* before = value(node.state, own).content.get();
-  HandlerResult result = compute(call, node, before, monotonic_us, wall_us, own);
-  const Content other_state = with_other_call_numbers(types.node, before);
-  const Content other_message = call.kind == Happening::Kind::message
-                                    ? with_other_call_numbers(types.message, call.content)
-                                    : nullptr;
-  if (other_state != nullptr || other_message != nullptr) {
-    HandlerCall other = call;
-    if (other_message != nullptr) other.content = other_message.get();
-    if (other_state != nullptr) before = other_state.get();
-    result.reads_call_number =
-        blanked_hash(compute(other, node, before, monotonic_us, wall_us, own), own) !=
-        blanked_hash(result, own);
+  // Copying the result of a compiled handler would cost as much as computing it.
+  const bool is_costly = protocol_.info->design != nullptr;
+  if (is_costly) {
+    const std::lock_guard lock(recent_guard_);
+    for (const std::uint64_t key : {timeless_key, hasher.digest()}) {
+      if (const HandlerResult* recent = copy_result(key, recent_, own)) return *recent;
+    }
   }
+  HandlerResult result = compute(call, node, false, monotonic_us, wall_us, own);
+  check_preconditions(result, node, own);
+  // A handler that behaves differently with other numbers has read them.
+  const bool shows_numbers = value(node.state, own).shows_numbers ||
+                             (call.has_value() && value(call.content, own).shows_numbers);
+  if (shows_numbers && compute(call, node, true, monotonic_us, wall_us, own).hash != result.hash)
+    own.refuted |= Reduction::renamed_calls;
   const std::uint64_t key = result.reads_clock ? hasher.digest() : timeless_key;
-  return own.results.add(key, std::move(result));
+  const HandlerResult& added = own.results.add(key, std::move(result));
+  if (is_costly) {
+    const std::lock_guard lock(recent_guard_);
+    copy_result(key, own, recent_);
+  }
+  return added;
 }
 
 void HandlerCache::absorb(Tables& own) {
+  recent_.values.clear();
+  recent_.results.clear();
   shared_.values.absorb(own.values);
-  shared_.has_copied_calls = shared_.has_copied_calls || own.has_copied_calls;
+  shared_.crashed.absorb(own.crashed);
+  shared_.nodes.add(own.nodes);
+  shared_.refuted |= own.refuted;
   own.results.for_each([&](std::uint64_t, const HandlerResult& result) {
     has_read_clock_ = has_read_clock_ || result.reads_clock;
-    has_read_call_number_ = has_read_call_number_ || result.reads_call_number;
   });
   shared_.results.absorb(own.results);
   shared_.histories.absorb(own.histories);

@@ -1,52 +1,49 @@
 // Calls a protocol's handlers for the timed model, and caches their results.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <vector>
 
-#include "core/check/call_numbers.h"
 #include "core/check/model/client_history.h"
 #include "core/check/model/intern_table.h"
-#include "core/check/timed/timed_state.h"
+#include "core/check/timed/reductions.h"
+#include "core/check/timed/value_template.h"
 #include "core/explorer/search_control.h"
 
 namespace netsplit::check {
-
-// A node state, a message or a timer.
-struct StoredValue {
-  Content content;
-  std::uint64_t content_hash = 0;
-  std::int64_t bytes = 0;
-  std::uint64_t blanked_key = 0;  // the value's key, as it would be without its call numbers
-  std::vector<CallReference> calls;
-  bool is_response = false;  // to calls.front()
-  std::int64_t bytes_elsewhere() const { return bytes; }
-};
 
 struct HandlerCall {
   NodeId node;
   Happening::Kind kind{};
   NodeId from;
-  std::uint64_t content_key = 0;
-  const void* content = nullptr;
+  NamedValue content = {};  // as in PendingEvent
+  const void* request = nullptr;
+
+  bool has_value() const {
+    return kind == Happening::Kind::message || kind == Happening::Kind::timer;
+  }
 };
 
-// What a handler does for one combination of its choices.
+// What a handler does for one combination of its choices. Its values have local names.
 struct HandlerOutcome {
   struct Send {
     NodeId to;
-    std::uint64_t content;
+    NamedValue content;
     Time work_before_us;
   };
   struct TimerChange {
-    std::uint64_t content;
+    NamedValue content;
     bool is_set;
     Time low_us;
     Time high_us;
   };
   std::vector<std::uint32_t> choices;
-  std::uint64_t state = 0;
+  NamedValue state;
+  bool is_suspended = false;
+  std::size_t name_count = 0;
   std::uint32_t operations = 0;
   Time work_us = 0;
   std::vector<Send> sends;
@@ -61,7 +58,6 @@ struct HandlerResult {
   std::size_t label = 0;  // the kind of message, timer or request
   std::vector<HandlerOutcome> outcomes;
   bool reads_clock = false;
-  bool reads_call_number = false;  // of a request, other than to reply to it
   bool sets_timer = false;
   bool is_cut_short = false;  // the handler has more than outcomes_max outcomes
   std::uint64_t hash = 0;
@@ -72,6 +68,26 @@ struct HandlerResult {
   std::int64_t bytes_elsewhere() const;
 };
 
+// A handler's results do not depend on the names. The local names 1, 2, and so on stand for the
+// names in the node's state, then for the further ones in the event, and then for new ones.
+class LocalNames {
+ public:
+  LocalNames(const Names& state, const Names& event);
+  const Names& of_event() const { return of_event_; }
+  std::size_t size() const { return size_; }
+  // Takes names that the state does not use, until there are `count`. Returns false if none is
+  // left.
+  bool extend(std::size_t count, const TimedState& state);
+  NamedValue global(const NamedValue& local) const;
+
+  static constexpr std::size_t capacity = 4 * Names::capacity;
+
+ private:
+  std::array<Name, capacity> names_{};
+  std::size_t size_ = 0;
+  Names of_event_;
+};
+
 // Threads read the shared tables and add to their own, which absorb() merges later.
 class HandlerCache {
  public:
@@ -80,25 +96,28 @@ class HandlerCache {
     InternTable<HandlerResult> results;
     InternTable<ClientHistory> histories;
     InternTable<std::uint64_t> histories_after;
+    InternTable<NamedValue> crashed;         // the states after a crash, with local names
     const SearchControl* control = nullptr;  // may cut a handler's outcomes short
-    bool has_copied_calls = false;  // some value holds a copy of a node's call tables
+    std::uint32_t refuted = 0;  // the reductions whose preconditions some value or result fails
+    TimedReductions::Nodes nodes;
   };
 
-  // The protocol and the topology must outlive the cache.
-  HandlerCache(const CheckedProtocol& protocol, const Topology& topology, Content params)
-      : protocol_(protocol), topology_(topology), params_(std::move(params)) {}
+  // The protocol, the topology and the plan must outlive the cache.
+  HandlerCache(const CheckedProtocol& protocol, const Topology& topology, Content params,
+               const ReductionPlan& plan)
+      : protocol_(protocol), topology_(topology), params_(std::move(params)), plan_(plan) {}
 
   const HandlerResult& call(const HandlerCall& call, const TimedNode& node, Time monotonic_us,
                             Time wall_us, Tables& own) const;
-  std::uint64_t initial_state(NodeId node, Tables& own) const;
-  std::uint64_t state_after_crash(std::uint64_t state, Tables& own) const;
+  NamedValue initial_state(NodeId node, Tables& own) const;
+  NamedValue state_after_crash(NodeId node, const NamedValue& state, Tables& own) const;
   std::uint64_t empty_history(Tables& own) const { return store({}, own); }
   // `effects_key` identifies the effects.
   std::uint64_t history_after(std::uint64_t history, NodeId client, std::uint64_t effects_key,
                               std::span<const HistoryEffect> effects, Tables& own) const;
 
-  const StoredValue& value(std::uint64_t key, const Tables& own) const {
-    return *find(&Tables::values, key, own);
+  const StoredValue& value(const NamedValue& named, const Tables& own) const {
+    return *find(&Tables::values, named.key, own);
   }
   const ClientHistory& history(std::uint64_t key, const Tables& own) const {
     return *find(&Tables::histories, key, own);
@@ -106,9 +125,8 @@ class HandlerCache {
   const void* params() const { return params_.get(); }
   const Tables& shared() const { return shared_; }
   void absorb(Tables& own);
-  // These two see only the results that were absorbed.
+  // Sees only the results that were absorbed.
   bool has_read_clock() const { return has_read_clock_; }
-  bool has_read_call_number() const { return has_read_call_number_; }
 
  private:
   template <class Value>
@@ -116,20 +134,25 @@ class HandlerCache {
     const Value* known = (shared_.*table).find(key);
     return known != nullptr ? known : (own.*table).find(key);
   }
-  std::uint64_t store(const ValueType& type, Content content, Tables& own) const;
+  NamedValue store(const ValueType& type, Content content, NodeId holder, Numbering& numbering,
+                   Tables& own) const;
   std::uint64_t store(ClientHistory history, Tables& own) const;
-  HandlerOutcome outcome_of(Content state, std::uint32_t operations, ErasedEffects effects,
+  HandlerOutcome outcome_of(NodeId node, Content state, ErasedEffects effects, Numbering numbering,
                             Tables& own) const;
-  HandlerResult compute(const HandlerCall& call, const TimedNode& node, const void* before,
+  HandlerResult compute(const HandlerCall& call, const TimedNode& node, bool reverses_numbers,
                         Time monotonic_us, Time wall_us, Tables& own) const;
-  std::uint64_t blanked_hash(const HandlerResult& result, const Tables& own) const;
+  const HandlerResult* copy_result(std::uint64_t key, const Tables& from, Tables& to) const;
+  void check_preconditions(const HandlerResult& result, const TimedNode& node, Tables& own) const;
 
   const CheckedProtocol& protocol_;
   const Topology& topology_;
   Content params_;
+  const ReductionPlan& plan_;
   Tables shared_;
+  // The results since the last absorb(), so that the slices of a batch need not all compute them.
+  mutable std::mutex recent_guard_;
+  mutable Tables recent_;
   bool has_read_clock_ = false;
-  bool has_read_call_number_ = false;
 };
 
 }  // namespace netsplit::check

@@ -47,18 +47,27 @@ class TimedCheck final : public ModelCheck {
     // leaves a result if the full search does not finish.
     if (options_.timed->starts_without_faults && injected_kinds(options_) != 0)
       searched_.faults_in_total = 0;
-    start_search(TimedModel::initial_reductions(protocol_, searched_));
+    start_search(options_.timed->reductions);
   }
 
   bool step() override {
     const TimedModel& model = *model_;
     const auto watch = [&](const Progress& progress) {
-      if (!model.is_sound()) return false;
+      if (!model.is_sound() || model.needs_end()) return false;
       add_paths(model, explorer_->findings(), options_);
       return may_continue(progress);
     };
     if (explorer_->step(control_.execute, watch)) return true;
     report_.exploration = explorer_->conclude();
+    if (options_.timed->is_endless && report_.exploration.stop == Stop::complete &&
+        model.is_sound() && !model.needs_end())
+      add_livelocks(model);
+    report_.reductions = model.sound_reductions();
+    report_.needs_end = model.needs_end();
+    if (report_.needs_end) {
+      report_.exploration.stop = Stop::cancelled;
+      return false;
+    }
     // A reduction may assume something of the handlers. The search restarts if one disproves it.
     if (model.is_sound() && !conclude_search(model)) return false;
     start_search(model.sound_reductions());
@@ -87,9 +96,20 @@ class TimedCheck final : public ModelCheck {
  private:
   void start_search(TimedReductions reductions) {
     explorer_.reset();
-    model_.emplace(protocol_, *topology_, timetable_, protocol_.params(setup_), searched_,
-                   reductions);
+    model_.emplace(
+        protocol_, *topology_, timetable_, protocol_.params(setup_), searched_,
+        plan_reductions(reductions, protocol_, setup_, *topology_, timetable_, searched_));
     explorer_.emplace(*model_, options_.limits).stop_within_batches(control_);
+  }
+
+  void add_livelocks(const TimedModel& model) {
+    for (Finding& finding : report_.exploration.findings) {
+      const std::size_t index = index_of(finding);
+      if (report_.properties[index].kind != PropertyKind::finally || !finding.steps.empty())
+        continue;
+      finding.steps = model.path_to_livelock(index);
+      if (!finding.steps.empty()) finding.standing = PropertyStatus::violated;
+    }
   }
 
   // Returns whether the search with injected faults follows.
@@ -120,10 +140,16 @@ class TimedCheck final : public ModelCheck {
       CheckedProperty& property = report_.properties[index_of(finding)];
       const std::uint64_t bit = std::uint64_t{1} << index_of(finding);
       if (finding.steps.empty() || property.way || (unconfirmed_ & bit) != 0) continue;
+      if (options.timed->ignores_time) {
+        unconfirmed_ |= bit;
+        continue;
+      }
       property.standing = finding.standing;
       if (!add_timed_path(model, setup_, finding, property)) {
         property.standing = PropertyStatus::open;
         unconfirmed_ |= bit;
+        // A cycle of zones need not be a run.
+        if (options.timed->is_endless && property.kind == PropertyKind::finally) continue;
         report_.limits.push_back(phrase(
             "The search found a run that decides {}, but the simulator did not reproduce it.",
             {property.name}));

@@ -6,9 +6,10 @@
 #include <functional>
 #include <span>
 #include <string>
-#include <tuple>
 #include <vector>
 
+#include "core/check/timed/canonical_form.h"
+#include "core/check/timed/run_graph.h"
 #include "core/check/timed/transitions.h"
 #include "core/check/timed/zone_covers.h"
 #include "core/explorer/model.h"
@@ -23,6 +24,8 @@ class TimedModel {
   };
   struct EncodedState {
     std::string bytes;
+    std::uint64_t parent = 0;  // whose transition number `action` led here first; 0 for none
+    std::uint32_t action = 0;
     std::int64_t bytes_elsewhere() const { return static_cast<std::int64_t>(bytes.capacity()); }
   };
   // Limits of the result that the search has met. The masks have one bit for each property.
@@ -30,16 +33,10 @@ class TimedModel {
     std::uint64_t needs_more = 0;  // it reads the time, a counter or the origin of a fact
     std::uint64_t undecided = 0;   // a limit stopped its evaluation in some state
     std::uint64_t cut_off = 0;     // it was not yet satisfied when a run reached its end
-    bool reads_messages = false;   // some property looks at the messages in flight
     bool uses_grid = false;
     bool passes_end = false;       // some event was pending for a time after the end of the run
     bool uses_all_faults = false;  // some state has no fault left
     bool time_stops = false;       // in some run, which was therefore not followed to its end
-  };
-  // Where a pending event belongs in the canonical order.
-  struct EventPlace {
-    std::tuple<PendingEvent::Kind, NodeId, NodeId, std::uint64_t, std::uint32_t, std::size_t> key;
-    PendingEvent event;
   };
   struct Memory {
     // See Explorer::stop_within_batches.
@@ -50,30 +47,29 @@ class TimedModel {
 
     HandlerCache::Tables tables;
     InternTable<EncodedState> states;
-    std::vector<ZoneCover> covers;  // of the new states
+    std::vector<Time> covers;  // a ZoneCover for each new state
+    RunGraph graph;
     InternTable<bool> verdicts;
     Caveats caveats;
     // The state that was judged last; several properties are asked about it in a row.
     std::uint64_t judged_key = 0;
     TimedState judged;
     // Reused, to save allocations.
-    ZoneCover candidate;
-    ByteWriter writer;
-    CallRenaming renaming;
-    TimedState outline;
-    std::vector<EventPlace> places;
+    Zone projected;
+    StateWriter writer;
+    CanonicalForm::Scratch scratch;
   };
 
   // Requires: options.timed is set. All arguments must outlive the model.
   TimedModel(const CheckedProtocol& protocol, const Topology& topology, const Timetable& timetable,
              const Content& params, const CheckOptions& options,
-             TimedReductions reductions = {true, false, false, false})
+             ReductionPlan plan = {{Reduction::zone_inclusion}})
       : protocol_(protocol),
         topology_(topology),
-        handlers_(protocol, topology, params),
-        system_{*protocol.types, timetable, handlers_, options},
-        has_liveness_(has_liveness(protocol, options)),
-        reductions_(reductions) {}
+        plan_(std::move(plan)),
+        handlers_(protocol, topology, params, plan_),
+        system_{*protocol.types, timetable, handlers_, options, plan_},
+        has_liveness_(has_liveness(protocol, options)) {}
   TimedModel(const TimedModel&) = delete;
   TimedModel& operator=(const TimedModel&) = delete;
 
@@ -106,40 +102,42 @@ class TimedModel {
   const CheckedProtocol& protocol() const { return protocol_; }
   const Topology& topology() const { return topology_; }
   const Timetable& timetable() const { return system_.timetable; }
+  const ReductionPlan& plan() const { return plan_; }
   const HandlerCache& handlers() const { return handlers_; }
-  // These two see only what has been absorbed.
-  const void* value(std::uint64_t key) const {
-    return handlers_.shared().values.find(key)->content.get();
-  }
+  // Sees only what has been absorbed.
   const Caveats& caveats() const { return shared_.caveats; }
-  // The reductions that are sound for these options, unless a handler proves otherwise.
-  static TimedReductions initial_reductions(const CheckedProtocol& protocol,
-                                            const CheckOptions& options);
-  // The model's own reductions, without those that a handler has shown to be unsound.
+  // The model's own reductions, without those that a handler or property has shown to be unsound.
   TimedReductions sound_reductions() const;
-  bool is_sound() const { return sound_reductions() == reductions_; }
+  bool is_sound() const;
+  // Whether an endless search must give up.
+  bool needs_end() const;
+  // The actions that lead to a state which does not satisfy the liveness property, and which an
+  // endless run may visit again and again. Empty if there is none.
+  // Requires: an endless search is complete.
+  std::vector<std::uint32_t> path_to_livelock(std::size_t property) const;
 
  private:
-  static bool has_liveness(const CheckedProtocol& protocol, const CheckOptions& options);
-  void sort_events(TimedState& state, Memory& memory) const;
-  std::uint64_t group_of(const TimedState& state, Memory& memory) const;
-  bool ignores_shift(const TimedState& state) const;
+  bool ignores_time() const { return system_.options.timed->ignores_time; }
+  bool is_endless() const { return system_.options.timed->is_endless; }
+  AbsoluteTimes absolute_bounds(const TimedState& state) const;
+  void note_reads(std::size_t property, const Moment& moment, Memory& memory) const;
   // With `merges`, the result may be a known state that covers the transition's successor.
   State store(TimedTransition& transition, std::vector<Variable>& kept, bool merges,
-              Memory& memory) const;
+              EncodedState origin, Memory& memory) const;
   const std::string& bytes_of(State state, const Memory& memory) const;
   bool holds(std::size_t property, State state, Memory& memory) const;
   bool evaluate(std::size_t property, const TimedState& state, Memory& memory) const;
 
   const CheckedProtocol& protocol_;
   const Topology& topology_;
+  ReductionPlan plan_;
   // These three change only in absorb(), which the explorer calls while no thread is searching.
   mutable HandlerCache handlers_;
   mutable Memory shared_;
   mutable ZoneCovers covers_;
+  mutable std::optional<std::vector<std::uint64_t>> recurrent_;  // computed on demand
   TimedSystem system_;
   bool has_liveness_;
-  TimedReductions reductions_;
 };
 
 }  // namespace netsplit::check

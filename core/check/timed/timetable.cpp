@@ -64,6 +64,7 @@ Result<Timetable> Timetable::make(const CheckedProtocol& protocol, const Setup& 
   for (const NodeGroup& group : setup.nodes)
     table.groups_.insert(table.groups_.end(), static_cast<std::size_t>(group.count), group);
   table.clock_entries_.resize(table.groups_.size());
+  table.entries_end_.resize(table.groups_.size());
   table.links_.push_back(std::make_shared<const LinkTable>(links_of(setup, topology.node_count())));
   Rng random_cuts(setup.seed, 3, 0);  // the stream that a simulated run uses
   for (const Input& input : setup.script) {
@@ -92,6 +93,8 @@ Result<Timetable> Timetable::make(const CheckedProtocol& protocol, const Setup& 
             static_cast<std::uint32_t>(table.entries_.size()));
       }
       table.entries_.push_back(entry);
+      if (node != nobody)
+        table.entries_end_[static_cast<std::size_t>(node.value)] = table.entries_.size();
       table.links_.push_back(table.links_.back());
       entry.continues = true;
     }

@@ -43,6 +43,11 @@ class Timetable {
   // The time at which a link that is cut at `position` is healed, or a time after the run.
   Time healed_at(std::uint32_t position, NodeId from, NodeId to) const;
 
+  // Whether an entry from `position` on is addressed to the node.
+  bool addresses(NodeId node, std::uint32_t position) const {
+    return position < entries_end_[static_cast<std::size_t>(node.value)];
+  }
+
   bool has_clock_entries() const;
   // Whether the schedule changes the rate of the node's clock after `position`.
   bool changes_rate(NodeId node, std::uint32_t position) const;
@@ -65,6 +70,7 @@ class Timetable {
   std::vector<std::shared_ptr<const LinkTable>> links_;    // by position
   std::vector<NodeGroup> groups_;                          // by node
   std::vector<std::vector<std::uint32_t>> clock_entries_;  // by node: its clock steps and drifts
+  std::vector<std::size_t> entries_end_;  // by node: the position after its last entry
   Time until_us_ = 0;
 };
 

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "core/check/timed/clock_grid.h"
+#include "core/check/timed/open_calls.h"
+#include "core/check/timed/step_order.h"
 
 namespace netsplit::check {
 namespace {
@@ -39,7 +41,7 @@ PendingEvent take(std::vector<PendingEvent>& events, std::size_t index) {
 // Adds an event that happens between low_us and high_us after the branch's step.
 void add_event(Branch& branch, PendingKind kind, NodeId node, Time low_us, Time high_us) {
   branch.state.pending.push_back(
-      {kind, node, nobody, 0, branch.zone.add(branch.step.at, low_us, high_us)});
+      {kind, node, nobody, {}, branch.zone.add(branch.step.at, low_us, high_us)});
 }
 
 void postpone(Zone& zone, PendingEvent& event, Time by_us) {
@@ -75,21 +77,28 @@ class Expansion {
     const auto& entries = timetable_.entries();
     const Timetable::Entry* entry =
         state.position < entries.size() ? &entries[state.position] : nullptr;
-    const Time limit_us = entry != nullptr ? entry->input.at_us : timetable_.until_us();
+    const Time end_us = bounds_.is_endless ? never_us : timetable_.until_us();
+    const Time limit_us = entry != nullptr ? entry->input.at_us : end_us;
     const bool continues = entry != nullptr && entry->continues;
+    old_variables_ = from.zone.size();
+    ties_.rank_nodes(from, system_.plan.uncoupled);
     for (std::size_t i = 0; !continues && i < state.pending.size(); ++i) {
-      if (can_be_next(from, i, limit_us)) take_event(from, i, limit_us);
+      const PendingEvent& event = state.pending[i];
+      if (can_be_next(from, i, limit_us) && !ties_.gives_way(from, event.node, event.at))
+        take_event(from, i, limit_us);
     }
+    if (limit_us == never_us) return end_if_quiescent(from);
     // As in the simulator, a schedule entry comes after everything that is due at its time.
     const auto is_due = [&](const PendingEvent& event) {
       return event.at != no_variable && from.zone.latest(event.at) <= limit_us;
     };
-    if (!continues && std::any_of(state.pending.begin(), state.pending.end(), is_due)) return;
+    const bool waits = !continues && !bounds_.ignores_time;
+    if (waits && std::any_of(state.pending.begin(), state.pending.end(), is_due)) return;
     Branch branch = from;
     for (const PendingEvent& event : state.pending) {
       // An injected crash is never due, so it can also follow the entry at the same instant.
       const Time gap_us = event.kind == PendingKind::crash ? 0 : 1;
-      if (!continues && event.at != no_variable)
+      if (waits && event.at != no_variable)
         branch.zone.constrain(time_zero, event.at, -limit_us - gap_us);
     }
     branch.step.at = branch.zone.add(time_zero, limit_us, limit_us);
@@ -99,6 +108,14 @@ class Expansion {
   }
 
  private:
+  void end_if_quiescent(const Branch& from) {
+    if (!from.state.is_quiescent()) return;
+    Branch branch = from;
+    branch.step.at = branch.zone.add(time_zero, timetable_.until_us(), timetable_.until_us());
+    branch.state.has_ended = true;
+    is_stopped_ = is_stopped_ || !emit_(branch);
+  }
+
   // Pending events.
 
   bool can_be_next(const Branch& from, std::size_t index, Time limit_us) const {
@@ -149,6 +166,20 @@ class Expansion {
       if (other.at != no_variable) branch.zone.constrain(event.at, other.at, 0);
     }
     if (is_on_fifo_link(branch.state, event) && hold_back(branch, index, event)) return;
+    dispatch(branch, event);
+  }
+
+  void take_ahead(Branch& branch, std::size_t index) {
+    if (branch.zone.is_logging()) branch.earlier_steps.push_back(branch.step);
+    ++branch.further_steps;
+    const PendingEvent event = take(branch.state.pending, index);
+    branch.step = {};
+    branch.step.at = event.at;
+    branch.step.node = event.node;
+    dispatch(branch, event);
+  }
+
+  void dispatch(Branch& branch, PendingEvent event) {
     event.at = no_variable;
     event.work_after_us = -1;
     event.is_delayed = event.is_unordered = false;
@@ -209,8 +240,8 @@ class Expansion {
   }
 
   bool may_pause(const TimedState& state, NodeId node) const {
-    return faults_left(state) > 0 && state.faults.pauses < bounds_.pauses &&
-           !bounds_.never_pause.contains(node) &&
+    return !bounds_.ignores_time && faults_left(state) > 0 &&
+           state.faults.pauses < bounds_.pauses && !bounds_.never_pause.contains(node) &&
            count_nodes(state, Condition::paused) < bounds_.paused_at_once;
   }
 
@@ -233,22 +264,42 @@ class Expansion {
     if (count_nodes(from.state, Condition::down) >= options.down_at_once) return;
     for (NodeId node{0}; node.value < std::ssize(from.state.nodes); ++node.value) {
       if (!is_running(from.state.node(node)) || options.never_crash.contains(node)) continue;
-      Branch branch = from;
-      branch.step.kind = TimedStep::Kind::crash;
-      branch.step.node = node;
-      if (++branch.state.faults.crashes < options.faults.crashes)
-        add_event(branch, PendingKind::crash, nobody, 0, never_us);
-      if (!options.never_restart.contains(node))
-        add_event(branch, PendingKind::restart, node, 0, bounds_.max_downtime_us);
-      go_down(branch, node, Condition::down);
+      // Without time, a crash that only ends tasks is the same as tasks that never continue.
+      if (bounds_.ignores_time && has_bit(system_.plan.stateless, node)) {
+        if (!restarts_quietly(system_, from.state.node(node), node, tables_))
+          tables_.refuted |= Reduction::atomic_calls;
+        continue;
+      }
+      if (!can_postpone_crash(system_, from.state, node, tables_)) {
+        crash(from, node, from.step.at);
+        continue;
+      }
+      for (const PendingEvent& event : from.state.pending) {
+        if (event.node == node && from.zone.bound(from.step.at, event.at) >= 0)
+          crash(from, node, event.at);
+      }
     }
+  }
+
+  void crash(Branch branch, NodeId node, Variable not_before) {
+    const CheckOptions& options = system_.options;
+    branch.zone.constrain(not_before, branch.step.at, 0);
+    if (ties_.gives_way(branch, node, branch.step.at)) return;
+    branch.step.kind = TimedStep::Kind::crash;
+    branch.step.node = node;
+    if (bounds_.ignores_time || ++branch.state.faults.crashes < options.faults.crashes)
+      add_event(branch, PendingKind::crash, nobody, 0, never_us);
+    if (!options.never_restart.contains(node))
+      add_event(branch, PendingKind::restart, node, 0, bounds_.max_downtime_us);
+    go_down(branch, node, Condition::down);
   }
 
   void go_down(Branch& branch, NodeId id, Condition condition) {
     TimedState& state = branch.state;
     TimedNode& node = state.node(id);
     node.condition = condition;
-    node.state = system_.handlers.state_after_crash(node.state, tables_);
+    node.state = system_.handlers.state_after_crash(id, node.state, tables_);
+    std::erase_if(state.tasks, [&](const Task& task) { return task.node == id; });
     const HistoryEffect crash{HistoryEffect::Kind::crash, 0, {}, Outcome::unknown, 0};
     state.history = system_.handlers.history_after(state.history, id, 0, {&crash, 1}, tables_);
     std::erase_if(state.inbox, [&](const PendingEvent& event) { return event.node == id; });
@@ -317,7 +368,7 @@ class Expansion {
     TimedNode& node = branch.state.node(id);
     const Condition condition = node.condition;
     if (action == Action::request)
-      return arrive(branch, {PendingKind::request, id, nobody, position});
+      return arrive(branch, {PendingKind::request, id, nobody, {position}});
     if (action == Action::resume && condition == Condition::paused) return resume(branch, id);
     if (action == Action::crash && is_running(node)) return go_down(branch, id, Condition::down);
     if (action == Action::leave && condition != Condition::absent) {
@@ -431,18 +482,16 @@ class Expansion {
     branch.step.kind = TimedStep::Kind::handle;
     branch.step.event = event;
     const bool is_request = event.kind == PendingKind::request;
-    const Content& content =
-        is_request ? timetable_.entries()[static_cast<std::size_t>(event.content)].request
-                   : system_.handlers.value(event.content, tables_).content;
+    const auto entry = static_cast<std::size_t>(event.content.key);
+    const void* request = is_request ? timetable_.entries()[entry].request.get() : nullptr;
     const Happening::Kind kind = is_request                         ? Happening::Kind::request
                                  : event.kind == PendingKind::timer ? Happening::Kind::timer
                                                                     : Happening::Kind::message;
-    run_handler(branch, {event.node, kind, event.from, event.content, content.get()});
+    run_handler(branch, {event.node, kind, event.from, event.content, request});
   }
 
-  const HandlerResult& result_at(const TimedState& state, const HandlerCall& call, Time now_us,
-                                 Time clock_step_us) const {
-    const TimedNode& node = state.node(call.node);
+  const HandlerResult& result_at(const TimedState& state, const HandlerCall& call,
+                                 const TimedNode& node, Time now_us, Time clock_step_us) const {
     const Clock clock = timetable_.clock(call.node, node.drift_ppm, state.position);
     return system_.handlers.call(call, node, clock.monotonic(now_us),
                                  clock.wall(now_us) + node.wall_step_us + clock_step_us, tables_);
@@ -453,12 +502,17 @@ class Expansion {
   void run_handler(Branch& from, const HandlerCall& call) {
     if (is_stopped_) return;
     const TimedState& state = from.state;
+    TimedNode node = state.node(call.node);
+    if (call.has_value()) node.state = take_task(system_, from.state, call, tables_);
+    const LocalNames names(node.state.names, call.content.names);
+    from.step.handler = call.kind;
     const Time first_us = from.zone.earliest(from.step.at);
     const Time last_us = from.zone.latest(from.step.at);
-    const HandlerResult& first = result_at(state, call, first_us, 0);
+    const HandlerResult& first = result_at(state, call, node, first_us, 0);
     const bool timers_drift =
         first.sets_timer && timetable_.changes_rate(call.node, state.position);
-    if (!first.reads_clock && !timers_drift) return apply_outcomes(from, call.node, first);
+    if (!first.reads_clock && !timers_drift) return apply_outcomes(from, call.node, first, names);
+    if (bounds_.is_endless) return;  // the search gives up, because time shifts are unsound
     // A clock step matters only once a handler reads the clock, so it is injected just before that.
     const bool may_step = first.reads_clock && state.faults.clock_steps < bounds_.clock_steps &&
                           !bounds_.never_step.contains(call.node) &&
@@ -470,12 +524,12 @@ class Expansion {
       const std::int64_t steps = (i + 1) / 2;
       const Time step_us = (i % 2 == 0 ? -steps : steps) * size_us;
       const auto effects_at = [&](Time at_us) {
-        const HandlerResult& result = result_at(state, call, at_us, step_us);
+        const HandlerResult& result = result_at(state, call, node, at_us, step_us);
         return ClockEffects{result.shape, result.hash};
       };
       for (const Time now_us : clock_grid(first_us, last_us, bounds_.grid_us, effects_at)) {
-        const HandlerResult& result = result_at(state, call, now_us, step_us);
-        if (step_us != 0 && result.hash == result_at(state, call, now_us, 0).hash) continue;
+        const HandlerResult& result = result_at(state, call, node, now_us, step_us);
+        if (step_us != 0 && result.hash == result_at(state, call, node, now_us, 0).hash) continue;
         Branch branch = from;
         branch.step.is_on_grid = first_us < last_us;
         branch.zone.constrain(branch.step.at, time_zero, now_us);
@@ -483,40 +537,55 @@ class Expansion {
         branch.step.clock_step_us = step_us;
         branch.state.node(call.node).wall_step_us += step_us;
         branch.state.faults.clock_steps += static_cast<std::uint32_t>(steps);
-        apply_outcomes(branch, call.node, result);
+        apply_outcomes(branch, call.node, result, names);
       }
     }
   }
 
-  void apply_outcomes(Branch& from, NodeId node, const HandlerResult& result) {
+  void apply_outcomes(Branch& from, NodeId node, const HandlerResult& result,
+                      const LocalNames& names) {
     for (std::size_t i = 0; i + 1 < result.outcomes.size(); ++i) {
       Branch branch = from;
-      apply_outcome(branch, node, result.outcomes[i]);
+      apply_outcome(branch, node, result.outcomes[i], names);
     }
-    apply_outcome(from, node, result.outcomes.back());
+    apply_outcome(from, node, result.outcomes.back(), names);
   }
 
-  void apply_outcome(Branch& branch, NodeId id, const HandlerOutcome& outcome) {
+  void apply_outcome(Branch& branch, NodeId id, const HandlerOutcome& outcome, LocalNames names) {
     TimedState& state = branch.state;
-    state.node(id).state = outcome.state;
+    if (!names.extend(outcome.name_count, state)) {
+      tables_.refuted |= Reduction::renamed_calls;
+      return;
+    }
+    if (!has_bit(system_.plan.stateless, id)) {
+      state.node(id).state = names.global(outcome.state);
+    } else if (outcome.is_suspended) {
+      state.tasks.push_back({id, names.global(outcome.state)});
+    }
     state.node(id).operations = outcome.operations;
     state.history =
         system_.handlers.history_after(state.history, id, outcome.hash, outcome.history, tables_);
-    branch.step.choices = outcome.choices;
+    if (branch.zone.is_logging()) branch.step.choices = outcome.choices;
     if (outcome.work_us > 0) branch.step.event.instant_causes = 0;
-    for (const HandlerOutcome::TimerChange& timer : outcome.timers) change_timer(branch, id, timer);
+    for (std::size_t i = 0; i < outcome.timers.size(); ++i) {
+      HandlerOutcome::TimerChange timer = outcome.timers[i];
+      timer.content = names.global(timer.content);
+      change_timer(branch, id, timer, i);
+    }
     if (outcome.work_us > 0)
       add_event(branch, PendingKind::wake, id, outcome.work_us, outcome.work_us);
-    send(branch, id, outcome, 0);
+    send(branch, id, outcome, names, 0);
   }
 
-  void change_timer(Branch& branch, NodeId id, const HandlerOutcome::TimerChange& timer) {
+  void change_timer(Branch& branch, NodeId id, const HandlerOutcome::TimerChange& timer,
+                    std::size_t effect) {
     TimedState& state = branch.state;
-    const auto content_of = [&](std::uint64_t key) {
-      return system_.handlers.value(key, tables_).content.get();
+    const auto content_of = [&](const NamedValue& value) {
+      return system_.handlers.value(value, tables_).content.get();
     };
     const auto is_same = [&](const PendingEvent& event) {
       return event.kind == PendingKind::timer && event.node == id &&
+             event.content.has_names_of(timer.content) &&
              system_.types.same_timer(content_of(event.content), content_of(timer.content));
     };
     std::erase_if(state.pending, is_same);
@@ -543,18 +612,19 @@ class Expansion {
     const Variable at = branch.zone.add(branch.step.at, low_us, high_us);
     state.pending.push_back({PendingKind::timer, id, nobody, timer.content, at});
     if (high_us == 0) state.pending.back().instant_causes = branch.step.event.instant_causes + 1;
-    branch.step.timers.push_back({timer.content, at});
+    if (branch.zone.is_logging()) branch.step.timers.push_back({timer.content, effect, at});
   }
 
   // Messages. A message's fault is decided when it is sent.
 
   // Sends the outcome's messages from `index` on.
-  void send(Branch& branch, NodeId from, const HandlerOutcome& outcome, std::size_t index) {
+  void send(Branch& branch, NodeId from, const HandlerOutcome& outcome, const LocalNames& names,
+            std::size_t index) {
     if (is_stopped_) return;
     if (index == outcome.sends.size()) return finish(branch);
     using Fate = TimedStep::Fate;
     const HandlerOutcome::Send& sent = outcome.sends[index];
-    const auto send_rest = [&](Branch& rest) { send(rest, from, outcome, index + 1); };
+    const auto send_rest = [&](Branch& rest) { send(rest, from, outcome, names, index + 1); };
     const std::uint32_t position = branch.state.position;
     const LinkTable& links = timetable_.links(position);
     const bool is_local = sent.to == from;
@@ -562,7 +632,7 @@ class Expansion {
     if (is_cut && links.spec().on_cut == OnCut::lose) return send_rest(branch);
     if (!is_local && !is_cut && links.link(from, sent.to).loss_ppm == 1'000'000)
       return send_rest(branch);
-    PendingEvent message{PendingKind::message, sent.to, from, sent.content};
+    PendingEvent message{PendingKind::message, sent.to, from, names.global(sent.content)};
     if (sent.work_before_us > 0) message.work_after_us = outcome.work_us - sent.work_before_us;
     const std::optional<std::uint32_t> entry = take_armed(branch.state, message);
     const Input* armed = entry ? &timetable_.entries()[*entry].input : nullptr;
@@ -584,14 +654,17 @@ class Expansion {
         if (!applies || armed->action == Action::duplicate) into.state.pending.push_back(copy);
         if (applies) add_changed(into, *armed, copy, into.state.pending.size());
       }
-      into.step.sends.push_back({sent.to, sent.content, fate, base, leaves_us + latency.base_us,
-                                 copy.at, fate == Fate::duplicate ? std::nullopt : entry});
+      if (!into.zone.is_logging()) return;
+      into.step.sends.push_back({sent.to, message.content, index, fate, base,
+                                 leaves_us + latency.base_us, copy.at,
+                                 fate == Fate::duplicate ? std::nullopt : entry});
     };
 
     const InjectedFaults used = branch.state.faults;
     const FaultBudget& budget = system_.options.faults;
     const bool is_dropped = armed != nullptr && armed->action == Action::drop;
-    const bool may_fail = !is_local && !is_dropped && faults_left(branch.state) > 0;
+    const bool may_fail =
+        !bounds_.ignores_time && !is_local && !is_dropped && faults_left(branch.state) > 0;
     if (may_fail && used.drops < budget.drops) {
       Branch faulty = branch;
       ++faulty.state.faults.drops;
@@ -600,7 +673,7 @@ class Expansion {
         Branch waits = faulty;
         std::vector<std::uint32_t>& entries = waits.state.armed;
         entries.insert(std::lower_bound(entries.begin(), entries.end(), *entry), *entry);
-        waits.step.sends.back().armed_entry.reset();
+        if (waits.zone.is_logging()) waits.step.sends.back().armed_entry.reset();
         send_rest(waits);
       }
       send_rest(faulty);
@@ -650,12 +723,15 @@ class Expansion {
   void finish(Branch& branch) {
     const TimedState& state = branch.state;
     if (faults_left(state) == 0) erase_event(branch.state, PendingKind::crash, nobody);
+    number_messages(branch.state);
+    drop_needless_events(system_, branch, tables_);
     for (const PendingEvent& event : state.inbox) {
       if (state.node(event.node).condition == Condition::up &&
           !has_event(state.pending, PendingKind::wake, event.node))
         add_event(branch, PendingKind::wake, event.node, 0, 0);
     }
-    number_messages(branch.state);
+    if (const auto index = independent_event(system_, branch, old_variables_, tables_))
+      return take_ahead(branch, *index);
     is_stopped_ = is_stopped_ || !emit_(branch);
   }
 
@@ -664,6 +740,8 @@ class Expansion {
   const TimedBounds& bounds_;
   HandlerCache::Tables& tables_;
   const std::function<bool(Branch&)>& emit_;
+  Variable old_variables_ = 0;
+  TieOrder ties_;
   bool is_stopped_ = false;
 };
 

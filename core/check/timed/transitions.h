@@ -17,6 +17,14 @@ struct TimedSystem {
   const Timetable& timetable;
   const HandlerCache& handlers;
   const CheckOptions& options;  // with `timed`
+  const ReductionPlan& plan;
+
+  // Whether the event is a message that cannot overtake those that were sent before it.
+  bool keeps_order(const TimedState& state, const PendingEvent& event) const {
+    return event.kind == PendingEvent::Kind::message &&
+           (event.from == event.node ||
+            timetable.links(state.position).link(event.from, event.node).fifo);
+  }
 };
 
 // Calls `emit` for each transition from `from`, always in the same order, until it returns false.

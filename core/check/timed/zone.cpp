@@ -3,38 +3,29 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/encode.h"
-
 namespace netsplit::check {
-namespace {
-
-constexpr Variable spare_variables = 4;
-
-Time sum(Time a, Time b) { return a == never_us || b == never_us ? never_us : a + b; }
-
-}  // namespace
-
-void Zone::reserve(Variable capacity) {
-  const auto width = static_cast<std::size_t>(capacity);
-  std::vector<Time> bounds(width * width);
-  for (Variable a = 0; a < size_; ++a)
-    std::copy_n(&bounds_[index(a, 0)], size_, &bounds[static_cast<std::size_t>(a) * width]);
-  bounds_ = std::move(bounds);
-  capacity_ = capacity;
-}
 
 Variable Zone::add(Variable base, Time low_us, Time high_us) {
-  if (size_ == capacity_) reserve(size_ + spare_variables);
-  const Variable added = size_++;
-  for (Variable other = 0; other < added; ++other) {
-    bounds_[index(added, other)] = sum(high_us, bound(base, other));
-    bounds_[index(other, added)] = sum(bound(other, base), -low_us);
-  }
-  bounds_[index(added, added)] = 0;
+  const Variable added = size();
+  if (is_time_stopped_) low_us = high_us = 0;
   if (is_logging_) {
     log_.push_back({base, added, -low_us});
     if (high_us != never_us) log_.push_back({added, base, high_us});
   }
+  const Point from = point(base);
+  if (low_us == high_us) {
+    points_.push_back({from.anchor, from.offset_us + low_us});
+    return added;
+  }
+  const std::size_t width = anchors_ + 1;
+  std::vector<Time> bounds(width * width);
+  for (std::size_t other = 0; other < anchors_; ++other) {
+    std::copy_n(&bounds_[other * anchors_], anchors_, &bounds[other * width]);
+    bounds[anchors_ * width + other] = sum(high_us, anchor_bound(from.anchor, other));
+    bounds[other * width + anchors_] = sum(anchor_bound(other, from.anchor), -low_us);
+  }
+  bounds_ = std::move(bounds);
+  points_.push_back({anchors_++, from.offset_us});
   return added;
 }
 
@@ -42,61 +33,67 @@ bool Zone::constrain(Variable a, Variable b, Time most_us) {
   if (bound(a, b) <= most_us) return true;
   if (sum(most_us, bound(b, a)) < 0) return false;
   if (is_logging_) log_.push_back({a, b, most_us});
-  for (Variable from = 0; from < size_; ++from) {
-    const Time to_b = sum(bound(from, a), most_us);
-    if (to_b >= bound(from, b)) continue;
-    for (Variable to = 0; to < size_; ++to) {
-      Time& known = bounds_[index(from, to)];
-      known = std::min(known, sum(to_b, bound(b, to)));
+  const Time between_us = most_us - point(a).offset_us + point(b).offset_us;
+  for (std::size_t from = 0; from < anchors_; ++from) {
+    const Time to_b = sum(anchor_bound(from, point(a).anchor), between_us);
+    if (to_b >= anchor_bound(from, point(b).anchor)) continue;
+    for (std::size_t to = 0; to < anchors_; ++to) {
+      Time& known = bounds_[from * anchors_ + to];
+      known = std::min(known, sum(to_b, anchor_bound(point(b).anchor, to)));
     }
   }
   return true;
 }
 
-Time Zone::implied_bound(Variable a, Variable b) const {
-  return a == b ? 0 : sum(latest(a), -earliest(b));
+void Zone::project(const Zone& other, std::span<const Variable> kept) {
+  std::vector<Variable> firsts;  // by anchor
+  firsts.reserve(kept.size() + 1);
+  firsts.push_back(time_zero);
+  points_.assign(1, {});
+  for (const Variable a : kept) {
+    const auto is_tied = [&](Variable b) { return sum(other.bound(a, b), other.bound(b, a)) == 0; };
+    std::size_t anchor = 1;
+    while (anchor < firsts.size() && !is_tied(firsts[anchor])) ++anchor;
+    if (anchor == firsts.size()) firsts.push_back(a);
+    points_.push_back({anchor, other.bound(a, firsts[anchor])});
+  }
+  anchors_ = firsts.size();
+  bounds_.clear();
+  for (const Variable a : firsts) {
+    for (const Variable b : firsts) bounds_.push_back(other.bound(a, b));
+  }
 }
 
-// Most bounds follow from the ranges of their two variables, so only the exceptions are written.
-void Zone::write(ByteWriter& writer, std::span<const Variable> kept) const {
-  writer.integer(kept.size());
-  for (const Variable a : kept) {
-    writer.integer(static_cast<std::uint64_t>(earliest(a)));
-    writer.integer(latest(a) == never_us ? 0
-                                         : static_cast<std::uint64_t>(latest(a) - earliest(a) + 1));
+// With many anchors, most bounds follow from the ranges of their two anchors, and take one byte.
+void Zone::write(StateWriter& writer) const {
+  writer.integer(points_.size());
+  for (const Point& one : points_) {
+    writer.integer(one.anchor);
+    writer.integer(zigzag(one.offset_us));
   }
-  std::uint64_t gap = 0;
-  for (const Variable a : kept) {
-    for (const Variable b : kept) {
-      ++gap;
-      if (bound(a, b) == implied_bound(a, b)) continue;
-      writer.integer(std::exchange(gap, 0));
-      writer.integer(zigzag(bound(a, b)));
-    }
+  writer.integer(anchors_);
+  for (std::size_t a = 0; a < anchors_; ++a) {
+    for (std::size_t b = 0; b < anchors_; ++b)
+      writer.integer(zigzag(anchor_bound(a, b) ^ implied_bound(a, b)));
   }
-  writer.integer(0);
 }
 
-Zone Zone::read(ByteReader& reader) {
-  Zone zone;
-  const auto count = static_cast<Variable>(reader.integer());
-  zone.reserve(count + 1 + spare_variables);
-  zone.size_ = count + 1;
-  for (Variable a = 1; a <= count; ++a) {
-    const auto earliest_us = static_cast<Time>(reader.integer());
-    const auto width = static_cast<Time>(reader.integer());
-    zone.bounds_[zone.index(time_zero, a)] = -earliest_us;
-    zone.bounds_[zone.index(a, time_zero)] = width == 0 ? never_us : earliest_us + width - 1;
+void Zone::read(StateReader& reader) {
+  points_.resize(static_cast<std::size_t>(reader.integer()));
+  for (Point& one : points_) {
+    one.anchor = static_cast<std::size_t>(reader.integer());
+    one.offset_us = unzigzag(reader.integer());
   }
-  for (Variable a = 1; a <= count; ++a) {
-    for (Variable b = 1; b <= count; ++b) zone.bounds_[zone.index(a, b)] = zone.implied_bound(a, b);
+  anchors_ = static_cast<std::size_t>(reader.integer());
+  bounds_.resize(anchors_ * anchors_);
+  for (std::size_t a = 0; a < anchors_; ++a) {
+    for (std::size_t b = 0; b < anchors_; ++b)
+      bounds_[a * anchors_ + b] = unzigzag(reader.integer()) ^ implied_bound(a, b);
   }
-  Variable pair = -1;
-  while (const std::uint64_t gap = reader.integer()) {
-    pair += static_cast<Variable>(gap);
-    zone.bounds_[zone.index(pair / count + 1, pair % count + 1)] = unzigzag(reader.integer());
-  }
-  return zone;
+}
+
+Time Zone::implied_bound(std::size_t a, std::size_t b) const {
+  return a == b || a == 0 || b == 0 ? 0 : sum(anchor_bound(a, 0), anchor_bound(0, b));
 }
 
 }  // namespace netsplit::check

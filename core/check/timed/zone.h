@@ -7,8 +7,8 @@
 #include <span>
 #include <vector>
 
-#include "core/base/bytes.h"
 #include "core/base/time.h"
+#include "core/check/timed/state_bytes.h"
 
 namespace netsplit::check {
 
@@ -23,15 +23,22 @@ struct Difference {
   Time most_us;
 };
 
-// Invariant: the zone is not empty, and every bound is tight, so equal zones have equal bounds.
-// never_us stands for no bound.
+// Most variables are a fixed time after another one. Such variables share an anchor, and only the
+// anchors have a matrix.
+// Invariant: the zone is not empty, and every bound is tight. never_us stands for no bound.
 class Zone {
  public:
-  Zone() : bounds_(1, 0) {}
+  struct Point {
+    std::size_t anchor = 0;
+    Time offset_us = 0;
+  };
 
-  Variable size() const { return size_; }
+  Variable size() const { return static_cast<Variable>(points_.size()); }
   // The greatest possible value of a - b.
-  Time bound(Variable a, Variable b) const { return bounds_[index(a, b)]; }
+  Time bound(Variable a, Variable b) const {
+    return sum(anchor_bound(point(a).anchor, point(b).anchor),
+               point(a).offset_us - point(b).offset_us);
+  }
   Time earliest(Variable a) const { return -bound(time_zero, a); }
   Time latest(Variable a) const { return bound(a, time_zero); }
 
@@ -40,26 +47,32 @@ class Zone {
   // Requires a - b <= most_us. Returns false, and changes nothing, if that is impossible.
   bool constrain(Variable a, Variable b, Time most_us);
 
-  // Writes the zone of time_zero and `kept`, which become the variables 1, 2, and so on.
-  void write(ByteWriter& writer, std::span<const Variable> kept) const;
-  static Zone read(ByteReader& reader);
+  // Becomes the zone of time_zero and `kept`, which become the variables 1, 2, and so on. Equal
+  // zones then have equal points and anchors, and time_zero has the anchor 0 to itself.
+  void project(const Zone& other, std::span<const Variable> kept);
+  const Point& point(Variable a) const { return points_[static_cast<std::size_t>(a)]; }
+  std::size_t anchors() const { return anchors_; }
+  Time anchor_bound(std::size_t a, std::size_t b) const { return bounds_[a * anchors_ + b]; }
+  static Time sum(Time a, Time b) { return a == never_us || b == never_us ? never_us : a + b; }
+
+  void write(StateWriter& writer) const;
+  void read(StateReader& reader);
+
+  // From now on, every new variable equals time_zero, so any event can be the next one.
+  void stop_time() { is_time_stopped_ = true; }
 
   // From now on, log() collects every constraint that narrows the zone.
   void start_log() { is_logging_ = true; }
+  bool is_logging() const { return is_logging_; }
   const std::vector<Difference>& log() const { return log_; }
 
  private:
-  std::size_t index(Variable a, Variable b) const {
-    return static_cast<std::size_t>(a) * static_cast<std::size_t>(capacity_) +
-           static_cast<std::size_t>(b);
-  }
-  void reserve(Variable capacity);
-  // The bound on a - b that follows from the two variables' own ranges.
-  Time implied_bound(Variable a, Variable b) const;
+  Time implied_bound(std::size_t a, std::size_t b) const;
 
-  Variable size_ = 1;
-  Variable capacity_ = 1;
-  std::vector<Time> bounds_;
+  std::vector<Point> points_{Point{}};
+  std::size_t anchors_ = 1;
+  std::vector<Time> bounds_{0};
+  bool is_time_stopped_ = false;
   bool is_logging_ = false;
   std::vector<Difference> log_;
 };

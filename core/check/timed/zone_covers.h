@@ -1,5 +1,5 @@
 // Subsumption for the timed model. A state covers another one if it has the same nodes and pending
-// events, has used no more faults of any kind, and has a zone that includes the other's. Every run
+// events, has no fewer faults left, and has a zone that includes the other's. Every run
 // from the covered state is then also a run from the covering state, so the search can skip it.
 //
 // Once the schedule is over, absolute time only limits how long a run lasts, provided that no
@@ -11,38 +11,65 @@
 #include <span>
 #include <vector>
 
+#include "core/check/check.h"
 #include "core/check/model/intern_table.h"
 #include "core/check/timed/timed_state.h"
 
 namespace netsplit::check {
 
-struct ZoneCover {
-  std::uint64_t group = 0;  // the hash of the state without its faults and its zone
-  std::uint64_t state = 0;  // the state's key
-  InjectedFaults faults;
-  std::vector<Time> bounds;  // the zone's matrix
+// Which bounds on absolute times matter.
+enum class AbsoluteTimes : std::uint8_t { both, earliest, none };
 
-  // With `ignores_shift`, the matrix has no upper bounds on absolute times.
-  void set_bounds(const Zone& zone, std::span<const Variable> kept, bool ignores_shift);
+// What the comparison needs of a state. Covers are stored back to back in arrays of words.
+class ZoneCover {
+ public:
+  // `group` is the hash of the state without its faults and its zone. Requires: a projected zone.
+  static ZoneCover append(std::vector<Time>& words, std::uint64_t group, const Zone& zone,
+                          AbsoluteTimes absolute, const InjectedFaults& used,
+                          const CheckOptions& options);
+  explicit ZoneCover(const Time* words) : words_(words) {}
+
+  std::span<const Time> words() const { return {words_, count(size_word)}; }
+  std::uint64_t group() const { return static_cast<std::uint64_t>(words_[group_word]); }
+  // A hash of all the rest, which serves as the state's key.
+  std::uint64_t state() const { return static_cast<std::uint64_t>(words_[state_word]); }
+  // Requires: both are of the same group.
+  bool covers(ZoneCover other) const;
+
+ private:
+  // The header is followed by each point's anchor and offset, the matrix, and the faults left.
+  enum : std::uint8_t { size_word, state_word, group_word, points_word, anchors_word, header_size };
+  std::size_t count(std::size_t word) const { return static_cast<std::size_t>(words_[word]); }
+  std::size_t anchor(std::size_t point) const { return count(header_size + 2 * point); }
+  Time offset_us(std::size_t point) const { return words_[header_size + 2 * point + 1]; }
+  const Time* matrix() const { return words_ + header_size + 2 * count(points_word); }
+  const Time* faults_left() const { return matrix() + count(anchors_word) * count(anchors_word); }
+  Time bound(std::size_t a, std::size_t b) const {
+    return Zone::sum(matrix()[anchor(a) * count(anchors_word) + anchor(b)],
+                     offset_us(a) - offset_us(b));
+  }
+
+  const Time* words_;
 };
 
 // Threads may call the const functions, while no thread calls add().
 class ZoneCovers {
  public:
   // Comparing larger zones costs more than it saves.
-  static constexpr std::size_t variables_max = 16;
+  static constexpr std::size_t anchors_max = 17;
 
   // The key of a known state that covers the candidate.
-  std::optional<std::uint64_t> covering(const ZoneCover& candidate) const;
-  // Whether a state that was added is covered by another one.
-  bool is_covered(std::uint64_t state) const { return covered_.find(state) != nullptr; }
-  void add(ZoneCover cover);
-  std::int64_t bytes_held() const { return bytes_ + numbers_.bytes_held() + covered_.bytes_held(); }
+  std::optional<std::uint64_t> covering(ZoneCover candidate) const;
+  // The key of the state that has covered a state after it was added, or null.
+  const std::uint64_t* covered_by(std::uint64_t state) const { return covered_.find(state); }
+  void add(std::span<const Time> covers);
+  std::int64_t bytes_held() const { return bytes_ + groups_.bytes_held() + covered_.bytes_held(); }
 
  private:
-  InternTable<std::uint32_t> numbers_;          // of the groups
-  std::vector<std::vector<ZoneCover>> groups_;  // no member covers another member
-  InternTable<bool> covered_;
+  void add(ZoneCover cover);
+
+  InternTable<std::vector<Time>> groups_;  // no member covers another member
+  InternTable<std::uint64_t> covered_;
   std::int64_t bytes_ = 0;
 };
 

@@ -152,8 +152,21 @@ CheckedVerdicts::CheckedVerdicts(const Script& script)
       found_(findings_kept) {}
 
 Verdict CheckedVerdicts::judge(std::size_t property, const Moment& moment) {
+  // A handler's error stays on record, so no order of the steps can hide it from no_fault.
+  if (property == read_.size()) moment.reads = {0, false, false};
+  if (!may_be_skipped(script_, property)) return script_.judge(property, RunView(moment));
+  Verdict verdict = judge_own(property, moment);
+  const Reading read{nobody, read_[property].roles.load(), read_[property].parts.load()};
+  moment.reads = {0, read.has(Reading::history), read.parts != 0};
+  for (std::size_t i = 0; i < moment.nodes.size(); ++i) {
+    if (read.has(*static_cast<const Node*>(moment.nodes[i])))
+      moment.reads.nodes |= std::uint64_t{1} << i;
+  }
+  return verdict;
+}
+
+Verdict CheckedVerdicts::judge_own(std::size_t property, const Moment& moment) {
   const RunView view(moment);
-  if (!may_be_skipped(script_, property)) return script_.judge(property, view);
   EverRead& ever = read_[property];
   const Reading hashed{nobody, ever.roles.load(), ever.parts.load()};
   const std::uint64_t hash = hash_of_read(property, hashed, moment);

@@ -25,6 +25,8 @@ class CheckedVerdicts {
   Verdict judge(std::size_t property, const Moment& moment);
 
  private:
+  Verdict judge_own(std::size_t property, const Moment& moment);
+
   struct EverRead {
     std::atomic<std::uint64_t> roles{0};
     std::atomic<std::uint32_t> parts{0};

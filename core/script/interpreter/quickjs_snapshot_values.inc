@@ -288,12 +288,30 @@ static void transfer_float(Snapshot* s, JSValue* value) {
   if (s->restoring) *value = JS_NewFloat64(s->ctx, number.d);
 }
 
+/* The timed model checker takes its transaction ids from this range, and renames them. See
+   first_transaction_id in core/check/timed/value_template.h. */
+#define TAG_TRANSACTION_ID (JS_TAG_FLOAT64 + 1)
+static BOOL is_transaction_id(JSValueConst value) {
+  if (!JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(value))) return FALSE;
+  const double offset = JS_VALUE_GET_FLOAT64(value) - 8420913577000000.0;
+  return offset >= 0 && offset < 1000000;
+}
+
+static void transfer_transaction_id(Snapshot* s, JSValue* value) {
+  if (s->restoring) {
+    *value = JS_DupValue(s->ctx, quickjs_element(s->leaves, s->next_leaf++));
+  } else if (quickjs_append(s->ctx, s->leaves, *value) < 0) {
+    s->failed = TRUE;
+  }
+}
+
 /* When restoring, the old value is overwritten without being freed. */
 static void transfer_value(Snapshot* s, JSValue* value) {
   JSValue copy = s->restoring ? JS_UNDEFINED : *value;
   if (JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(copy))) /* an integer may be held as a float */
     copy = JS_NewFloat64(s->ctx, JS_VALUE_GET_FLOAT64(copy));
   int tag = JS_IsString(copy) ? JS_TAG_STRING : JS_VALUE_GET_NORM_TAG(copy);
+  if (is_transaction_id(copy)) tag = TAG_TRANSACTION_ID;
   tag = (int)transfer_number(s, tag - JS_TAG_FIRST) + JS_TAG_FIRST;
   if (s->failed) return;
   if (tag == JS_TAG_OBJECT) {
@@ -304,6 +322,8 @@ static void transfer_value(Snapshot* s, JSValue* value) {
     transfer_string(s, &copy);
   } else if (tag == JS_TAG_FLOAT64) {
     transfer_float(s, &copy);
+  } else if (tag == TAG_TRANSACTION_ID) {
+    transfer_transaction_id(s, &copy);
   } else if (tag == JS_TAG_INT || tag == JS_TAG_BOOL || tag == JS_TAG_CATCH_OFFSET) {
     copy = JS_MKVAL(tag, (int32_t)transfer_number(s, JS_VALUE_GET_INT(copy)));
   } else if (tag == JS_TAG_NULL || tag == JS_TAG_UNDEFINED || tag == JS_TAG_UNINITIALIZED) {

@@ -1,0 +1,271 @@
+// A differential test of the timed check's reductions: with and without each one, the properties of
+// a design see exactly the same data. NETSPLIT_DESIGNS sets the number of generated designs.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <iterator>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/check/fault_bounds.h"
+#include "core/check/run_check.h"
+#include "core/scenario/registry.h"
+#include "core/scenario/scenario.h"
+#include "core/script/engine/script_protocols.h"
+#include "tests/script/generated_design.h"
+
+namespace netsplit::test::design_reductions_test {
+namespace {
+
+using enum check::TimedReductions::Kind;
+using Data = std::set<std::string>;
+
+enum class Mode : std::uint8_t { until_end, endless, without_time };
+
+struct Search {
+  check::TimedReductions reductions = {};
+  std::uint32_t faults = 1;
+  Mode mode = Mode::until_end;
+  std::uint64_t states_max = 30'000;
+};
+
+struct Observed {
+  Data seen;
+  Data last;  // that a run can end with, or return to forever
+  check::CheckReport report;
+
+  bool is_complete() const { return report.exploration.stop == check::Stop::complete; }
+};
+
+// The protocol's functions are plain pointers, so they cannot capture these.
+const check::CheckedProtocol* observed_protocol = nullptr;
+Observed* current = nullptr;
+
+Verdict record_data(std::size_t property, const Moment& moment) {
+  Verdict verdict = observed_protocol->judge(property, moment);
+  const std::string_view name = observed_protocol->properties[property].name;
+  if (verdict.holds || name == "no_fault" || verdict.why == "Forbidden.") return verdict;
+  (name == "seen" ? current->seen : current->last).insert(verdict.why);
+  return holds();
+}
+
+Observed observe(const std::string& source, Search search) {
+  script::run_scripts();
+  const Result<Scenario> scenario = parse_scenario(source, "design.js");
+  REQUIRE_MESSAGE(scenario.ok(), (scenario.ok() ? "" : scenario.error()));
+  Setup setup = scenario.value().setup;
+  check::CheckOptions options;
+  check::TimedBounds& bounds = options.timed.emplace();
+  check::allow_faults(options, {*scenario.value().fault_model, setup}, setup, search.faults);
+  bounds.starts_without_faults = false;
+  bounds.reductions = search.reductions;
+  bounds.is_endless = search.mode != Mode::until_end;
+  bounds.ignores_time = search.mode == Mode::without_time;
+  if (bounds.is_endless) setup.until_us = seconds(60);
+  if (search.mode != Mode::endless) options.skipped = {"last"};
+  options.limits.states_max = search.states_max;
+  observed_protocol = protocol_of(setup).value().checked;
+  check::CheckedProtocol protocol = *observed_protocol;
+  protocol.judge = record_data;
+  Observed observed;
+  current = &observed;
+  // A search that starts again has seen data that does not count.
+  do {
+    observed = {};
+    bounds.reductions = search.reductions;
+    observed.report = check::check_world(protocol, setup, options, {}, {}).value();
+    search.reductions = observed.report.reductions;
+  } while (observed.is_complete() && search.reductions != bounds.reductions &&
+           search.reductions.kinds != zone_inclusion);
+  current = nullptr;
+  return observed;
+}
+
+// The members of `some` that `from` lacks.
+std::string missing(const Data& some, const Data& from) {
+  std::string text;
+  for (const std::string& one : some) {
+    if (!from.contains(one)) text += one + " ";
+  }
+  return text;
+}
+
+std::string difference(const Observed& a, const Observed& b) {
+  REQUIRE(a.is_complete());
+  REQUIRE(b.is_complete());
+  const auto labelled = [](const std::string& label, const std::string& text) {
+    return text.empty() ? text : label + text;
+  };
+  return labelled("lost: ", missing(a.seen, b.seen)) +
+         labelled("added: ", missing(b.seen, a.seen)) +
+         labelled("lost at the end: ", missing(a.last, b.last)) +
+         labelled("added at the end: ", missing(b.last, a.last));
+}
+
+struct Tally {
+  std::uint64_t plain = 0;
+  std::uint64_t endless = 0;
+  std::uint64_t two_faults = 0;
+  std::uint64_t without_time = 0;
+  std::uint32_t effective = 0;  // the reductions that have saved states
+};
+
+// A violation must also replay in the simulator, or the check leaves the property undecided.
+void check_verdict(const SmallDesign& design, const Search& search, const Data& seen,
+                   std::uint64_t seed) {
+  const std::string& data = *std::next(seen.begin(), static_cast<int>(seed % seen.size()));
+  CAPTURE(data);
+  CHECK(observe(design.source(data), search).report.properties[0].standing ==
+        PropertyStatus::violated);
+}
+
+void compare_with_plain(const SmallDesign& design, std::uint64_t seed, Tally& tally) {
+  const Observed plain = observe(design.source(), {{zone_inclusion}});
+  REQUIRE_FALSE(plain.report.properties.back().way.has_value());
+  if (!plain.is_complete()) return;
+  ++tally.plain;
+  const Observed reduced = observe(design.source(), {});
+  CHECK(difference(plain, reduced) == "");
+  check_verdict(design, {}, plain.seen, seed);
+  for (std::uint32_t kind = time_shifts; kind < all; kind *= 2) {
+    CAPTURE(kind);
+    Search search{reduced.report.reductions};
+    if ((search.reductions.kinds & kind) == 0) continue;
+    search.reductions.kinds &= ~kind;
+    search.states_max *= 2;
+    const Observed other = observe(design.source(), search);
+    CHECK(difference(plain, other) == "");
+    if (other.report.exploration.distinct > reduced.report.exploration.distinct)
+      tally.effective |= kind;
+  }
+}
+
+// An endless search needs these four to close the loop of a poller.
+void compare_endless(const SmallDesign& design, std::uint64_t seed, Tally& tally) {
+  constexpr std::uint32_t closing =
+      zone_inclusion | time_shifts | renamed_calls | renamed_transactions;
+  const Observed untimed = observe(design.source(), {{}, 1, Mode::without_time, 5'000});
+  for (const std::uint32_t faults : {1U, 2U}) {
+    CAPTURE(faults);
+    const Search search{{}, faults, Mode::endless, 15'000};
+    const Observed reduced = observe(design.source(), search);
+    if (!reduced.is_complete()) return;
+    check_verdict(design, search, reduced.seen, seed + faults);
+    if (untimed.is_complete()) {
+      ++tally.without_time;
+      CHECK(missing(reduced.seen, untimed.seen) == "");
+    }
+    const Observed plain = observe(design.source(), {{closing}, faults, Mode::endless, 80'000});
+    if (!plain.is_complete()) return;
+    ++(faults == 1 ? tally.endless : tally.two_faults);
+    CHECK(difference(plain, reduced) == "");
+  }
+}
+
+struct Witness {
+  std::uint32_t forced;
+  SmallDesign design;
+};
+
+std::vector<Witness> witnesses() {
+  const std::string write = "await db.update('t', 1, { v: x });";
+  return {
+      {time_shifts,
+       {"while (ctx.clock() < 3e6) await ctx.sleep('100ms');" + write, "db.rows('t')",
+        "start(ctx) { this.Order(ctx, null, { n: 1 }); }", "Shop", "client({ calls: 0 })", "", "",
+        "faultModel: {}"}},
+      {renamed_calls,
+       {.handler = "ctx.call(ctx.self, 'Note', {}, { timeout: '1s', onTimeout: 'late' });",
+        .data = "shop.number",
+        .members = "number = 0; late() {} Note(ctx, from, { call }) { this.number = call; }"}},
+      {renamed_transactions, {"x = await db.transaction((tx) => tx.tx === 1 ? 5 : 6);" + write}},
+      {renamed_calls | late_responses, {"", "[user.unknown, w.messages('Reply').length]"}},
+      {needless_timeouts,
+       {.handler = "await cache.get('k').catch(() => x = 5);" + write,
+        .settings = "faultModel: {}",
+        .schedule = "{ at: '220ms', cut: ['shop', 'cache'] }"}},
+      {abandoned_reads,
+       {.handler = "for (const k of [1, 2]) await ctx.parts.log.get(k).catch(() => {});",
+        .data = "w.parts.log.keys",
+        .classes =
+            "class Log extends Part { keys = []; Get(ctx, from, { k }) { this.keys.push(k); }"
+            " static connect(link) { return { get: (k) => requester(link)('Get', { k }) }; } }",
+        .nodes = "log: Log"}},
+      {unread_history, {write, "w.history.map((one) => one.outcome)"}},
+      {finished_clients,
+       {.handler = "return ctx.choose(2);", .data = "user.results", .settings = "faultModel: {}"}},
+      {separate_tasks,
+       {.handler = "this.left = n; await db.get('t', 1); x = 10 * n + this.left;" + write,
+        .members = "left = 0;",
+        .clients = "[client({}), 2]",
+        .settings = "faultModel: {}"}},
+      {symmetry,
+       {.handler = "await db.get('t', 1); x = ctx.self.name;" + write, .shop = "[Shop, 2]"}},
+      {ordered_ties,
+       {.handler = "await Promise.all([db.update('t', 1, { v: x }), cache.set('k', x)]);",
+        .data = "[db.rows('t'), cache.value('k')]",
+        .settings = "faultModel: {}"}},
+      {postponed_crashes, {"await cache.set('k', x);" + write, "[db.rows('t'), cache.value('k')]"}},
+      {atomic_calls,
+       {.handler = write, .data = "[db.rows('t'), user.confirmed]", .settings = "faultModel: {}"}},
+  };
+}
+
+}  // namespace
+
+TEST_CASE("design reductions: each one changes the reachable data if it ignores its precondition") {
+  for (const auto& [forced, design] : witnesses()) {
+    const std::string source = design.source();
+    INFO(source);
+    const Observed plain = observe(source, {{0}});
+    CHECK(difference(plain, observe(source, {})) == "");
+    CHECK(difference(plain, observe(source, {{all, forced}})) != "");
+  }
+}
+
+TEST_CASE("design reductions: a poller's loop is final only once nothing else is pending") {
+  SmallDesign design{.handler = "await db.update('t', 1, { v: 1 });",
+                     .data = "db.rows('t').map((row) => row.v)",
+                     .nodes = "poller: Poller"};
+  const auto last_data = [&](const std::string& task) {
+    design.classes =
+        "export class Poller { start(ctx) { const { db } = ctx.parts; "
+        "ctx.every('300ms', async () => { " +
+        task + " }); } }";
+    const Observed observed = observe(design.source(), {{}, 1, Mode::endless});
+    REQUIRE(observed.is_complete());
+    return observed.last;
+  };
+  CHECK(last_data("if ((await db.get('t', 1)).v) await db.update('t', 2, { v: 1 });") ==
+        Data{"[0,0]", "[1,1]"});
+  // The claim is lost with its response.
+  CHECK(last_data("if (await db.update('t', { id: 1, v: 1 }, { v: 2 })) "
+                  "await db.update('t', 2, { v: 1 });") == Data{"[0,0]", "[2,0]", "[2,1]"});
+  // A value that alternates forever is final in both of its states.
+  CHECK(last_data("await db.update('t', 2, { v: 1 - (await db.get('t', 2)).v });") ==
+        Data{"[0,0]", "[0,1]", "[1,0]", "[1,1]"});
+  design.classes = "export class Poller { n = 0; start(ctx) { ctx.every('1s', () => ++this.n); } }";
+  CHECK(observe(design.source(), {{}, 0, Mode::endless}).report.needs_end);
+}
+
+TEST_CASE("design reductions: generated designs reach the same data with and without each one") {
+  const char* wanted = std::getenv("NETSPLIT_DESIGNS");
+  const std::uint64_t designs = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 24;
+  Tally tally;
+  for (std::uint64_t seed = 1; seed <= designs; ++seed) {
+    const SmallDesign design = DesignGenerator(seed).generate();
+    INFO("seed " << seed << ":" << design.source());
+    compare_with_plain(design, seed, tally);
+    compare_endless(design, seed, tally);
+  }
+  MESSAGE("Compared " << tally.plain << " with an end, " << tally.endless << " endless, "
+                      << tally.two_faults << " with two faults, and " << tally.without_time
+                      << " without time.");
+  CHECK(std::min({tally.plain, tally.endless, tally.without_time}) >= designs / 2);
+  CHECK(tally.two_faults >= designs / 6);
+  CHECK(tally.effective == (all & ~zone_inclusion));
+}
+
+}  // namespace netsplit::test::design_reductions_test

@@ -1,0 +1,143 @@
+// Small designs for differential tests. Their properties return the data that they see.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <string>
+
+#include "core/base/rng.h"
+
+namespace netsplit::test {
+
+// Each member is JavaScript.
+struct SmallDesign {
+  std::string handler = {};  // the body of Shop.Order
+  std::string data = "db.rows('t')";
+  std::string members = {};  // of Shop
+  std::string shop = "Shop";
+  std::string clients = "client({})";
+  std::string classes = {};
+  std::string nodes = {};
+  std::string settings = {};
+  std::string schedule = {};  // further entries
+
+  // If `forbidden` is not empty, the safety property is violated by that data alone.
+  std::string source(const std::string& forbidden = {}) const {
+    return R"(
+import { Cache, Client, Database, Part, design, requester } from "netsplit/parts";
+export class Shop {
+  )" + members + R"(
+  async Order(ctx, from, { n }) {
+    const { db, cache } = ctx.parts;
+    let x = n;
+    )" + handler + R"(
+  }
+}
+)" + classes + R"(
+const client = (options) =>
+  Client.with({ attempts: 1, call: ({ shop }, n) => shop.Order({ n }, { timeout: "1500ms" }), ...options });
+const base = design({
+  user: )" + clients + ", shop: " + shop + R"(, cache: Cache,
+  db: Database.with({ idleTimeout: "2s", tables: { t: [{ id: 1, v: 0 }, { id: 2, v: 0 }] } }),
+  )" + nodes + R"(
+}, { longestFault: "2500ms", until: "5s", )" + settings + R"( });
+export const scenario = { ...base, script: [...base.script, )" + schedule + R"(] };
+const data = (w) => JSON.stringify()" + with_world(data) + R"();
+export const always = { seen: )" +
+           (forbidden.empty() ? "data" : "(w) => data(w) === `" + forbidden + "` && 'Forbidden.'") +
+           R"( };
+export const eventually = { last: data };
+)";
+  }
+
+  // Destructuring would read every part.
+  static std::string with_world(std::string text) {
+    for (const std::string name : {"db.", "cache.", "user", "shop"}) {
+      if (const std::size_t at = text.find(name); at != std::string::npos)
+        text.insert(at, "w.parts.");
+    }
+    return text;
+  }
+};
+
+class DesignGenerator {
+ public:
+  explicit DesignGenerator(std::uint64_t seed) : rng_(seed, 0, 0) {}
+
+  SmallDesign generate() {
+    SmallDesign design;
+    design.members = one_of({"seen = 0;", "seen = 0;", "seen = 0; batch = [];",
+                             "seen = 0; async restart(ctx) { await ctx.parts.cache.set('k', 9); }"});
+    for (std::uint32_t left = 1 + rng_.below(2); left > 0; --left) design.handler += statement();
+    design.handler += one_of({"await db.update('t', 1, { v: x });", "await cache.set('k', x);",
+                              "await db.update('t', 2, { v: { add: x } });"});
+    design.shop = one_of({"Shop", "[Shop, 2]"});
+    design.clients = one_of({"client({})", "client({ attempts: 2 })", "[client({}), 2]",
+                             "client({ doubleSubmit: true })", "client({ calls: 2 })"});
+    design.data = one_of({"db.rows('t')", "[db.rows('t'), cache.value('k')]", "cache.value('k')",
+                          "[db.rows('t'), [user].flat().map((u) => [u.confirmed, u.unknown])]",
+                          "[db.rows('t'), [shop].flat().map((s) => s.seen)]"});
+    if (rng_.below(6) == 0)
+      design.settings = "network: { latency: { model: 'uniform', base: '40ms', spread: '20ms' } }";
+    add_service(design);
+    return design;
+  }
+
+ private:
+  std::string one_of(std::initializer_list<const char*> texts) {
+    return texts.begin()[rng_.below(static_cast<std::uint32_t>(texts.size()))];
+  }
+
+  std::string statement() {
+    const std::string text = one_of({
+        "x += (await db.get('t', 1)).v;",
+        "x += await cache.get('k') ?? 0;",
+        "await cache.set('k', x, { ttl: '300ms' });",
+        "if (!await cache.set('k', x, { ifAbsent: true })) return;",
+        "this.seen = (await db.get('t', 1)).v + n; await ctx.sleep('50ms'); x = this.seen;",
+        "x += ++this.seen;",
+        "await Promise.all([db.update('t', 2, { v: x }), cache.increment('k')]);",
+        "x = await Promise.race([db.get('t', 1).then(() => 3), cache.get('k').then(() => 4)]);",
+        "db.update('t', 1, { v: 7 }).catch(() => {});",
+        "await db.transaction((tx) => tx.update('t', 1, { v: { add: 1 } }));",
+        "x += await db.transaction(async (tx) => (await tx.get('t', 2, { forUpdate: true })).v);",
+        "await db.transaction((tx) => tx.update('t', 2, { v: x }), { isolation: 'snapshot' });",
+        "await ctx.sleep(['1s', '1400ms']);",
+        "x += (await db.get('t', 2, { timeout: '100ms' })).v;",
+        "await ctx.retry(() => cache.increment('k'), { attempts: 2 });",
+        "if (ctx.chance('50%')) throw new Failure('no');",
+        "x += ctx.self.name.endsWith('2') ? 20 : 0;",
+    });
+    return (rng_.below(3) == 0 ? "try { " + text + " } catch { x += 5; }" : text) + "\n    ";
+  }
+
+  void add_service(SmallDesign& design) {
+    const std::string copy = one_of({
+        "await db.update('t', 2, { v: (await db.get('t', 1)).v % 3 });",
+        "const { v } = await db.get('t', 1); if (v) await cache.set('k', v % 3);",
+        "await db.transaction((tx) => tx.update('t', { id: 1, v: 1 }, { v: 0 }));",
+    });
+    const std::string body = "{ const { db, cache } = ctx.parts; " + copy + " }";
+    switch (rng_.below(6)) {
+      case 0:
+      case 1:
+        design.classes = "export class Poller { " + one_of({"", "disk = { a: 0 };"}) +
+                         " start(ctx) { ctx.every('1300ms', async () => " + body + "); } }";
+        design.nodes = "poller: Poller";
+        break;
+      case 2:
+        design.classes = "export class Inner { async Copy(ctx) " +
+                         (rng_.below(2) == 0 ? body : "{}") + " }";
+        design.nodes = one_of({"inner: Inner", "inner: [Inner, 2]"});
+        design.handler = "await ctx.parts.inner.Copy({}, { timeout: '1s' }).catch(() => x = 6);" +
+                         design.handler;
+        break;
+      default:
+        break;
+    }
+  }
+
+  Rng rng_;
+};
+
+}  // namespace netsplit::test
