@@ -60,6 +60,30 @@ std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof&
   return details;
 }
 
+// The bounded proofs that accompany a sampled pass.
+std::vector<Proof> partial_proofs(const VerifiedProperty& property) {
+  std::vector<Proof> proofs;
+  for (const std::optional<Proof>& part : {property.timed_part, property.untimed_part}) {
+    if (part && part->explored != 0 && property.status() == VerifiedStatus::no_violation)
+      proofs.push_back(*part);
+  }
+  return proofs;
+}
+
+Phrase partial_proof_phrase(const Proof& proof) {
+  Phrase bounds = extent_phrase(proof.faults);
+  if (proof.until_us != never_us)
+    bounds = phrase("{}, during the first {}", {bounds, format_duration(proof.until_us)});
+  if (proof.assumes_exact_latencies) bounds = phrase("{}, if all latencies are exact", {bounds});
+  if (proof.repeats) {
+    bounds = proof.repeats == 1U
+                 ? phrase("{}, until a timer fires for the second time", {bounds})
+                 : phrase("{}, until a timer fires more than {} times", {bounds, *proof.repeats});
+  }
+  return phrase("Proved only for {}: the property holds in every run {}.",
+                {fault_kinds_phrase(proof.explored), bounds});
+}
+
 Phrase stop_reason(VerifyReport::Stop stop) {
   switch (stop) {
     case VerifyReport::Stop::decided:
@@ -147,6 +171,13 @@ Json verified_json(const VerifiedProperty& property) {
     json["struck"] = fault_names(property.struck);
     if (property.proof && property.status() != VerifiedStatus::not_tested)
       json["exhaustive"] = proof_json(property);
+    for (const Proof& part : partial_proofs(property)) {
+      json["partial_proofs"].push_back(
+          {{"faults", part.faults},
+           {"covered", fault_names(part.explored)},
+           {"until_us", part.until_us == never_us ? Json() : Json(part.until_us)},
+           {"repeats", part.repeats ? Json(*part.repeats) : Json()}});
+    }
     return json;
   }
   const Counterexample& counterexample = *property.counterexample;
@@ -226,6 +257,7 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                "latencies.",
                {extent_phrase(proof->faults)}));
   }
+  for (const Proof& part : partial_proofs(property)) details.push_back(partial_proof_phrase(part));
   if (property.status() == VerifiedStatus::no_violation && property.kind == PropertyKind::finally &&
       property.random_runs < property.random_runs_made) {
     details.push_back(

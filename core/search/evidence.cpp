@@ -11,7 +11,7 @@ void assert_consistent(const Evidence& evidence) {
   NETSPLIT_ASSERT((evidence.struck & ~evidence.allowed) == 0);
   NETSPLIT_ASSERT(evidence.kind != PropertyKind::sometimes || !evidence.counterexample);
   if (const std::optional<Proof>& proof = evidence.proof) {
-    NETSPLIT_ASSERT(!evidence.counterexample);
+    NETSPLIT_ASSERT(!evidence.counterexample && !proof->repeats);
     NETSPLIT_ASSERT(evidence.kind == PropertyKind::always ||
                     evidence.kind == PropertyKind::finally);
     NETSPLIT_ASSERT((proof->explored & proof->unexplored) == 0);

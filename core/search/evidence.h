@@ -30,6 +30,7 @@ struct Proof {
   check::FaultSet explored = 0;
   check::FaultSet unexplored = 0;  // the other kinds that the model allows
   Time until_us = never_us;        // the runs were followed only up to this time
+  std::optional<std::uint32_t> repeats;  // no timer fired more often than this
   bool assumes_partial_synchrony = false;
   bool assumes_exact_latencies = false;  // the scenario allows neither jitter nor delays
   bool has_one_workload = false;         // the requests are random, and it covers those of one seed
@@ -59,6 +60,9 @@ struct Evidence {
   bool has_undecided_runs = false;
   std::optional<Counterexample> counterexample;
   std::optional<Proof> proof;
+  // What the two model checkers have explored within bounds that are too narrow for a verdict.
+  std::optional<Proof> timed_part;
+  std::optional<Proof> untimed_part;
   // The untimed check violates it, but no timed run inside the fault model followed that path.
   bool depends_on_timing = false;
   // Why the runs and the proof say nothing, such as an error or a property with nothing to check.

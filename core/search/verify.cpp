@@ -19,15 +19,20 @@
 namespace netsplit {
 namespace {
 
-// The random runs get this share of the work, and a third of that goes to sweeps. The timed check
-// gets two thirds of the rest.
-constexpr std::uint64_t random_percent = 65;
-// If the runs come to an end, covering all of them with one fault is usually within reach, and is
-// worth more than further random runs. The timed check then gets most of the work until it is done.
-constexpr std::uint64_t early_random_percent = 25;
+// The searches share the work in proportion to these weights.
+constexpr std::uint64_t random_weight = 65;
+constexpr std::uint64_t single_fault_lead_weight = 200;
+constexpr std::uint64_t timed_weight = 23;
+constexpr std::uint64_t untimed_weight = 12;
+// A proof that is within reach is worth more than further random runs.
+constexpr std::uint64_t near_proof_weight = 170;
+// A check that cannot finish may still find a short counterexample.
+constexpr std::uint64_t hopeless_weight = 2;
+constexpr std::uint64_t quick_atomic_states = 10'000;
+// This share of the random runs' work goes to sweeps.
 constexpr std::uint32_t sweep_percent = 33;
 // The model checkers start first, because their counterexamples have the fewest faults.
-constexpr std::uint64_t head_start_work = 15'000;
+constexpr std::uint64_t head_start_work = 7'500;
 constexpr std::uint64_t simplifying_work = 80'000;
 constexpr std::int64_t simplifying_ms_max = 1'000;
 // The single faults come before the random runs for this many steps. The compiled protocols mostly
@@ -111,7 +116,7 @@ class Verifier {
     TimedChecks timed(findings_, random_->activity(), probed, report_);
     SearchControl probed_untimed = control_;
     probed_untimed.execute = untimed_probe_.watching(control_.execute);
-    UntimedChecks untimed(findings_, probed_untimed, report_);
+    UntimedChecks untimed(findings_, random_->activity(), probed_untimed, report_);
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) exclude_decided();
     while (follow_long_run() && is_running()) exclude_decided();
@@ -148,6 +153,10 @@ class Verifier {
   struct Account {
     std::uint64_t work = 0;
     std::int64_t elapsed_ms = 0;
+    std::uint64_t weight = random_weight;
+    // The sum of each turn's cost divided by the weight at that time. The lowest goes next.
+    std::uint64_t position = 0;
+    std::uint64_t free_work = 0;  // that does not count towards the position
   };
 
   bool is_script() const { return scenario_.setup.code.text != nullptr; }
@@ -162,24 +171,37 @@ class Verifier {
   }
   void charge(Account& account, std::uint64_t work) {
     const std::int64_t at_ms = control_.deadline_ms ? control_.elapsed_ms() : 0;
+    const std::uint64_t before = std::max(spent(account), account.free_work);
     account.work += work;
     account.elapsed_ms += at_ms - std::exchange(switched_ms_, at_ms);
+    account.position += (std::max(spent(account), before) - before) * 1'000 / account.weight;
     report_progress();
+  }
+
+  void set_weights(const TimedChecks& timed, const UntimedChecks& untimed) {
+    // A fixed amount of work should stay small, so it favours only the first proof.
+    const bool is_proof_near = timed.is_design()
+                                   ? timed.faults() <= 1 || control_.deadline_ms
+                                   : timed.faults() <= 1 && random_->activity().goes_idle;
+    timed_.weight = is_proof_near && !has_violation() ? near_proof_weight : timed_weight;
+    untimed_.weight = untimed_weight;
+    if (untimed.is_in_atomic_check())
+      untimed_.weight = untimed.states() < quick_atomic_states ? near_proof_weight : random_weight;
+    if (timed.is_hopeless()) timed_.weight = hopeless_weight;
+    if (untimed.is_hopeless()) untimed_.weight = hopeless_weight;
+    simulation_.weight = single_faults_lead() ? single_fault_lead_weight : random_weight;
   }
 
   // The search that is behind its share, or nothing if the verification is over.
   std::optional<Turn> next_turn(const TimedChecks& timed, const UntimedChecks& untimed) {
-    const bool is_first_proof_near =
-        random_->activity().goes_idle && timed.faults() <= 1 && !has_violation();
-    const std::uint64_t checked = spent(timed_) + spent(untimed_);
-    const std::uint64_t percent = is_first_proof_near ? early_random_percent : random_percent;
-    const std::uint64_t lead = checked - std::min(checked, head_start_work);
+    set_weights(timed, untimed);
+    const bool is_untimed_due =
+        untimed.has_work() && (!timed.has_work() || untimed_.position < timed_.position);
     const bool running = is_running();
     const bool has_lead = single_faults_lead();
     const Turn simulation =
         has_lead || are_single_faults_due() ? Turn::single_faults : Turn::random;
-    const bool is_behind = has_lead ? spent(single_fault_lead_) < 2 * lead
-                                    : spent(random_account_) < lead * percent / (100 - percent);
+    const bool is_behind = simulation_.position < (is_untimed_due ? untimed_ : timed_).position;
     // One batch of a model checker can take seconds for a script, so a first sample comes before
     // it.
     const bool lacks_sample =
@@ -187,11 +209,7 @@ class Verifier {
     if (running && (is_behind || lacks_sample)) return simulation;
 
     const bool may_check = running && report_.states < request_.states_max;
-    const std::uint64_t timed_share = is_first_proof_near ? 8 : 2;
-    // An untimed check runs to its state limit before the timed check continues.
-    const bool is_untimed_due =
-        untimed.is_in_check() || !timed.has_work() || timed_share * spent(untimed_) < spent(timed_);
-    if (may_check && untimed.has_work() && is_untimed_due) return Turn::untimed;
+    if (may_check && is_untimed_due) return Turn::untimed;
     if (timed.has_work() && (may_check || may_simplify())) return Turn::timed;
     const bool seeks_single_fault =
         has_lead && !control_.should_stop() &&
@@ -289,8 +307,7 @@ class Verifier {
                 Counterexample::Source::single_fault);
     report_.single_faults = single_faults_->report();
     if (has_lead) lead_steps_ = report_.single_faults.steps;
-    charge(has_lead ? single_fault_lead_ : random_account_,
-           work_between(before, report_.single_faults));
+    charge(simulation_, work_between(before, report_.single_faults));
   }
 
   // Returns whether the round found a violation.
@@ -301,7 +318,7 @@ class Verifier {
     const bool has_finding = report_.random.finding.has_value();
     record_runs(std::exchange(report_.random.finding, std::nullopt),
                 Counterexample::Source::random_run);
-    charge(random_account_, work);
+    charge(simulation_, work);
     return has_finding;
   }
 
@@ -412,10 +429,9 @@ class Verifier {
   fuzz::CheckProbe timed_probe_;
   fuzz::CheckProbe untimed_probe_;
   std::uint64_t lead_steps_ = 0;
-  Account single_fault_lead_;
-  Account random_account_;  // includes the single faults after their lead
-  Account timed_;
-  Account untimed_;
+  Account simulation_;  // the single faults and the random runs
+  Account timed_{.free_work = 2 * head_start_work};
+  Account untimed_{.free_work = head_start_work};
   std::optional<Account> simplifying_since_;
 };
 

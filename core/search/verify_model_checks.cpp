@@ -8,6 +8,7 @@
 #include "core/check/fault_bounds.h"
 #include "core/check/run_check.h"
 #include "core/faults/latency_bound.h"
+#include "core/run/design_info.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit {
@@ -19,6 +20,7 @@ using check::FaultSet;
 constexpr std::uint32_t verified_faults_max = 10;
 constexpr std::uint32_t verified_repeats_max = 2;
 constexpr std::uint64_t first_states_max = 10'000;
+constexpr std::uint64_t atomic_states_max = 200'000;
 constexpr std::uint64_t paced_seeds = 16;  // for a path that depends on a handler's choices
 
 // The costs, in the unit of CheckSeries::advance.
@@ -29,6 +31,8 @@ constexpr std::uint64_t stage_work = 300;
 
 constexpr FaultSet counted_kinds = set_of(FaultKind::loss, FaultKind::duplicate, FaultKind::crash);
 constexpr FaultSet timing_kinds = set_of(FaultKind::reorder, FaultKind::pause);
+constexpr FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
+constexpr FaultSet checked_kinds = counted_kinds | timing_kinds | clock_kinds;
 
 // The most faults of these kinds that one run can have.
 std::uint32_t model_limit(const check::FaultRules& rules, FaultSet kinds) {
@@ -92,6 +96,19 @@ Time extension_us(const check::Activity& activity, const check::FaultRules& rule
   return (faults + 1) * wait_us + 16 * check::latency_bound(setup);
 }
 
+void allow_only(check::CheckOptions& options, FaultSet kinds) {
+  const auto allow = [&](FaultKind kind, auto& amount) {
+    if ((kinds & set_of(kind)) == 0) amount = 0;
+  };
+  allow(FaultKind::loss, options.faults.drops);
+  allow(FaultKind::duplicate, options.faults.duplicates);
+  allow(FaultKind::crash, options.faults.crashes);
+  allow(FaultKind::reorder, options.timed->delays);
+  allow(FaultKind::pause, options.timed->pauses);
+  allow(FaultKind::clock_step, options.timed->clock_steps);
+  allow(FaultKind::clock_drift, options.timed->drift_ppm);
+}
+
 bool has_held(const check::CheckedProperty& property) {
   return property.standing == PropertyStatus::holds && property.not_judged.empty() &&
          property.unproven.empty();
@@ -114,6 +131,8 @@ CheckSeries::CheckSeries(bool is_timed, VerifyFindings& findings, const SearchCo
       is_timed_(is_timed),
       report_(report) {
   setup_.workload.clear();  // its requests are in the schedule
+  const DesignInfo* design = protocol_of(setup_).value().checked->info->design;
+  is_design_ = design != nullptr && !design->parts.empty();
 }
 
 std::uint64_t CheckSeries::advance(std::uint64_t work) {
@@ -131,12 +150,33 @@ std::uint64_t CheckSeries::advance(std::uint64_t work) {
   return work_;
 }
 
+// A breadth-first search has about a dozen times its frontier still to visit, and much more while
+// the frontier is a large part of all its states. The speed is that of a slow machine, not a
+// measurement, so that the limit on states also limits the memory.
+bool CheckSeries::is_hopeless() const {
+  constexpr std::int64_t default_ms = 10'000;
+  constexpr std::uint64_t states_per_ms = 50;
+  const std::uint64_t frontiers_left = 4 * counted_.frontier > counted_.distinct ? 48 : 12;
+  const std::uint64_t estimate =
+      std::max(attempt_.expected_states, counted_.distinct + frontiers_left * counted_.frontier);
+  const auto limit_ms = static_cast<std::uint64_t>(control_.deadline_ms.value_or(default_ms));
+  return is_in_check() && estimate > states_per_ms * limit_ms;
+}
+
+void CheckSeries::Attempt::keep_only(PropertyKind kind) {
+  std::erase_if(properties, [&](const VerifiedProperty* property) {
+    if (property->kind != kind) options.skipped.push_back(property->name);
+    return property->kind != kind;
+  });
+}
+
 bool CheckSeries::is_wanted(const VerifiedProperty& property) const {
   return (property.is_open() || (is_timed_ && findings_.wants_simpler(property))) &&
          !beyond_.contains(property.name);
 }
 
-auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults) const -> Attempt {
+auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults,
+                          bool uses_timed_model) const -> Attempt {
   Attempt attempt{&rules, setup_, {}, {}};
   for (const check::PropertyEntry& entry : protocol_of(setup_).value().checked->properties) {
     VerifiedProperty* property = findings_.find(entry.name);
@@ -149,7 +189,7 @@ auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults) 
       attempt.options.skipped.emplace_back(entry.name);
     }
   }
-  if (is_timed_) {
+  if (uses_timed_model) {
     check::TimedBounds& bounds = attempt.options.timed.emplace();
     bounds.starts_without_faults = bounds.proves_liveness = false;
   }
@@ -183,7 +223,7 @@ void CheckSeries::count(const check::Progress& progress) {
   const std::uint64_t transitions = progress.generated - counted_.generated;
   report_.states += progress.distinct - std::min(counted_.distinct, progress.distinct);
   counted_ = progress;
-  work_ += transitions * (is_timed_ ? timed_transition_work : untimed_transition_work);
+  work_ += transitions * (attempt_.options.timed ? timed_transition_work : untimed_transition_work);
   if (transitions == 0 && !is_timed_) work_ += uncounted_slice_work;
 }
 
@@ -193,6 +233,8 @@ void CheckSeries::finish(const Result<check::CheckReport>& made) {
   const bool is_complete = made && made.value().exploration.stop == check::Stop::complete;
   const bool is_too_large = made && made.value().exploration.stop == check::Stop::memory;
   if (is_too_large) report_.reached_memory_limit = true;
+  // The other untimed checks support more scenarios, and need less memory.
+  if (!is_timed_ && attempt_.options.timed && !is_complete) return;
   // A check that found a violation, or cannot evaluate a property, would do so again.
   for (const VerifiedProperty* property : attempt_.properties) {
     if (!made || is_too_large || !checked_as(made.value(), *property).not_judged.empty() ||
@@ -204,20 +246,59 @@ void CheckSeries::finish(const Result<check::CheckReport>& made) {
 }
 
 bool TimedChecks::has_stage() const {
-  return stages_started_ / findings_.all_rules().size() <= verified_faults_max;
+  return !level_.kinds_left.empty() ||
+         levels_started_ / findings_.all_rules().size() <= verified_faults_max;
+}
+
+// A run with one fault has only one kind, so a design gets a check for each kind. Pauses cause the
+// most states, and come last.
+void TimedChecks::start_level() {
+  const std::vector<check::FaultRules>& all_rules = findings_.all_rules();
+  faults_ = static_cast<std::uint32_t>(levels_started_ / all_rules.size());
+  level_ = {};
+  level_.rules = &all_rules[levels_started_++ % all_rules.size()];
+  FaultSet rest = checked_kinds;
+  for (const FaultKind kind :
+       {FaultKind::loss, FaultKind::duplicate, FaultKind::crash, FaultKind::reorder}) {
+    const FaultSet possible = possible_kinds(*level_.rules) & rest;
+    if (faults_ != 1 || !is_design() || (possible & set_of(kind)) == 0 || possible == set_of(kind))
+      continue;
+    level_.kinds_left.push_back(set_of(kind));
+    rest &= ~set_of(kind);
+  }
+  level_.kinds_left.push_back(rest);
 }
 
 void TimedChecks::start_stage() {
-  const std::vector<check::FaultRules>& all_rules = findings_.all_rules();
-  faults_ = static_cast<std::uint32_t>(stages_started_ / all_rules.size());
-  const check::FaultRules& rules = all_rules[stages_started_++ % all_rules.size()];
-  if (exhausted_.contains(&rules)) return;
-  Attempt attempt = prepare(rules, faults_);
-  Setup& setup = attempt.setup;
-  const Time more_us = extension_us(activity_, rules, setup, faults_);
-  setup.until_us =
-      std::max(activity_.end_us, std::min(activity_.end_us + more_us, check::search_end_max_us));
-  if (!setup.script.empty()) setup.until_us = std::max(setup.until_us, setup.script.back().at_us);
+  if (level_.kinds_left.empty()) start_level();
+  const FaultSet kinds = level_.kinds_left.front();
+  level_.kinds_left.pop_front();
+  if (!exhausted_.contains(level_.rules)) start_check(kinds);
+}
+
+Time TimedChecks::horizon_us() const {
+  constexpr std::int64_t settling_steps_max = 5'000;
+  constexpr Time settling_rounds = 8;
+  Time more_us = extension_us(activity_, *level_.rules, setup_, faults_);
+  if (is_endless_) {
+    const Time round_us = std::min(longest_fault_us(*level_.rules), check::fault_length_max_us) +
+                          std::min(activity_.longest_wait_us, check::fault_length_max_us);
+    more_us += std::min(settling_rounds * round_us, activity_.affordable_us(settling_steps_max));
+  }
+  return std::max({activity_.end_us, std::min(activity_.end_us + more_us, check::search_end_max_us),
+                   setup_.script.empty() ? 0 : setup_.script.back().at_us});
+}
+
+void TimedChecks::start_check(FaultSet kinds) {
+  constexpr std::uint64_t growth_min = 6;  // of a design's states, with each further fault
+  kinds_ = kinds;
+  Attempt attempt = prepare(*level_.rules, faults_, true);
+  allow_only(attempt.options, kinds);
+  check::TimedBounds& bounds = *attempt.options.timed;
+  bounds.is_endless = bounds.proves_liveness = is_endless_;
+  bounds.reductions = reductions_;
+  attempt.setup.until_us = horizon_us();
+  if (is_design()) attempt.expected_states = growth_min * states_[level_.rules];
   start(std::move(attempt));
 }
 
@@ -226,59 +307,92 @@ void TimedChecks::offer_path(VerifiedProperty& property, const Setup& path) {
 }
 
 void TimedChecks::conclude(const check::CheckReport& report) {
-  if (report.exploration.stop != check::Stop::complete) return;
-  const bool proves_liveness = attempt_.options.timed->proves_liveness;
-  if (!proves_liveness) derive_proof(report);
-  // Beside a fast loop, the runs may all have ended before a long timer could fire.
-  if (proof_.until_us < activity_.longest_wait_us) return;
-  for (VerifiedProperty* property : attempt_.properties) {
-    if (has_held(checked_as(report, *property)) && !(proves_liveness && report.passes_end))
-      findings_.offer(*property, proof_);
+  if (report.needs_end) {
+    is_endless_ = false;
+    return start_check(kinds_);
   }
-  if (!proves_liveness && (faults_ == 1 || exhausted_.contains(attempt_.rules)) &&
-      activity_.goes_idle && !report.passes_end)
+  if (report.exploration.stop != check::Stop::complete) return;
+  const bool is_liveness_proof = attempt_.options.timed->proves_liveness && !is_endless_;
+  if (is_liveness_proof && report.passes_end) return;
+  if (!is_liveness_proof) reductions_ = report.reductions;
+  if (report.passes_end) level_.until_us = attempt_.setup.until_us;
+  level_.kinds_done |= kinds_;
+  level_.is_exact = level_.is_exact && !report.uses_grid && report.limits.empty();
+  level_.reads_clock = level_.reads_clock || report.reads_clock;
+  level_.uses_all_faults = level_.uses_all_faults || report.uses_all_faults;
+  level_.states += report.exploration.distinct;
+  const bool is_complete = level_.kinds_done == checked_kinds;
+  if (is_complete) states_[level_.rules] = level_.states;
+  const Proof proof = derive_proof();
+  for (VerifiedProperty* property : attempt_.properties) {
+    if (!has_held(checked_as(report, *property))) continue;
+    const FaultSet held = level_.held[property] |= kinds_;
+    // Beside a fast loop, the runs may all have ended before a long timer could fire.
+    if (held == checked_kinds && proof.until_us >= activity_.longest_wait_us) {
+      findings_.offer(*property, proof);
+    } else if (faults_ > 0 && proof.is_exact && findings_.scenario().setup.workload.empty()) {
+      property->timed_part = proof;
+      property->timed_part->faults = faults_;
+      property->timed_part->explored &= held;
+    }
+  }
+  if (is_complete && !attempt_.options.timed->proves_liveness && activity_.goes_idle &&
+      level_.until_us == never_us && (faults_ == 1 || exhausted_.contains(level_.rules)))
     start_liveness_proof();
 }
 
-void TimedChecks::derive_proof(const check::CheckReport& report) {
-  const check::FaultRules& rules = *attempt_.rules;
-  const FaultSet injected = check::injected_kinds(attempt_.options);
+// The proof for a property that holds in all checks of the level.
+Proof TimedChecks::derive_proof() {
+  const check::FaultRules& rules = *level_.rules;
   // Clock steps are tried only with their largest size, and drifts with their largest rate.
-  const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
   Proof proof =
       proof_of(rules, faults_, counted_kinds | timing_kinds,
-               report.reads_clock ? 0 : set_of(FaultKind::clock_step), !report.uses_all_faults);
-  proof.until_us = report.passes_end ? attempt_.setup.until_us : never_us;
+               level_.reads_clock ? 0 : set_of(FaultKind::clock_step), !level_.uses_all_faults);
+  proof.until_us = level_.until_us;
   proof.assumes_exact_latencies = has_exact_latencies(setup_, rules);
-  proof.is_exact = !report.uses_grid && report.limits.empty();
+  proof.is_exact = level_.is_exact;
   const FaultSet tried_clock_kinds =
-      injected & (report.reads_clock ? clock_kinds : set_of(FaultKind::clock_drift));
-  const bool is_last = proof.reaches_model_limit &&
-                       (!report.uses_all_faults || (faults_ > 0 && tried_clock_kinds == 0) ||
+      check::injected_kinds(attempt_.options) &
+      (level_.reads_clock ? clock_kinds : set_of(FaultKind::clock_drift));
+  const bool is_last = level_.kinds_done == checked_kinds && proof.reaches_model_limit &&
+                       (!level_.uses_all_faults || (faults_ > 0 && tried_clock_kinds == 0) ||
                         possible_kinds(rules) == 0);
   if (is_last) exhausted_.insert(&rules);
-  proof_ = proof;
+  return proof;
 }
 
-// The stages merge states that differ only in time, which hides a loop that never goes idle. This
-// search keeps them apart, so a liveness property holds if every run goes idle and satisfies it.
+// A check with an end merges states that differ only in time, which hides a loop that never goes
+// idle. This search keeps them apart, so a liveness property holds if every run goes idle and
+// satisfies it.
 void TimedChecks::start_liveness_proof() {
-  Attempt attempt = prepare(*attempt_.rules, faults_);
+  kinds_ = checked_kinds;
+  Attempt attempt = prepare(*attempt_.rules, faults_, true);
   attempt.setup = attempt_.setup;
-  std::erase_if(attempt.properties, [&](const VerifiedProperty* property) {
-    if (property->kind != PropertyKind::finally) attempt.options.skipped.push_back(property->name);
-    return property->kind != PropertyKind::finally;
-  });
+  attempt.keep_only(PropertyKind::finally);
   attempt.options.timed->proves_liveness = true;
   start(std::move(attempt));
 }
 
-UntimedChecks::UntimedChecks(VerifyFindings& findings, const SearchControl& control,
-                             VerifyReport& report)
+UntimedChecks::UntimedChecks(VerifyFindings& findings, const check::Activity& activity,
+                             const SearchControl& control, VerifyReport& report)
     : CheckSeries(false, findings, control, report) {
   if (protocol_of(setup_).value().checked->needs_trace) return;
   for (std::size_t rules = 0; rules < findings.all_rules().size(); ++rules)
     add_stage({first_states_max, 0, 0, rules});
+  // Without time, a node that never gives up would fill the network with its requests.
+  tries_atomic_calls_ =
+      is_design() && activity.us_per_step == never_us &&
+      (possible_kinds(findings.all_rules().front()) & set_of(FaultKind::duplicate)) == 0;
+}
+
+void UntimedChecks::start_atomic_check() {
+  Attempt attempt = prepare(findings_.all_rules().front(), 1, true);
+  attempt.keep_only(PropertyKind::always);
+  allow_only(attempt.options, counted_kinds | timing_kinds);
+  attempt.options.timed->is_endless = attempt.options.timed->ignores_time = true;
+  attempt.options.limits.stop_at_violation = true;
+  attempt.options.limits.states_max = atomic_states_max;
+  start(std::move(attempt));
 }
 
 void UntimedChecks::add_stage(Stage stage) {
@@ -287,18 +401,27 @@ void UntimedChecks::add_stage(Stage stage) {
 }
 
 void UntimedChecks::start_stage() {
+  if (std::exchange(tries_atomic_calls_, false)) return start_atomic_check();
   const auto cheapest =
       std::min_element(stages_.begin(), stages_.end(),
                        [](const Stage& a, const Stage& b) { return a.states_max < b.states_max; });
   stage_ = *cheapest;
   stages_.erase(cheapest);
-  Attempt attempt = prepare(findings_.all_rules()[stage_.rules], stage_.faults);
+  Attempt attempt = prepare(findings_.all_rules()[stage_.rules], stage_.faults, false);
   attempt.options.repeats = stage_.repeats;
   attempt.options.limits.states_max = stage_.states_max;
   start(std::move(attempt));
 }
 
 void UntimedChecks::conclude(const check::CheckReport& report) {
+  if (attempt_.options.timed) {
+    NETSPLIT_ASSERT(report.exploration.stop == check::Stop::complete && !report.reads_clock);
+    for (VerifiedProperty* property : attempt_.properties) {
+      if (has_held(checked_as(report, *property)))
+        findings_.offer(*property, proof_of(*attempt_.rules, 0, 0, checked_kinds, true));
+    }
+    return;
+  }
   const Stage& stage = stage_;
   if (report.exploration.stop == check::Stop::states)
     stages_.push_back({4 * stage.states_max, stage.faults, stage.repeats, stage.rules});
@@ -306,15 +429,24 @@ void UntimedChecks::conclude(const check::CheckReport& report) {
 
   // If the bound on timers cut runs off, only the search for lassos has followed them further.
   const bool is_bounded = report.exploration.held_back > 0;
-  const FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
   Proof proof = proof_of(*attempt_.rules, stage.faults, counted_kinds,
                          is_bounded ? 0 : timing_kinds | clock_kinds, false);
   proof.assumes_partial_synchrony = is_bounded;
   for (VerifiedProperty* property : attempt_.properties) {
     const bool is_proved = !is_bounded || (property->kind == PropertyKind::finally &&
                                            stage.repeats == verified_repeats_max);
-    if (is_proved && report.limits.empty() && has_held(checked_as(report, *property)))
+    if (!report.limits.empty() || !has_held(checked_as(report, *property))) continue;
+    std::optional<Proof>& part = property->untimed_part;
+    if (is_proved) {
       findings_.offer(*property, proof);
+    } else if (property->kind == PropertyKind::always && stage.faults > 0 && stage.repeats > 0 &&
+               findings_.scenario().setup.workload.empty() &&
+               (!part ||
+                std::pair(*part->repeats, part->faults) < std::pair(stage.repeats, stage.faults))) {
+      part = proof_of(*attempt_.rules, stage.faults, counted_kinds, timing_kinds, false);
+      part->faults = stage.faults;
+      part->repeats = stage.repeats;
+    }
   }
   const std::uint64_t states_max = std::max(first_states_max, 4 * report.exploration.distinct);
   if (is_bounded && stage.repeats < verified_repeats_max)

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -28,6 +30,9 @@ class CheckSeries {
   // Continues until it has done at least this much work, has finished a check or is stopped.
   // Returns the work done, in about microseconds of one core. Requires: has_work().
   std::uint64_t advance(std::uint64_t work);
+  // Whether the current check looks too large to finish within the time limit.
+  bool is_hopeless() const;
+  bool is_design() const { return is_design_; }
 
  protected:
   struct Attempt {
@@ -35,6 +40,9 @@ class CheckSeries {
     Setup setup;
     check::CheckOptions options;
     std::vector<VerifiedProperty*> properties;
+    std::uint64_t expected_states = 0;  // a low estimate
+
+    void keep_only(PropertyKind kind);
   };
 
   virtual bool has_stage() const = 0;
@@ -43,7 +51,8 @@ class CheckSeries {
   // Draws the conclusions from the check of `attempt_`. It may start another check.
   virtual void conclude(const check::CheckReport& report) = 0;
 
-  Attempt prepare(const check::FaultRules& rules, std::uint32_t faults) const;
+  Attempt prepare(const check::FaultRules& rules, std::uint32_t faults,
+                  bool uses_timed_model) const;
   // Does nothing if the attempt has no properties.
   void start(Attempt attempt);
 
@@ -51,6 +60,7 @@ class CheckSeries {
   const SearchControl& control_;
   Setup setup_;
   Attempt attempt_;
+  check::Progress counted_{};
 
  private:
   bool is_wanted(const VerifiedProperty& property) const;
@@ -58,10 +68,10 @@ class CheckSeries {
   void finish(const Result<check::CheckReport>& made);
 
   bool is_timed_;
+  bool is_design_ = false;
   VerifyReport& report_;
   std::unique_ptr<check::ModelCheck> check_;
   std::set<std::string> beyond_;  // the properties that these checks can say nothing more about
-  check::Progress counted_{};
   std::uint64_t work_ = 0;  // of the current call of advance()
 };
 
@@ -70,30 +80,60 @@ class TimedChecks final : public CheckSeries {
  public:
   TimedChecks(VerifyFindings& findings, const check::Activity& activity,
               const SearchControl& control, VerifyReport& report)
-      : CheckSeries(true, findings, control, report), activity_(activity) {}
+      : CheckSeries(true, findings, control, report),
+        activity_(activity),
+        is_endless_(is_design()) {}
 
   // The number of faults that the check is exploring.
   std::uint32_t faults() const { return faults_; }
 
  private:
+  // The checks for one number of faults under one set of rules.
+  struct Level {
+    const check::FaultRules* rules = nullptr;
+    std::deque<check::FaultSet> kinds_left;  // a check for each
+    check::FaultSet kinds_done = 0;
+    // The kinds under which each property has held.
+    std::map<const VerifiedProperty*, check::FaultSet> held;
+    Time until_us = never_us;
+    bool is_exact = true;
+    bool reads_clock = false;
+    bool uses_all_faults = false;
+    std::uint64_t states = 0;
+  };
+
+  void start_level();
+  void start_check(check::FaultSet kinds);
+  Time horizon_us() const;
   bool has_stage() const override;
   void start_stage() override;
   void offer_path(VerifiedProperty& property, const Setup& path) override;
   void conclude(const check::CheckReport& report) override;
-  void derive_proof(const check::CheckReport& report);
+  Proof derive_proof();
   void start_liveness_proof();
 
   const check::Activity& activity_;
-  std::size_t stages_started_ = 0;  // there is one for each number of faults and each set of rules
+  std::size_t levels_started_ = 0;
   std::uint32_t faults_ = 0;
-  Proof proof_;                                   // of the latest complete stage
+  Level level_;
+  check::FaultSet kinds_ = 0;                                 // of the current check
+  std::map<const check::FaultRules*, std::uint64_t> states_;  // of the latest complete level
+  bool is_endless_;                                           // until such a check gives up
+  check::TimedReductions reductions_;             // what the earlier checks have found out
   std::set<const check::FaultRules*> exhausted_;  // more faults would add nothing under these rules
 };
 
 // A check that reaches its state limit is repeated later with a higher limit.
 class UntimedChecks final : public CheckSeries {
  public:
-  UntimedChecks(VerifyFindings& findings, const SearchControl& control, VerifyReport& report);
+  UntimedChecks(VerifyFindings& findings, const check::Activity& activity,
+                const SearchControl& control, VerifyReport& report);
+
+  // A design's first check uses atomic calls, and covers any number of faults.
+  bool is_in_atomic_check() const {
+    return tries_atomic_calls_ || (is_in_check() && attempt_.options.timed);
+  }
+  std::uint64_t states() const { return counted_.distinct; }
 
  private:
   struct Stage {
@@ -108,7 +148,9 @@ class UntimedChecks final : public CheckSeries {
   void offer_path(VerifiedProperty& property, const Setup& path) override;
   void conclude(const check::CheckReport& report) override;
   void add_stage(Stage stage);
+  void start_atomic_check();
 
+  bool tries_atomic_calls_ = false;
   Stage stage_;
   std::vector<Stage> stages_;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::size_t>> known_stages_;
