@@ -7,8 +7,10 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
+#include "core/run/data_view.h"
 #include "core/run/parameter.h"
 #include "core/run/protocol_info.h"
 #include "core/run/setup.h"
@@ -78,13 +80,27 @@ struct Remedy {
   friend bool operator==(const Remedy&, const Remedy&) = default;
 };
 
+// An event to wait for, or a time to let pass.
+using GoalStep = std::variant<Occurrence, Time>;
+
+struct MeterRange {
+  std::string name;
+  std::int64_t min = INT64_MIN;
+  std::int64_t max = INT64_MAX;
+  friend bool operator==(const MeterRange&, const MeterRange&) = default;
+};
+
 // Something to achieve by playing. Every condition that the goal has must be met.
 struct Goal {
   std::string title;
   std::string confirmation;  // one sentence
   std::optional<LiveStatus> status;
-  std::optional<Occurrence> when;  // has happened recently
-  Settings with;
+  std::vector<GoalStep> after;       // have happened in this order, before `when`
+  std::optional<Occurrence> when;    // has happened recently
+  std::vector<Occurrence> unless;    // none has happened since the first of `after`
+  Settings with;                     // a repeated name may have any of its values
+  std::optional<MeterRange> meter;   // contains the meter's present value
+  std::optional<viz::Status> shows;  // a row, a cell or a note of a view has this status
   friend bool operator==(const Goal&, const Goal&) = default;
 };
 
