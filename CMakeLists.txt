@@ -184,7 +184,7 @@ netsplit_runs_seldom(netsplit_learn)
 if(EMSCRIPTEN)  # this small file visits every triangle of every frame
   set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -O2)
 endif()
-if(TARGET imgui_glfw)
+if(TARGET imgui_glfw AND TARGET netsplit_cli11)
   include(cmake/desktop.cmake)
 endif()
 

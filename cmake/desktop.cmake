@@ -12,7 +12,9 @@ endif()
 
 netsplit_sources(desktop_sources ui/desktop ui/desktop/window)
 add_executable(netsplit-desktop WIN32 ${desktop_sources} ${windows_resources})
-target_link_libraries(netsplit-desktop PRIVATE ${typesetter} ${dialogs} netsplit_ui netsplit_script netsplit_threads imgui_glfw)
+target_link_libraries(netsplit-desktop PRIVATE ${typesetter} ${dialogs} netsplit_ui netsplit_script netsplit_threads
+  netsplit_cli11 imgui_glfw)
+set_source_files_properties(ui/desktop/window/options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # CLI11 is slow to compile
 
 # ui/desktop/window/icon.cpp includes the page's icon as a string literal.
 file(READ web/icon.svg icon)

@@ -16,6 +16,15 @@ echo before >"$work/before.png"
 grep -q 'before.png: cannot be written' "$work/err" || fail "a file that has no room is told"
 [ "$(cat "$work"/before.png*)" = before ] || fail "half a file is left"
 
+expect 2 lamport --mirror --scale large
+notes --scale
+expect 2 lamport --screenshot
+notes --screenshot
+expect 2 --no-such-option
+notes --no-such-option
+expect 0 --do theme:light lamport --size=300x300 --mirror
+prints lamport
+
 "$netsplit" --help >/dev/full 2>"$work/err"
 [ $? = 2 ] || fail "standard output is checked"
 

@@ -23,6 +23,7 @@ struct Options {
   int width = 1440;
   int height = 900;
   float scale = 0;  // 0: the monitor's
+  bool help = false;
   bool mirror = false;
   bool reduced_motion = false;
   bool touch = false;

@@ -88,15 +88,14 @@ int once_printed(int status) {
 int main(int argc, char** argv) {
   netsplit::platform::prepare_process();
   netsplit::script::serve_if_sandbox(argc, argv);
-  const std::string_view first = argc > 1 ? argv[1] : "";
-  if (first == "--help" || first == "-h") {
-    std::fputs(netsplit::ui::desktop_usage().data(), stdout);
-    return netsplit::ui::once_printed(0);
-  }
   const auto options = netsplit::ui::read_options(argc, argv);
   if (!options) {
     std::fprintf(stderr, "%s\n", options.error().c_str());
     return 2;
+  }
+  if (options.value().help) {
+    std::fputs(netsplit::ui::desktop_usage().data(), stdout);
+    return netsplit::ui::once_printed(0);
   }
   netsplit::script::run_scripts_with_sandbox();
   netsplit::picture::use_system_fonts();

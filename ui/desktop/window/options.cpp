@@ -1,7 +1,7 @@
 #include "ui/desktop/options.h"
 
+#include <CLI/CLI.hpp>
 #include <cstdio>
-#include <cstdlib>
 
 #include "core/platform/platform.h"
 
@@ -58,47 +58,39 @@ Exit status:
 
 Result<Options> read_options(int argc, char** argv) {
   Options options;
-  if (const char* page = std::getenv("NETSPLIT_PAGE")) options.page = page;
-  for (int i = 1; i < argc; ++i) {
-    const std::string_view word = argv[i];
-    const auto value = [&]() -> std::string { return i + 1 < argc ? argv[++i] : ""; };
-    if (word == "--screenshot") {
-      options.screenshot = value();
-    } else if (word == "--finding") {
-      options.finding = value();
-      if (options.finding.empty()) return Error{"--finding takes a file or a share link"};
-    } else if (word == "--at") {
-      options.at = value();
-    } else if (word == "--do") {
-      options.commands.push_back(value());
-    } else if (word == "--theme") {
-      options.theme = value();
-    } else if (word == "--language") {
-      options.language = value();
-    } else if (word == "--page") {
-      options.page = value();
-    } else if (word == "--settings") {
-      options.settings = value();
-    } else if (word == "--scale") {
-      options.scale = std::strtof(value().c_str(), nullptr);
-    } else if (word == "--size") {
-      if (std::sscanf(value().c_str(), "%dx%d", &options.width, &options.height) != 2 ||
-          options.width < 200 || options.height < 200 || options.width > 8192 ||
-          options.height > 8192) {
-        return Error{"--size takes WIDTHxHEIGHT, such as 1440x900, from 200 to 8192"};
-      }
-    } else if (word == "--mirror") {
-      options.mirror = true;
-    } else if (word == "--touch") {
-      options.touch = true;
-    } else if (word == "--reduced-motion") {
-      options.reduced_motion = true;
-    } else if (word.starts_with("--")) {
-      return Error{"unknown option " + std::string(word) + "; see netsplit-desktop --help"};
-    } else {
-      options.what = word;
-    }
+  std::string size;
+  CLI::App app;
+  app.set_help_flag();
+  app.allow_windows_style_options(false);
+  app.add_option("--do", options.commands)->allow_extra_args(false);
+  app.option_defaults()->take_last();
+  app.add_option("SCENARIO", options.what);
+  app.add_option("--finding", options.finding);
+  app.add_option("--theme", options.theme);
+  app.add_option("--language", options.language);
+  app.add_option("--size", size);
+  app.add_option("--scale", options.scale);
+  app.add_option("--page", options.page)->envname("NETSPLIT_PAGE");
+  app.add_option("--settings", options.settings);
+  app.add_option("--screenshot", options.screenshot);
+  app.add_option("--at", options.at);
+  app.add_flag("--reduced-motion", options.reduced_motion);
+  app.add_flag("--touch", options.touch);
+  app.add_flag("--mirror", options.mirror);
+  app.add_flag("-h,--help", options.help);
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return Error{std::string(error.what()) + "; see netsplit-desktop --help"};
   }
+  if (options.help) return options;
+  if (app.count("--size") > 0 &&
+      (std::sscanf(size.c_str(), "%dx%d", &options.width, &options.height) != 2 ||
+       options.width < 200 || options.height < 200 || options.width > 8192 ||
+       options.height > 8192))
+    return Error{"--size takes WIDTHxHEIGHT, such as 1440x900, from 200 to 8192"};
+  if (app.count("--finding") > 0 && options.finding.empty())
+    return Error{"--finding takes a file or a share link"};
   if (!options.finding.empty() && options.what.empty())
     return Error{"--finding also needs the design's file, as in: mine.js --finding bug.json"};
   if (!options.page.empty() && page_address_of(options.page).empty())
