@@ -17,8 +17,8 @@ printf '#include "base.h"\nstatic int limit;\n' >a.cpp
 printf '#include "middle.h"\nBase value;\n' >b.cpp
 echo 'int other;' >c.cpp
 echo build >.gitignore
-git init -q
-GIT_COMMITTER_DATE='2020-01-01T00:00:00Z' commit
+git init -q --initial-branch=main
+commit
 cmake -S "$PWD" -B build -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=2 >/dev/null
 
 expect 0 "$check" --all build
@@ -26,8 +26,11 @@ prints 'Files compiled by themselves: 5. Targets compiled as one batch: 1.'
 expect 0 "$check" build
 prints 'SKIPPED: compiling committed files'
 
+git switch -q -c topic
 echo 'static int limit;' >c.cpp
 commit && builds
+echo later >notes.txt
+commit
 expect 1 "$check" build
 prints 'the sources of small do not compile as one batch'
 prints 'Files compiled by themselves: 1.'

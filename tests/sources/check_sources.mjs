@@ -4,8 +4,8 @@
 //   node tests/sources/check_sources.mjs [--all] BUILD_FOLDER...
 //
 // Run it in the project's top folder, after a build. A file is checked with the first build that has it.
-// Without --all, only recent changes are checked: uncommitted changes, the commits of the six hours up to HEAD, and all
-// commits after the one in NETSPLIT_SINCE.
+// Without --all, only the changes since the merge base with the main branch, or with NETSPLIT_SINCE, are checked. These
+// always include the last commit and the uncommitted changes.
 
 import { exec, execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -13,22 +13,21 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { read_build } from './build_commands.mjs';
 
-const recent_s = 6 * 3600;
 const unchanged_files_max = 20;  // a central header reaches nearly every file
 const files_max = 60;            // a file takes seconds, and a large change must not exhaust the time of CI
 
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8' }).split('\n').filter(Boolean);
 const includes_all = (list, items) => items.every((item) => list.includes(item));
 
-// The older of NETSPLIT_SINCE and the last commit that is not recent, as far as the history has them.
+const commit_of = (name) => git('rev-list', '-1', '--ignore-missing', name, '--')[0];
+
 function base_commit() {
   const named = process.env.NETSPLIT_SINCE;
-  const [head_s] = git('log', '-1', '--format=%ct');
-  const [earlier] = git('rev-list', '-1', '--first-parent', `--before=@${head_s - recent_s}`, 'HEAD');
-  const [since] = named ? git('rev-list', '-1', '--ignore-missing', named) : [];
+  const since = named && commit_of(named);
+  const parent = commit_of('HEAD~');
   if (named && !since) console.log(`SKIPPED: the changes since ${named} (NETSPLIT_SINCE), because there is no such commit`);
-  if (!earlier && !since) console.log('SKIPPED: compiling committed files by themselves, because the git history is too short');
-  return git('merge-base', earlier ?? 'HEAD', since ?? 'HEAD')[0];
+  if (!parent) console.log('SKIPPED: compiling committed files by themselves, because the git history is too short');
+  return git('merge-base', parent ?? 'HEAD', since || commit_of('origin/main') || commit_of('main') || 'HEAD')[0];
 }
 
 // The changed files and then the files that include them, nearest first.
