@@ -176,6 +176,7 @@ Json verified_json(const VerifiedProperty& property) {
           {{"faults", part.faults},
            {"covered", fault_names(part.explored)},
            {"until_us", part.until_us == never_us ? Json() : Json(part.until_us)},
+           {"exact_latencies", part.assumes_exact_latencies},
            {"repeats", part.repeats ? Json(*part.repeats) : Json()}});
     }
     return json;
@@ -270,7 +271,11 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
     details.push_back(phrase("The fault model also allows these faults, which never struck: {}.",
                              {fault_kinds_phrase(never_struck)}));
   }
-  if (property.depends_on_timing) {
+  if (property.has_unconfirmed_path && property.kind == PropertyKind::finally) {
+    details.push_back(
+        phrase("A model checker found a violation that the simulator did not confirm. The property "
+               "may depend on timing or chance, or may keep alternating between true and false."));
+  } else if (property.has_unconfirmed_path) {
     details.push_back(
         phrase("The property depends on timing: the untimed model checker violates it by moving "
                "requests, messages or timers further than these runs do."));

@@ -63,8 +63,8 @@ struct Evidence {
   // What the two model checkers have explored within bounds that are too narrow for a verdict.
   std::optional<Proof> timed_part;
   std::optional<Proof> untimed_part;
-  // The untimed check violates it, but no timed run inside the fault model followed that path.
-  bool depends_on_timing = false;
+  // A model checker violates it, but no timed run inside the fault model has confirmed that.
+  bool has_unconfirmed_path = false;
   // Why the runs and the proof say nothing, such as an error or a property with nothing to check.
   Phrase obstacle;
   VerifyStop stop = VerifyStop::cancelled;

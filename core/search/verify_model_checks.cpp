@@ -325,7 +325,11 @@ void TimedChecks::conclude(const check::CheckReport& report) {
   if (is_complete) states_[level_.rules] = level_.states;
   const Proof proof = derive_proof();
   for (VerifiedProperty* property : attempt_.properties) {
-    if (!has_held(checked_as(report, *property))) continue;
+    const check::CheckedProperty& checked = checked_as(report, *property);
+    if (is_endless_ && property->kind == PropertyKind::finally && report.limits.empty() &&
+        checked.not_judged.empty() && checked.standing != PropertyStatus::holds)
+      property->has_unconfirmed_path = true;
+    if (!has_held(checked)) continue;
     const FaultSet held = level_.held[property] |= kinds_;
     // Beside a fast loop, the runs may all have ended before a long timer could fire.
     if (held == checked_kinds && proof.until_us >= activity_.longest_wait_us) {
@@ -466,7 +470,7 @@ void UntimedChecks::offer_path(VerifiedProperty& property, const Setup& path) {
     if (findings_.offer(property, std::move(run), Counterexample::Source::untimed_check)) return;
     if (control_.should_stop()) return;
   }
-  property.depends_on_timing = true;
+  property.has_unconfirmed_path = true;
 }
 
 }  // namespace netsplit

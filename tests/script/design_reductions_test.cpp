@@ -225,6 +225,28 @@ TEST_CASE("design reductions: each one changes the reachable data if it ignores 
   }
 }
 
+TEST_CASE("design reductions: the response to a duplicate can overtake the first response") {
+  const std::string settings =
+      "network: { latency: { model: 'uniform', base: '40ms', spread: '20ms' } }, "
+      "faultModel: { duplicate: true }";
+  const SmallDesign counter{.handler = "",
+                            .data = "db.rows('numbers')",
+                            .clients =
+                                "client({ call: async ({ cache, db }) => "
+                                "db.insert('numbers', { id: await cache.increment('k') }) })",
+                            .settings = settings};
+  CHECK(observe(counter.source(), {}).seen == Data{"[]", R"([{"id":1}])", R"([{"id":2}])"});
+  Tally tally;
+  for (std::uint64_t seed = 101; seed <= 108; ++seed) {
+    SmallDesign design = DesignGenerator(seed).generate();
+    design.settings = settings;
+    design.clients = "client({})";
+    INFO(design.source());
+    compare_with_plain(design, seed, tally);
+  }
+  CHECK(tally.plain >= 4);
+}
+
 TEST_CASE("design reductions: a poller's loop is final only once nothing else is pending") {
   SmallDesign design{.handler = "await db.update('t', 1, { v: 1 });",
                      .data = "db.rows('t').map((row) => row.v)",

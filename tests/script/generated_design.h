@@ -26,23 +26,31 @@ struct SmallDesign {
     return R"(
 import { Cache, Client, Database, Part, design, requester } from "netsplit/parts";
 export class Shop {
-  )" + members + R"(
+  )" + members +
+           R"(
   async Order(ctx, from, { n }) {
     const { db, cache } = ctx.parts;
     let x = n;
-    )" + handler + R"(
+    )" + handler +
+           R"(
   }
 }
-)" + classes + R"(
+)" + classes +
+           R"(
 const client = (options) =>
   Client.with({ attempts: 1, call: ({ shop }, n) => shop.Order({ n }, { timeout: "1500ms" }), ...options });
 const base = design({
-  user: )" + clients + ", shop: " + shop + R"(, cache: Cache,
+  user: )" +
+           clients + ", shop: " + shop + R"(, cache: Cache,
   db: Database.with({ idleTimeout: "2s", tables: { t: [{ id: 1, v: 0 }, { id: 2, v: 0 }] } }),
-  )" + nodes + R"(
-}, { longestFault: "2500ms", until: "5s", )" + settings + R"( });
-export const scenario = { ...base, script: [...base.script, )" + schedule + R"(] };
-const data = (w) => JSON.stringify()" + with_world(data) + R"();
+  )" + nodes +
+           R"(
+}, { longestFault: "2500ms", until: "5s", )" +
+           settings + R"( });
+export const scenario = { ...base, script: [...base.script, )" +
+           schedule + R"(] };
+const data = (w) => JSON.stringify()" +
+           with_world(data) + R"();
 export const always = { seen: )" +
            (forbidden.empty() ? "data" : "(w) => data(w) === `" + forbidden + "` && 'Forbidden.'") +
            R"( };
@@ -66,8 +74,9 @@ class DesignGenerator {
 
   SmallDesign generate() {
     SmallDesign design;
-    design.members = one_of({"seen = 0;", "seen = 0;", "seen = 0; batch = [];",
-                             "seen = 0; async restart(ctx) { await ctx.parts.cache.set('k', 9); }"});
+    design.members =
+        one_of({"seen = 0;", "seen = 0;", "seen = 0; batch = [];",
+                "seen = 0; async restart(ctx) { await ctx.parts.cache.set('k', 9); }"});
     for (std::uint32_t left = 1 + rng_.below(2); left > 0; --left) design.handler += statement();
     design.handler += one_of({"await db.update('t', 1, { v: x });", "await cache.set('k', x);",
                               "await db.update('t', 2, { v: { add: x } });"});
@@ -126,8 +135,8 @@ class DesignGenerator {
         design.nodes = "poller: Poller";
         break;
       case 2:
-        design.classes = "export class Inner { async Copy(ctx) " +
-                         (rng_.below(2) == 0 ? body : "{}") + " }";
+        design.classes =
+            "export class Inner { async Copy(ctx) " + (rng_.below(2) == 0 ? body : "{}") + " }";
         design.nodes = one_of({"inner: Inner", "inner: [Inner, 2]"});
         design.handler = "await ctx.parts.inner.Copy({}, { timeout: '1s' }).catch(() => x = 6);" +
                          design.handler;

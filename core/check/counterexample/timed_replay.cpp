@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/activity/recovery.h"
 #include "core/check/counterexample/found_way.h"
 #include "core/check/counterexample/steered_run.h"
 #include "core/check/counterexample/timed_run.h"
@@ -14,10 +15,13 @@ namespace {
 
 // Shortening a schedule stops after this many steps of the path, summed over all attempts.
 constexpr std::size_t shortening_steps_max = 50'000;
+// A livelock must last for this many further steps.
+constexpr std::size_t livelock_steps = 1'000;
 
 struct ConfirmedRun {
   Setup steered;
   Verdict witness;
+  bool is_livelock = false;
 };
 
 // The steered run, if the simulator ends it with the status that the check found.
@@ -27,9 +31,23 @@ std::optional<ConfirmedRun> confirmed_run(const TimedModel& model, const Setup& 
                                           const CheckedProperty& property) {
   std::optional<Setup> steered = steered_setup(model, scenario, path, prescribed);
   if (!steered) return std::nullopt;
-  std::optional<PropertyState> end = property_after_run(model.protocol(), *steered, property.name);
-  if (!end || end->standing != property.standing) return std::nullopt;
-  return ConfirmedRun{std::move(*steered), std::move(end->witness)};
+  const auto session = model.protocol().session(*steered);
+  if (!session) return std::nullopt;
+  Session& run = *session.value();
+  while (run.step(nullptr)) {
+  }
+  std::size_t index = 0;
+  while (run.properties()[index].name != property.name) ++index;
+  if (run.properties()[index].standing != property.standing) return std::nullopt;
+  ConfirmedRun confirmed{std::move(*steered), run.properties()[index].witness,
+                         property.kind == PropertyKind::finally && run.ending() != Ending::quiet};
+  // A run that has left the path may violate the property only because it is not finished.
+  const std::uint64_t last_step = run.steps() + livelock_steps;
+  const auto has_lasted = [&] { return run.steps() >= last_step; };
+  if (confirmed.is_livelock &&
+      await_recovery(run, index, Patience::shrinking, has_lasted) == Recovery::recovered)
+    return std::nullopt;
+  return confirmed;
 }
 
 // Most paths need no prescribed instant. Otherwise all instants are prescribed at first, and
@@ -51,7 +69,8 @@ std::optional<ConfirmedRun> least_prescribed_run(const TimedModel& model, const 
     ranges.push_back(range.subspan(range.size() / 2));
   };
   split(instants);
-  for (std::size_t i = 0; i < ranges.size() && i * path.size() < shortening_steps_max; ++i) {
+  const std::size_t steps = path.size() + (best->is_livelock ? livelock_steps : 0);
+  for (std::size_t i = 0; i < ranges.size() && i * steps < shortening_steps_max; ++i) {
     std::set<Time> fewer = prescribed;
     for (const Time at_us : ranges[i]) fewer.erase(at_us);
     if (auto run = confirmed_run(model, scenario, path, fewer, property)) {

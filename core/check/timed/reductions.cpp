@@ -169,7 +169,8 @@ void select_nodes(ReductionPlan& plan, const TimedReductions::Nodes& nodes) {
   plan.stateless = ~plan.parts & all_but(nodes.stateful, Reduction::separate_tasks);
   plan.uncoupled = all_but(nodes.coupled, Reduction::ordered_ties);
   plan.unread = all_but(nodes.read, Reduction::postponed_crashes);
-  plan.clients = plan.reliable & ~nodes.addressed & all_but(nodes.read, Reduction::finished_clients);
+  plan.clients =
+      plan.reliable & ~nodes.addressed & all_but(nodes.read, Reduction::finished_clients);
   plan.callers = ~plan.stateless & ~nodes.addressed & all_but(nodes.read, Reduction::atomic_calls);
 }
 

@@ -77,6 +77,21 @@ bool is_undisturbed(const TimedSystem& system, const TimedState& state, NodeId n
 
 namespace {
 
+// A duplicated or forwarded request can get a second response, which may overtake the first.
+bool may_get_other_response(const TimedState& state, const PendingEvent& response,
+                            const NamedValue& waiter) {
+  const auto has_call = [&](const NamedValue& value) {
+    return &value != &waiter && &value != &response.content &&
+           value.names.contains(response.content.names[0]);
+  };
+  const auto in_event = [&](const PendingEvent& event) { return has_call(event.content); };
+  const auto in_state = [&](const auto& holder) { return has_call(holder.state); };
+  return std::any_of(state.pending.begin(), state.pending.end(), in_event) ||
+         std::any_of(state.inbox.begin(), state.inbox.end(), in_event) ||
+         std::any_of(state.tasks.begin(), state.tasks.end(), in_state) ||
+         std::any_of(state.nodes.begin(), state.nodes.end(), in_state);
+}
+
 // Whether nothing but this event can resume the handler that waits for it.
 bool is_only_cause(const TimedSystem& system, const TimedState& state, const PendingEvent& event,
                    Variable old_variables, const HandlerCache::Tables& tables) {
@@ -89,6 +104,8 @@ bool is_only_cause(const TimedSystem& system, const TimedState& state, const Pen
   // A sleep has only a slot, and a call has a number too.
   const int own_names = event.kind == PendingEvent::Kind::timer ? 1 : 2;
   if (std::popcount(waiter.value->awaited) != own_names) return false;
+  if (content.role == CallRole::response && may_get_other_response(state, event, *waiter.state))
+    return false;
   return std::none_of(state.pending.begin(), state.pending.end(), [&](const PendingEvent& other) {
     // Without time, the call could as well have timed out before this transition.
     if (system.options.timed->ignores_time && other.at < old_variables &&
