@@ -45,6 +45,12 @@ expect 0 link missing-await.js
 expect 3 verify "$(grep -o '#v1\.[A-Za-z0-9_-]*' out)" --runs 10
 prints "Not exercised  db.select (line 7)"
 
+# A string makes a method an untested timer only if the script can set that timer.
+after_edit 3 dead-handler.js 's/async Cancel(/helper() { return "helper"; } &/'
+omits "timer helper"
+after_edit 3 dead-handler.js 's/async Cancel(/helper(ctx) { ctx.after("1s", "helper"); } &/'
+prints "timer helper"
+
 # Errors.
 verifies 1 hidden-error.js --property once
 prints "✗ no_fault"

@@ -14,6 +14,8 @@ const local = (value, use) => `const x = ${value}; await pause(ctx); ${use}`;
 
 // These give the same result in both, without a warning.
 export const same = [
+  // Views may use the order of keys, however the function is written.
+  { top: 'function views(w) { return w.x.keys().next().value; }', ...stored('new Map([["b", 1], ["a", 2]])', 'return this.x.size;') },
   // Constants keep their identity.
   with_states('this.state = State.OPEN; await pause(ctx); return [this.state === State.OPEN, this.state === State.CLOSED];'),
   with_states('return [this.state === State.CLOSED, this.state !== State.OPEN, this.state == State.CLOSED];'),

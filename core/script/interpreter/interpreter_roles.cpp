@@ -6,6 +6,7 @@
 #include "core/base/names.h"
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/interpreter_declaration.h"
+#include "core/script/interpreter/source_patterns.h"
 
 namespace netsplit::script {
 namespace {
@@ -218,8 +219,13 @@ void read_methods(Machine& machine, Role& role) {
       put(role.messages, place, std::move(handler));
     } else if (machine.source().has_text(name) && !is_request(name) &&
                machine.is_own_function(handler.get())) {
+      const std::size_t known = declaration.timers.size();
       const std::size_t place =
           place_of(declaration.timers, Declaration::Timer{packed_name(name), false});
+      // A helper method keeps its place, so that released scripts keep the numbers of their timers,
+      // but coverage leaves it out.
+      if (place == known && !may_set_timer(machine.source(), name))
+        declaration.built_in_events.push_back(declaration.timers[place].name);
       add_to(machine, machine.timer_index, name, place);
       put(role.timers, place, std::move(handler));
     }

@@ -66,6 +66,24 @@ std::multimap<std::string_view, TokenRange> definitions_in(const Tokens& tokens)
   return found;
 }
 
+TokenRange definition_of_views(const Tokens& tokens) {
+  const auto definitions = definitions_in(tokens);
+  for (auto [at, end] = definitions.equal_range("views"); at != end; ++at) {
+    if (tokens[at->second.begin - 1].depth == 0) return at->second;
+  }
+  return {};
+}
+
+// The position at which `after(duration, NAME)` or `onTimeout: NAME` has the name; otherwise -1.
+At timer_name_after(const Tokens& tokens, At i) {
+  if (tokens.is(i, {"onTimeout"})) return i + 2;
+  if (!tokens.is(i, {"after"}) || !tokens.is(i + 1, {"("})) return -1;
+  At comma = i + 2;
+  while (comma < tokens.partner(i + 1) && !tokens.is(comma, {","}))
+    comma = std::max(comma, tokens.partner(comma)) + 1;
+  return comma + 1;
+}
+
 // Finds the expressions whose value is a node as `world` shows it.
 class SeenNodes {
  public:
@@ -367,6 +385,17 @@ std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source) {
   return offsets;
 }
 
+bool may_set_timer(const SourceText& source, std::string_view name) {
+  const Tokens& tokens = source.tokens();
+  for (At i = 0; i < tokens.size(); ++i) {
+    const At given = timer_name_after(tokens, i);
+    if (given < 0) continue;
+    const bool is_literal = tokens.is_string(given) && tokens.is(given + 1, {",", ")", "}"});
+    if (!is_literal || tokens[given].text == name) return true;
+  }
+  return false;
+}
+
 bool is_changed_by_method(const SourceText& source, std::string_view field) {
   const Tokens& tokens = source.tokens();
   for (At i = 0; i < tokens.size(); ++i) {
@@ -378,7 +407,7 @@ bool is_changed_by_method(const SourceText& source, std::string_view field) {
 
 std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& source) {
   const Tokens& tokens = source.tokens();
-  const auto [views_begin, views_end] = tokens.views_range();
+  const TokenRange views = definition_of_views(tokens);
   std::map<std::string, std::size_t, std::less<>> uses;
   // The fields that each local variable or parameter may hold.
   std::map<std::string_view, std::set<std::string_view>> fields;
@@ -387,8 +416,7 @@ std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& 
   constexpr int passes = 3;
   for (int pass = 0; pass < passes; ++pass) {
     for (At i = 0; i < tokens.size(); ++i) {
-      if (!tokens.is_word(i) || (tokens[i].begin >= views_begin && tokens[i].begin < views_end))
-        continue;
+      if (!tokens.is_word(i) || (i >= views.begin && i < views.end)) continue;
       if (tokens[i].depth == 1 && tokens.is(i, {"caption"}) && tokens.is(i + 3, {"{"}))
         i = tokens.partner(i + 3);  // it is only displayed
       // Variables are matched by name, and a property's variable may share a handler's name.

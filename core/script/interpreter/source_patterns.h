@@ -27,6 +27,9 @@ bool may_return_text(const SourceText& function, const SourceText& source);
 // The offsets of the comparisons between a field and a node as `world` shows it. They never match.
 std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
 
+// Whether the script sets a timer of this name, or a timer whose name it computes.
+bool may_set_timer(const SourceText& source, std::string_view name);
+
 // Whether the script calls a method such as push() on a field of this name.
 bool is_changed_by_method(const SourceText& source, std::string_view field);
 
