@@ -59,11 +59,10 @@ netsplit_wasm_opt(netsplit-interpreter -Os ${compressible})
 # The editor of scripts, loaded when it is opened: CodeMirror from npm and our part, in one file.
 find_program(NPM npm REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 file(GLOB editor_files CONFIGURE_DEPENDS web/editor/*.* core/protocols/*.js scenarios/11-designs/*.js
-  core/script/starter.js core/script/*.d.ts docs/designs.md docs/parts.md)
-add_custom_command(OUTPUT ${NETSPLIT_SITE}/editor.js ${NETSPLIT_SITE}/reference.html
+  core/script/starter.js core/script/*.d.ts)
+add_custom_command(OUTPUT ${NETSPLIT_SITE}/editor.js
   COMMAND ${CMAKE_COMMAND} -D NPM=${NPM} -P ${PROJECT_SOURCE_DIR}/cmake/npm_ci.cmake
   COMMAND ${NODE} bundle.mjs ${NETSPLIT_SITE}/editor.js
-  COMMAND ${NODE} reference.mjs ${NETSPLIT_SITE}/reference.html
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/web/editor DEPENDS ${editor_files} VERBATIM)
 
 # Everything else the site consists of is copied as it is. Whoever hosts the page passes on the licences with it.
@@ -101,4 +100,13 @@ add_custom_command(OUTPUT ${NETSPLIT_SITE}/learn/index.html
   COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE}
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/ui/learn/learn.css ${NETSPLIT_SITE}/learn/learn.css
   DEPENDS netsplit-learn-pages ui/learn/learn.css COMMENT "Writing the lessons as static pages" VERBATIM)
+# The manual. Its pages link to the interfaces of scripts, which it includes as text.
+file(GLOB_RECURSE manual_files CONFIGURE_DEPENDS docs/*.* web/manual/assets/*.* web/manual/templates/*.* core/script/*.d.ts)
+add_custom_command(OUTPUT ${NETSPLIT_SITE}/docs/pagefind/pagefind.js
+  COMMAND ${CMAKE_COMMAND} -D NPM=${NPM} -P ${PROJECT_SOURCE_DIR}/cmake/npm_ci.cmake
+  COMMAND ${NODE} build.mjs ${NETSPLIT_SITE}
+  DEPENDS ${manual_files} CONTRIBUTING.md web/manual/build.mjs web/manual/package-lock.json
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/web/manual COMMENT "Writing the manual" VERBATIM)
+add_custom_target(manual DEPENDS ${NETSPLIT_SITE}/docs/pagefind/pagefind.js)
 add_custom_target(site ALL DEPENDS ${copied} ${NETSPLIT_SITE}/index.html ${NETSPLIT_SITE}/learn/index.html)
+add_dependencies(site manual)

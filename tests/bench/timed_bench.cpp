@@ -35,10 +35,11 @@ Result<CheckPlan> plan_reduced_design() {
 
 void timed_reductions(benchmark::State& state) {
   // In the order of the bits of TimedReductions::Kind.
-  constexpr std::array names{"no reduction", "zone inclusion", "time shifts", "renamed calls",
-      "renamed transactions", "late responses", "needless timeouts", "abandoned reads",
-      "unread history", "finished clients", "separate tasks", "symmetry", "ordered ties",
-      "postponed crashes", "atomic calls"};
+  constexpr std::array names{"no reduction",      "zone inclusion",       "time shifts",
+                             "renamed calls",     "renamed transactions", "late responses",
+                             "needless timeouts", "abandoned reads",      "unread history",
+                             "finished clients",  "separate tasks",       "symmetry",
+                             "ordered ties",      "postponed crashes",    "atomic calls"};
   static_assert((1U << (names.size() - 1)) - 1 == check::TimedReductions::all);
   Result<CheckPlan> plan = plan_reduced_design();
   if (!plan) return state.SkipWithError(plan.error().c_str());

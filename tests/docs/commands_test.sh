@@ -17,7 +17,7 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 shift
 if [ $# = 0 ]; then
   set -- "$root/README.md" \
-    "$root"/docs/{tutorial,designs,verify,checking,counterexamples,searching,judging}.md
+    "$root"/docs/{tutorial,designs,stuck,verify,checking,counterexamples,searching,judging}.md
 fi
 
 normalize() { sed -E 's/ +/ /g; s/^ //; s/ $//; s/, in [0-9.]+ m?s;/, in TIME;/; s/^Took .*/Took TIME/'; }

@@ -73,10 +73,7 @@ lab.test('a design links to its reference, and completes the methods of its part
   const opened = at.page.context().waitForEvent('page');
   await at.page.locator('#editor #reference').click();
   const reference = await opened;
-  await reference.locator('h2#database').waitFor();
-  const dead = await reference.evaluate(() =>
-    [...document.links].map((link) => link.hash.slice(1)).filter((id) => id !== 'top' && !document.getElementById(id)));
-  assert.deepEqual(dead, []);
+  await reference.locator('h1#testing-your-own-design').waitFor();
   await reference.close();
   await at.page.locator('.cm-content').focus();
   await at.page.keyboard.press('Control+End');

@@ -80,25 +80,26 @@ void HomeScreen::earlier_work(Workspace& workspace, Column& column) {
     workspace.host.open_design(designs.front().id);
 }
 
-// The sections of the catalogue, as many as there is room for.
+// The sections of the catalogue and the manual, as many as there is room for.
 float HomeScreen::navigation(Workspace& workspace, const Rect& room) {
   struct Link {
     std::string_view control;
     std::string_view label;
     std::string_view command;
   };
-  const std::array<Link, 4> links{{
+  const std::array<Link, 5> links{{
       {"start.topics", t("Catalogue"), "start:topics"},
       {"start.lessons", t("Course"), "start:course"},
       {"start.challenges", t("Challenges"), "start:challenges"},
       {"start.designs", t("My designs"), "start:designs"},
+      {"start.docs", t("Manual"), "docs"},
   }};
   const auto width_of = [](const Link& link) { return button_width({.label = link.label}); };
   std::size_t count = 0;
   float left = room.right() - px(4);
   while (count < links.size() && left - width_of(links[count]) >= room.x)
     left -= width_of(links[count++]);
-  if (count < links.size() && count > 1) {  // a phone offers only the catalogue
+  if (count + 1 < links.size() && count > 1) {  // a phone offers only the catalogue
     count = 1;
     left = room.right() - px(4) - width_of(links[0]);
   }

@@ -59,6 +59,7 @@ std::string contents(Workspace& workspace) {
   std::string chosen;
   entry(workspace, chosen, "start");
   entry(workspace, chosen, "library");
+  entry(workspace, chosen, "docs");
   entry(workspace, chosen, "palette");
   entry(workspace, chosen, "edit");
   entry(workspace, chosen, "undo", {}, workspace.undo_stack.can_undo());

@@ -404,6 +404,15 @@ Status edit_parameter(Workspace& w, std::string_view argument) {
   return Done{};
 }
 
+Status open_manual(Workspace& w, std::string_view) {
+  std::string site = w.host.page_address ? w.host.page_address() : "";
+  if (site.empty() || !w.host.open_url)
+    return Error{phrase("The manual is part of the web app. Enter its address under Share.")};
+  if (site.ends_with(".html")) site.erase(site.rfind('/'));
+  w.host.open_url(site + (site.ends_with('/') ? "docs/" : "/docs/"));
+  return Done{};
+}
+
 Status select_tool(Workspace& w, std::string_view argument) {
   const auto at = std::find(tool_names.begin(), tool_names.end(), argument);
   if (at == tool_names.end())

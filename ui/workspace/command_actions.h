@@ -74,6 +74,7 @@ Status open_lab(Workspace& w, std::string_view);
 Status return_to_challenge_or_export(Workspace& w, std::string_view argument);
 Status edit(Workspace& w, std::string_view argument);
 Status edit_parameter(Workspace& w, std::string_view argument);
+Status open_manual(Workspace& w, std::string_view);
 Status select_tool(Workspace& w, std::string_view argument);
 
 // What many commands are: a method, with nothing, a number, a node or a message.

@@ -569,6 +569,7 @@ const Command settings_commands[] = {
      .group = translatable("Text size")},
     {.name = "embed", .act = embed},
     {.name = "motion", .act = set_motion},
+    {.name = "docs", .act = open_manual, .icon = Icon::question, .title = translatable("Manual")},
     {.name = "keys",
      .act = toggle_overlay<Overlay::keys>,
      .keys = {Key{.sign = '?'}},

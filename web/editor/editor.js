@@ -273,9 +273,9 @@ function resume(address) {
 }
 
 function show_bar() {
-  const reference = running.includes('netsplit/parts')
-    ? [button('reference', words('Reference'), () => window.open('reference.html', '_blank', 'noopener'), 'plain')] : [];
-  fill(bar, ...reference, button('download', words('Download'), download, 'plain'),
+  const guide = running.includes('netsplit/parts') ? 'docs/designs.html' : 'docs/protocols.html';
+  fill(bar, button('reference', words('Manual'), () => window.open(guide, '_blank', 'noopener'), 'plain'),
+    button('download', words('Download'), download, 'plain'),
     ...beside_result ? [] : [button('close', words('Close'), close, 'plain')]);
   // On a phone, the buttons follow the last line of code, where they take no room from it.
   const follows_code = beside_result && small_screen.matches;

@@ -1,0 +1,44 @@
+// The manual as the site serves it: navigation, links, search, and the address of the old reference.
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { axe_findings } from './axe.mjs';
+import { laboratory, site } from './browser.mjs';
+
+const lab = laboratory();
+const folder = join(site, 'docs');
+
+test('every link and picture of the manual exists in the site', () => {
+  const pages = new Map(readdirSync(folder).filter((name) => name.endsWith('.html'))
+    .map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
+  assert.ok(pages.size > 25);
+  for (const [name, html] of pages) {
+    for (const [, path, anchor] of html.matchAll(/<\w+ [^>]*?(?:href|src)="([^":#]*)(?:#([^"]*))?"/g)) {
+      assert.ok(existsSync(join(folder, path)), `${name} links to ${path}`);
+      if (anchor && path !== '../') assert.ok(pages.get(path || name).includes(`id="${anchor}"`), `${name} links to ${path}#${anchor}`);
+    }
+  }
+});
+
+lab.test('the first screen leads to the manual, whose search finds a section', async (at) => {
+  await at.command('start');
+  assert.deepEqual(at.requests.filter((url) => url.includes('/docs/')), []);
+  const [manual] = await Promise.all([at.context.waitForEvent('page'), at.press('start.docs')]);
+  await manual.getByPlaceholder('Search the manual').fill('poller');
+  await manual.locator('#manual-search').getByRole('link', { name: 'How to model a poller' }).click();
+  await manual.waitForURL(`${at.url}docs/stuck.html#how-to-model-a-poller`);
+}, { alone: true });
+
+lab.test('the addresses of the old reference lead to the same headings', async ({ page, url }) => {
+  for (const [old, now] of [['', 'designs.html#testing-your-own-design'], ['#database', 'parts.html#database']]) {
+    await page.goto(`${url}reference.html${old}`, { waitUntil: 'commit' });
+    await page.waitForURL(`${url}docs/${now}`);
+  }
+}, { closed: true });
+
+lab.test('a page fits a phone and is accessible', async ({ page, url }) => {
+  await page.goto(`${url}docs/designs.html`);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  assert.deepEqual(await axe_findings(page), []);
+}, { closed: true, viewport: { width: 390, height: 844 } });

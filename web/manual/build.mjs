@@ -1,0 +1,102 @@
+// Writes the manual and its search index into SITE/docs. Run it in this folder: node build.mjs SITE
+import { cpSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+// @ts-expect-error: the package has no type declarations.
+import { Eleventy, IdAttributePlugin } from '@11ty/eleventy';
+// @ts-expect-error: the package has no type declarations.
+import syntax_highlight from '@11ty/eleventy-plugin-syntaxhighlight';
+import { slug } from 'github-slugger';
+import * as pagefind from 'pagefind';
+
+const root = resolve('../..');
+const site = resolve(process.argv[2]);
+const manual = join(site, 'docs');
+const contents_page = 'docs/README.md';
+const pages = ['CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`)];
+
+/** @param {string} page */
+const read = (page) => readFileSync(join(root, page), 'utf8');
+/** @param {string} page */
+const html_name = (page) => page === contents_page ? 'index.html' : `${basename(page, '.md').toLowerCase()}.html`;
+
+/** @param {string} page */
+function headings(page) {
+  const prose = read(page).replace(/^ *```[^]*?^ *```/gm, '');
+  return [...prose.matchAll(/^(#+) (.+)$/gm)].map(([, marks, text]) => ({ level: marks.length, text: text.replaceAll('`', ''), id: slug(text) }));
+}
+
+/**
+ * Returns the address of a link's target in the site, or null for a folder. A source file is copied into the site as text.
+ * @param {string} page
+ * @param {string} link  as the page's Markdown has it
+ */
+function publish(page, link) {
+  if (/^(#|\w+:)/.test(link)) return link;
+  const [path, anchor] = link.split('#');
+  const file = relative(root, join(root, dirname(page), path));
+  if (pages.includes(file)) return html_name(file) + (anchor ? `#${anchor}` : '');
+  if (/^scenarios\/\d.*\.json$/.test(file)) return `../#${basename(file, '.json')}`;
+  if (statSync(join(root, file)).isDirectory()) return null;
+  const copy = file.startsWith('docs/') ? relative('docs', file) : `source/${file}.txt`;
+  cpSync(join(root, file), join(manual, copy));
+  return copy;
+}
+
+/**
+ * @param {string} html
+ * @param {string} page
+ */
+function for_the_site(html, page) {
+  return html
+    .replace(/<a href="([^"]+)">([^]*?)<\/a>/g, (_, link, text) => {
+      const address = publish(page, link);
+      return address ? `<a href="${address}">${text}</a>` : text;
+    })
+    .replace(/<img src="([^"]+)"([^>]*)>/g, (_, link, attributes) => {
+      const address = publish(page, link);
+      return `<a href="${address}"><img src="${address}"${attributes}></a>`;
+    })
+    .replace(/<(table|pre)\b/g, '<$1 tabindex="0"');  // they may scroll
+}
+
+function navigation() {
+  const groups = read(contents_page).split(/^## /m).slice(1).map((section) => ({
+    title: section.split('\n')[0],
+    links: [...section.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text, link]) => ({ text, address: publish(contents_page, link) })),
+  }));
+  const listed = groups.flatMap(({ links }) => links.map(({ address }) => address));
+  const missing = pages.find((page) => page !== contents_page && !listed.includes(html_name(page)));
+  if (missing) throw new Error(`${contents_page} does not list ${missing}; expected a line "- [Title](${basename(missing)})"`);
+  return groups;
+}
+
+/** @param {Record<string, Function>} eleventy */
+function configure(eleventy) {
+  eleventy.addPlugin(IdAttributePlugin, { slugify: slug });
+  eleventy.addPlugin(syntax_highlight);
+  eleventy.addFilter('for_the_site', for_the_site);
+  eleventy.addGlobalData('navigation', navigation());
+  eleventy.addGlobalData('reference', ['docs/designs.md', 'docs/parts.md'].flatMap((page) =>
+    headings(page).map((heading) => ({ ...heading, address: html_name(page) }))));
+  for (const source of pages) {
+    const address = html_name(source);
+    eleventy.addTemplate(basename(source), read(source), {
+      layout: 'page.njk', templateEngineOverride: 'md', permalink: `docs/${address}`, source, address, headings: headings(source),
+    });
+  }
+}
+
+async function write_search_index() {
+  const { index, errors } = await pagefind.createIndex();
+  if (index) {
+    errors.push(...(await index.addDirectory({ path: manual })).errors);
+    errors.push(...(await index.writeFiles({ outputPath: join(manual, 'pagefind') })).errors);
+  }
+  await pagefind.close();
+  if (errors.length > 0) throw new Error(`The search index could not be written: ${errors.join('; ')}`);
+}
+
+rmSync(manual, { recursive: true, force: true });
+cpSync('assets', manual, { recursive: true });
+await new Eleventy('templates', site, { quietMode: true, configPath: false, config: configure }).write();
+await write_search_index();
