@@ -51,7 +51,7 @@ matrix   command:firefox             firefox-esr          -                    F
 matrix   command:WebKitWebDriver     webkit2gtk-driver    -                    WebKitGTK and its WebDriver
 bench    header:benchmark/benchmark.h libbenchmark-dev    google-benchmark     Google Benchmark
 bench    package                     time                 gnu-time             GNU time
-pictures command:convert             imagemagick          imagemagick          ImageMagick
+pictures command:mogrify             imagemagick          imagemagick          ImageMagick
 format   command:clang-format        clang-format         clang-format         clang-format
 package  package                     dpkg-dev             -                    dpkg-shlibdeps
 package  command:file                file                 -                    file
