@@ -236,10 +236,12 @@
     const position = page_kind === 'step' ? words('Step {} of {}', lesson.step + 1, lesson.steps) : '';
     set_text(by_id('mirror-lesson-title'), told.title || words('Lesson'));
     set_text(by_id('mirror-lesson-step'), `${position} ${lesson.note}`.trim());
-    set_text(by_id('mirror-lesson-text'), closing_stage?.answer || told.text);
+    set_text(by_id('mirror-lesson-text'), closing_stage?.answer || closing_stage?.confirmation || told.text);
     set_text(by_id('mirror-question'), lesson.question || '');
     set_text(by_id('mirror-task'), lesson.task ? words(lesson.task_done ? 'Done: {}' : 'Your turn: {}', lesson.task) : '');
     set_text(by_id('mirror-violations'), closing_stage?.violations ?? '');
+    set_list(by_id('mirror-goals'), closing_stage?.goals ?? [], () => element('li'),
+      (item, { title, met }) => set_text(item, words(met ? 'Done: {}' : 'Your turn: {}', title)));
     set_list(by_id('mirror-evidence'), lesson.evidence ?? [], () => element('li'), set_text);
     set_list(by_id('mirror-terms'), lesson.terms ?? [], () => element('li'), set_text);
     netsplit.show_outline(by_id('mirror-lesson-buttons'), state.view === 'lesson' ? staged_buttons(state) : lab_lesson_buttons(lesson));

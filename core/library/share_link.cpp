@@ -146,10 +146,21 @@ Result<std::string> unpack(std::string_view text) {
 
 // A link's changes refer to the scenario as it was first released. These merge patches undo what
 // has been retuned since, so that the links of every release keep their meaning.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 3> retuned_scenarios{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 5> retuned_scenarios{{
     {"play-quorums", R"({"parameters": {"read_quorum": null, "write_quorum": null}})"},
     {"play-saga", R"({"parameters": {"idempotent": null}})"},
     {"play-logical-clocks", R"({"parameters": {"durable": null}})"},
+    {"try-lock-fenced",
+     R"({"parameters": {"read_first": true}, "claims": ["no_lost_update", "no_stale_write"]})"},
+    {"try-saga-compensate", R"({
+      "parameters": {"idempotent": null}, "claims": ["no_dirty_read", "undone_once"],
+      "nodes": [{"name": "shop", "role": "client"}, {"name": "coordinator", "role": "orchestrator"},
+                {"name": "orders", "role": "service"}, {"name": "payments", "role": "service"},
+                {"name": "shipping", "role": "service"}, {"name": "auditor", "role": "client"}],
+      "script": [{"at": "0", "traffic": "45/min",
+                  "requests": [{"request": "transact", "node": "shop", "weight": 2},
+                               {"request": "look", "node": "auditor", "weight": 3}]}],
+      "positions": {"auditor": [890, 110]}})"},
 }};
 
 Json link_base_json(const Scenario& listed) {
@@ -189,6 +200,13 @@ Result<Scenario> read_fitting_parts(const Json& json, const Json& patch, std::st
   Json fitting = json;
   for (const char* key : {"lesson", "stagings", "positions", "zones", "fault_model"}) {
     if (!patch.contains(key) && fitting.erase(key) != 0) inherited.emplace_back(key);
+  }
+  if (fitting.contains("playground") && fitting["playground"].is_object()) {
+    for (const char* key : {"goals", "suggestions"}) {
+      const bool is_own = patch.contains("playground") && patch["playground"].contains(key);
+      if (!is_own && !scenario_of_json(fitting, "link") && fitting["playground"].erase(key) != 0)
+        dropped += (dropped.empty() ? "" : ", ") + std::string(key);
+    }
   }
   if (Result<Scenario> bare = scenario_of_json(fitting, "link"); !bare) return bare;
   for (const std::string& key : inherited) {

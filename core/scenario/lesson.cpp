@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/scenario/event_filter.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/meters.h"
 
@@ -15,24 +16,6 @@ const PropertyState* find_property(const Session& session, std::string_view name
                                [&](const PropertyState& state) { return state.name == name; });
   return at == known.end() ? nullptr : &*at;
 }
-
-// Names turned into numbers once, so that a walk through many events compares no text.
-struct EventFilter {
-  EventKind kind;
-  NodeId node = nobody, peer = nobody;
-  std::string label;
-
-  EventFilter(const Occurrence& occurrence, const Session& session)
-      : kind(occurrence.event), label(occurrence.label) {
-    if (!occurrence.node.empty()) node = session.find_node(occurrence.node);
-    if (!occurrence.peer.empty()) peer = session.find_node(occurrence.peer);
-  }
-  bool fits(const Session& session, const Event& event) const {
-    return event.kind == kind && (node == nobody || event.node == node) &&
-           (peer == nobody || event.peer == peer) &&
-           (label.empty() || event_label(session, event) == label);
-  }
-};
 
 // The events before the session's moment.
 EventIndex end_of(const Session& session, const Trace& trace) {
@@ -219,6 +202,13 @@ Status check_lesson(const Scenario& scenario, const Session& session) {
   };
   if (scenario.playground && scenario.playground->exercise)
     check_highlights("playground.exercise.prompt", scenario.playground->exercise->prompt);
+  for (std::size_t i = 0; scenario.playground && i < scenario.playground->goals.size(); ++i) {
+    const Goal& goal = scenario.playground->goals[i];
+    const std::string path = "playground.goals[" + std::to_string(i) + "]";
+    for (const Occurrence& excluded : goal.unless)
+      check(path + ".unless", phrase("property"), excluded.property, properties);
+    if (goal.meter) check(path + ".meter", phrase("meter"), goal.meter->name, meters);
+  }
   for (std::size_t i = 0; i < scenario.lesson.size(); ++i) {
     const LessonStep& step = scenario.lesson[i];
     const std::string path = "lesson[" + std::to_string(i) + "]";

@@ -5,7 +5,9 @@
 #include <map>
 #include <utility>
 
+#include "core/scenario/event_filter.h"
 #include "core/scenario/lesson.h"
+#include "core/scenario/meters.h"
 
 namespace netsplit {
 namespace {
@@ -16,6 +18,7 @@ constexpr Time recovery_shown_s = 15;
 constexpr Time patience_min_s = 3;
 constexpr Time operations_recent_s = 600;
 constexpr Time occurrence_recent_s = 60;
+constexpr Time sequence_recent_s = 1'800;
 
 constexpr Time patience_factor = 3;
 
@@ -161,6 +164,112 @@ bool has_lasting_fault(const Session& session) {
   return false;
 }
 
+// Follows a goal's `after` and `when` through the events of a run.
+class GoalSequence {
+ public:
+  GoalSequence(const Goal& goal, const Session& session) : session_(session) {
+    for (const GoalStep& step : goal.after) {
+      if (const Time* wait_us = std::get_if<Time>(&step)) {
+        NETSPLIT_ASSERT(!awaited_.empty());
+        awaited_.back().wait_us += *wait_us;
+      } else {
+        awaited_.push_back({EventFilter(std::get<Occurrence>(step), session)});
+      }
+    }
+    has_final_event_ = goal.when && goal.when->property.empty();
+    if (has_final_event_) awaited_.push_back({EventFilter(*goal.when, session)});
+    for (const Occurrence& excluded : goal.unless) {
+      if (excluded.property.empty()) excluded_.emplace_back(excluded, session);
+    }
+  }
+
+  // An excluded event starts the sequence again, unless it is the awaited one.
+  void add(const Event& event) {
+    if (advances(event) || (has_final_event_ && matched_ == awaited_.size())) return;
+    const auto fits = [&](const EventFilter& filter) { return filter.fits(session_, event); };
+    if (std::none_of(excluded_.begin(), excluded_.end(), fits)) return;
+    matched_ = 0;
+    ready_us_ = 0;
+    advances(event);
+  }
+
+  bool is_complete(Time now_us) const { return matched_ == awaited_.size() && now_us >= ready_us_; }
+
+ private:
+  struct Awaited {
+    EventFilter filter;
+    Time wait_us = 0;  // after the event
+  };
+
+  bool advances(const Event& event) {
+    if (matched_ == awaited_.size() || event.at_us < ready_us_ ||
+        !awaited_[matched_].filter.fits(session_, event))
+      return false;
+    ready_us_ = event.at_us + awaited_[matched_].wait_us;
+    ++matched_;
+    return true;
+  }
+
+  const Session& session_;
+  std::vector<Awaited> awaited_;
+  std::vector<EventFilter> excluded_;
+  bool has_final_event_ = false;
+  std::size_t matched_ = 0;
+  Time ready_us_ = 0;
+};
+
+// The sequence must be complete by `last_step`. The user has not seen the start-up, so only its
+// `start` events count.
+bool has_sequence(const Goal& goal, const RunMoment& run, std::uint64_t last_step) {
+  GoalSequence sequence(goal, run.session);
+  const Time oldest_us = run.now_us - sequence_recent_s * playback_second_us(run.scenario);
+  const EventIndex end = std::min<EventIndex>(run.session.events(), run.trace.size());
+  for (EventIndex i = run.trace.first_after(oldest_us); i < end; ++i) {
+    const Event& event = run.trace[i];
+    if (event.step > last_step) return sequence.is_complete(event.at_us);
+    if (event.at_us >= startup_end_us(run.scenario) || event.kind == EventKind::start)
+      sequence.add(event);
+  }
+  return sequence.is_complete(run.now_us);
+}
+
+bool has_goal_events(const Goal& goal, const RunMoment& run) {
+  const auto first_step = [&](const Occurrence& occurrence, Time from_us) {
+    return step_of(occurrence, from_us, run.session, run.trace);
+  };
+  if (goal.after.empty()) {
+    const Time recent_us = run.now_us - occurrence_recent_s * playback_second_us(run.scenario);
+    return !goal.when || first_step(*goal.when, std::max(startup_end_us(run.scenario), recent_us));
+  }
+  for (const Occurrence& excluded : goal.unless) {
+    if (!excluded.property.empty() && first_step(excluded, 0)) return false;
+  }
+  if (!goal.when || goal.when->property.empty()) return has_sequence(goal, run, UINT64_MAX);
+  const std::optional<std::uint64_t> decided = first_step(*goal.when, 0);
+  return decided && has_sequence(goal, run, *decided);
+}
+
+bool views_show(const viz::Views& views, viz::Status status) {
+  const auto is_marked = [&](const viz::Cell& cell) { return cell.status == status; };
+  for (const viz::DataView& view : views.all) {
+    if (view.kind == viz::Kind::plot) continue;  // its statuses only colour its lines
+    if (view.note_status == status) return true;
+    for (const viz::Row& row : view.rows) {
+      if (row.status == status || std::any_of(row.cells.begin(), row.cells.end(), is_marked))
+        return true;
+    }
+  }
+  return false;
+}
+
+bool is_meter_within(const MeterRange& range, const RunMoment& run) {
+  for (const Reading& reading : read_meters(run.session, run.trace)) {
+    if (reading.name == range.name && reading.fault.empty())
+      return reading.value >= range.min && reading.value <= range.max;
+  }
+  return false;
+}
+
 }  // namespace
 
 const Incident* LiveReport::latest(LiveStatus kind) const {
@@ -213,11 +322,8 @@ bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report
                                 incident->from_us <= startup_end_us(run.scenario)))
       return false;
   }
-  if (!goal.when) return true;
-  const Time from_us =
-      std::max(startup_end_us(run.scenario),
-               run.now_us - occurrence_recent_s * playback_second_us(run.scenario));
-  return step_of(*goal.when, from_us, run.session, run.trace).has_value();
+  if (goal.shows && !views_show(run.views, *goal.shows)) return false;
+  return has_goal_events(goal, run) && (!goal.meter || is_meter_within(*goal.meter, run));
 }
 
 }  // namespace netsplit

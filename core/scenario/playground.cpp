@@ -61,7 +61,9 @@ void set_setting(Setup& setup, const ParameterInfo& info, std::int64_t value) {
 bool has_settings(const Setup& setup, const ProtocolInfo& protocol, const Settings& settings) {
   return std::all_of(settings.begin(), settings.end(), [&](const auto& setting) {
     const ParameterInfo* info = find_setting(protocol, setting.first);
-    return info == nullptr || setting_value(setup, *info) == setting.second;
+    if (info == nullptr) return true;
+    const Settings::value_type present{setting.first, setting_value(setup, *info)};
+    return std::find(settings.begin(), settings.end(), present) != settings.end();
   });
 }
 

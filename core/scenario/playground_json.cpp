@@ -15,6 +15,7 @@ constexpr std::size_t knob_values_max = 16;
 constexpr std::size_t suggestions_max = 3;
 constexpr std::size_t suggested_actions_max = 16;
 constexpr std::size_t goals_max = 3;
+constexpr std::size_t goal_events_max = 16;
 constexpr std::size_t remedy_settings_max = 16;
 
 const ParameterInfo* require_setting(const JsonCursor& at, const std::string& name,
@@ -125,11 +126,14 @@ Json exercise_json(const Exercise& exercise, const SetupNames& names) {
   return json;
 }
 
-Settings read_settings(const JsonCursor& at, const SetupNames& names) {
+Settings read_settings(const JsonCursor& at, const SetupNames& names, bool allows_lists = false) {
   Settings settings;
   for (const auto& [name, value] : at.members()) {
-    if (const ParameterInfo* info = require_setting(value, name, names))
-      settings.emplace_back(name, read_parameter(value, *info));
+    const ParameterInfo* info = require_setting(value, name, names);
+    if (info == nullptr) continue;
+    const bool is_list = allows_lists && value.json().is_array() && !value.json().empty();
+    for (const JsonCursor& item : is_list ? value.items(knob_values_max) : std::vector{value})
+      settings.emplace_back(name, read_parameter(item, *info));
   }
   if (settings.empty()) at.fail("expected at least one parameter");
   return settings;
@@ -139,7 +143,10 @@ Json settings_json(const Settings& settings, const SetupNames& names) {
   Json json = Json::object();
   for (const auto& [name, value] : settings) {
     if (const ParameterInfo* info = find_setting(names.protocol, name))
-      json[name] = parameter_json(*info, value);
+      json[name].push_back(parameter_json(*info, value));
+  }
+  for (Json& values : json) {
+    if (values.size() == 1) values = Json(values.front());
   }
   return json;
 }
@@ -181,8 +188,24 @@ Json remedy_json(const Remedy& remedy, const SetupNames& names) {
   return json;
 }
 
+GoalStep read_goal_step(const JsonCursor& at, const SetupNames& names, bool is_first) {
+  if (at.json().is_string() && !is_first) return at.duration(1, until_max_us);
+  at.only_keys({"event", "node", "peer", "label"});
+  return read_occurrence(at, names);
+}
+
+MeterRange read_meter_range(const JsonCursor& at) {
+  at.only_keys({"name", "min", "max"});
+  MeterRange range;
+  if (const auto name = at.require("name")) range.name = name->text(80);
+  if (const auto min = at.find("min")) range.min = min->integer(INT64_MIN, INT64_MAX);
+  if (const auto max = at.find("max")) range.max = max->integer(range.min, INT64_MAX);
+  return range;
+}
+
 Goal read_goal(const JsonCursor& at, const SetupNames& names, bool has_remedy) {
-  at.only_keys({"title", "status", "when", "with", "confirmation"});
+  at.only_keys(
+      {"title", "status", "after", "when", "unless", "with", "meter", "shows", "confirmation"});
   Goal goal;
   if (const auto title = at.require("title")) goal.title = title->text(title_bytes_max);
   if (const auto text = at.require("confirmation")) goal.confirmation = text->text(text_bytes_max);
@@ -192,8 +215,20 @@ Goal read_goal(const JsonCursor& at, const SetupNames& names, bool has_remedy) {
       status->fail(R"("prevented" needs the playground's "remedy")");
   }
   if (const auto when = at.find("when")) goal.when = read_occurrence(*when, names);
-  if (const auto with = at.find("with")) goal.with = read_settings(*with, names);
-  if (!goal.status && !goal.when) at.fail(R"(expected "status" or "when")");
+  if (const auto with = at.find("with")) goal.with = read_settings(*with, names, true);
+  if (const auto after = at.find("after")) {
+    for (const JsonCursor& item : after->items(goal_events_max))
+      goal.after.push_back(read_goal_step(item, names, goal.after.empty()));
+  }
+  if (const auto unless = at.find("unless")) {
+    for (const JsonCursor& item : unless->items(goal_events_max))
+      goal.unless.push_back(read_occurrence(item, names));
+    if (goal.after.empty()) unless->fail(R"("unless" needs "after")");
+  }
+  if (const auto meter = at.find("meter")) goal.meter = read_meter_range(*meter);
+  if (const auto shows = at.find("shows")) goal.shows = shows->choice<viz::Status>();
+  if (!goal.status && !goal.when && goal.after.empty())
+    at.fail(R"(expected "status", "after" or "when")");
   return goal;
 }
 
@@ -201,7 +236,21 @@ Json goal_json(const Goal& goal, const SetupNames& names) {
   Json json = Json::object();
   json["title"] = goal.title;
   if (goal.status) json["status"] = std::string(enumerator_name_of(*goal.status));
+  for (const GoalStep& step : goal.after) {
+    if (const Time* wait_us = std::get_if<Time>(&step))
+      json["after"].push_back(format_duration(*wait_us));
+    else
+      json["after"].push_back(occurrence_json(std::get<Occurrence>(step)));
+  }
   if (goal.when) json["when"] = occurrence_json(*goal.when);
+  for (const Occurrence& excluded : goal.unless)
+    json["unless"].push_back(occurrence_json(excluded));
+  if (goal.meter) {
+    json["meter"]["name"] = goal.meter->name;
+    if (goal.meter->min != INT64_MIN) json["meter"]["min"] = goal.meter->min;
+    if (goal.meter->max != INT64_MAX) json["meter"]["max"] = goal.meter->max;
+  }
+  if (goal.shows) json["shows"] = std::string(enumerator_name_of(*goal.shows));
   if (!goal.with.empty()) json["with"] = settings_json(goal.with, names);
   json["confirmation"] = goal.confirmation;
   return json;

@@ -96,6 +96,8 @@ TEST_CASE("playgrounds: a wrong control, suggestion, goal or remedy is refused w
            {R"({"goals": [{"title": "A", "confirmation": "B"}]})", "goals[0]"},
            {R"({"goals": [{"title": "A", "confirmation": "B", "status": "prevented"}]})",
             "goals[0].status"},
+           {R"({"goals": [{"title": "A", "confirmation": "B", "after": ["1s"]}]})", "after[0]"},
+           {R"({"goals": [{"title": "A", "confirmation": "B", "unless": []}]})", "goals[0].unless"},
            {R"({"remedy": {"name": "A"}})", "remedy"},
            {R"({"remedy": {"name": "A", "with": {"fenzing": "token"}}})", "remedy.with.fenzing"},
        }) {

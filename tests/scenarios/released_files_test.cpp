@@ -111,7 +111,7 @@ TEST_CASE("released files: a trace has an event of each kind as it was") {
 }
 
 TEST_CASE("released files: links to playgrounds reproduce their runs, despite retuning") {
-  std::istringstream lines(released("playground_links.txt"));
+  std::istringstream lines(released("playground_links.txt") + released("stage_links.txt"));
   int count = 0;
   for (std::string text; lines >> text; ++count) {
     const Result<ShareLink> link = decode_share_link(text);
@@ -122,7 +122,15 @@ TEST_CASE("released files: links to playgrounds reproduce their runs, despite re
           Reproduction::reproduced);
     CHECK(scenario.playground->goals.size() >= 2);
   }
-  CHECK(count == 13);
+  CHECK(count == 13 + 27);
+}
+
+TEST_CASE("released files: a link that removed a node opens without the goals that name it") {
+  const Result<ShareLink> link = decode_share_link(released("stage_link_without_a_node.txt"));
+  REQUIRE_MESSAGE(link.ok(), link.error());
+  CHECK(link.value().dropped == "goals, suggestions");
+  CHECK(compare_with_link(link.value(), *run_of(link.value().scenario).session).outcome ==
+        Reproduction::reproduced);
 }
 
 TEST_CASE("released files: links open, and their runs are the same") {

@@ -1,4 +1,4 @@
-// Plays the closing stages of the course, and checks the observations on which their answers rest.
+// Plays the closing stages of the course, and checks their goals and their answers.
 //
 // closing_stage_plays.json lists the plays of each lesson's stage. A play is a value of the stage's
 // parameter, followed by steps:
@@ -9,6 +9,10 @@
 //   "sees S PATTERN"   the stage shows a match of the regular expression within S seconds
 //   "never S PATTERN"  the stage keeps playing for S seconds, and never shows a match
 //   "stops S"          the run pauses at a violation within S seconds
+//   "choose VALUE"     changes the parameter
+//   "meets S N [PATTERN]"  the run pauses within S seconds, confirms goal N, and shows a match
+//
+// A play fails if any other step meets a goal.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -22,8 +26,10 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "core/scenario/remedy_trial.h"
 #include "tests/ui/harness.h"
 #include "ui/analysis/shown_violation.h"
+#include "ui/workspace/knobs.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui::closing_stage_test {
@@ -53,6 +59,10 @@ std::string stage_text(const json& state) {
 }
 
 bool has_stopped(const json& state) { return state["live"]["at_violation"] == true; }
+
+std::string confirmation_of(const json& state) {
+  return state["lesson"]["closing_stage"]["confirmation"];
+}
 
 template <class Condition>
 bool holds_within(Harness& window, double duration_s, Condition condition) {
@@ -113,12 +123,62 @@ bool clicks_message(Harness& window, const json& state, const std::string& type)
   return false;
 }
 
+// `expected` is "N" or "N PATTERN".
+bool pauses_at_goal(Harness& window, double duration_s, const std::string& expected) {
+  holds_within(window, duration_s, [](const json& state) { return state["playing"] == false; });
+  const json state = window.seen();
+  const std::size_t index = std::stoul(expected) - 1;
+  const Scenario* stage = find_scenario(state["scenario"]["id"].get<std::string>());
+  return state["playing"] == false &&
+         state["lesson"]["closing_stage"]["goals"][index]["met"] == true &&
+         confirmation_of(state) == stage->playground->goals.at(index).confirmation &&
+         (expected.size() == 1 ||
+          std::regex_search(stage_text(state), std::regex(expected.substr(2))));
+}
+
+// The indexes of the goals that some play meets within its first `steps_max` steps.
+std::set<std::size_t> goals_played(const json& plays, std::size_t steps_max) {
+  std::set<std::size_t> goals;
+  for (const json& play : plays) {
+    for (std::size_t i = 1; i < play.size() && i <= steps_max; ++i) {
+      std::istringstream words(play[i].get<std::string>());
+      std::string verb, duration;
+      std::size_t number = 0;
+      if (words >> verb >> duration >> number && verb == "meets") goals.insert(number - 1);
+    }
+  }
+  return goals;
+}
+
+std::set<std::size_t> goals_met_without_faults(const Scenario& stage) {
+  constexpr Time watched_s = 60;
+  Timeline timeline = open_timeline(stage).value();
+  const std::vector<Goal>& goals = stage.playground->goals;
+  const auto& chosen = stage.lesson_view.views.empty() ? stage.views : stage.lesson_view.views;
+  std::set<std::size_t> met;
+  for (Time second = 0; second <= watched_s; ++second) {
+    timeline.seek_time(stage.playground->start_us + second * playback_second_us(stage));
+    const viz::Views views = timeline.session().views(&timeline.trace(), chosen);
+    const RunMoment moment{stage, timeline.session(), timeline.trace(), views,
+                           timeline.cursor_us()};
+    const LiveReport report = assess(moment);
+    for (std::size_t i = 0; i < goals.size(); ++i) {
+      if (meets_goal(goals[i], moment, report, false)) met.insert(i);
+    }
+  }
+  return met;
+}
+
 bool performs_step(Harness& window, const std::string& step) {
   std::istringstream words(step);
   std::string verb, argument, pattern;
   words >> verb >> argument >> std::ws;
   std::getline(words, pattern);
   if (verb == "press") return window.press(argument);
+  if (verb == "choose") {
+    choose_value(window, argument);
+    return true;
+  }
   if (verb == "click") {
     return holds_within(window, 10,
                         [&](const json& state) { return clicks_message(window, state, argument); });
@@ -128,7 +188,9 @@ bool performs_step(Harness& window, const std::string& step) {
     window.frames(static_cast<int>(duration_s / frame_s), frame_s);
     return window.seen()["playing"] == true;
   }
-  if (verb == "stops") return holds_within(window, duration_s, has_stopped);
+  if (verb == "meets") return pauses_at_goal(window, duration_s, pattern);
+  if (verb == "stops")
+    return holds_within(window, duration_s, has_stopped) && confirmation_of(window.seen()).empty();
   const std::regex expression(pattern);
   const auto matches = [&](const json& state) {
     return std::regex_search(stage_text(state), expression);
@@ -149,14 +211,17 @@ void check_play(Harness& window, const std::string& lesson, const json& play, in
   window.frames(idle_frames, frame_s);
   for (std::size_t i = 1; i < play.size(); ++i) {
     if (performs_step(window, play[i])) continue;
-    FAIL_CHECK(play[i].dump() << " failed. The stage shows:\n" << stage_text(window.seen()));
+    FAIL_CHECK(play[i].dump() << " failed. The stage shows:\n"
+                              << stage_text(window.seen()) << confirmation_of(window.seen()));
     return;
   }
+  if (goals_played(json::array({play}), SIZE_MAX).empty())
+    CHECK(confirmation_of(window.seen()) == "");
 }
 
 }  // namespace
 
-TEST_CASE("closing stages: every lesson of the course has one, with one parameter") {
+TEST_CASE("closing stages: every lesson of the course has one, with one parameter and goals") {
   for (const std::string& error : closing_stage_errors()) FAIL_CHECK(error);
   CHECK(closing_stages().size() == course().size());
   const json plays = read_plays();
@@ -173,6 +238,9 @@ TEST_CASE("closing stages: every lesson of the course has one, with one paramete
     for (const json& play : plays.value(lesson, json::array()))
       values.insert(play[0].get<std::string>());
     CHECK(values.size() >= 2);
+    CHECK_FALSE(stage->playground->goals.empty());
+    CHECK(goals_played(plays.value(lesson, json::array()), SIZE_MAX).size() ==
+          stage->playground->goals.size());
   }
 }
 
@@ -187,6 +255,39 @@ TEST_CASE("closing stages: playing shows what the answer says") {
       for (const int idle_frames : {17, 38}) check_play(window, lesson, play, idle_frames);
     }
   }
+}
+
+// A play that begins with "meets" declares that the goal is about the parameter alone.
+TEST_CASE("closing stages: no goal is met by waiting, nor a goal about a fault by a setting") {
+  const json plays = read_plays();
+  for (Scenario stage : closing_stages()) {
+    CAPTURE(stage.id);
+    const std::set<std::size_t> faultless = goals_played(plays.at(stage.id.substr(4)), 1);
+    const Knob& knob = stage.playground->knobs.front();
+    const Timeline timeline = open_timeline(stage).value();
+    const ParameterInfo& info = *find_setting(timeline.session().protocol(), knob.name);
+    const std::int64_t initial = setting_value(stage.setup, info);
+    for (const std::int64_t value : knob_values(knob, info, initial, initial)) {
+      CAPTURE(value);
+      set_setting(stage.setup, info, value);
+      for (const std::size_t goal : goals_met_without_faults(stage)) {
+        CAPTURE(goal);
+        CHECK(value != initial);
+        CHECK(faultless.contains(goal));
+      }
+    }
+  }
+}
+
+TEST_CASE("closing stages: a goal keeps its evidence on screen, and is remembered") {
+  Harness window(390, 844, false, false, "en", true);
+  check_play(window, "2pc-blocking", {"on", "press suggestion.1", "meets 12 2"}, 0);
+  window.frames(150, frame_s);
+  CHECK(performs_step(window, "meets 1 2 Cooperative termination"));
+  open_stage(window, "try-2pc-blocking");
+  const json goals = window.seen()["lesson"]["closing_stage"]["goals"];
+  CHECK(goals[0]["met"] == false);
+  CHECK(goals[1]["met"] == true);
 }
 
 TEST_CASE("closing stages: left alone for ten minutes, each stays busy and violates nothing") {

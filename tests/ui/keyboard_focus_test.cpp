@@ -53,6 +53,35 @@ TEST_CASE("focus: in a lesson it follows the next action, also after an answer")
   CHECK(window.seen()["scenario"]["id"] == "try-lock-gc-pause");
 }
 
+TEST_CASE("focus: repeating Enter skips neither a question nor the closing stage") {
+  for (const bool has_focus : {true, false}) {
+    Harness window(1366, 768, false, true);
+    window.app->command("learn:lost-response");
+    window.frames(3);
+    if (has_focus) tab_to(window, "guide.next");
+    bool has_answered = false;
+    for (int i = 0; i < 16; ++i) {
+      window.key(ImGuiKey_Enter);
+      window.frames(5);
+      has_answered = has_answered || !window.seen()["lesson"]["answered"].empty();
+    }
+    CHECK(has_answered);
+    CHECK(window.seen()["scenario"]["id"] == "try-lost-response");
+    CHECK(window.seen()["focus"] == "guide.slider");
+  }
+}
+
+TEST_CASE("focus: after a click has opened a closing stage, Tab begins at its controls") {
+  Harness window(1366, 768, false, true);
+  window.app->command("learn:try-lost-response");
+  window.frames(3);
+  REQUIRE(window.press("guide.back"));
+  REQUIRE(window.press("guide.next"));
+  window.key(ImGuiKey_Tab);  // the glossary term in the prompt
+  window.key(ImGuiKey_Tab);
+  CHECK(window.seen()["focus"] == "guide.slider");
+}
+
 TEST_CASE("focus: Tab in a lesson's title field continues typing in its text field") {
   Harness window;
   window.app->command("free_play:lease_lock");

@@ -143,7 +143,7 @@ TEST_CASE("closing stage: faults are injected by clicks, and a new value starts 
   CHECK(Harness::named(seen["parameters"], "lease")["value"] == "6s");
   CHECK(seen["playing"] == true);
   CHECK(paused_client(window).empty());
-  CHECK(seen["lesson"]["closing_stage"]["violations"] == "Earlier violations (Lease): 4 s");
+  CHECK(seen["lesson"]["closing_stage"]["violations"] == "");
   CHECK(seen["lesson"]["evidence"][0].get<std::string>().starts_with("Property holds"));
   CHECK(seen["lesson"]["closing_stage"]["answer"] == "");
   REQUIRE(window.press("guide.reveal"));

@@ -142,6 +142,18 @@ std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rec
   return "lesson_show";
 }
 
+// A reader who turns the pages with Enter arrives at a question's first answer, not at Skip.
+void LessonScreen::focus_question(const Scene& scene, Controls& controls) {
+  const LessonStep* step = step_told(scene);
+  const bool asks =
+      step != nullptr && !step->answers.empty() && !scene.stage.transition.is_arriving;
+  const bool was_asking = std::exchange(asks_, asks);
+  if (!asks || scene.overlay != Overlay::none) return;
+  const bool enters = controls.focus.empty() && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
+  if (enters || (!was_asking && !controls.focus.empty() && controls.focus != "guide.back"))
+    controls.focus_on("guide.answer.0");
+}
+
 void LessonScreen::draw(Workspace& workspace, const Rect& window) {
   Controls& controls = workspace.controls;
   const LessonPage kind = page_kind(workspace);
@@ -152,6 +164,7 @@ void LessonScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
   workspace.places.canvas = has_stage ? at.stage : window;
   const NextAction next = next_action(workspace);
+  focus_question(workspace, controls);
   std::string command = page_keys(workspace, controls, next);
   const auto take = [&](std::string wanted) {
     if (!wanted.empty()) command = std::move(wanted);

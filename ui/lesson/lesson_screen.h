@@ -33,6 +33,7 @@ class LessonScreen : public Screen {
   bool has_own_keys() const override { return true; }
 
  private:
+  void focus_question(const Scene& scene, Controls& controls);
   std::string draw_text(Scene& scene, Controls& controls, const Rect& rect, bool compact);
   std::string draw_stage(Scene& scene, Controls& controls, const Rect& rect);
 
@@ -43,6 +44,7 @@ class LessonScreen : public Screen {
   float text_height_ = 0;  // of the last frame's text, in pixels
   std::optional<std::size_t> scrolled_for_page_;
   std::size_t page_in_address_ = 0;
+  bool asks_ = false;  // the last frame showed a question
 };
 
 }  // namespace netsplit::ui

@@ -40,22 +40,18 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
   return named;
 }
 
-// Draws nothing after a violation, because the view that explains the violation needs the room.
-void draw_open_verdict(const std::vector<Evidence>& lines, Column& column) {
-  const Evidence* shown = nullptr;
-  for (const Evidence& line : lines) {
-    if (line.tone == Tone::bad) return;
-    if (line.verdict && (shown == nullptr || line.tone == Tone::plain)) shown = &line;
-  }
-  if (shown == nullptr) return;
-  const bool holds = shown->tone == Tone::good;
-  const ImU32 ink = holds ? palette().green : palette().orange;
-  const Rect row = column.take(px(20));
+void draw_verdict_line(const Evidence& line, Column& column) {
+  const Palette& p = palette();
+  std::pair look{Icon::question, p.orange};
+  if (line.tone == Tone::good) look = {Icon::check, p.green};
+  if (line.tone == Tone::bad) look = {Icon::cross, p.vermilion};
+  const auto [icon, ink] = look;
   ImDrawList* list = ImGui::GetWindowDrawList();
-  draw_icon(list, holds ? Icon::check : Icon::question, {row.x + px(8), row.center().y}, px(11),
-            ink);
-  draw::text_in(list, Rect::between({row.x + px(20), row.y}, row.max()), Type::caption_strong, ink,
-                shown->label);
+  draw_icon(list, icon, {column.x() + px(8), column.y() + px(8)}, px(11), ink);
+  // A property's sentence often begins with its name, as in "No stale writes: storage never …".
+  const std::string text = line.label + ": " + line.value.substr(0, line.value.find(':'));
+  column.advance(px(3) + draw::paragraph(list, column.x() + px(20), column.y(),
+                                         column.width() - px(20), Type::caption_strong, ink, text));
 }
 
 }  // namespace
@@ -90,7 +86,13 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
   const std::tuple now{scene.generation, scene.timeline->cursor_step(), step_told(scene)};
   if (std::exchange(evidence_for_, now) != now) evidence_ = evidence_of(scene);
   references_.follow(scene);
-  const std::vector<Card> cards = by_importance(scene);
+  std::vector<Card> cards = by_importance(scene);
+  const bool wide = rect.x > 0;  // false only on an upright phone
+  // A phone has room for only one card, so a live run's verdicts become lines above that card.
+  const bool has_verdict_lines = !wide && scene.is_live() && cards.size() > 1 &&
+                                 std::all_of(evidence_.begin(), evidence_.end(),
+                                             [](const Evidence& line) { return line.verdict; });
+  if (has_verdict_lines) std::erase(cards, nullptr);
   const std::tuple layout{scene.opened, step_told(scene), rect.w, rect.h};
   const std::tuple content{cards.size(), !cards.empty() && cards.front() == nullptr,
                            scene.stage.transition.is_moving};
@@ -98,7 +100,6 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
   if (is_new_layout) ImGui::SetScrollY(0);
   if (std::exchange(counted_for_, content) != content || is_new_layout) in_sight_max_ = SIZE_MAX;
 
-  const bool wide = rect.x > 0;  // false only on an upright phone
   const float top = rect.y - ImGui::GetScrollY();
   Column column(rect.x + px(wide ? 2 : 10), top + px(wide ? 16 : 2), rect.w - px(20));
   const float evidence_zoom = wide && rect.w >= px(300) ? 1.24f : 1;
@@ -106,9 +107,9 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     const Zoom zoom(evidence_zoom);
     return evidence_height(evidence_, column.width());
   }();
-  // A phone has room for only one card, so a live run's verdict gets a line above that card.
-  if (!wide && scene.is_live() && !cards.empty() && cards.front() != nullptr)
-    draw_open_verdict(evidence_, column);
+  if (has_verdict_lines) {
+    for (const Evidence& line : evidence_) draw_verdict_line(line, column);
+  }
   const float room = top + rect.h - column.y();
 
   // The first card is in sight in any case, with smaller type and fewer rows if need be. A large

@@ -32,7 +32,7 @@ class ClosingControls {
       column_.advance(gap_ / 2);
       wrapped_buttons(page.values, palette().line);
     }
-    if (!page.violations.empty()) {
+    if (!page.violations.empty() && page.confirmed == nullptr) {
       column_.paragraph(Type::caption, palette().vermilion, page.violations);
       column_.advance(gap_);
     }
@@ -40,6 +40,10 @@ class ClosingControls {
     if (compact) wrapped_buttons(page.repairs, palette().green);
     wrapped_buttons(page.suggestions, palette().orange);
     if (!compact) wrapped_buttons(page.repairs, palette().green);
+    if (!page.tools_hint.empty()) {
+      column_.paragraph(Type::caption, palette().muted, page.tools_hint);
+      column_.advance(gap_);
+    }
     if (compact) return command_;
     if (button(controls_, reveal.name, column_.take(row_height_), reveal_look(reveal)))
       command_ = reveal.command;
@@ -110,6 +114,12 @@ class ClosingControls {
 }  // namespace
 
 bool is_slider_focused(const Controls& controls) { return controls.focus == slider_name; }
+
+std::string first_closing_control(const ClosingStagePage& page) {
+  if (!page.suggestions.empty() && page.values.empty()) return page.suggestions.front().name;
+  if (page.has_slider) return std::string(slider_name);
+  return page.values.empty() ? page.reveal.name : page.values.front().name;
+}
 
 std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
                                   bool compact) {

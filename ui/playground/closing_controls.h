@@ -13,6 +13,9 @@ namespace netsplit::ui {
 std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
                                   bool compact);
 
+// The name of the control at which the keyboard begins.
+std::string first_closing_control(const ClosingStagePage& page);
+
 // Whether the slider has the keyboard. The arrow keys then move it, and do not turn the page.
 bool is_slider_focused(const Controls& controls);
 

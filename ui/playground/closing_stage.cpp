@@ -19,23 +19,47 @@ const ParameterInfo* stage_parameter(const Scene& scene) {
   return knobs.empty() ? nullptr : find_setting(scene.session().protocol(), knobs.front().name);
 }
 
-Phrase hint_of_tool(Action tool) {
+Phrase hint_of_tool(Action tool, bool is_touch) {
+  const Phrase verb = is_touch ? phrase("Tap") : phrase("Click");
   switch (tool) {
     case Action::pause:
-      return phrase("Click a node to pause or resume it.");
+      return phrase("{} a node to pause or resume it.", {verb});
     case Action::crash:
-      return phrase("Click a node to crash or restart it.");
+      return phrase("{} a node to crash or restart it.", {verb});
     case Action::isolate:
-      return phrase("Click a node to cut it off or to reconnect it.");
+      return phrase("{} a node to cut it off or to reconnect it.", {verb});
     case Action::cut:
       return phrase("Drag across a link to cut or heal it.");
     case Action::duplicate:
-      return phrase("Click a message to duplicate it.");
+      return phrase("{} a message to duplicate it.", {verb});
     case Action::delay:
-      return phrase("Click a message to delay it.");
+      return phrase("{} a message to delay it.", {verb});
     default:
-      return phrase("Click a message to drop it.");
+      return phrase("{} a message to drop it.", {verb});
   }
+}
+
+bool has_cut_link(const Scene& scene) {
+  const auto is_cut = [](const LinkShown& link) { return link.cut_ab || link.cut_ba; };
+  return std::any_of(scene.moment.links.begin(), scene.moment.links.end(), is_cut);
+}
+
+// The reader's changes to the network, moved to the start of the stage.
+std::vector<Input> lasting_cuts(const Scene& scene) {
+  const Playground& playground = *scene.scenario.playground;
+  std::vector<Input> cuts;
+  if (!playground.exercise || !has_cut_link(scene)) return cuts;
+  const std::vector<Action>& tools = playground.exercise->tools;
+  if (std::find(tools.begin(), tools.end(), Action::cut) == tools.end()) return cuts;
+  for (const AppliedInput& applied : scene.timeline->journal().inputs()) {
+    const bool changes_links = applied.input.action <= Action::isolate;
+    if (!applied.input.by_hand || !changes_links || applied.step > scene.timeline->cursor_step())
+      continue;
+    Input& cut = cuts.emplace_back(applied.input);
+    cut.at_us = playground.start_us;
+    cut.after_step = -1;
+  }
+  return cuts;
 }
 
 std::vector<StageAction> stage_repairs(const Scene& scene) {
@@ -49,8 +73,7 @@ std::vector<StageAction> stage_repairs(const Scene& scene) {
     else
       repairs.push_back({"repair." + name, t("Restart {}", {name}), "restart_node:" + name});
   }
-  const auto is_cut = [](const LinkShown& link) { return link.cut_ab || link.cut_ba; };
-  if (std::any_of(scene.moment.links.begin(), scene.moment.links.end(), is_cut))
+  if (has_cut_link(scene))
     repairs.push_back({"repair.network", std::string(t("Heal the network")), "heal_all"});
   return repairs;
 }
@@ -70,22 +93,12 @@ void add_stage_setting(const Scene& scene, ClosingStagePage& page) {
   }
 }
 
-bool is_seen_violation(const Scene& scene, const PropertyState& property) {
-  return property.standing == PropertyStatus::violated && is_watched(scene.scenario, property);
-}
-
-std::string violations_text(const Scene& scene, const ExerciseState& state) {
+std::string violations_text(const Scene& scene) {
   for (const PropertyState& property : scene.session().properties()) {
-    if (is_paused_at_violation(scene) && is_seen_violation(scene, property))
+    if (property.standing == PropertyStatus::violated && is_watched(scene.scenario, property))
       return t("Violation: {}", {property.witness.why_phrase()});
   }
-  const ParameterInfo* info = stage_parameter(scene);
-  if (info == nullptr || state.violated_with.empty()) return {};
-  std::string values;
-  for (const std::int64_t value : state.violated_with)
-    values += (values.empty() ? "" : ", ") + knob_value_text(*info, value);
-  const std::string name = knob_title(scene.scenario, scene.scenario.playground->knobs.front());
-  return t("Earlier violations ({}): {}", {name, values});
+  return {};
 }
 
 std::string address_of_page(const CourseStep& step, std::size_t after_last_step) {
@@ -96,11 +109,16 @@ std::string address_of_page(const CourseStep& step, std::size_t after_last_step)
 }  // namespace
 
 Status restart_closing_stage(RunDocument& document, Setup setup) {
-  const bool removes_faults = setup != document.timeline->setup() &&
+  const bool is_changed = setup != document.timeline->setup();
+  const std::vector<Input> cuts = is_changed ? lasting_cuts(document) : std::vector<Input>();
+  const bool removes_faults = is_changed && cuts.empty() &&
                               std::any_of(setup.script.begin(), setup.script.end(),
                                           [](const Input& input) { return input.by_hand; });
   setup.script = document.scenario.setup.script;
   std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
+  setup.script.insert(setup.script.end(), cuts.begin(), cuts.end());
+  std::stable_sort(setup.script.begin(), setup.script.end(),
+                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
   setup.until_us = document.scenario.setup.until_us;
   document.seek_time(0);  // or the new run is simulated up to the old cursor, and a fault forks it
   if (Status varied = document.vary(setup); !varied) return varied;
@@ -110,22 +128,30 @@ Status restart_closing_stage(RunDocument& document, Setup setup) {
   return Done{};
 }
 
-void follow_closing_stage(Scene& scene, ExerciseState& state) {
-  scene.withheld.clear();
-  scene.withheld.hide_after(scene.timeline->cursor_us());
-  const ParameterInfo* info = stage_parameter(scene);
-  if (info == nullptr) return;
-  for (const PropertyState& property : scene.session().properties()) {
-    if (is_seen_violation(scene, property))
-      state.violated_with.insert(setting_value(scene.session().setup(), *info));
-  }
+bool follow_closing_stage(Workspace& workspace, ExerciseState& state) {
+  const Timeline& timeline = *workspace.timeline;
+  const Time now_us = timeline.cursor_us();
+  workspace.withheld.clear();
+  workspace.withheld.hide_after(now_us);
+  if (state.confirmed_us != now_us) state.confirmed_us.reset();
+  const Time quarter_second_us = std::max<Time>(1, playback_second_us(workspace.scenario) / 4);
+  const std::tuple now{workspace.generation, timeline.cursor_step(), now_us / quarter_second_us};
+  if (workspace.pending_seek || std::exchange(state.checked, now) == now) return false;
+  const RunMoment moment{workspace.scenario, workspace.session(), timeline.trace(),
+                         workspace.views.shown(), now_us};
+  if (!state.goals.check(workspace, moment, assess(moment), false)) return false;
+  state.confirmed_us = now_us;
+  state.shows_answer = false;
+  workspace.play(false);
+  return true;
 }
 
 ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& state) {
   const Playground& playground = *scene.scenario.playground;
   ClosingStagePage page;
   for (const Action tool : playground.exercise->tools) {
-    page.tools_hint += (page.tools_hint.empty() ? "" : " ") + translated(hint_of_tool(tool));
+    page.tools_hint +=
+        (page.tools_hint.empty() ? "" : " ") + translated(hint_of_tool(tool, scene.touch));
   }
   for (std::size_t i = 0; i < playground.suggestions.size(); ++i) {
     const std::string index = std::to_string(i);
@@ -136,7 +162,8 @@ ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& sta
   const std::string_view reveal = state.shows_answer ? t("Hide the answer") : t("Show the answer");
   page.reveal = {"guide.reveal", std::string(reveal), "lesson_show", state.shows_answer};
   page.repairs = stage_repairs(scene);
-  page.violations = violations_text(scene, state);
+  page.violations = violations_text(scene);
+  if (state.confirmed_us) page.confirmed = state.goals.latest(scene);
   return page;
 }
 

@@ -3,12 +3,13 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
+#include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/scenario/playground.h"
-#include "ui/workspace/run_document.h"
+#include "ui/playground/goals.h"
 
 namespace netsplit::ui {
 
@@ -21,7 +22,9 @@ struct StageAction {
 
 struct ExerciseState {
   bool shows_answer = false;
-  std::set<std::int64_t> violated_with;  // values of the stage's parameter
+  GoalProgress goals;
+  std::optional<Time> confirmed_us;  // while the run rests where it met a goal
+  std::tuple<std::uint64_t, std::uint64_t, Time> checked;  // generation, step and quarter second
 };
 
 struct ClosingStagePage {
@@ -31,16 +34,19 @@ struct ClosingStagePage {
   std::string tools_hint;
   std::vector<StageAction> suggestions;
   std::vector<StageAction> repairs;  // of the faults that are in effect
-  std::string violations;            // the present one, or the parameter's values in earlier ones
+  std::string violations;            // why this run has violated a property
+  const Goal* confirmed = nullptr;   // the goal at which the run has paused
   StageAction reveal;                // shows or hides the answer
 };
 
 // Requires for all these: the open scenario has an exercise.
 // Starts a run with the settings of `setup`. It has none of the reader's earlier faults, because
-// with other settings these would strike at the wrong moments.
+// with other settings these would strike at the wrong moments. Only cut links stay cut
+// when the setting changes, on a stage whose tool is cutting.
 Status restart_closing_stage(RunDocument& document, Setup setup);
-// Call this once in each frame, after the run has moved.
-void follow_closing_stage(Scene& scene, ExerciseState& state);
+// Call this once in each frame, after the run has moved. When a goal is met, it pauses the run, so
+// that the evidence stays on screen, and returns true.
+bool follow_closing_stage(Workspace& workspace, ExerciseState& state);
 
 ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& state);
 

@@ -19,18 +19,24 @@
 namespace netsplit::ui {
 namespace {
 
-NextAction action_after_exercise(const Scene& scene, const ExerciseState& state) {
-  if (address_after_closing_stage(scene).empty()) return {std::string(t("Next")), {}, false};
-  const bool is_last = next_in_course(scene.scenario.id) == nullptr;
+NextAction action_after_exercise(const Workspace& workspace, const ExerciseState& state) {
+  if (address_after_closing_stage(workspace).empty()) return {std::string(t("Next")), {}, false};
+  const bool is_last = next_in_course(workspace.scenario.id) == nullptr;
+  const bool is_solved = state.goals.next(workspace) == workspace.scenario.playground->goals.size();
   return {std::string(is_last ? t("Course recap") : t("Next lesson")), "lesson_next",
-          state.shows_answer};
+          state.shows_answer || is_solved};
 }
 
-std::string exercise_keys(Scene& scene, const Controls& controls, const NextAction& next) {
+// Enter leads into the exercise, so that a reader who keeps pressing it does not skip the stage.
+std::string exercise_keys(Scene& scene, Controls& controls, const ExerciseState& state,
+                          const NextAction& next) {
   if (is_slider_focused(controls)) return {};
-  const std::string command = page_keys(scene, controls, next);
-  const bool is_space = ImGui::IsKeyPressed(ImGuiKey_Space, false) && controls.focus.empty();
-  return is_space && scene.overlay == Overlay::none ? "toggle_play" : command;
+  if (controls.focus.empty() && scene.overlay == Overlay::none) {
+    if (ImGui::IsKeyPressed(ImGuiKey_Space, false)) return "toggle_play";
+    if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) && !next.loud)
+      controls.focus_on(first_closing_control(closing_stage_page(scene, state)));
+  }
+  return page_keys(scene, controls, next);
 }
 
 std::string draw_challenge_offer(const Scene& scene, Controls& controls, Column& column) {
@@ -47,13 +53,13 @@ std::string draw_challenge_offer(const Scene& scene, Controls& controls, Column&
   return pressed ? "learn:" + listed->id : std::string();
 }
 
-// The answer takes the place of the instructions, so that the controls stay in sight.
+// The answer or a confirmation replaces the instructions, so that the controls stay in sight.
 std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Column& column,
                           bool compact) {
   const Scenario& scenario = workspace.scenario;
   const LessonStep& prompt = *step_told(workspace);
   const ClosingStagePage page = closing_stage_page(workspace, state);
-  {
+  if (!compact || page.confirmed == nullptr || state.shows_answer) {
     const Zoom zoom(compact ? 1.1f : 1.4f);
     column.paragraph(Type::title, palette().text, translated(scenario, prompt.title));
     column.skip(compact ? 3 : 8);
@@ -61,22 +67,33 @@ std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Colu
   if (state.shows_answer) {
     draw_lesson_card(column, Icon::none, palette().sky, t("Answer"),
                      translated(scenario, scenario.playground->exercise->answer));
+  } else if (page.confirmed != nullptr) {
+    draw_lesson_card(column, Icon::check, palette().green,
+                     t("Goal met: {}", {translated(scenario, page.confirmed->title)}),
+                     translated(scenario, page.confirmed->confirmation));
   } else {
-    const std::string hint = page.tools_hint.empty() ? "" : " " + page.tools_hint;
     draw_linked_text(workspace, workspace.controls, column,
-                     std::string(translated(scenario, prompt.text)) + hint, prompt.terms,
-                     large_type, compact);
+                     std::string(translated(scenario, prompt.text)), prompt.terms, large_type,
+                     compact);
+  }
+  {
+    const Zoom zoom(1.15f);
+    draw_goals(workspace, state.goals, column, compact);
   }
   const std::string command = draw_closing_controls(workspace.controls, page, column, compact);
   const std::string challenge = draw_challenge_offer(workspace, workspace.controls, column);
   return challenge.empty() ? command : challenge;
 }
 
-void write_exercise(JsonBuilder& out, const Scene& scene, const ExerciseState& state) {
-  const ClosingStagePage page = closing_stage_page(scene, state);
-  const std::string& answer = scene.scenario.playground->exercise->answer;
+void write_exercise(JsonBuilder& out, const Workspace& workspace, const ExerciseState& state) {
+  const ClosingStagePage page = closing_stage_page(workspace, state);
+  const std::string& answer = workspace.scenario.playground->exercise->answer;
   out.key("closing_stage").open('{').key("violations").text(page.violations);
-  out.key("answer").text(state.shows_answer ? translated(scene.scenario, answer) : "");
+  out.key("answer").text(state.shows_answer ? translated(workspace.scenario, answer) : "");
+  out.key("confirmation");
+  out.text(page.confirmed != nullptr ? translated(workspace.scenario, page.confirmed->confirmation)
+                                     : "");
+  write_goals(out, workspace, state.goals);
   out.key("buttons").open('[');
   const auto add = [&](const StageAction& action, const std::string& prefix) {
     out.open('{').key("name").text(action.name).key("label").text(prefix + action.label);
@@ -101,6 +118,22 @@ Status restart_with_parameter(Workspace& workspace, std::string_view assignment)
   return restart_closing_stage(workspace, std::move(setup));
 }
 
+// A property reports only its first violation, and the faults of one goal would spoil the next. A
+// suggestion therefore begins a new run after either. Returns nothing if the run can continue.
+std::optional<Status> restart_with_suggestion(Workspace& workspace, const ExerciseState& state,
+                                              std::string_view index) {
+  const ClosingStagePage page = closing_stage_page(workspace, state);
+  if (page.confirmed == nullptr && page.violations.empty()) return std::nullopt;
+  for (std::size_t i = 0; i < page.suggestions.size(); ++i) {
+    if (index != std::to_string(i)) continue;
+    const Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
+    workspace.live.waiting = i;
+    workspace.playing = true;
+    return restarted;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 void PlaygroundScreen::enter(Workspace& workspace) {
@@ -118,11 +151,19 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   reset_for_new_run(workspace);
   if (workspace.timeline->cursor_us() == 0) begin_playground(workspace);
   workspace.refresh();
+  // The keyboard continues at the stage's first control, not at the button that led here.
+  Controls& controls = workspace.controls;
+  if (controls.focus.empty()) controls.note_typing({});
+  if (controls.focus == "guide.next")
+    controls.focus_on(first_closing_control(closing_stage_page(workspace, *exercise_)));
 }
 
 void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
   Screen::advance(workspace, dt_s);
-  if (exercise_) return follow_closing_stage(workspace, *exercise_);
+  if (exercise_) {
+    if (follow_closing_stage(workspace, *exercise_)) scrolls_to_top_ = true;
+    return;
+  }
   story_.follow(workspace);
   // On a phone the outcomes take the network's place, so they last only until the run continues.
   const Outcomes* outcomes = story_.outcomes(workspace);
@@ -139,6 +180,7 @@ std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::strin
   if (name == "replay" && !exercise_) return story_.replay(workspace);
   if (!exercise_) return std::nullopt;
   if (name == "parameter") return restart_with_parameter(workspace, argument);
+  if (name == "suggestion") return restart_with_suggestion(workspace, *exercise_, argument);
   if (name == "lesson_next" || name == "lesson_previous") {
     const std::string neighbour = name == "lesson_next" ? address_after_closing_stage(workspace)
                                                         : address_before_closing_stage(workspace);
@@ -206,14 +248,15 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
     if (button(workspace.controls, name, place, look)) command = pressed;
     place.x += place.w + px(6);
   };
-  const bool is_stopped = exercise_ && is_paused_at_violation(workspace);
+  const bool is_stopped =
+      exercise_ && (exercise_->confirmed_us || is_paused_at_violation(workspace));
   const std::string_view resume = is_stopped ? t("Continue") : t("Play");
   // The label "Pause" belongs to the fault, so stopping playback has only an icon.
   add(exercise_ ? "guide.play" : "play",
       {.icon = workspace.playing ? Icon::pause : Icon::play,
        .label = workspace.playing ? "" : resume,
        .tip = workspace.playing ? t("Stop playback") : "",
-       .loud = !workspace.playing && exercise_},
+       .loud = !workspace.playing && exercise_ && !exercise_->confirmed_us},
       "toggle_play");
   add("guide.restart",
       {.icon = Icon::restart,
@@ -264,7 +307,7 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   take(draw_side(workspace, at.text, at.compact));
   if (exercise_) {
     const NextAction next = action_after_exercise(workspace, *exercise_);
-    take(exercise_keys(workspace, workspace.controls, next));
+    take(exercise_keys(workspace, workspace.controls, *exercise_, next));
     take(draw_page_buttons(workspace.controls, at, !address_before_closing_stage(workspace).empty(),
                            next));
   }

@@ -242,7 +242,7 @@ void Story::assess_run(Workspace& workspace) {
                          workspace.views.shown(), now_us};
   report_ = assess(moment);
   pause_at_new_violation(workspace, std::exchange(assessed_us_, now_us));
-  check_goals(workspace, moment, is_prevented);
+  goals_.check(workspace, moment, report_, is_prevented);
 }
 
 // The run pauses once for each thing that the user does, however many violations follow.
@@ -254,28 +254,6 @@ void Story::pause_at_new_violation(Workspace& workspace, Time since_us) const {
         return one.kind == LiveStatus::violated && one.from_us >= input_us;
       });
   if (first != report_.incidents.end() && first->from_us > since_us) pause_at_violation(workspace);
-}
-
-void Story::check_goals(Workspace& workspace, const RunMoment& moment, bool is_prevented) {
-  const std::vector<Goal>& goals = workspace.scenario.playground->goals;
-  met_.resize(goals.size());
-  for (std::size_t i = 0; i < goals.size(); ++i) {
-    if (met_[i] || !meets_goal(goals[i], moment, report_, is_prevented)) continue;
-    met_[i] = true;
-    latest_goal_ = i;
-    const Scenario* listed = find_scenario(workspace.scenario.id);
-    const std::string key = goal_key(workspace.scenario.id, i);
-    if (listed == nullptr || listed->playground != workspace.scenario.playground ||
-        workspace.saved.has_read(key))
-      continue;
-    workspace.saved.done.push_back(key);
-    workspace.keep();
-  }
-}
-
-bool Story::is_goal_met(const Workspace& workspace, std::size_t index) const {
-  return (index < met_.size() && met_[index]) ||
-         workspace.saved.has_read(goal_key(workspace.scenario.id, index));
 }
 
 }  // namespace netsplit::ui

@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 #include <tuple>
-#include <vector>
 
 #include "core/scenario/remedy_trial.h"
+#include "ui/playground/goals.h"
 #include "ui/space_time/drawing.h"
 #include "ui/workspace/workspace.h"
 
@@ -45,8 +45,7 @@ class Story {
   Status replay(Workspace& workspace);
   void end_replay(Workspace& workspace);
 
-  bool is_goal_met(const Workspace& workspace, std::size_t index) const;
-  std::optional<std::size_t> latest_goal() const { return latest_goal_; }
+  const GoalProgress& goals() const { return goals_; }
   // Says which setting has changed the past, for a few seconds. Otherwise it is empty.
   std::string notice(const Scene& scene) const;
 
@@ -68,7 +67,6 @@ class Story {
   void follow_replay(Workspace& workspace);
   void assess_run(Workspace& workspace);
   void pause_at_new_violation(Workspace& workspace, Time since_us) const;
-  void check_goals(Workspace& workspace, const RunMoment& moment, bool is_prevented);
 
   RunKey run_{0, -1, 0};
   std::uint64_t opened_ = 0;
@@ -86,8 +84,7 @@ class Story {
   Time replayed_until_us_ = -1;
   bool is_busy_ = false;
 
-  std::vector<bool> met_;  // in this visit
-  std::optional<std::size_t> latest_goal_;
+  GoalProgress goals_;
   std::string changed_setting_;
   double changed_s_ = 0;
 };

@@ -23,57 +23,11 @@ struct StatusButton {
   std::string command;
 };
 
-std::size_t next_goal(const Workspace& workspace, const Story& story) {
-  std::size_t next = 0;
-  while (next < workspace.scenario.playground->goals.size() && story.is_goal_met(workspace, next))
-    ++next;
-  return next;
-}
-
-void draw_goal(Workspace& workspace, const Story& story, Column& column, std::size_t index,
-               std::string_view aside) {
-  const Palette& p = palette();
-  const Surface surface = ImGui::GetWindowDrawList();
-  const Goal& goal = workspace.scenario.playground->goals[index];
-  const std::string_view title = translated(workspace.scenario, goal.title);
-  const bool is_met = story.is_goal_met(workspace, index);
-  const bool is_next = index == next_goal(workspace, story);
-  const Rect row = column.take(px(25));
-  const ImVec2 box{row.x + px(9), row.center().y};
-  if (is_met) {
-    surface.disc(box, px(9), p.green);
-    draw_icon(surface, Icon::check, box, px(10), p.panel);
-  } else {
-    surface.ring(box, px(8), is_next ? p.text : p.muted, px(1.6f));
-  }
-  const float room = row.w - px(26) - draw::text_width(Type::caption, aside);
-  const Type type = is_next ? Type::strong : Type::body;
-  draw::text_in(surface, {row.x + px(26), row.y, room, row.h},
-                draw::text_width(type, title) <= room ? type : Type::small,
-                is_next ? p.text : p.muted, title);
-  draw::text_in(surface, row, Type::caption, p.muted, aside, Align::right);
-  workspace.controls.add_text(OutlineRole::text,
-                              is_met ? t("{} (done)", {title}) : std::string(title));
-}
-
-// A phone has room for one goal.
-void draw_goals(Workspace& workspace, const Story& story, Column& column, bool compact) {
-  const std::size_t count = workspace.scenario.playground->goals.size();
-  if (count == 0) return;
-  const std::size_t shown = std::min(next_goal(workspace, story), count - 1);
-  if (compact) {
-    draw_goal(workspace, story, column, shown, t("{}/{}", {shown + 1, count}));
-  } else {
-    for (std::size_t i = 0; i < count; ++i) draw_goal(workspace, story, column, i, {});
-  }
-  column.skip(compact ? 3 : 8);
-}
-
 // The introduction, until a goal's confirmation takes its place.
 std::string_view note_of(const Scene& scene, const Story& story) {
   const Scenario& scenario = scene.scenario;
-  if (const auto goal = story.latest_goal(); goal && *goal < scenario.playground->goals.size())
-    return translated(scenario, scenario.playground->goals[*goal].confirmation);
+  if (const Goal* goal = story.goals().latest(scene))
+    return translated(scenario, goal->confirmation);
   const std::string_view summary = translated(scenario, scenario.summary);
   // The first sentence of a summary is the challenge on the playground's card.
   const std::size_t rest = summary.find(". ");
@@ -166,7 +120,7 @@ std::string draw_status(Workspace& workspace, const Story& story, Column& column
 std::string draw_story_panel(Workspace& workspace, const Story& story, Column& column,
                              bool compact) {
   const Zoom zoom(compact ? 1 : 1.15f);
-  draw_goals(workspace, story, column, compact);
+  draw_goals(workspace, story.goals(), column, compact);
   if (!compact) draw_note(workspace, story, column, 3);
   std::string command = draw_status(workspace, story, column, compact ? 0 : px(146));
   if (compact) draw_note(workspace, story, column, 0);
@@ -190,13 +144,8 @@ void write_story(JsonBuilder& out, Workspace& workspace, const Story& story) {
   out.key("can_replay").flag(story.replayable_harm(workspace) != nullptr);
   const Outcomes* outcomes = story.outcomes(workspace);
   out.key("trial").text(outcomes != nullptr ? enumerator_name_of(outcomes->trial.verdict) : "");
-  out.key("goals").open('[');
-  const std::vector<Goal>& goals = workspace.scenario.playground->goals;
-  for (std::size_t i = 0; i < goals.size(); ++i) {
-    out.open('{').key("title").text(translated(workspace.scenario, goals[i].title));
-    out.key("met").flag(story.is_goal_met(workspace, i)).close('}');
-  }
-  out.close(']').close('}');
+  write_goals(out, workspace, story.goals());
+  out.close('}');
 }
 
 }  // namespace netsplit::ui

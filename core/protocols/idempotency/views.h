@@ -71,7 +71,11 @@ void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider
     viz::Row& row = table.row(order, {dollars(charge.amount) + (again ? " again" : "")});
     if (again) row.status = viz::Status::bad;
     if (!keeps_keys) continue;
-    row.add(charge.key == Token{} ? viz::warning("expired") : viz::token(charge.key));
+    // A short table keeps its warnings, so the keys of finished orders must not crowd out the rest.
+    const Client* client = world.template as<Client>(intent.client);
+    const bool is_latest = client != nullptr && client->disk.orders == intent.order;
+    const viz::Cell expired = is_latest ? viz::warning("expired") : viz::muted("expired");
+    row.add(charge.key == Token{} ? expired : viz::token(charge.key));
     if (time_to_live.contains(charge.key)) row.add(time_to_live[charge.key]);
   }
   const std::int64_t ordered = ordered_total(world);
