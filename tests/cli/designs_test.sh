@@ -15,12 +15,13 @@ incident() {
   prints " $2: $5"
 }
 covered='holds in every run with up to'
-incident recharge charged_at_most_once flag key "$covered"
-incident stock never_oversold transaction condition "$covered"
+proved='holds in every run with any number of faults'
+incident recharge charged_at_most_once flag key "$proved"
+incident stock never_oversold transaction condition "$proved"
 incident mailing mailed_at_most_once extend key "$covered"
 incident offsets every_image_is_resized retry batch "$covered"
 incident early_job every_collection_has_its_item after upsert "$covered" 4000
-incident webhooks same_status check fetch 'no violation in' 300
+incident webhooks same_status check fetch "$covered" 300
 
 expect 0 new checkout.js --from checkout
 expect 1 verify checkout.js --runs 500
@@ -30,7 +31,7 @@ expect 1 verify checkout.js --runs 500 --every-message
 prints 'payments receives Charge(id=1, amount=50) from shop'
 sed 's/charge(order, 50);/charge(order, 50, { idempotencyKey: order });/' checkout.js >fixed.js
 expect 0 verify fixed.js --runs 1500
-prints "$covered"
+prints "$proved"
 
 # The timers behind await must not hide that the script was never asked to do anything.
 cat >idle.js <<'END'

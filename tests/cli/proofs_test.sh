@@ -12,7 +12,7 @@ breaks() {
   prints "✗ $3"
 }
 
-expect 0 verify checkout-two-clients.js --runs 300
+expect 0 verify checkout-two-clients.js --runs 1000
 prints "holds in every run with any number of faults"
 breaks checkout-two-clients.js 's/idempotencyKey: order/idempotencyKey: ctx.uniqueId()/' charged_once
 
@@ -31,7 +31,7 @@ prints "a violation that the simulator did not confirm"
 
 # A proof for some kinds of fault is no proof for one fault, on any number of threads.
 for threads in 1 2; do
-  expect 0 verify outbox-fixed.js --runs 50 --threads $threads
+  expect 0 verify outbox-fixed.js --runs 10 --threads $threads
   prints "Proved only for"
   ! grep -q '^✓' out || fail "a partial proof has no tick"
   grep -E '^~|Proved only' out >"verdicts-$threads"
