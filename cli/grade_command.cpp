@@ -1,6 +1,7 @@
 // `netsplit grade`: replays submissions against the lecturer's own copy of a challenge.
 #include <algorithm>
 #include <chrono>
+#include <cstdio>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -269,6 +270,8 @@ int grade_command(const GradeOptions& options) {
     };
     show_progress(0);
     all.push_back(grader.grade(submission, show_progress));
+    if (!progress.is_enabled() && submissions.value().size() > 1)
+      std::fprintf(stderr, "Graded %zu of %zu\n", all.size(), submissions.value().size());
   }
   progress.clear();
   if (options.csv != "-" && options.junit != "-") print_report(grades_text(reference.value(), all));

@@ -242,6 +242,19 @@ std::string with_regions(std::string_view source, std::span<const std::string> t
   return result + "\n";
 }
 
+std::string without_witness_options(std::string_view source) {
+  const SourceTokens tokens(source);
+  std::string text;
+  std::size_t copied = 0;
+  for (TokenIndex i = 0; i < tokens.size(); ++i) {
+    if (!tokens.is(i, {","}) || !tokens.is(i + 1, {"{"}) || !tokens.is(i + 2, {"why"})) continue;
+    text += source.substr(copied, tokens[i].begin - copied);
+    i = tokens.partner(i + 1);
+    copied = tokens[i].begin + 1;
+  }
+  return text.append(source.substr(copied));
+}
+
 Phrase forbidden_edit(std::string_view original, std::string_view source) {
   const std::string original_text = with_line_feeds(original);
   const std::string text = with_line_feeds(source);

@@ -19,6 +19,10 @@ std::size_t count_editable_regions(std::string_view source);
 // Requires: there is one text for each region.
 std::string with_regions(std::string_view source, std::span<const std::string> texts);
 
+// The script without the arguments `{ why: … }` of its properties. Solutions that were saved before
+// a challenge gained these sentences are edits of this text.
+std::string without_witness_options(std::string_view source);
+
 // Why `source` is not an allowed edit of `original`, starting with its line; empty if it is.
 // White space may differ outside the regions.
 Phrase forbidden_edit(std::string_view original, std::string_view source);

@@ -222,7 +222,9 @@ Phrase forbidden_change(const Scenario& reference, const Setup& attempt) {
   if (attempt.code != own.code) {
     if (breaks) return phrase("The script differs from that of the challenge.");
     const Phrase problem = forbidden_edit(*own.code.text, *attempt.code.text);
-    if (!problem.empty()) return phrase("The script is not allowed: {}.", {problem});
+    if (!problem.empty() &&
+        !forbidden_edit(without_witness_options(*own.code.text), *attempt.code.text).empty())
+      return phrase("The script is not allowed: {}.", {problem});
     if (const Result<ProtocolEntry> loaded = protocol_of(attempt); !loaded)
       return phrase("The script is not allowed: {}.", {loaded.error()});
   }

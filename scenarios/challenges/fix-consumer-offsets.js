@@ -66,9 +66,13 @@ const balances = (db) => accounts.map((id) => Number(db.row("accounts", id)?.bal
 const depositsMinusBalances = ({ db, topic }) =>
   deposited(topic).map((sum, i) => sum - (balances(db)[i] ?? 0));
 
-export const always = { creditedAtMostOnce: neverNegative((parts) => depositsMinusBalances(parts)) };
+export const always = {
+  creditedAtMostOnce: neverNegative((parts) => depositsMinusBalances(parts),
+    { why: "An account was credited with more than was deposited." })
+};
 export const eventually = {
-  depositsCredited: agree(({ db }) => balances(db), ({ topic }) => deposited(topic)),
+  depositsCredited: agree(({ db }) => balances(db), ({ topic }) => deposited(topic),
+    { why: "A balance ends up different from the sum of its deposits." }),
 };
 export const sentences = {
   creditedAtMostOnce: "No balance ever exceeds the sum of its account's deposits.",

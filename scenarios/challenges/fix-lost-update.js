@@ -64,14 +64,17 @@ const servedOrders = (customers) => orders(customers).filter(({ item, count, out
   (outcome === "sold out" && !unsold(customers).some(({ id, left }) => id === item && left >= count)));
 
 export const always = {
-  neverOversold: neverNegative(({ customer }) => unsold(customer).map(({ left }) => left)),
+  neverOversold: neverNegative(({ customer }) => unsold(customer).map(({ left }) => left),
+    { why: "The shop has sold more items than it had." }),
 };
 export const eventually = {
   ordersServed: exactlyOnce({
     actual: ({ customer }) => servedOrders(customer),
     required: ({ customer }) => orders(customer),
-  }),
-  stockIsCorrect: agree(({ db }) => db.rows("stock"), ({ customer }) => unsold(customer)),
+  },
+    { why: "An order gets no answer, or is refused although enough items are left." }),
+  stockIsCorrect: agree(({ db }) => db.rows("stock"), ({ customer }) => unsold(customer),
+    { why: "The stock in the database differs from the number of unsold items." }),
 };
 export const sentences = {
   neverOversold: "The shop never sells more items than it had.",

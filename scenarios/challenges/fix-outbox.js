@@ -60,8 +60,10 @@ export const scenario = design({
 const stored = ({ db }) => db.rows("orders").map(({ id }) => id);
 
 export const always = {
-  shippedIsStored: exactlyOnce({ actual: stored, required: ({ warehouse }) => warehouse.shipped }),
-  confirmedIsStored: exactlyOnce({ actual: stored, required: ({ carol }) => carol.confirmed }),
+  shippedIsStored: exactlyOnce({ actual: stored, required: ({ warehouse }) => warehouse.shipped },
+    { why: "The warehouse has shipped an order that is not in the database." }),
+  confirmedIsStored: exactlyOnce({ actual: stored, required: ({ carol }) => carol.confirmed },
+    { why: "The shop has confirmed an order that is not in the database." }),
 };
 /** @type {Properties} */
 export const eventually = {

@@ -1,5 +1,6 @@
 // Fixes that a student might submit, for mutations_test.mjs. A fix is the whole editable region, or
 // pairs of an old and a new text, which replaces the last occurrence in the reference solution.
+// Where the hints lead to a simpler fix than the one that sets par, the pairs apply to `hinted`.
 
 const timeout_body = 'this.store(ctx);';
 const lost_request = {
@@ -149,6 +150,11 @@ const pay = (body, fields = '') => `${fields} async Pay(ctx, from, { key, order,
 }`;
 const claim = 'await db.insert("requests", { id: key }, { onConflict: "ignore" }) !== null';
 const idempotency_key = {
+  hinted: `async Pay(ctx, from, { key, order, amount }) {
+    const { bank } = ctx.parts;
+    const receipt = await bank.charge(order, amount, { idempotencyKey: key });
+    return receipt;
+  }`,
   wrong: {
     'a new key for each attempt': ['idempotencyKey: key', 'idempotencyKey: key + ++this.attempts', 'async Pay', 'attempts = 0; async Pay'],
     'keyed by customer': ['idempotencyKey: key', 'idempotencyKey: from.name'],
@@ -201,6 +207,18 @@ const record_id = '`${record.partition}-${record.offset}`';
 const commit = 'await topic.commit(record);';
 const is_applied = 'await tx.insert("applied", { id }, { onConflict: "ignore" }) === null';
 const consumer_offsets = {
+  hinted: `async Deposit(ctx, from, { records }) {
+    const { db, topic } = ctx.parts;
+    for (const record of records) {
+      const { account, amount } = record.value;
+      const id = \`\${record.partition}-\${record.offset}\`;
+      await db.transaction(async (tx) => {
+        if (await tx.insert("applied", { id }, { onConflict: "ignore" }) === null) return;
+        await tx.update("accounts", account, { balance: { add: amount } });
+      });
+      await topic.commit(record);
+    }
+  }`,
   wrong: {
     'only commits last': [`if (${is_applied}) return;`, ''],
     'commits first': [commit, '', 'await db.transaction', `${commit} await db.transaction`],
@@ -238,6 +256,23 @@ const order_handler = (body) => `async Order(ctx, from, { order }) {
   ${body}
 }`;
 const outbox = {
+  hinted: `async Order(ctx, from, { order }) {
+    await ctx.parts.db.insert("orders", { id: order, sent: false });
+  }
+  async start(ctx) {
+    const { db, queue } = ctx.parts;
+    while (true) {
+      await ctx.sleep("4s");
+      try {
+        for (const { id } of await db.select("orders", { sent: false })) {
+          await queue.send("Ship", { order: id });
+          await db.update("orders", id, { sent: true });
+        }
+      } catch (failure) {
+        console.log(\`The next round tries again after: \${failure.code}\`);
+      }
+    }
+  }`,
   wrong: {
     'sends first': order_handler('await queue.send("Ship", { order }); await db.insert("orders", { id: order });'),
     'sends inside a transaction': order_handler(`await db.transaction(async (tx) => {

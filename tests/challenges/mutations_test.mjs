@@ -66,13 +66,13 @@ function region_of(fix, solution) {
 
 function code_attempts({ id, code, challenge }) {
   const script = readFileSync(join(library, code.file), 'utf8');
-  const solution = challenge.solution.code[0].join('\n');
+  const solution = code_fixes[id].hinted ?? challenge.solution.code[0].join('\n');
   const attempts = (fixes, expected) => Object.entries(fixes).map(([name, fix]) => ({
     name, expected,
     text: script.replace(/(?<=BEGIN your code\n).*(?=\n *\/\/ END)/s, () => region_of(fix, solution)),
   }));
-  const { wrong, costly = {}, correct } = code_fixes[id];
-  const accepted = attempts(correct, solved);
+  const { wrong, costly = {}, correct, hinted } = code_fixes[id];
+  const accepted = attempts({ ...hinted && { hinted }, ...correct }, solved);
   const graded = grades_all ? accepted : accepted.slice(0, 1);
   left_out += accepted.length - graded.length;
   return [...attempts(wrong, violates), ...attempts(costly, too_costly), ...graded];

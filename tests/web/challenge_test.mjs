@@ -41,7 +41,6 @@ lab.test('a draft survives a visit to another challenge, even if its last edit h
   const edit = async (id) => {
     await at.command('learn', id);
     await at.shows((state) => state.view === 'challenge' && state.scenario.id === id, `${id} is open`);
-    await at.press('challenge.code');
     await at.page.locator('.cm-content').waitFor();
   };
   const text = () => at.page.evaluate(() => netsplit.editor.text());

@@ -135,7 +135,7 @@ class ChallengeText {
       result.text = play_.breaks()
                         ? t("The model checker is exploring every run with the allowed faults.")
                         : t("The fuzzer and the model checker are looking for a violation.");
-      if (play_.percent_graded > 0)
+      if (!play_.breaks() || play_.percent_graded > 0)
         result.heading += " " + std::to_string(play_.percent_graded) + " %";
     } else if (const std::optional<JobResult>& searched = play_.searched) {
       result = {Tone::bad, translated(searched->headline), {}, {}};
@@ -436,6 +436,9 @@ class ChallengeText {
     } else {
       if (has_editable_code(workspace_, play_)) buttons.push_back(code_button());
       buttons.push_back(action("test", t("Test my fix")));
+      // The last button is the primary one, and there is no fix to test yet.
+      if (!workspace_.stage.has_code_editor && play_.attempt == play_.reference.setup)
+        std::reverse(buttons.begin(), buttons.end());
     }
   }
 

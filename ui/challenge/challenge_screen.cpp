@@ -317,6 +317,10 @@ void ChallengeScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.controls.default_focus =
       asks_for_reason(workspace, play_) ? page.targets.front().name : page.main_buttons.back().name;
   std::string command = challenge_keys(workspace, page);
+  // On a phone, the editor would hide the run and most of the goal.
+  if (std::exchange(is_first_frame_, false) && !at.compact && workspace.host.edit_code &&
+      !workspace.embedded && has_editable_code(workspace, play_))
+    command = "code";
   const auto take = [&](std::string wanted) {
     if (!wanted.empty()) command = std::move(wanted);
   };

@@ -53,6 +53,7 @@ class ChallengeScreen : public Screen {
 
   LessonStage stage_;
   SequenceRows diagram_;
+  bool is_first_frame_ = true;
   float parameters_height_ = 0;  // in the previous frame
   // What the text showed at its last automatic scroll.
   std::string scrolled_for_;
