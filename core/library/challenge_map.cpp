@@ -68,6 +68,13 @@ std::span<const ChallengeGroup> challenge_groups() {
   return groups;
 }
 
+std::string_view fix_it_after(std::string_view lesson) {
+  if (lesson == "stock") return "fix-lost-update";
+  if (lesson == "offsets") return "fix-consumer-offsets";
+  if (lesson == "early-job") return "fix-outbox";
+  return {};
+}
+
 const CourseUnit* unit_of_challenge(std::string_view id) {
   for (const ChallengeGroup& group : challenge_groups()) {
     for (const Scenario* challenge : group.challenges) {

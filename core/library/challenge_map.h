@@ -26,4 +26,7 @@ const CourseUnit* unit_of_challenge(std::string_view id);
 // last unit with a lesson of its chapter, or else the last unit of the course.
 const CourseUnit& nearest_unit(const Scenario& challenge);
 
+// The fix-it on which a design lesson ends. Empty if the lesson ends in the editor.
+std::string_view fix_it_after(std::string_view lesson);
+
 }  // namespace netsplit

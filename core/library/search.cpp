@@ -146,7 +146,9 @@ int worth_of(const Words& words, std::string_view word) {
     const std::size_t apart =
         known.size() > word.size() ? known.size() - word.size() : word.size() - known.size();
     if (worth < in_chapter || known.size() < 4 || apart > mistakes_max(word)) continue;
-    if (edit_distance(known, word) <= mistakes_max(word)) best = std::max(best, worth);
+    // Two edits that include the first letter make another word, as "deadlock" and "Redlock" are.
+    const std::size_t allowed = known.front() == word.front() ? mistakes_max(word) : 1;
+    if (edit_distance(known, word) <= allowed) best = std::max(best, worth);
   }
   return best;
 }

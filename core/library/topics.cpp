@@ -1,6 +1,7 @@
 #include "core/library/topics.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/library/library.h"
 
@@ -89,7 +90,10 @@ constexpr Topic all_topics[] = {
     {"Anti-entropy", "Merkle tree, hash tree, repair, synchronisation, synchronization, Demers",
      "anti-entropy anti-entropy-* deleted-*"},
     {"Partitioned logs", "Kafka, message queue, consumer, offset, topic, stream, ordering",
-     "log-partition-order log-redelivery log-*"},
+     "log-partition-order log-redelivery log-* offsets"},
+    {"Job queues", "SQS, Sidekiq, Celery, background job, worker", "mailing early-job"},
+    {"Race conditions", "check-then-act, TOCTOU, concurrency bug",
+     "stock idem-check-then-act webhooks early-job stale-cache write-skew"},
     {"Security", "man in the middle, attacker, encryption, replay, tampering, TLS",
      "fallacy-secure fallacy-secure-encrypted fallacy-secure-channel"},
     {"Rollouts", "deployment, configuration, canary, rolling upgrade, schema, version",
@@ -121,7 +125,7 @@ constexpr Topic all_topics[] = {
      "stale-cache stale-cache-leases"},
     {"Transactional outbox",
      "dual write, message relay, change data capture, CDC, Debezium, Richardson",
-     "dual-write dual-write-outbox"},
+     "dual-write dual-write-outbox early-job"},
     {"Redlock",
      "Redis, distributed lock, majority, TTL, delayed restart, Kleppmann, Sanfilippo, antirez",
      "redlock redlock-delayed-restart lock-clock-jump lock-fenced"},
@@ -143,7 +147,34 @@ constexpr Topic all_topics[] = {
      "byzantine-three"},
 };
 
+constexpr std::pair<std::string_view, std::string_view> folded_experiments[] = {
+    {"idem-ambiguous", "lost-response"},
+    {"vector-conflict", "reconcile-vector"},
+    {"commit-compare-3pc", "3pc-nonblocking"},
+    {"recharge-fixed", "recharge"},
+    {"webhooks-fixed", "webhooks"},
+    {"stock-fixed", "stock"},
+    {"mailing-fixed", "mailing"},
+    {"offsets-fixed", "offsets"},
+    {"early-job-fixed", "early-job"},
+};
+
 }  // namespace
+
+std::string_view folded_under(std::string_view id) {
+  for (const auto& [folded, main] : folded_experiments) {
+    if (folded == id) return main;
+  }
+  return {};
+}
+
+std::vector<const Scenario*> variants_of(std::string_view id) {
+  std::vector<const Scenario*> variants;
+  for (const auto& [folded, main] : folded_experiments) {
+    if (main == id) variants.push_back(find_listed(folded));
+  }
+  return variants;
+}
 
 std::span<const Topic> topics() { return all_topics; }
 

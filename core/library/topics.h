@@ -26,4 +26,10 @@ const Topic& after_course();
 // In the order in which the topic names them; each once.
 std::vector<const Scenario*> scenarios_of(const Topic& topic);
 
+// The id of the experiment that this one repeats, and under which the catalogue folds it; usually
+// empty. A folded experiment without a lesson is covered by the other one's lesson.
+std::string_view folded_under(std::string_view id);
+// The experiments that are folded under this one.
+std::vector<const Scenario*> variants_of(std::string_view id);
+
 }  // namespace netsplit

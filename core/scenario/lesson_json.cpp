@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/base/error_text.h"
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/highlights.h"
 
 namespace netsplit {
@@ -94,11 +95,17 @@ Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
 
 Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
   static const std::vector<std::string> keys = {"node",    "field", "link", "property",
-                                                "message", "panel", "view"};
+                                                "message", "panel", "view", "code"};
   using Kind = Highlight::Kind;
   if (!at.json().is_object()) return {Kind::node, read_node_name(at, names), {}, {}};
   if (const auto message = at.find("message")) return read_message_highlight(at, *message, names);
   if (const auto panel = at.find("panel")) return read_panel_highlight(at, *panel);
+  if (const auto code = at.find("code")) {
+    at.only_keys({"code"});
+    const std::string function = code->text(name_bytes_max);
+    if (function.empty()) code->fail("expected the name of a function");
+    return {Kind::panel, {}, {}, std::string(code_panel_prefix) + function};
+  }
   at.only_keys(keys);
   Highlight highlight;
   const std::size_t parts = at.json().size();
@@ -148,6 +155,8 @@ Json highlight_json(const Highlight& highlight) {
     case Highlight::Kind::view:
       return {{"view", highlight.name}};
     case Highlight::Kind::panel:
+      if (const std::string_view function = highlighted_function(highlight); !function.empty())
+        return {{"code", std::string(function)}};
       json["panel"] = highlight.name;
       if (highlight.since_us) json["since"] = format_duration(*highlight.since_us);
       break;

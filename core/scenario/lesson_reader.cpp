@@ -7,6 +7,7 @@
 #include "core/base/names.h"
 #include "core/base/time.h"
 #include "core/run/data_view.h"
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/highlights.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/lesson.h"
@@ -43,13 +44,16 @@ class LessonReader {
 
   std::vector<std::string> read() {
     const std::vector<LessonStep>& lesson = scenario_.lesson;
+    std::size_t first = 0;  // the earlier steps are about another version of a design
     for (std::size_t i = 0; i < lesson.size(); ++i) {
       const LessonStep& step = lesson[i];
       path_ = "lesson[" + std::to_string(i) + "]";
       if (!reach(step, i + 1 < lesson.size() ? "; the later steps are never shown" : "")) break;
       look_for_messages();
-      const std::size_t place =
-          lesson_place(lesson, timeline_.session(), timeline_.trace(), timeline_.cursor_us(), i);
+      const std::vector<LessonStep> of_run(lesson.begin() + static_cast<std::ptrdiff_t>(first),
+                                           lesson.end());
+      const std::size_t place = first + lesson_place(of_run, timeline_.session(), timeline_.trace(),
+                                                     timeline_.cursor_us(), i - first);
       if (place < i) {
         add("", "an earlier step's condition no longer holds when this step begins");
         break;
@@ -61,6 +65,10 @@ class LessonReader {
         look_for(step, step.highlight[h], ".highlight[" + std::to_string(h) + "]");
       ask(step);
       if (step.wait) do_task(step);
+      if (begins_next_version(step)) {
+        timeline_.seek_time(0);
+        first = i + 1;
+      }
     }
     timeline_.seek_time(scenario_.setup.until_us);
     look_for_messages();
@@ -169,6 +177,10 @@ class LessonReader {
     } else if (highlight.kind == Highlight::Kind::field) {
       if (!find_field(session, highlight.node, highlight.name))
         add(where + ".field", no_field(session, highlight.node, highlight.name));
+    } else if (const std::string_view name = highlighted_function(highlight); !name.empty()) {
+      const auto& source = scenario_.setup.code.text;
+      if (source == nullptr || function_listing(*source, name).empty())
+        add(where + ".code", "the script has no function " + in_quotes(name));
     } else if (is_view(highlight)) {
       const std::vector<std::string>& own = scenario_.lesson_view.views;
       const viz::Views views =
@@ -315,7 +327,8 @@ std::string answer_in(Timeline& timeline, const LessonStep& step) {
 Result<std::vector<std::string>> lesson_flaws(const Scenario& scenario) {
   std::vector<std::string> flaws;
   for (std::size_t run = 0; run <= scenario.stagings.size(); ++run) {
-    Result<Timeline> timeline = Timeline::open(scenario.setup, make_session);
+    Result<Timeline> timeline =
+        Timeline::open(run == 0 ? lesson_setup(scenario) : scenario.setup, make_session);
     if (!timeline) return timeline.failure();
     LessonReader reader(scenario, std::move(timeline).value());
     for (std::string& flaw : run == 0 ? reader.read() : reader.stage(run - 1))

@@ -10,12 +10,35 @@ const recipients = ["alice", "bob"];
 export class Worker {
   /** @type {OnCall} */
   async Mail(ctx, from, { body, receipt }) {
+    if (ctx.parameters.fix === "extend") return this.mailAndExtend(ctx, { receipt });
+    if (ctx.parameters.fix === "key") return this.mailWithKeys(ctx, { body, receipt });
     const { email, queue } = ctx.parts;
-    const { fix } = ctx.parameters;
     for (const to of recipients) {
-      await email.send(to, fix === "key" ? { idempotencyKey: `${body.mailing}-${to}` } : {});
+      await email.send(to);
       await ctx.sleep("20s");
-      if (fix !== "none") await queue.extend(receipt, "30s");
+    }
+    await queue.delete(receipt);
+  }
+
+  /** @type {OnAsync<{ receipt: any }>} */
+  async mailAndExtend(ctx, { receipt }) {
+    const { email, queue } = ctx.parts;
+    for (const to of recipients) {
+      await email.send(to);
+      await ctx.sleep("20s");
+      await queue.extend(receipt, "30s");
+    }
+    await queue.delete(receipt);
+  }
+
+  /** @type {OnAsync<{ body: { mailing: number }, receipt: any }>} */
+  async mailWithKeys(ctx, { body, receipt }) {
+    const { email, queue } = ctx.parts;
+    for (const to of recipients) {
+      const key = `${body.mailing}-${to}`;
+      await email.send(to, { idempotencyKey: key });
+      await ctx.sleep("20s");
+      await queue.extend(receipt, "30s");
     }
     await queue.delete(receipt);
   }
@@ -37,3 +60,4 @@ export const eventually = {
     required: ({ organizer }) => organizer.confirmed.flatMap(() => recipients),
   }),
 };
+export const sentences = { mailedAtMostOnce: "No recipient gets the email twice." };

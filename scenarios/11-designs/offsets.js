@@ -5,19 +5,43 @@ import { Client, Database, Topic, design, exactlyOnce } from "netsplit/parts";
 export const title = "Concurrent records and one offset";
 export const parameters = { fix: ["none", "retry", "batch"] };
 
+/** @type {(ctx: Context, record: TopicRecord) => Promise<void>} */
+async function resize(ctx, { value: { image } }) {
+  if (image === "large") await ctx.sleep("2s");
+  await ctx.parts.db.insert("thumbnails",
+    { id: image }, { onConflict: "ignore" });
+}
+
 export class Consumer {
   /** @type {OnCall<{ records: TopicRecord[] }>} */
   async Resize(ctx, from, { records }) {
-    const { db, topic } = ctx.parts;
-    const { fix } = ctx.parameters;
-    await Promise.all(records.map(async (record) => {
-      const { image } = record.value;
-      if (image === "large") await ctx.sleep("2s");
-      const save = () => db.insert("thumbnails", { id: image }, { onConflict: "ignore" });
-      await (fix === "retry" ? ctx.retry(save, { attempts: Infinity }) : save());
-      if (fix !== "batch") await topic.commit(record);
+    if (ctx.parameters.fix === "retry") return this.resizeWithRetries(ctx, records);
+    if (ctx.parameters.fix === "batch") return this.resizeBatch(ctx, records);
+    await Promise.all(records.map(async (one) => {
+      await resize(ctx, one);
+      await ctx.parts.topic.commit(one);
     }));
-    if (fix === "batch") await topic.commit(records[records.length - 1]);
+  }
+
+  /** @type {OnAsync<TopicRecord[]>} */
+  async resizeWithRetries(ctx, records) {
+    const { db, topic } = ctx.parts;
+    await Promise.all(records.map(async (one) => {
+      const { image } = one.value;
+      if (image === "large") await ctx.sleep("2s");
+      const save = () => db.insert("thumbnails",
+        { id: image }, { onConflict: "ignore" });
+      await ctx.retry(save, { attempts: Infinity });
+      await topic.commit(one);
+    }));
+  }
+
+  /** @type {OnAsync<TopicRecord[]>} */
+  async resizeBatch(ctx, records) {
+    await Promise.all(
+      records.map((one) => resize(ctx, one)));
+    const last = records[records.length - 1];
+    await ctx.parts.topic.commit(last);
   }
 }
 
@@ -35,5 +59,5 @@ export const eventually = {
   everyImageIsResized: exactlyOnce({
     actual: ({ db }) => db.rows("thumbnails").map((row) => row.id),
     required: ({ topic }) => topic.records.map((record) => record.value.image),
-  }),
+  }, "An image in the topic never gets its thumbnail."),
 };

@@ -8,23 +8,37 @@ export const parameters = { fix: ["none", "flag", "key"] };
 export class Billing {
   /** @type {OnCall} */
   async Check(ctx, from, { account }) {
+    if (ctx.parameters.fix === "flag") return this.checkWithFlag(ctx, account);
+    if (ctx.parameters.fix === "key") return this.checkWithKey(ctx, account);
     const { cache, payments } = ctx.parts;
-    if (ctx.parameters.fix === "key") return this.rechargeWithKey(ctx, account);
     if (await cache.get(account) >= 10) return;
-    if (ctx.parameters.fix === "flag" && !await cache.set("recharging", true, { ifAbsent: true }))
-      return;
+    await payments.charge(account, 20);
+    await cache.set(account, 20);
+  }
+
+  /** @type {OnAsync<Key>} */
+  async checkWithFlag(ctx, account) {
+    const { cache, payments } = ctx.parts;
+    if (await cache.get(account) >= 10) return;
+    const isFirst = await cache.set("recharging",
+      true, { ifAbsent: true });
+    if (!isFirst) return;
     await payments.charge(account, 20);
     await cache.set(account, 20);
   }
 
   // The durable count of recharges names the next recharge, and only one credit can advance it.
   /** @type {OnAsync<Key>} */
-  async rechargeWithKey(ctx, id) {
+  async checkWithKey(ctx, id) {
     const { db, payments } = ctx.parts;
-    const { balance, recharges } = await db.get("accounts", id);
+    const { balance, recharges } =
+      await db.get("accounts", id);
     if (balance >= 10) return;
-    await payments.charge(id, 20, { idempotencyKey: `${id}-${recharges + 1}` });
-    await db.update("accounts", { id, recharges }, { balance: { add: 20 }, recharges: { add: 1 } });
+    await payments.charge(id, 20,
+      { idempotencyKey: `${id}-${recharges + 1}` });
+    await db.update("accounts", { id, recharges }, {
+      balance: { add: 20 }, recharges: { add: 1 },
+    });
   }
 }
 
@@ -39,3 +53,4 @@ export const scenario = design({
 });
 
 export const always = { chargedAtMostOnce: atMostOnce(({ payments }) => payments.charged) };
+export const sentences = { chargedAtMostOnce: "The card is charged at most once." };

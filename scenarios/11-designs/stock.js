@@ -5,20 +5,34 @@ import { Client, Database, design, neverNegative } from "netsplit/parts";
 export const title = "The last item in stock";
 export const parameters = { fix: ["none", "transaction", "condition"] };
 
-/** @type {(db: Statements, item: Key) => Promise<void>} */
-async function checkAndTake(db, item) {
-  const { left } = await db.get("stock", item);
-  if (left < 1) throw new Failure("sold out");
-  await db.update("stock", item, { left: { add: -1 } });
-}
-
 export class Shop {
   /** @type {OnCall} */
   async Buy(ctx, from, { item }) {
+    if (ctx.parameters.fix === "transaction") return this.buyInTransaction(ctx, item);
+    if (ctx.parameters.fix === "condition") return this.buyIfInStock(ctx, item);
     const { db } = ctx.parts;
-    if (ctx.parameters.fix === "none") return checkAndTake(db, item);
-    if (ctx.parameters.fix === "transaction") return db.transaction((tx) => checkAndTake(tx, item));
-    const taken = await db.update("stock", { id: item, left: { above: 0 } }, { left: { add: -1 } });
+    const { left } = await db.get("stock", item);
+    if (left < 1) throw new Failure("sold out");
+    await db.update("stock", item,
+      { left: { add: -1 } });
+  }
+
+  /** @type {OnAsync<Key>} */
+  async buyInTransaction(ctx, item) {
+    await ctx.parts.db.transaction(async (tx) => {
+      const { left } = await tx.get("stock", item);
+      if (left < 1) throw new Failure("sold out");
+      await tx.update("stock", item,
+        { left: { add: -1 } });
+    });
+  }
+
+  /** @type {OnAsync<Key>} */
+  async buyIfInStock(ctx, item) {
+    const { db } = ctx.parts;
+    const taken = await db.update("stock",
+      { id: item, left: { above: 0 } },
+      { left: { add: -1 } });
     if (taken === 0) throw new Failure("sold out");
   }
 }
@@ -29,4 +43,8 @@ export const scenario = design({
   db: Database.with({ tables: { stock: [{ id: "lamp", left: 1 }] } }),
 });
 
-export const always = { neverOversold: neverNegative(({ db }) => db.row("stock", "lamp").left) };
+export const always = {
+  neverOversold: neverNegative(({ db }) => db.row("stock", "lamp").left,
+    "The shop has sold more items than it had."),
+};
+export const sentences = { neverOversold: "The stock never becomes negative." };

@@ -8,11 +8,20 @@ export const parameters = { fix: ["none", "check", "fetch"] };
 export class App {
   /** @type {OnCall} */
   async Webhook(ctx, from, { type, id, object }) {
-    const { db } = ctx.parts;
+    if (ctx.parameters.fix === "check") return this.checkFirst(ctx, { type, id, object });
     if (ctx.parameters.fix === "fetch") return this.copyCurrent(ctx, id);
-    if (ctx.parameters.fix === "check" && type === "created" && await db.get("subscriptions", id))
-      return;
-    await db.insert("subscriptions", { id, ...object }, { onConflict: "update" });
+    const { db } = ctx.parts;
+    await db.insert("subscriptions",
+      { id, ...object }, { onConflict: "update" });
+  }
+
+  /** @type {OnAsync<{ type: string, id: Key, object: object }>} */
+  async checkFirst(ctx, { type, id, object }) {
+    const { db } = ctx.parts;
+    if (type === "created" &&
+      await db.get("subscriptions", id)) return;
+    await db.insert("subscriptions",
+      { id, ...object }, { onConflict: "update" });
   }
 
   // The insert locks the row, so no other handler can write between the fetch and the commit.
@@ -20,8 +29,10 @@ export class App {
   async copyCurrent(ctx, id) {
     const { db, provider } = ctx.parts;
     await db.transaction(async (tx) => {
-      await tx.insert("subscriptions", { id }, { onConflict: "update" });
-      await tx.update("subscriptions", id, await provider.get(id));
+      await tx.insert("subscriptions",
+        { id }, { onConflict: "update" });
+      const latest = await provider.get(id);
+      await tx.update("subscriptions", id, latest);
     });
   }
 }
@@ -41,5 +52,7 @@ export const scenario = design({
 
 export const eventually = {
   sameStatus: agree(({ provider }) => provider.object(1)?.status,
-    ({ db }) => db.row("subscriptions", 1)?.status),
+    ({ db }) => db.row("subscriptions", 1)?.status,
+    "The database does not have the provider's latest status."),
 };
+export const sentences = { sameStatus: "The database eventually has the provider's status." };

@@ -31,6 +31,9 @@ TEST_CASE("search: what people call it leads to where it begins") {
   CHECK(first_for("exactly once") == "log-redelivery");
   CHECK(first_for("Chandy-Lamport") == "global-snapshot");
   CHECK(first_for("COPS") == "causal-order");
+  CHECK(first_for("sqs") == "mailing");
+  CHECK(first_for("race condition") == "stock");
+  CHECK_FALSE(first_for("deadlock").starts_with("redlock"));
   CHECK(first_for("Skeen") == "3pc-nonblocking");
   CHECK(first_for("What is the CAP theorem?") == "partition-cp");
 }

@@ -1,5 +1,6 @@
 // The library's experiments whose protocols are scripts: how they are listed, and their own runs.
 #include "tests/script/experiments.h"
+#include "core/library/topics.h"
 
 #include <algorithm>
 #include <string>
@@ -74,6 +75,7 @@ TEST_CASE("experiments: each ends as it expects, with its golden trace") {
 TEST_CASE("experiments: each lesson has a question, and is borne out by its run") {
   for (const Scenario& scenario : scripted_experiments()) {
     CAPTURE(scenario.id);
+    if (scenario.lesson.empty() && !folded_under(scenario.id).empty()) continue;
     CHECK(std::any_of(scenario.lesson.begin(), scenario.lesson.end(),
                       [](const LessonStep& step) { return !step.question.empty(); }));
     const std::vector<std::string> flaws = lesson_flaws(scenario).value();

@@ -8,6 +8,7 @@
 #include "core/library/course.h"
 #include "core/library/glossary.h"
 #include "core/library/library.h"
+#include "core/library/topics.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::lesson_rules_test {
@@ -18,6 +19,7 @@ TEST_CASE("lesson rules: a lesson stands alone, explains every answer and ends w
     INFO(scenario.id);
     CHECK(titles.insert(scenario.title).second);
     CHECK_FALSE(scenario.summary.starts_with("The same"));
+    if (scenario.lesson.empty() && !folded_under(scenario.id).empty()) continue;
     CHECK_FALSE(scenario.takeaway.text.empty());
     CHECK_FALSE(scenario.takeaway.used_in.empty());
     CHECK_FALSE(scenario.takeaway.source.empty());

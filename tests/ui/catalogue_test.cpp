@@ -9,6 +9,7 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "core/library/topics.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
 #include "ui/catalogue/catalogue_topics.h"
@@ -61,6 +62,13 @@ TEST_CASE("catalogue: every playground, experiment and challenge is under exactl
       const std::string topic = "catalogue.topic." + std::to_string(i);
       if (is_phone) activate(window, topic);
       if (!control(window, topic + ".more").is_null()) activate(window, topic + ".more");
+    }
+    for (const Scenario& experiment : catalogue()) {
+      const std::string main(folded_under(experiment.id));
+      if (main.empty()) continue;
+      CHECK(window.seen()["outline"].dump().find("\"scenario." + experiment.id + "\"") ==
+            std::string::npos);
+      activate(window, "catalogue.variants." + main);
     }
     std::multiset<std::string> listed;
     const nlohmann::json seen = window.seen();
@@ -119,7 +127,8 @@ TEST_CASE("catalogue: the user can type at once, and Enter opens the best match 
   for (const std::string id : {"play-raft", "raft-election", "raft-figure-8", "code.raft"})
     CHECK_MESSAGE(!control(window, "start.found." + id).is_null(), id);
   const std::pair<std::string, std::string> searches[] = {
-      {"unknown outcome", "idem-ambiguous"},
+      {"unknown outcome", "lost-response"},
+      {"idem-ambiguous", "idem-ambiguous"},
       {"sagas", "play-saga"},
       {find_listed("break-two-leaders")->title, "break-two-leaders"}};
   for (const auto& [query, id] : searches) {

@@ -227,6 +227,7 @@ TEST_CASE("lesson view: every lesson stays within 12 controls and 80 words a ste
   constexpr std::ptrdiff_t frame_words = 14;  // of the header, the clock, Back and Next
   Harness window(1366, 768, false, true);
   for (const Scenario& scenario : netsplit::test::all_experiments()) {
+    if (scenario.lesson.empty()) continue;
     open_page(window, scenario.id, 0);
     for (std::size_t page = 1; page <= scenario.lesson.size(); ++page) {
       INFO(scenario.id << "/" << page);

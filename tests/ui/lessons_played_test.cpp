@@ -8,6 +8,7 @@
 
 #include "core/library/library.h"
 #include "core/run/timeline.h"
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
@@ -23,7 +24,7 @@ using Guesses = std::map<std::size_t, std::size_t>;  // answers, by step
 // and nothing that it asks for later.
 Guesses right_guesses(const Scenario& scenario) {
   Guesses right;
-  Result<Timeline> opened = Timeline::open(scenario.setup, make_session);
+  Result<Timeline> opened = Timeline::open(lesson_setup(scenario), make_session);
   REQUIRE_MESSAGE(opened.ok(), (opened.ok() ? "" : opened.error()));
   Timeline& timeline = opened.value();
   for (std::size_t i = 0; i < scenario.lesson.size(); ++i) {
@@ -36,6 +37,7 @@ Guesses right_guesses(const Scenario& scenario) {
     if (!step.wait) continue;
     REQUIRE(seek_begin(timeline, step));
     REQUIRE(carry_out(*step.wait, timeline).ok());
+    if (begins_next_version(step)) timeline.seek_time(0);
   }
   return right;
 }
@@ -89,6 +91,7 @@ void play(Harness& window, const Scenario& scenario, const Guesses& guesses) {
 TEST_CASE("every experiment, played by its reader, is told to the end") {
   Harness window;
   for (const Scenario& scenario : netsplit::test::all_experiments()) {
+    if (scenario.lesson.empty()) continue;
     CAPTURE(scenario.id);
     const Guesses guesses = right_guesses(scenario);
     play(window, scenario, guesses);

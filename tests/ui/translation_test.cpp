@@ -473,8 +473,8 @@ TEST_CASE(
   finds("Verteilte Sperren", "lock-gc-pause");
   finds("zuverlässig", "lost-response");
   finds("zuverlaessig", "lost-response");
-  finds("Zwei Generäle", "idem-ambiguous");
-  finds("two generals", "idem-ambiguous");
+  finds("Zwei Generäle", "two-generals");
+  finds("two generals", "two-generals");
   set_language(Language::english);
 }
 

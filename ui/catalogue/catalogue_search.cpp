@@ -4,10 +4,13 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
 #include "core/base/spelling.h"
+#include "core/library/library.h"
+#include "core/library/topics.h"
 #include "ui/catalogue/catalogue_topics.h"
 #include "ui/catalogue/library_sections.h"
 #include "ui/catalogue/own_sections.h"
@@ -29,6 +32,14 @@ MatchGrade grade_of_text(std::string_view query, std::string_view title, std::st
 MatchGrade grade_of_hit(const SearchHit& hit) {
   if (hit.rank >= 20) return MatchGrade::good;
   return hit.rank >= 12 ? MatchGrade::related : MatchGrade::weak;
+}
+
+// A folded experiment is listed only for its own id or title.
+const Scenario& experiment_to_list(const Scenario& found, std::string_view query) {
+  const Scenario* main = find_listed(folded_under(found.id));
+  const bool is_named =
+      found.id == query || lower_case(translated(found, found.title)) == lower_case(query);
+  return main == nullptr || is_named ? found : *main;
 }
 
 }  // namespace
@@ -68,10 +79,13 @@ std::vector<CatalogueTile> search_catalogue(const Workspace& workspace, LiveSear
       add_if_matching(t("Playground"), topic, *playground,
                       playground_tile(workspace.saved, *playground));
   }
+  std::set<const Scenario*> listed_experiments;
   for (const SearchHit& hit : experiments.find(query)) {
-    CatalogueTile tile = experiment_tile(workspace.saved, *hit.scenario);
+    const Scenario& experiment = experiment_to_list(*hit.scenario, query);
+    if (!listed_experiments.insert(&experiment).second) continue;
+    CatalogueTile tile = experiment_tile(workspace.saved, experiment);
     tile.about = std::exchange(tile.hint, {});
-    add(grade_of_hit(hit), tile.number > 0 ? t("Lesson") : t("Experiment"), hit.scenario->id, tile);
+    add(grade_of_hit(hit), tile.number > 0 ? t("Lesson") : t("Experiment"), experiment.id, tile);
   }
   for (const CatalogueTopic& topic : catalogue_topics()) {
     for (const Scenario* listed : topic.challenges)

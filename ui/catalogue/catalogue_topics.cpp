@@ -6,6 +6,7 @@
 
 #include "core/library/challenge_map.h"
 #include "core/library/library.h"
+#include "core/library/topics.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {
@@ -65,7 +66,7 @@ std::vector<CatalogueTopic> arrange_by_topic() {
     }
   }
   for (const Scenario& experiment : catalogue()) {
-    if (find_in_course(experiment.id) == nullptr)
+    if (find_in_course(experiment.id) == nullptr && folded_under(experiment.id).empty())
       topic_of(experiment.id).experiments.push_back(&experiment);
   }
   return all;

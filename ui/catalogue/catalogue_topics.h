@@ -15,7 +15,7 @@ struct CatalogueTopic {
   std::vector<const Scenario*> playgrounds;
   std::vector<CourseStep> lessons;
   std::vector<const Scenario*> challenges;
-  std::vector<const Scenario*> experiments;  // those that are not lessons of the course
+  std::vector<const Scenario*> experiments;  // neither in the course nor folded under another
 };
 
 // In the order in which the course reaches them.

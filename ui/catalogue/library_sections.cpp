@@ -91,6 +91,32 @@ bool topic_heading(CataloguePage& page, const CatalogueTopic& topic, const std::
   return is_unfolded;
 }
 
+// Adds the experiment's tile. If others are folded under it, the tile has a button that lists them.
+void add_with_variants(CataloguePage& page, const Scenario& experiment,
+                       std::set<std::string>& unfolded, std::vector<CatalogueTile>& tiles) {
+  const std::size_t main = tiles.size();
+  tiles.push_back(experiment_tile(page.workspace.saved, experiment));
+  const std::string control = "catalogue.variants." + experiment.id;
+  const bool is_unfolded = unfolded.contains(control);
+  const std::string title = tiles[main].title;
+  const std::vector<const Scenario*> variants = variants_of(experiment.id);
+  if (variants.empty()) return;
+  tiles[main].buttons_width = page.target_size() + px(6);
+  tiles[main].draw_buttons = [&page, &unfolded, control, title, is_unfolded](const Rect& room) {
+    Controls& controls = page.workspace.controls;
+    if (button(controls, control, {room.x, room.y, room.h, room.h},
+               {.icon = Icon::branch, .tip = t("Variants"), .plain = true, .on = is_unfolded}))
+      toggle_fold(unfolded, control);
+    controls.describe(control, title + ": " + std::string(t("Variants")), {}, is_unfolded);
+  };
+  if (!is_unfolded) return;
+  for (const Scenario* variant : variants) {
+    tiles.push_back(experiment_tile(page.workspace.saved, *variant));
+    tiles.back().about = t("Variant of: {}", {title});
+    tiles.back().icon = Icon::branch;
+  }
+}
+
 void topic_contents(CataloguePage& page, const CatalogueTopic& topic, const std::string& control,
                     std::set<std::string>& unfolded) {
   const SavedSession& saved = page.workspace.saved;
@@ -99,7 +125,10 @@ void topic_contents(CataloguePage& page, const CatalogueTopic& topic, const std:
   for (const Scenario* playground : topic.playgrounds)
     tiles.push_back(playground_tile(saved, *playground));
   page.group(t("Playgrounds"), tiles);
-  page.group(t("Lessons"), lesson_tiles(saved, topic.lessons));
+  tiles.clear();
+  for (const CourseStep& step : topic.lessons)
+    add_with_variants(page, *find_listed(step.scenario), unfolded, tiles);
+  page.group(t("Lessons"), tiles);
   page.group(t("Challenges"), challenge_tiles(saved, topic));
 
   const bool folds = !topic.playgrounds.empty() || !topic.lessons.empty();
@@ -116,7 +145,7 @@ void topic_contents(CataloguePage& page, const CatalogueTopic& topic, const std:
   }
   tiles.clear();
   for (const Scenario* experiment : topic.experiments)
-    tiles.push_back(experiment_tile(saved, *experiment));
+    add_with_variants(page, *experiment, unfolded, tiles);
   page.grid(tiles);
 }
 

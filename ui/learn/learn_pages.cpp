@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/library/course.h"
 #include "core/library/glossary.h"
+#include "core/library/topics.h"
 #include "ui/learn/article.h"
 #include "ui/learn/html.h"
 #include "ui/run_picture.h"
@@ -31,6 +32,7 @@ LearnContents contents_of(std::span<const Scenario* const> experiments) {
   }
   std::vector<Lessons>& chapters = contents.chapters;
   for (const Scenario* scenario : experiments) {
+    if (scenario->lesson.empty() && !folded_under(scenario->id).empty()) continue;
     const auto found = std::find_if(chapters.begin(), chapters.end(), [&](const Lessons& chapter) {
       return chapter.front()->chapter == scenario->chapter;
     });
@@ -173,6 +175,10 @@ Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> exper
       Result<std::string> article =
           lesson_article(*lesson, article_place(*lesson, chapter, contents.course));
       if (!article) return article.failure();
+      for (const Scenario* variant : experiments) {
+        if (variant->lesson.empty() && folded_under(variant->id) == lesson->id)
+          files.push_back({"learn/" + variant->id + "/index.html", article.value()});
+      }
       files.push_back({"learn/" + lesson->id + "/index.html", std::move(article).value()});
     }
   }

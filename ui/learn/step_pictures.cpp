@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "ui/lesson/design_stage.h"
 #include "ui/network/drawing.h"
 #include "ui/space_time/drawing.h"
 #include "ui/views/stage.h"
@@ -84,9 +85,33 @@ StepPictures::Diagram space_time_pictures(Scene& scene) {
           in_both_themes(wide_diagram_width, height, description, draw)};
 }
 
+// The code takes the place of the network, and the calls take that of the views.
+StepPictures design_pictures(const Scene& scene) {
+  const Explanation explanation = explain_design_step(scene);
+  const std::vector<std::string> text = design_step_text(explanation);
+  const auto draw_code = [&](Surface surface, const Rect& rect) {
+    return draw_design_code(surface, explanation.code, 0, rect);
+  };
+  StepPictures pictures;
+  pictures.network = in_both_themes(phone_width, draw_code(nullptr, {0, 0, phone_width, 0}),
+                                    text.front(), draw_code);
+  if (explanation.steps.empty()) return pictures;
+  const SequenceDrawing calls(explanation, phone_width);
+  const auto draw_calls = [&](Surface surface, const Rect&) {
+    calls.draw_names(surface, {0, 0});
+    calls.draw_rows(surface, {0, calls.names_height()}, std::nullopt);
+  };
+  std::string description;
+  for (std::size_t i = 1; i < text.size(); ++i) description += text[i] + ". ";
+  pictures.views =
+      in_both_themes(calls.width(), calls.names_height() + calls.height(), description, draw_calls);
+  return pictures;
+}
+
 }  // namespace
 
 StepPictures step_pictures(Scene& scene) {
+  if (has_design_stage(scene)) return design_pictures(scene);
   while (scene.views.catching_up()) scene.refresh_views();
   StepPictures pictures;
   pictures.network = network_picture(scene);

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "ui/text/strings.h"
@@ -60,6 +61,7 @@ void LessonGuide::finish_page() {
   if (moves_.contains(reached_)) task.input = moves_.at(reached_);
   const Status done = task.input ? scene_.add_input(*task.input) : carry_out(task, timeline);
   if (!done) scene_.say_toast(done.error_phrase(), Tone::bad);
+  if (begins_next_version(steps[reached_ - 1])) timeline.seek_time(0);
   shown_ = moment_at_cursor();
   if (task.input) return;
   ++scene_.generation;  // a changed parameter makes another run, which is played from its start
@@ -110,12 +112,12 @@ void LessonGuide::arrive_at_goal() {
 void LessonGuide::begin_lesson_run() {
   ++scene_.generation;
   if (first_own_branch_ == 0) {
-    scene_.timeline.emplace(Timeline::open(scene_.scenario.setup, make_session).value());
+    scene_.timeline.emplace(Timeline::open(lesson_setup(scene_.scenario), make_session).value());
     return;
   }
   Timeline& timeline = *scene_.timeline;
   const std::vector<BranchInfo> before = timeline.branches();
-  const Status restarted = timeline.restart(scene_.scenario.setup);
+  const Status restarted = timeline.restart(lesson_setup(scene_.scenario));
   NETSPLIT_ASSERT(restarted.ok());  // it ran before
   for (const BranchInfo& branch : before) {
     if (branch.id >= first_own_branch_) (void)timeline.delete_branch(branch.id);
@@ -176,7 +178,7 @@ void LessonGuide::next() {
 }
 
 void LessonGuide::jump(std::size_t page) {
-  if (!(scene_.timeline->setup() == scene_.scenario.setup) ||
+  if (!(scene_.timeline->setup() == lesson_setup(scene_.scenario)) ||
       scene_.timeline->branch() < first_own_branch_)
     begin_lesson_run();
   // The stage draws only the links that carry messages, and should know them from the start.

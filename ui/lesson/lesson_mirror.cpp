@@ -37,11 +37,13 @@ void write_step(JsonBuilder& out, const Scene& scene, const LessonStep& step) {
 
 }  // namespace
 
-void write_lesson_page(JsonBuilder& out, const Scene& scene, const NextAction& next) {
+void write_lesson_page(JsonBuilder& out, const Scene& scene, const NextAction& next,
+                       std::span<const std::string> stage_text) {
   out.key("page_kind").text(enumerator_name_of(page_kind(scene)));
   out.key("next").open('{').key("label").text(next.label);
   out.key("command").text(next.awaits_task ? "" : next.command).close('}');
   out.key("evidence").open('[');
+  for (const std::string& line : stage_text) out.text(line);
   for (const Evidence& line : evidence_of(scene)) out.text(line.label + ": " + line.value);
   if (page_kind(scene) == LessonPage::recap) {
     for (const CourseStep& step : course()) out.text(translated(step.learned));

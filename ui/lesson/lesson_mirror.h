@@ -2,6 +2,8 @@
 #pragma once
 
 #include <functional>
+#include <span>
+#include <string>
 
 #include "ui/lesson/next_action.h"
 #include "ui/toolkit/json_builder.h"
@@ -13,6 +15,7 @@ namespace netsplit::ui {
 // A screen that shows the lesson page by page adds the page's keys through `write_page`.
 void write_lesson(JsonBuilder& out, const Scene& scene,
                   const std::function<void()>& write_page = {});
-void write_lesson_page(JsonBuilder& out, const Scene& scene, const NextAction& next);
+void write_lesson_page(JsonBuilder& out, const Scene& scene, const NextAction& next,
+                       std::span<const std::string> stage_text = {});
 
 }  // namespace netsplit::ui

@@ -104,7 +104,11 @@ void LessonScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
   out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
   out.key("moving").flag(guide_->is_moving());
-  write_lesson(out, workspace, [&] { write_lesson_page(out, workspace, next_action(workspace)); });
+  std::vector<std::string> stage_text;
+  if (has_design_stage(workspace) && !guide_->is_moving())
+    stage_text = design_step_text(design_stage_.explanation(workspace));
+  write_lesson(out, workspace,
+               [&] { write_lesson_page(out, workspace, next_action(workspace), stage_text); });
 }
 
 std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect& rect,
@@ -129,6 +133,10 @@ std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect
 
 // A lesson offers only the action that its task asks for.
 std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rect& rect) {
+  if (has_design_stage(scene)) {
+    draw_time_line(scene, *guide_, controls, design_stage_.draw(scene, controls, rect));
+    return {};
+  }
   const LessonStep* step = step_told(scene);
   const bool has_task = step != nullptr && step->wait && !guide_->is_moving();
   Offers offers;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "ui/lesson/design_stage.h"
 #include "ui/lesson/lesson_guide.h"
 #include "ui/lesson/lesson_stage.h"
 #include "ui/workspace/screen.h"
@@ -41,6 +42,7 @@ class LessonScreen : public Screen {
   LessonBookmark& bookmark_;
   std::optional<LessonGuide> guide_;  // from enter() on
   LessonStage stage_;
+  DesignStage design_stage_;
   float text_height_ = 0;  // of the last frame's text, in pixels
   std::optional<std::size_t> scrolled_for_page_;
   std::size_t page_in_address_ = 0;

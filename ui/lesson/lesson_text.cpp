@@ -5,6 +5,7 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "core/scenario/design_lesson.h"
 #include "ui/lesson/lesson_frame.h"
 #include "ui/lesson/linked_text.h"
 #include "ui/panels/lesson_prompts.h"
@@ -30,6 +31,7 @@ class PageText {
       step(*step_told(scene_));
     } else {
       takeaway(scenario.takeaway);
+      if (is_design_lesson(scenario)) skip_exercise();
     }
     return command_;
   }
@@ -131,6 +133,13 @@ class PageText {
     controls_.describe("guide.source", t("Read more"), end.source);
     if (touch.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (touch.pressed) command_ = "lesson_source";
+  }
+
+  void skip_exercise() {
+    const std::string& next = scene_.scenario.next;
+    if (scene_.embedded || find_listed(next) == nullptr) return;
+    gap();
+    if (choice("guide.next_lesson", {.label = t("Next lesson")}, 0)) command_ = "learn:" + next;
   }
 
   void recap() {

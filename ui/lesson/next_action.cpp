@@ -3,8 +3,10 @@
 #include <string_view>
 #include <utility>
 
+#include "core/library/challenge_map.h"
 #include "core/library/course.h"
 #include "core/library/library.h"
+#include "core/scenario/design_lesson.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -25,6 +27,10 @@ NextAction next_action(const Scene& scene) {
   if (kind == LessonPage::takeaway && in_course != nullptr)
     return action(t("Try it yourself"), "learn:" + closing_stage_of(*in_course));
   if (scene.embedded) return action(t("Next"), {}, false);
+  if (is_design_lesson(scene.scenario)) {
+    const std::string fix_it(fix_it_after(scene.scenario.id));
+    return action(t("Fix it yourself"), fix_it.empty() ? "code:exercise" : "learn:" + fix_it);
+  }
   if (kind == LessonPage::recap || find_listed(scene.scenario.next) == nullptr)
     return action(t("All lessons"), "start:course");
   return action(t("Next lesson"), "learn:" + scene.scenario.next);

@@ -33,7 +33,8 @@ bool follows(const SourceLine& line, const SourceLine& previous) {
   return line.file == previous.file && line.number == previous.number + 1;
 }
 
-// Returns the height of the line, whose text wraps below its own indentation.
+}  // namespace
+
 float draw_code_line(Surface surface, const SourceLine& line, const Rect& area) {
   const Palette& p = palette();
   const std::size_t spaces = std::min(line.text.find_first_not_of(' '), line.text.size());
@@ -58,8 +59,6 @@ float draw_code_line(Surface surface, const SourceLine& line, const Rect& area) 
                 Type::caption_strong, p.orange, remark);
   return height;
 }
-
-}  // namespace
 
 float draw_sequence_heading(Surface surface, const Explanation& explanation, const Rect& area) {
   const Palette& p = palette();

@@ -10,6 +10,9 @@ namespace netsplit::ui {
 // are drawn smaller, and then cut.
 float draw_sequence_heading(Surface surface, const Explanation& explanation, const Rect& area);
 
+// The text wraps below its own indentation.
+float draw_code_line(Surface surface, const SourceLine& line, const Rect& area);
+
 // The code that makes the diagram's calls, for a reader who has only the picture.
 float draw_code_excerpt(Surface surface, const Explanation& explanation, ImVec2 at, float width);
 

@@ -19,11 +19,13 @@ float SequenceRows::content_height(float width) const {
 }
 
 // The last step comes into view together with the violation below it.
-void SequenceRows::reveal(std::size_t row, const Rect& body) {
+void SequenceRows::reveal(Focus focus, const Rect& body) {
+  const std::size_t row = focus.row;
   if (row >= drawing_->row_count()) return;
   const Rect wanted = drawing_->row_rect(row).grown(px(24));
-  const float bottom =
-      row + 1 >= explanation_->steps.size() ? content_height(body.w) : wanted.bottom();
+  const float bottom = focus.prefers_end || row + 1 >= explanation_->steps.size()
+                           ? content_height(body.w)
+                           : wanted.bottom();
   scroll_.y = std::min(std::max(scroll_.y, bottom - body.h), wanted.y);
   scroll_.x = drawing_->focus_x(row) - body.w / 2;
 }
@@ -70,7 +72,7 @@ std::optional<std::size_t> SequenceRows::frame(
   }
   const Rect body = Rect::between({rect.x, rect.y + drawing_->names_height()}, rect.max());
   if (std::exchange(revealed_row_, focus.row) != focus.row && focus.row < drawing_->row_count())
-    reveal(focus.row, body);
+    reveal(focus, body);
   scroll(body);
   drawing_->draw_names(ImGui::GetWindowDrawList(), {rect.x - scroll_.x, rect.y});
   draw_rows(focus, body);

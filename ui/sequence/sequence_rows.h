@@ -16,6 +16,7 @@ class SequenceRows {
   struct Focus {
     std::size_t row = 0;  // comes into view whenever it changes
     bool is_selected = true;
+    bool prefers_end = false;  // as many of the later rows as fit come into view too
   };
 
   // Draws into the current region, and returns the row that was clicked.
@@ -25,7 +26,7 @@ class SequenceRows {
 
  private:
   float content_height(float width) const;
-  void reveal(std::size_t row, const Rect& body);
+  void reveal(Focus focus, const Rect& body);
   void scroll(const Rect& body);
   void draw_rows(Focus focus, const Rect& body) const;
 

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/highlights.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
@@ -116,6 +117,12 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
 Status write_code(Workspace& workspace, std::string_view what) {
   if (what == "close") {
     if (workspace.stage.has_code_editor) workspace.screen->show_editor(workspace, false);
+    return Done{};
+  }
+  if (what == "exercise" && is_design_lesson(workspace.scenario)) {
+    const std::string source = exercise_source(workspace.scenario);
+    if (workspace.host.edit_code) return workspace.open_file(source, "mine.js");
+    workspace.save_bytes("mine.js", source);
     return Done{};
   }
   const bool is_template = !what.empty();

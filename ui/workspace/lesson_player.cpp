@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/library/library.h"
+#include "core/scenario/design_lesson.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
@@ -182,12 +183,13 @@ void follow_lesson(Playback& playback) {
   }
   note_begin(playback, step);
   const auto has_task_done = [&](const LessonStep& one) {
-    return one.wait && is_done(*one.wait, one.at_us, playback.session(), timeline.trace());
+    return is_task_done(one, playback.session(), timeline.trace());
   };
   state.task_done = has_task_done(step);
   state.skipped_task.reset();
   for (std::size_t i = 0; i < place; ++i) {
     if (lesson[i].wait && !has_task_done(lesson[i])) state.skipped_task = i;
+    if (begins_next_version(lesson[i]) && i <= from && state.varied) state.skipped_task.reset();
   }
   take_truths(playback);
   // A step that speaks of a field opens its node, unless the reader looks at another.
@@ -283,6 +285,7 @@ void show_task(Workspace& workspace) {
   const LessonStep* step = step_told(workspace);
   if (step == nullptr || !step->wait || workspace.lesson.task_done) return;
   const Task task = *step->wait;
+  const bool starts_over = begins_next_version(*step);
   // The lab shows the first step before its moment, and an earlier move would not be the task.
   if (workspace.timeline->cursor_us() < step->at_us) workspace.timeline->seek_time(step->at_us);
   if (task.input) {
@@ -291,6 +294,7 @@ void show_task(Workspace& workspace) {
   }
   if (const ParameterInfo* info = find_setting(workspace.session().protocol(), task.parameter))
     workspace.set_parameter(*info, task.value);
+  if (starts_over) workspace.seek_time(0);
 }
 
 void back_to_lesson(Workspace& workspace) {

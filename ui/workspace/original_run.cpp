@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/library/library.h"
+#include "core/scenario/design_lesson.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::ui {
@@ -49,9 +50,9 @@ bool is_asked_for(const Input& input, const Scenario& original) {
          });
 }
 
-bool has_same_script(const Setup& run, const Scenario& original) {
-  auto next = original.setup.script.begin();
-  const auto end = original.setup.script.end();
+bool has_same_script(const Setup& run, const Setup& start, const Scenario& original) {
+  auto next = start.script.begin();
+  const auto end = start.script.end();
   for (const Input& input : run.script) {
     if (next != end && *next == input)
       ++next;
@@ -89,7 +90,8 @@ bool has_left_lesson(const Scenario& scenario, const Setup& run) {
   return run.protocol != told.protocol || run.code != told.code || run.nodes != told.nodes ||
          run.network != told.network || run.links != told.links || run.seed != told.seed ||
          run.manual != told.manual || !has_same_parameters(run, original) ||
-         !has_same_script(run, original);
+         !(has_same_script(run, told, original) ||
+           has_same_script(run, lesson_setup(original), original));
 }
 
 std::optional<std::size_t> step_that_varied(const Scenario& scenario, const Setup& run) {

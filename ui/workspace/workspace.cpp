@@ -12,6 +12,7 @@
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
+#include "core/library/topics.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
@@ -141,6 +142,10 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
   }
   if (as_lesson && !found->lesson.empty())
     return start(*found, to::Lesson{page_in_address(address)});
+  // The other experiment's lesson ends with the fix that this one's steps once showed.
+  if (const Scenario* main = find_scenario(folded_under(id));
+      as_lesson && main != nullptr && page_in_address(address) > 0)
+    return start(*main, to::Lesson{main->lesson.size() - 1});
   const bool is_played = found->playground && (as_lesson || !found->playground->exercise);
   const Status started = is_played ? start(*found, to::Playground{}) : start(*found);
   if (started) begin_playground(*this);

@@ -193,15 +193,12 @@ export class Topic extends Part {
     return { ...others, records: topic.records, ...Object.fromEntries(progress) };
   }
 
-  // A record is marked when every group has committed it.
+  // A committed offset does not show that the earlier records were processed, so no row is marked.
   /** @type {(topic: Seen<Topic>) => ProtocolView[]} */
   static views(topic) {
-    const { rows, ...table } = this.table(topic,
-      topic.records.map(({ partition, offset, value }) => ({ offset, partition, value })));
-    const is_committed = topic.records.map(({ partition, offset }) => topic.disk.cursors
-      .every((cursor) => cursor.partition !== partition || cursor.committed > offset));
-    return [{
-      ...table, rows: rows.map((row, i) => is_committed[i] ? { ...row, status: "good" } : row),
-    }];
+    const records = topic.records.map(({ partition, offset, value }) => ({ offset, partition, value }));
+    const cursors = topic.disk.cursors
+      .map(({ group, partition, committed }) => ({ group, partition, committed }));
+    return [this.table(topic, records), this.table(topic, cursors, `${topic.name}.offsets`)];
   }
 }
