@@ -258,7 +258,13 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                "latencies.",
                {extent_phrase(proof->faults)}));
   }
-  for (const Proof& part : partial_proofs(property)) details.push_back(partial_proof_phrase(part));
+  check::FaultSet unproved = property.allowed;
+  for (const Proof& part : partial_proofs(property)) {
+    details.push_back(partial_proof_phrase(part));
+    unproved &= ~part.explored;
+  }
+  if (unproved != 0 && unproved != property.allowed)
+    details.push_back(phrase("Nothing is proved for {}.", {fault_kinds_phrase(unproved)}));
   if (property.status() == VerifiedStatus::no_violation && property.kind == PropertyKind::finally &&
       property.random_runs < property.random_runs_made) {
     details.push_back(

@@ -226,7 +226,9 @@ class Verifier {
     return single_faults_->has_work() && single_fault_runs_left() > 0;
   }
   bool single_faults_lead() const {
-    const bool is_late = control_.deadline_ms && 2 * switched_ms_ >= *control_.deadline_ms;
+    // The model checkers run beside this stage, so it counts only its own time.
+    const bool is_late =
+        control_.deadline_ms && 5 * simulation_.elapsed_ms >= 2 * *control_.deadline_ms;
     const std::uint64_t steps = is_script() ? script_lead_steps : compiled_lead_steps;
     return has_single_faults() && report_.single_faults.steps < steps && !is_late;
   }

@@ -33,6 +33,7 @@ prints "a violation that the simulator did not confirm"
 for threads in 1 2; do
   expect 0 verify outbox-fixed.js --runs 10 --threads $threads
   prints "Proved only for"
+  prints "Nothing is proved for pause"
   ! grep -q '^✓' out || fail "a partial proof has no tick"
   grep -E '^~|Proved only' out >"verdicts-$threads"
 done

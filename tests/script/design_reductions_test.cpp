@@ -201,6 +201,13 @@ std::vector<Witness> witnesses() {
         .members = "left = 0;",
         .clients = "[client({}), 2]",
         .settings = "faultModel: {}"}},
+      {separate_tasks,
+       {.handler = "const { until: wait } = ctx; if (n === 1) await wait(() => this.open);"
+                   "else { this.open = true; await wait(() => true); this.open = false; }" +
+                   write,
+        .members = "open = false;",
+        .clients = "client({ calls: 2 })",
+        .settings = "faultModel: {}"}},
       {symmetry,
        {.handler = "await db.get('t', 1); x = ctx.self.name;" + write, .shop = "[Shop, 2]"}},
       {ordered_ties,

@@ -60,9 +60,12 @@ TEST_CASE("timed reductions: renamed calls and late responses save states") {
 }
 
 TEST_CASE("timed reductions: a handler that reads a call's number turns the renaming off") {
-  const Scenario scenario = with_server("this.seen.push(request.call);", "false");
-  CHECK(check_with(scenario, {}).exploration.distinct ==
-        check_with(scenario, without_renaming).exploration.distinct);
+  // Trying other numbers would hardly reveal the second read.
+  for (const std::string read : {"request.call", "hash(request) % 1000 === 0"}) {
+    const Scenario scenario = with_server("this.seen.push(" + read + ");", "false");
+    CHECK(check_with(scenario, {}).exploration.distinct ==
+          check_with(scenario, without_renaming).exploration.distinct);
+  }
   const Scenario broken =
       with_server("this.seen.push(request.call);", "w.first(Server).seen.join() === '3,1'");
   CHECK(check_with(broken, {}).properties[0].standing == PropertyStatus::violated);

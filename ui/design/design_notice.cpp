@@ -116,13 +116,13 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
       break;
   }
   // Only a verdict is green.
-  const bool is_verified = verdict != nullptr && verdict->is_final &&
-                           verdict_sign(verdict->result, false).ink == p.green;
+  const bool has_verdict = verdict != nullptr && verdict->is_final;
+  const bool is_verified = has_verdict && verdict_sign(verdict->result, false).ink == p.green;
   return DesignNotice{
       Icon::restart,
       is_verified ? p.green : p.sky,
       std::string(t("The run that failed now passes")),
-      std::string(is_verified ? t("Its replay on this code violates no property.")
+      std::string(has_verdict ? t("Its replay on this code violates no property.")
                               : t("One run is no verdict. Verify tries the others.")),
       t("Compare"),
       "design:comparison"};

@@ -319,7 +319,7 @@ VerdictSign verdict_sign(const JobResult& result, bool is_outdated) {
   const bool has_no_property = result.kind == JobKind::verify && result.findings.size() == 1 &&
                                result.findings.front().name.english() == "no_fault";
   if (sign.ink == palette().green && (result.untried_faults > 0 || has_no_property))
-    return {Icon::question, palette().orange};
+    return {has_no_property ? Icon::question : Icon::tilde, palette().orange};
   return sign;
 }
 

@@ -53,11 +53,47 @@ bool may_read_transaction_id(const SourceTokens& tokens) {
   return mentions(tokens, {"Begin", "_transactions", "_open"});
 }
 
-// The request of a call with callbacks has its number in the field `call`.
+// Whether the token opens the parameters of a method whose name is that of a message.
+bool opens_message_handler(const SourceTokens& tokens, TokenIndex i) {
+  const bool is_helper = tokens.is_word(i - 1) && tokens[i - 1].text.front() >= 'a';
+  return tokens.is(i, {"("}) && tokens.is(tokens.partner(i) + 1, {"{"}) && !is_helper;
+}
+
+// Whether the function mentions this parameter again.
+bool is_used(const SourceTokens& tokens, TokenIndex parameter) {
+  const TokenIndex body = tokens.partner(tokens.parent(parameter)) + 1;
+  for (TokenIndex use = parameter + 1; use < tokens.partner(body); ++use) {
+    if (tokens.is(use, {tokens[parameter].text})) return true;
+  }
+  return false;
+}
+
+// Whether the handler can see more of its message than the fields that its parameters name.
+bool takes_whole_message(const SourceTokens& tokens, TokenIndex open) {
+  int commas = 0;
+  for (TokenIndex i = open + 1; i < tokens.partner(open); ++i) {
+    if (tokens.is(i, {"."}) && tokens.is(i + 1, {"."})) return true;
+    if (tokens.parent(i) != open || !tokens.is(i, {","}) || ++commas != 2) continue;
+    if (tokens.is_word(i + 1) && is_used(tokens, i + 1)) return true;
+  }
+  return false;
+}
+
+// The messages of a call with callbacks have its number in the field `call`.
 bool may_read_call_number(const SourceTokens& tokens) {
+  if (!mentions(tokens, {"onTimeout"})) return false;
   for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text == "call" && !tokens.is(i + 1, {"("}))
-      return mentions(tokens, {"onTimeout"});
+    if (tokens[i].text == "call" && !tokens.is(i + 1, {"("})) return true;
+    if (opens_message_handler(tokens, i) && takes_whole_message(tokens, i)) return true;
+  }
+  return mentions(tokens, {"arguments", "prototype"});
+}
+
+// The scenario has a key of the same name, which is told apart by its literal value.
+bool may_wait_for_condition(const SourceTokens& tokens) {
+  for (TokenIndex i = 0; i < tokens.size(); ++i) {
+    if (tokens[i].text == "until" && !(tokens.is(i + 1, {":"}) && tokens.is_text(i + 2)))
+      return true;
   }
   return false;
 }
@@ -74,14 +110,10 @@ bool is_sender_parameter(const SourceTokens& tokens, TokenIndex i) {
 bool may_tell_nodes_apart(const SourceTokens& tokens) {
   for (TokenIndex i = 0; i < tokens.size(); ++i) {
     if (tokens[i].text == "all" && !tokens.is(i - 2, {"Promise"})) return true;
-    if (!tokens.is(i, {"("}) || !tokens.is(tokens.partner(i) + 1, {"{"})) continue;
-    const bool is_helper = tokens.is_word(i - 1) && tokens[i - 1].text.front() >= 'a';
-    if (is_helper || tokens.partner(i) <= i + 2) continue;
-    if (!tokens.is_word(i + 1) || !tokens.is_word(i + 3) || !is_sender_parameter(tokens, i + 3))
+    if (!opens_message_handler(tokens, i) || tokens.partner(i) <= i + 2) continue;
+    if (!tokens.is_word(i + 1) || !tokens.is_word(i + 3) || !is_sender_parameter(tokens, i + 3) ||
+        is_used(tokens, i + 3))
       return true;
-    for (TokenIndex use = i + 4; use < tokens.partner(tokens.partner(i) + 1); ++use) {
-      if (tokens.is(use, {tokens[i + 3].text})) return true;
-    }
   }
   return mentions(tokens, {"self", "first", "others", "node", "handlersOf", "uniqueId", "holder",
                            "arguments", "onTimeout", "Topic"});
@@ -108,9 +140,7 @@ std::uint32_t refuted_by_source(const Setup& setup) {
   if (may_define_parts(tokens))
     refuted |= Reduction::renamed_transactions | Reduction::abandoned_reads | Reduction::symmetry;
   // A condition can see a field that another handler changes and restores within one step.
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text == "until" && !tokens.is(i + 1, {":"})) refuted |= Reduction::separate_tasks;
-  }
+  if (may_wait_for_condition(tokens)) refuted |= Reduction::separate_tasks;
   return refuted;
 }
 
