@@ -37,9 +37,10 @@ class ClosingControls {
       column_.advance(gap_);
     }
     // A repair can be urgent, so it must not be the button that a phone scrolls away.
-    if (compact) wrapped_buttons(page.repairs, palette().green);
+    const bool repairs_first = compact && page.confirmed == nullptr;
+    if (repairs_first) wrapped_buttons(page.repairs, palette().green);
     wrapped_buttons(page.suggestions, palette().orange);
-    if (!compact) wrapped_buttons(page.repairs, palette().green);
+    if (!repairs_first) wrapped_buttons(page.repairs, palette().green);
     if (!page.tools_hint.empty()) {
       column_.paragraph(Type::caption, palette().muted, page.tools_hint);
       column_.advance(gap_);

@@ -68,8 +68,7 @@ std::string draw_exercise(Workspace& workspace, const ExerciseState& state, Colu
     draw_lesson_card(column, Icon::none, palette().sky, t("Answer"),
                      translated(scenario, scenario.playground->exercise->answer));
   } else if (page.confirmed != nullptr) {
-    draw_lesson_card(column, Icon::check, palette().green,
-                     t("Goal met: {}", {translated(scenario, page.confirmed->title)}),
+    draw_lesson_card(column, Icon::check, palette().green, t("Goal met"),
                      translated(scenario, page.confirmed->confirmation));
   } else {
     draw_linked_text(workspace, workspace.controls, column,
@@ -126,7 +125,7 @@ std::optional<Status> restart_with_suggestion(Workspace& workspace, const Exerci
   if (page.confirmed == nullptr && page.violations.empty()) return std::nullopt;
   for (std::size_t i = 0; i < page.suggestions.size(); ++i) {
     if (index != std::to_string(i)) continue;
-    const Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
+    Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
     workspace.live.waiting = i;
     workspace.playing = true;
     return restarted;
@@ -295,7 +294,9 @@ std::string PlaygroundScreen::draw_stage(Workspace& workspace, Rect rect) {
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   // Buttons come and go beside the stage, and the stage must not move under the pointer.
-  LessonPlaces at = lesson_places(window, window.h * (exercise_ ? 0.40f : 0.29f), false);
+  float text_share = exercise_ ? 0.40f : 0.29f;
+  if (exercise_ && exercise_->confirmed_us) text_share = 0.35f;  // the evidence needs the room
+  LessonPlaces at = lesson_places(window, window.h * text_share, false);
   workspace.places = {};
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
   workspace.places.canvas = at.stage;
