@@ -299,10 +299,14 @@ inline void add_views(const View<Protocol>& world, viz::Views& views) {
   viz::DataView& held = views.table("Stored versions", {"region", "value", stamp});
   world.for_each<Region>([&](NodeId id, const Region& region) {
     if (region.disk.versions.empty()) held.row(id, {viz::muted("empty")});
+    std::string values;
     for (const Version& version : region.disk.versions) {
+      values += (values.empty() ? "" : " | ") + std::to_string(version.value);
       viz::Row& row = &version == region.disk.versions.data() ? held.row(id) : held.row("sibling");
       row.add(viz::number(version.value)).add(stamp_of(compare, version));
     }
+    // By default a node shows the stamp of its own last write, which it may no longer store.
+    if (!values.empty()) views.states.push_back({id, values});
   });
   std::vector<Version> writes;
   viz::for_each_event<Copy>(world, views, EventKind::send, [&](const Event& event, const Copy& m) {

@@ -371,9 +371,9 @@ Json occurrence_json(const Occurrence& occurrence) {
 }
 
 const std::vector<std::string>& panel_names() {
-  static const std::vector<std::string> names = {"network", "space_time", "properties", "inspector",
-                                                 "clients", "price",      "parameters", "compare",
-                                                 "library", "transport",  "before"};
+  static const std::vector<std::string> names = {
+      "network",    "space_time", "properties", "inspector", "clients", "price",
+      "parameters", "compare",    "library",    "transport", "before",  "causal_past"};
   return names;
 }
 

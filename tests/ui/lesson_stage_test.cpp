@@ -188,7 +188,9 @@ TEST_CASE("lesson stage: a highlight with a sender labels only that sender's mes
 }
 
 TEST_CASE("lesson stage: the diagram begins where the step says") {
-  const std::string texts = Lesson(*find_scenario("clock-drift"), 4).diagram();
+  Scenario scenario = *find_scenario("clock-drift");
+  scenario.lesson_view.diagram = {};  // every node and message, by true time
+  const std::string texts = Lesson(scenario, 4).diagram();
   CHECK(has_line(texts, "24.289"));
   CHECK(has_line(texts, "24.288"));
   CHECK(texts.find("News") == texts.rfind("News"));

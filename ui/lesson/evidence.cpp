@@ -58,8 +58,11 @@ void add_costs(const Timeline& timeline, std::vector<Evidence>& lines) {
                       reading.name == "nanocents" || reading.name == "latency_max" ||
                       reading.name == "message_delays" || reading.name == "unavailable";
     if (reading.value == 0 || !reading.fault.empty() || (i < of_engine && !main)) continue;
-    lines.push_back(
-        {meter_name(reading.name), with_decimal_sign(format_reading(reading.unit, reading.value))});
+    std::string label = meter_name(reading.name);
+    if (i >= of_engine &&
+        !timeline.session().meter_by_node(static_cast<std::int64_t>(i - of_engine)).empty())
+      label = t("{}, summed over nodes", {label});
+    lines.push_back({label, with_decimal_sign(format_reading(reading.unit, reading.value))});
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/scenario/highlights.h"
 #include "ui/text/translation.h"
+#include "ui/views/step_views.h"
 
 namespace netsplit::ui {
 namespace {
@@ -32,10 +33,7 @@ std::vector<const viz::DataView*> named_views(const Scene& scene) {
   const LessonStep* step = step_told(scene);
   if (step == nullptr) return named;
   for (const Highlight& highlight : step->highlight) {
-    for (const viz::DataView& view : scene.views.shown().all) {
-      if (is_view(highlight) && view.title == translated_view_text(highlight.name))
-        named.push_back(&view);
-    }
+    if (const viz::DataView* view = highlighted_view(scene, highlight)) named.push_back(view);
   }
   return named;
 }
@@ -56,13 +54,15 @@ void draw_verdict_line(const Evidence& line, Column& column) {
 
 }  // namespace
 
-// The views that the step names come first. If it names none, the last view with a finding does.
+// The views that the step names come first, and then the costs if it names those. If it names no
+// view, the last view with a finding is next.
 // In a live run, measurements come before the views that the prompt does not name. So does a
 // violation, except on a phone, where it would hide the view that explains it.
 std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) const {
   const auto& all = scene.views.shown().all;
   std::vector<Card> cards;
   const auto add = [&](Card card) {
+    if (card != nullptr && !belongs_to_step(scene, *card)) return;
     if (std::find(cards.begin(), cards.end(), card) == cards.end()) cards.push_back(card);
   };
   const auto is_news = [&](const Evidence& line) {
@@ -71,6 +71,8 @@ std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) cons
   const std::vector<Card> named = named_views(scene);
   for (const Card card : named) add(card);
   if (scene.is_live() && std::any_of(evidence_.begin(), evidence_.end(), is_news)) add(nullptr);
+  const LessonStep* step = step_told(scene);
+  if (step != nullptr && find_panel(*step, "price") != nullptr && !evidence_.empty()) add(nullptr);
   if (named.empty() && !all.empty()) {
     const auto finding = std::find_if(all.rbegin(), all.rend(), has_finding);
     add(finding != all.rend() ? &*finding : &all.front());

@@ -41,7 +41,8 @@ std::string error_text(Time error_us) {
 }  // namespace
 
 bool shows_clock_faces(const Scene& scene) {
-  return scene.moment.detailed() && scene.moment.detail().diagram.axis == DiagramAxis::wall_clock;
+  return scene.scenario.playground && scene.moment.detailed() &&
+         scene.moment.detail().diagram.axis == DiagramAxis::wall_clock;
 }
 
 void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {

@@ -63,6 +63,21 @@ double first_look(const Scene& scene) {
   return static_cast<double>(mostly_idle ? known_us + known_us / (own ? 4 : 8) : setup.until_us);
 }
 
+// A step that highlights the causal past shades it for the latest stamped event of its first node.
+EventIndex lesson_cone_event(const Scene& scene) {
+  const LessonStep* step = step_told(scene);
+  if (step == nullptr || find_panel(*step, "causal_past") == nullptr) return scene.selected_event;
+  const NodeId node = scene.session().find_node(step->highlight.front().node);
+  const Trace& trace = scene.timeline->trace();
+  EventIndex latest = no_event;
+  for (const viz::Stamp& stamp : scene.views.shown().stamps) {
+    if (stamp.event >= trace.first() && stamp.event < trace.size() &&
+        trace[stamp.event].node == node)
+      latest = std::max(latest, stamp.event);
+  }
+  return latest;
+}
+
 }  // namespace
 
 float SpaceTimeDrawing::x_of(double at) const {
@@ -120,7 +135,8 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   index_.follow(timeline, scene.generation);
   hides_heartbeats_ = !scene.shows_heartbeats() && index_.has_heartbeats();
   cone_ = &scene.cone;
-  scene.cone.follow(trace, scene.generation, timeline.branch(), scene.selected_event);
+  scene.cone.follow(trace, scene.generation, timeline.branch(),
+                    is_bare_ ? lesson_cone_event(scene) : scene.selected_event);
   const std::int32_t count = scene.session().node_count();
   const std::string scenario = scene.scenario.id + "\n" + scene.scenario.title;
   const bool another = !shown_scenario_.empty() && shown_scenario_ != scenario;
@@ -242,6 +258,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
   }
   const double margin_us = (now_us - first_us) * 0.08;
   held_ = is_bare_ = true;
+  is_excerpt_ = !scene.moment.detail().diagram.nodes.empty();
   arrange(scene, rect);
   const double from_us = std::max(0.0, first_us - margin_us);
   if (view_->axis == Axis::real && !is_by_wall_clock_)

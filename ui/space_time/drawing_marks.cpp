@@ -6,6 +6,7 @@
 
 #include "ui/analysis/message_label.h"
 #include "ui/space_time/drawing.h"
+#include "ui/text/translation.h"
 #include "ui/toolkit/cells.h"
 #include "ui/toolkit/symbols.h"
 
@@ -21,7 +22,19 @@ void SpaceTimeDrawing::draw_bars(const Scene& scene) {
   if (view_->axis != Axis::real || pitch_ < px(8)) return;
   const Palette& p = palette();
   const float height = std::clamp(pitch_ * 0.55f, px(4), px(20));
-  for (const viz::Bar& bar : scene.views.shown().bars) {
+  std::vector<viz::Bar> bars = scene.views.shown().bars;
+  if (is_excerpt_ && !scene.is_live()) {
+    for (const HeldLock& lock : locks_.held) {
+      if (has_bars(scene, lock.node)) continue;
+      bars.push_back({lock.node,
+                      lock.from.us,
+                      lock.over ? lock.to.us : never_us,
+                      viz::Status::muted,
+                      std::string(t("locked")),
+                      {}});
+    }
+  }
+  for (const viz::Bar& bar : bars) {
     if (bar.node == nobody || bar.node.value >= view_->node_count || !shown(bar.node)) continue;
     const auto x_at = [&](Time at_us) {
       return x_of(static_cast<double>(std::min(at_us, now_us_)) + clock_offset(scene, bar.node));
@@ -152,6 +165,7 @@ void SpaceTimeDrawing::draw_cone(const Scene& scene) {
   const Trace& trace = scene.timeline->trace();
   for (const Tense tense : {Tense::past, Tense::future}) {
     const bool is_past = tense == Tense::past;
+    if (!is_past && cone_->chosen() != scene.selected_event) continue;  // a lesson's causal past
     const float edge_x = is_past ? plot_.x : plot_.right();
     std::vector<ImVec2> points;
     for (const NodeId node : view_->order) points.emplace_back(edge_x, y_of(node));

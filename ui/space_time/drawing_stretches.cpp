@@ -110,7 +110,7 @@ void SpaceTimeDrawing::draw_stretch(const Scene& scene, const Stretch& stretch, 
 // A lock is a bar under the line of the node whose field it is, closed at both ends.
 void SpaceTimeDrawing::draw_locks(const Scene& scene) {
   const Palette& p = palette();
-  if (pitch_ < px(12)) return;
+  if (pitch_ < px(12) || is_excerpt_) return;  // an excerpt has them among its bars
   const double known = std::max(known_at(scene), cursor_at(scene));
   locks_.reach.each(
       view_->axis, view_->from, view_->to, locks_.held.size(), stretches_most, [&](std::size_t i) {

@@ -108,6 +108,10 @@ void draw_log(const Subject& subject, Surface surface, const Rect& rect) {
   const float row_height = (rect.h - px(index_line_css)) / rows - layout.cursors;
   if (row_height > px(row_height_css + 1)) layout.pitch = std::max(layout.pitch, row_height);
   const float room = rect.w - layout.labels - layout.notes;
+  // A box falls back to narrower type, so boxes can shrink a little to keep a short log whole.
+  const auto entries = static_cast<float>(layout.last - layout.first + 1);
+  if (entries > 0 && entries <= log_columns_min && room / entries >= layout.pitch * 0.85f)
+    layout.pitch = std::min(layout.pitch, std::floor(room / entries));
   const auto columns = std::max<std::int64_t>(1, static_cast<std::int64_t>(room / layout.pitch));
   const std::int64_t first = first_drawn(subject, layout, columns);
   const auto box_at = [&](std::int64_t index, float y, float height) {

@@ -86,22 +86,54 @@ inline void add_keys(const RunView& world, const Params& params,
       hints == 0 && params.exchange == Exchange::nothing ? viz::Status::bad : viz::Status::warning);
 }
 
-// Compares the first replica with the one that differs most from it. Below equal hashes, an
-// exchange compares nothing. Requires: at least two replicas.
-inline void add_tree(const RunView& world, const Params& params,
-                     const std::vector<Started>& replicas, viz::Views& views) {
-  const Started& first = replicas[0];
-  Started other = replicas[1];
+struct TreeComparison {
+  Started first, other;
+  std::int64_t first_place_in_flight = INT64_MAX;  // this and later places are not yet compared
+};
+
+// Two replicas that are descending their trees or repairing a difference, or else the first replica
+// and the one that differs most from it. Requires: at least two replicas.
+template <class P>
+TreeComparison shown_comparison(const View<P>& world, const std::vector<Started>& replicas) {
+  TreeComparison shown{replicas[0], replicas[1]};
   std::int64_t most = 0;
   for (const Started& one : replicas) {
-    const std::int64_t count = difference(*first.replica, *one.replica).first;
-    if (count > most) other = one;
+    const std::int64_t count = difference(*shown.first.replica, *one.replica).first;
+    if (count > most) shown.other = one;
     most = std::max(most, count);
   }
+  const auto follow = [&](NodeId from, NodeId to, std::int64_t place) {
+    std::vector<Started> ends;
+    for (const Started& one : replicas)
+      if (one.id == from || one.id == to) ends.push_back(one);
+    if (ends.size() == 2) shown = {ends[0], ends[1], place};
+  };
+  world.template for_each_message<Hashes>([&](NodeId from, NodeId to, const Hashes& m) {
+    if (!m.places.empty() && m.places[0].place > HashTree::root)
+      follow(from, to, m.places[0].place);
+  });
+  world.template for_each_message<Cells>(
+      [&](NodeId from, NodeId to, const Cells&) { follow(from, to, INT64_MAX); });
+  return shown;
+}
+
+// Marks the hashes that are in flight, and blanks the levels below them.
+inline void show_descent(std::int64_t first_place_in_flight, viz::Row& row) {
+  for (std::int64_t place = first_place_in_flight; place <= std::ssize(row.cells); ++place) {
+    const viz::Cell& parent = row.cells[static_cast<std::size_t>(place / 2 - 1)];
+    row.cells[static_cast<std::size_t>(place - 1)] =
+        parent.status == viz::Status::warning ? viz::Cell("?") : viz::muted("");
+  }
+}
+
+// Below equal hashes, an exchange compares nothing.
+inline void add_tree(const RunView& world, const Params& params, const TreeComparison& shown,
+                     viz::Views& views) {
+  const auto& [first, other, first_place_in_flight] = shown;
   const HashTree tree{params.keys, params.depth, params.hash_bits};
   const std::int64_t leaves = std::int64_t{1} << std::min(params.depth, tree_depth_shown);
-  viz::Row& row = views.add(viz::Kind::tree, "Merkle trees compared")
-                      .row(world.name(first.id) + " – " + world.name(other.id));
+  viz::DataView& view = views.add(viz::Kind::tree, "Merkle trees compared");
+  viz::Row& row = view.row(world.name(first.id) + " – " + world.name(other.id));
   std::int64_t ranges = 0;
   for (std::int64_t place = HashTree::root; place < 2 * leaves; ++place) {
     const bool compared =
@@ -118,7 +150,11 @@ inline void add_tree(const RunView& world, const Params& params,
     }
   }
   row.note = std::to_string(ranges) + " of " + std::to_string(leaves) + " key ranges differ";
-  if (most == 0 || row.cells[0].status != viz::Status::good) return;
+  show_descent(first_place_in_flight, row);
+  if (first_place_in_flight < 2 * leaves)
+    view.say(views.text(phrase("The next level's hashes are in flight.")));
+  const bool are_equal = difference(*first.replica, *other.replica).first == 0;
+  if (are_equal || row.cells[0].status != viz::Status::good) return;
   row.note = "hash collision";
   row.status = viz::Status::bad;
 }
@@ -206,7 +242,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   if (params.keys == 1) {
     add_register(replicas, views);
   } else if (params.exchange == Exchange::hash_tree && replicas.size() > 1) {
-    add_tree(world, params, replicas, views);
+    add_tree(world, params, shown_comparison(world, replicas), views);
   } else {
     add_keys(world, params, replicas, views);
   }

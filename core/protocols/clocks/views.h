@@ -99,10 +99,11 @@ void mark_receive(const View<P>& world, const Event& event, const Stamp& sent,
   const bool is_wrong = is_out_of_order(sent, received, kind);
   if (is_wrong && kind == StampKind::wall) {
     const Phrase early = rough_duration(sent.wall_us - received.wall_us);
-    views.marks.push_back({event.cause,
-                           viz::Status::plain,
-                           views.text(phrase("sent at {}", {time_in_tenths(sent.wall_us)})),
-                           {}});
+    const bool is_close = sent.wall_us - received.wall_us < milliseconds(100);
+    const std::string time =
+        is_close ? format_wall_clock(sent.wall_us) : time_in_tenths(sent.wall_us);
+    views.marks.push_back(
+        {event.cause, viz::Status::plain, views.text(phrase("sent at {}", {time})), {}});
     views.marks.push_back(
         {event.index, viz::Status::bad, views.text(phrase("received before it was sent")),
          views.text(phrase("By the wall clocks, {} received a message {} before {} sent it.",

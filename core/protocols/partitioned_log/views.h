@@ -19,10 +19,6 @@ namespace netsplit::partitioned_log {
 
 inline constexpr std::size_t effects_shown = 5;
 
-inline viz::Cell entry_of(const Event& event, bool committed) {
-  return viz::entry(event.parcel, text_of(event.status), committed);
-}
-
 inline bool is_gone(const RunView& world, NodeId id) {
   return world.condition(id) == Condition::down || world.condition(id) == Condition::absent;
 }
@@ -74,7 +70,8 @@ void add_partitions(const View<P>& world, viz::Views& views) {
     for (const Event& event : entries) {
       const std::int64_t offset = row.first_index + std::ssize(row.cells);
       const bool committed = offset <= partition.disk.committed.value;
-      row.add(entry_of(event, committed));
+      const Phrase label = phrase("#{} {}", {event.parcel, status_phrase(event.status)});
+      row.add(viz::entry(event.parcel, views.text(label), committed));
       if (!committed || !is_lost(event)) continue;
       row.cells.back().status = viz::Status::bad;
       log.say("Offset " + std::to_string(offset) + " of " + world.name(id) +
@@ -106,7 +103,8 @@ void add_effects(const View<P>& world, viz::Views& views) {
   for (const Event& event : events) ++applied[key_of(event)];
   std::map<std::int64_t, Event> current;  // by parcel
   for (const Event& event : events) {
-    viz::Row& row = table.row(std::to_string(event.parcel), {entry_of(event, true)});
+    viz::Row& row =
+        table.row(std::to_string(event.parcel), {viz::entry(event.parcel, text_of(event.status))});
     if (by_timestamp) row.add(format_time_for_people(event.stamp_us));
     Event& before = current.try_emplace(event.parcel, event).first->second;
     const bool discarded = by_timestamp && event.stamp_us < before.stamp_us;

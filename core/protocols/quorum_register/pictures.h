@@ -44,6 +44,12 @@ inline Phrase saved_by_overlap(const RunView& world, const OperationRecord& read
       {world.name(read.client)});
 }
 
+// A read that saw a concurrent write would not match the write set beside it.
+inline bool matches_write_set(const RunView& world, const OperationRecord& read) {
+  const OperationRecord* write = write_before(world, read.operation.key, read.invoked_us);
+  return write != nullptr && write->operation.argument == read.result;
+}
+
 // Marks each read that got an outdated response and still returned a fresh value.
 template <class P>
 void mark_saved_reads(const View<P>& world, viz::Views& views, std::vector<NotableCase>& cases) {
@@ -65,7 +71,8 @@ void mark_saved_reads(const View<P>& world, viz::Views& views, std::vector<Notab
         views.marks.push_back({alone.completed_event, viz::Status::good,
                                views.text(phrase("fresh read")),
                                views.text(saved_by_overlap(world, alone))});
-        cases.push_back({alone.completed_us, 1, found->second});
+        if (matches_write_set(world, world.history()[found->second]))
+          cases.push_back({alone.completed_us, 1, found->second});
         reads.erase(found);
       });
 }
@@ -80,9 +87,7 @@ std::vector<NotableCase> mark_operations(const View<P>& world, viz::Views& views
   for (std::int64_t i = first_pictured_operation(world); i < world.history().size(); ++i) {
     const OperationRecord& record = world.history()[i];
     if (record.outcome == Outcome::ok) {
-      // A read that saw a concurrent write would not match the write set beside it.
-      const OperationRecord* write = write_before(world, record.operation.key, record.invoked_us);
-      if (record.operation.name == "read" && write && write->operation.argument == record.result)
+      if (record.operation.name == "read" && matches_write_set(world, record))
         cases.push_back({record.completed_us, 0, i});
       continue;
     }

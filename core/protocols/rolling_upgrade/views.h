@@ -37,8 +37,7 @@ inline std::string positional_text(const Bytes& bytes, std::size_t place, bool i
 
 inline void add_positional_fields(const Bytes& bytes, const Service& reader, viz::DataView& table) {
   const bool new_writer = bytes.size() > 4;
-  // The service may have been upgraded since it read the record.
-  const bool new_reader = reader.high_first() && reader.read_by_position(bytes) == reader.order;
+  const bool new_reader = reader.high_first();
   for (std::size_t place = 0; place < (new_writer || new_reader ? 3U : 2U); ++place) {
     const std::string written = positional_text(bytes, place, new_writer);
     const std::string read = positional_text(bytes, place, new_reader);
@@ -46,6 +45,18 @@ inline void add_positional_fields(const Bytes& bytes, const Service& reader, viz
                               {written.empty() ? "–" : written, read.empty() ? "ignored" : read});
     if (written != read) row.status = viz::Status::bad;
   }
+}
+
+// For a service that has read no record since its upgrade.
+inline void add_layouts(viz::Views& views, viz::DataView& table) {
+  table.columns = {views.text(phrase("bytes")), views.text(phrase("version {}", {1})),
+                   views.text(phrase("version {}", {2}))};
+  const std::string number = views.text(phrase("order number"));
+  table.row("1–2", {number, number});
+  table.row("3–4", {views.text(phrase("euros")), views.text(phrase("currency"))});
+  table.row("5–6", {viz::muted("–"), views.text(phrase("cents"))});
+  table.row(views.text(phrase("first byte")),
+            {views.text(phrase("low")), views.text(phrase("high"))});
 }
 
 inline void add_tagged_fields(const Bytes& bytes, const Service& reader, bool keeps_unknown,
@@ -88,7 +99,7 @@ void add_record(const View<P>& world, NodeId id, viz::Views& views) {
   const Service& reader = *world.template as<Service>(id);
   if (bytes.empty() || reader.order == Order{}) return;
   if (!tagged && reader.high_first() && !(reader.read_by_position(bytes) == reader.order))
-    table.say("This order was read before the upgrade.");
+    return add_layouts(views, table);
   if (!tagged) return add_positional_fields(bytes, reader, table);
   add_tagged_fields(bytes, reader, p.keep_unknown && id.value + 1 < world.node_count(), table);
 }
