@@ -98,8 +98,9 @@ target_link_options(netsplit-learn-pages PRIVATE -O1 -sENVIRONMENT=node -sNODERA
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/learn/index.html
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${NETSPLIT_SITE}/learn
   COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE}
-  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/ui/learn/learn.css ${NETSPLIT_SITE}/learn/learn.css
-  DEPENDS netsplit-learn-pages ui/learn/learn.css COMMENT "Writing the lessons as static pages" VERBATIM)
+  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/ui/learn/learn.css ${PROJECT_SOURCE_DIR}/ui/learn/search.js
+    ${NETSPLIT_SITE}/learn
+  DEPENDS netsplit-learn-pages ui/learn/learn.css ui/learn/search.js COMMENT "Writing the lessons as static pages" VERBATIM)
 # The manual. Its pages link to the interfaces of scripts, which it includes as text.
 file(GLOB_RECURSE manual_files CONFIGURE_DEPENDS docs/*.* web/manual/assets/*.* web/manual/templates/*.* core/script/*.d.ts)
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/docs/pagefind/pagefind.js

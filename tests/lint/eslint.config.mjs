@@ -20,7 +20,7 @@ export default [
     },
   },
   {
-    files: ['web/editor/*.js'],  // modules, which are bundled
+    files: ['web/editor/*.js', 'ui/learn/*.js'],  // modules
     languageOptions: { sourceType: 'module', globals: { BUNDLED: 'readonly' } },
   },
   {

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cmath>
 #include <map>
 #include <set>
@@ -123,6 +124,43 @@ TEST_CASE("learn: later steps show the run with the task carried out") {
   CHECK(pieces_between(article_of(scenario), "alice (paused", ")").size() == 2);
   scenario.lesson[0].wait.emplace().input = scenario.setup.script.back();
   CHECK(pieces_between(article_of(scenario), "alice (paused", ")").size() == 1);
+}
+
+TEST_CASE("learn: a task's instruction is quoted, and is not part of the article's text") {
+  Scenario scenario = two_step_lesson();
+  scenario.lesson[0].text = "Alice is paused. Resume her within 0.5 s.";
+  CHECK_FALSE(page_has(article_of(scenario), "<q>"));
+  scenario.lesson[0].wait.emplace().input = scenario.setup.script.back();
+  const std::string page = article_of(scenario);
+  CHECK(page_has(page, "<p>Alice is paused. </p>"));
+  CHECK(page_has(page, "<q>Resume her within 0.5 s.</q>"));
+}
+
+TEST_CASE("learn: a playground's picture appears only in the steps that highlight it") {
+  const std::string page = article_of(*find_scenario("quorum-nrw"));
+  CHECK(pieces_between(page, "Write set and read set: ", ";").size() == 1);
+}
+
+TEST_CASE("learn: a step can shade the causal past of its first node") {
+  Scenario scenario = *find_scenario("vector");
+  const auto diagram = [&] {
+    const std::string step = pieces_between(article_of(scenario), "step-4", "</section>").at(0);
+    return pieces_between(step, "diagram wide", "</svg>").at(0);
+  };
+  const std::string of_ben = diagram();
+  std::vector<Highlight>& highlights = scenario.lesson[3].highlight;
+  std::swap(highlights[0], highlights[1]);
+  CHECK(diagram() != of_ben);
+}
+
+TEST_CASE("learn: the Merkle tree follows the two replicas that are descending it") {
+  const std::string page = article_of(*find_scenario("anti-entropy"));
+  const auto trees = pieces_between(page, "Merkle trees compared: ", "Sent by");
+  REQUIRE(trees.size() == 6);
+  CHECK(trees[2].starts_with("s2 – s3"));
+  CHECK(std::count(trees[2].begin(), trees[2].end(), '?') == 0);  // not yet at the leaves
+  CHECK(std::count(trees[3].begin(), trees[3].end(), '?') == 8);
+  CHECK(std::count(trees[4].begin(), trees[4].end(), '?') == 0);
 }
 
 TEST_CASE("learn: a step shows the diagram and the verdict that it highlights") {

@@ -54,12 +54,28 @@ lab.test('the index is short, and a link to a chapter unfolds it', async ({ page
   await page.goto(`${url}learn/`);
   assert.equal(await page.locator('.unit svg').count(), await page.locator('.unit').count());
   assert.ok(await page.evaluate(() => document.documentElement.scrollHeight) < 5000);
+  assert.equal(await page.locator('#search').isVisible(), false);
   const link = page.locator('.chapter a[href="raft-add-server/"]');
   assert.equal(await link.isVisible(), false);
   await page.goto(`${url}learn/raft-add-server/`);
   await page.locator('.place a').click();
   await link.waitFor();
 }, without_scripts);
+
+lab.test('the search field finds lessons by title, term and product, with titles first', async ({ page, url }) => {
+  await page.goto(`${url}learn/`);
+  const find = async (query) => {
+    await page.getByRole('searchbox').fill(query);
+    return page.locator('#search a').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+  };
+  assert.equal((await find('Fencing tok'))[0], 'lock-fenced/');
+  assert.ok((await find('race condition')).includes('idem-check-then-act/'));
+  assert.ok((await find('kafka')).includes('log-partition-order/'));
+  assert.deepEqual(await axe_findings(page), []);
+  assert.deepEqual(await find('afka ('), []);
+  assert.equal(await page.getByRole('status').textContent(), 'Lessons found: 0');
+  assert.deepEqual(await find(''), []);
+}, { closed: true });
 
 for (const colorScheme of ['light', 'dark']) {
   lab.test(`axe finds nothing in the index, the glossary and the articles, in the ${colorScheme} theme`, async ({ page, url }) => {

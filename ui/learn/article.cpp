@@ -100,23 +100,30 @@ std::string question_html(const LessonStep& step, std::size_t right) {
          "</p></details>\n</div>\n";
 }
 
-std::string task_html(const Scene& scene, const Task& task) {
-  return "<p class=\"task\">" +
-         html_link(live_address(scene.scenario, scene.lesson.page),
-                   "Try it in the interactive lesson.") +
-         (task.input ? " The following steps show the run after this action.</p>\n"
-                     : " The following steps show the run repeated with this setting.</p>\n");
+// The last sentence of a step with a task is its instruction, which a static page cannot take.
+std::size_t instruction_start(const LessonStep& step) {
+  if (!step.wait) return step.text.size();
+  const std::size_t stop = step.text.rfind(". ");
+  return stop == std::string::npos ? 0 : stop + 2;
+}
+
+std::string task_html(const Scene& scene, const LessonStep& step) {
+  return "<p class=\"task\">At this point, " +
+         html_link(live_address(scene.scenario, scene.lesson.page), "the interactive lesson") +
+         " asks: <q>" + text_with_terms(step.text.substr(instruction_start(step)), step.terms) +
+         "</q> The next step shows the result.</p>\n";
 }
 
 std::string step_html(Scene& scene, const LessonStep& step, FigureWriter& writer) {
   const std::string number = std::to_string(scene.lesson.page);
   std::string out = "<section id=\"step-" + number + "\">\n<h2><span>" + number + "</span> " +
                     xml_escaped(step.title) + "</h2>\n<p>" +
-                    text_with_terms(step.text, step.terms) + "</p>\n";
+                    text_with_terms(step.text.substr(0, instruction_start(step)), step.terms) +
+                    "</p>\n";
   out += figure_html(scene, writer);
   const RevealedAnswer* truth = truth_of(scene, scene.lesson.page - 1);
   if (truth != nullptr && truth->right) out += question_html(step, *truth->right);
-  if (step.wait) out += task_html(scene, *step.wait);
+  if (step.wait) out += task_html(scene, step);
   return out + "</section>\n";
 }
 

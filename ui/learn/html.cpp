@@ -55,6 +55,7 @@ std::string html_document(const HtmlPage& page) {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; )"
+                    R"(script-src 'self'; )"
                     R"(style-src 'self' 'unsafe-inline'; img-src 'self'; base-uri 'none'">
 <meta name="referrer" content="no-referrer">
 <meta name="color-scheme" content="light dark">

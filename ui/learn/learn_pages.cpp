@@ -88,14 +88,33 @@ Result<std::string> unit_html(const CourseUnit& unit, const Lessons& course, Fig
          "</div>\n<ol class=\"course\">\n" + items + "</ol>\n</section>\n";
 }
 
+// search.js reveals the field, so that a reader without JavaScript sees no dead control.
+constexpr std::string_view search_html = R"(<div id="search" role="search" hidden>
+<label>Search the lessons <input type="search" placeholder="quorum, Kafka, race condition"></label>
+<p role="status"></p><ul class="chapter"></ul>
+</div>
+<script type="module" src="search.js"></script>
+)";
+
+// The search matches these words as well as the title.
+std::string search_keywords(const Scenario& lesson) {
+  std::string words = lesson.id + " " + chapter_name(lesson) + " " + lesson.takeaway.used_in;
+  for (const LessonStep& step : lesson.lesson) {
+    for (const std::string& term : step.terms) words += " " + term;
+  }
+  return words;
+}
+
 // The list has the chapter's anchor, so that a link to the chapter unfolds it.
 std::string folded_chapter_html(const Lessons& chapter) {
   const std::string name = chapter_name(*chapter.front());
   std::string out = "<details><summary>" + xml_escaped(name) + " <small>" +
                     std::to_string(chapter.size()) + (chapter.size() == 1 ? " lesson" : " lessons");
   out += R"(</small></summary><ul class="chapter" id=")" + html_anchor(name) + "\">\n";
-  for (const Scenario* lesson : chapter)
-    out += "<li>" + html_link(lesson->id + "/", lesson->title) + "</li>\n";
+  for (const Scenario* lesson : chapter) {
+    out += "<li data-keywords=\"" + xml_escaped(search_keywords(*lesson)) + "\">" +
+           html_link(lesson->id + "/", lesson->title) + "</li>\n";
+  }
   return out + "</ul></details>\n";
 }
 
@@ -105,6 +124,7 @@ Result<std::string> index_document(const LearnContents& contents) {
       "Short illustrated lessons on network faults, partitions, idempotency, atomic commit, "
       "fencing, clocks and consensus. Each follows a simulated run that you can replay and change.";
   std::string out = html_element("h1", title) + html_element("p", description, "lead");
+  out += search_html;
   out += "<p>To look something up, see " + html_link("#chapters", "all lessons by chapter") +
          " or " + html_link("glossary/", "the glossary") + ".</p>\n";
   out += "<h2 id=\"course\">The course</h2>\n";

@@ -1,5 +1,5 @@
 // The lessons as static web pages: an article for each experiment, an index and the glossary.
-// docs/lessons.md describes them. The pages also need learn.css from this folder.
+// docs/lessons.md describes them. The pages also need learn.css and search.js from this folder.
 #pragma once
 
 #include <span>

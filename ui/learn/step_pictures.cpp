@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "ui/lesson/design_stage.h"
 #include "ui/network/drawing.h"
 #include "ui/space_time/drawing.h"
 #include "ui/views/stage.h"
+#include "ui/views/step_views.h"
 
 namespace netsplit::ui {
 namespace {
@@ -65,12 +67,16 @@ ThemedPicture network_picture(Scene& scene) {
 ThemedPicture views_picture(const Scene& scene) {
   const Time elapsed_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
   std::string description;
+  std::vector<const viz::DataView*> views;
   for (const viz::DataView& view : scene.views.shown().all) {
+    if (!belongs_to_step(scene, view)) continue;
+    views.push_back(&view);
     description += view.title + ": ";
     for (const std::string& line : view_lines(view, elapsed_us)) description += line + "; ";
   }
   const auto draw = [&](Surface surface, const Rect& rect) {
-    ViewStack().draw(scene, surface, {views_margin, 0, rect.w - 2 * views_margin, views_height});
+    ViewStack().draw(scene, views, surface,
+                     {views_margin, 0, rect.w - 2 * views_margin, views_height}, {});
   };
   return in_both_themes(phone_width, views_height_max, description, draw);
 }
@@ -79,7 +85,9 @@ StepPictures::Diagram space_time_pictures(Scene& scene) {
   const auto draw = [&](Surface surface, const Rect& rect) {
     SpaceTimeDrawing().draw_lesson(scene, surface, rect);
   };
-  const float height = 50 + std::min(62 * static_cast<float>(scene.session().node_count()), 360.f);
+  const std::vector<std::string>& chosen = scene.scenario.lesson_view.diagram.nodes;
+  const auto rows = chosen.empty() ? scene.session().node_count() : std::ssize(chosen);
+  const float height = 50 + std::min(62 * static_cast<float>(rows), 360.f);
   const std::string description = "The space-time diagram of the run so far";
   return {in_both_themes(phone_width, height, description, draw),
           in_both_themes(wide_diagram_width, height, description, draw)};
