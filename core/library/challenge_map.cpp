@@ -19,7 +19,7 @@ constexpr std::pair<std::string_view, std::string_view> assigned_challenges[] = 
     {"fix-commit-wait", "clock-drift"},
     {"fix-lamport-clock", "lamport"},
     {"fix-vector-clock", "vector"},
-    {"fix-consumer-offsets", "idem-key"},
+    {"fix-consumer-offsets", "log-partition-order"},
     {"fix-lost-update", "reconcile-lww"},
     {"fix-stale-cache", "reconcile-lww"},
     {"fix-outbox", "2pc-commit"},

@@ -11,6 +11,11 @@ constexpr CourseStep steps[] = {
     {"idem-naive-retry", "A retry after a lost response can execute a request twice.",
      "break-double-charge"},
     {"idem-key", "An idempotency key makes retries safe.", "break-expired-key"},
+    {"idem-check-then-act",
+     "Checking a key and then acting is a race, unless both are one atomic step.",
+     "break-key-race"},
+    {"idem-put", "A repeated PUT changes nothing, but a repeated POST creates a duplicate.",
+     "break-bank-key"},
     {"fallacy-latency", "Every round trip costs time, so batch your remote calls.",
      "fix-slow-page"},
     {"fallacy-bandwidth", "When you send more than a link carries, its queue grows without bound.",
@@ -52,6 +57,12 @@ constexpr CourseStep steps[] = {
      "break-two-leaders"},
     {"raft-partition-three", "A Raft leader without a majority cannot commit.",
      "break-deposed-leader"},
+    {"paxos-is-not-transactions",
+     "Consensus within each group does not make a transaction across groups atomic.",
+     "break-committed-entry"},
+    // The only challenge about logs needs JavaScript, which the course does not teach.
+    {"log-partition-order",
+     "A partitioned log orders events only within a partition, so partition by key.", ""},
 };
 
 constexpr std::span<const CourseStep> lessons_from(std::string_view first, std::size_t count) {
@@ -62,6 +73,7 @@ constexpr std::span<const CourseStep> lessons_from(std::string_view first, std::
 
 constexpr CourseUnit units[] = {
     {"Lost messages and retries", lessons_from("lost-response", 3)},
+    {"Idempotency in practice", lessons_from("idem-check-then-act", 2)},
     {"Latency and bandwidth", lessons_from("fallacy-latency", 2)},
     {"Security and change", lessons_from("fallacy-secure", 3)},
     {"Cost and compatibility", lessons_from("fallacy-transport-cost", 2)},
@@ -71,7 +83,8 @@ constexpr CourseUnit units[] = {
     {"Atomic commit", lessons_from("2pc-commit", 2)},
     {"When the coordinator fails", lessons_from("2pc-blocking", 3)},
     {"Locks and fencing", lessons_from("lock-gc-pause", 2)},
-    {"Consensus", lessons_from("raft-election", 2)},
+    {"Consensus", lessons_from("raft-election", 3)},
+    {"Ordering with a log", lessons_from("log-partition-order", 1)},
 };
 
 }  // namespace

@@ -519,6 +519,7 @@ TEST_CASE("challenge map: every challenge is listed once, and a lesson's is in t
     for (const Scenario* challenge : group.challenges) listed.insert(challenge->id);
     for (const CourseStep& step : group.unit->lessons) {
       CAPTURE(step.scenario);
+      if (step.challenge.empty()) continue;
       CHECK(unit_of_challenge(step.challenge) == group.unit);
       // The course does not teach JavaScript.
       const Scenario& challenge = netsplit::test::experiment(step.challenge);

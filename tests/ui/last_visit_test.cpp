@@ -1,6 +1,7 @@
 // What outlasts a visit, and what is not believed of it.
 #include <doctest/doctest.h>
 
+#include "core/library/course.h"
 #include "tests/ui/harness.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/saved_session.h"
@@ -28,6 +29,40 @@ std::unique_ptr<Harness> visit_after(const std::string& kept) {
   window->app->restore();
   window->frames(3);
   return window;
+}
+
+TEST_CASE("last visit: progress in the course of 27 lessons carries over to the longer course") {
+  SavedSession saved;
+  saved.done = {"2pc-abort",         "2pc-blocking",         "2pc-commit",
+                "3pc-nonblocking",   "clock-drift",          "fallacy-administrator-one-site",
+                "fallacy-bandwidth", "fallacy-homogeneous",  "fallacy-latency",
+                "fallacy-secure",    "fallacy-topology",     "fallacy-transport-cost",
+                "idem-key",          "idem-naive-retry",     "lamport",
+                "lock-fenced",       "lock-gc-pause",        "lost-response",
+                "partition-ap",      "partition-basics",     "partition-cp",
+                "raft-election",     "raft-partition-three", "reconcile-lww",
+                "reconcile-vector",  "saga-compensate",      "vector"};
+  const auto unread = [&] {
+    const auto window = visit_after(write_saved_session(saved));
+    window->app->command("start:course");
+    window->frames(3);
+    std::vector<std::string> ids;
+    const nlohmann::json outline = window->seen()["outline"];
+    for (std::size_t i = 0; i < course().size(); ++i) {
+      const std::string label =
+          Harness::named(outline, "start.lesson." + std::to_string(i))["label"];
+      if (!label.ends_with("(done)")) ids.emplace_back(course()[i].scenario);
+    }
+    return ids;
+  };
+  CHECK(unread() == std::vector<std::string>{"idem-check-then-act", "idem-put",
+                                             "paxos-is-not-transactions", "log-partition-order"});
+  saved.done.emplace_back("idem-put");  // read while it was only in the library
+  CHECK(unread().size() == 3);
+
+  saved.work = "#raft-partition-three/9";  // the recap, while this was the last lesson
+  CHECK(visit_after(write_saved_session(saved))->seen()["scenario"]["id"] ==
+        "raft-partition-three");
 }
 
 TEST_CASE("last visit: what is written is read, and what is not sound is refused") {
