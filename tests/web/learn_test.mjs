@@ -22,7 +22,7 @@ test('every link between the pages has a target, and ids are unique', () => {
     assert.equal(new Set(ids).size, ids.length, file);
     for (const [, path, anchor] of text.matchAll(/<a [^>]*href="(?!https:)([^"#]*)#?([^"]*)"/g)) {
       const target = join(file, '..', path, 'index.html');
-      if (target === join(site, 'index.html')) continue;
+      if (!target.startsWith(learn) && existsSync(target)) continue;  // the app or the manual
       assert.ok(pages.get(target)?.includes(anchor && ` id="${anchor}"`), `${file} links to ${path}#${anchor}`);
     }
   }
