@@ -13,7 +13,7 @@ export default [
     languageOptions: { globals: globals.browser },
   },
   {
-    files: ['web/**/*.js'],  // the page's own scripts and its workers', none of them a module
+    files: ['web/**/*.js', 'ui/learn/*.js'],  // the page's own scripts and its workers', none of them a module
     languageOptions: {
       sourceType: 'script',
       globals: { ...globals.browser, ...globals.worker, netsplit: 'writable', Module: 'writable' },
