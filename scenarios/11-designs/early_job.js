@@ -27,8 +27,9 @@ export class App {
   // The rows with `sent: false` are the outbox.
   /** @type {OnAsync<Key>} */
   async createWithOutbox(ctx, id) {
-    await ctx.parts.db.transaction((tx) => tx.insert(
-      "collections", { id, sent: false }));
+    await ctx.parts.db.transaction((tx) =>
+      tx.insert("collections",
+        { id, sent: false }));
   }
 
   /** @param {Handles} parts */

@@ -187,9 +187,8 @@ void follow_lesson(Playback& playback) {
   };
   state.task_done = has_task_done(step);
   state.skipped_task.reset();
-  for (std::size_t i = 0; i < place; ++i) {
+  for (std::size_t i = begins_next_version(lesson[from]) ? from : 0; i < place; ++i) {
     if (lesson[i].wait && !has_task_done(lesson[i])) state.skipped_task = i;
-    if (begins_next_version(lesson[i]) && i <= from && state.varied) state.skipped_task.reset();
   }
   take_truths(playback);
   // A step that speaks of a field opens its node, unless the reader looks at another.
