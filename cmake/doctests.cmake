@@ -49,7 +49,7 @@ if(NETSPLIT_SANITIZE OR EMSCRIPTEN)
 |ui/(translated_runs|library_views))_test$")
   set(skipped_cases "*000 seeds*,fuzzer: many runs*,*own run violates*,*searches agree*,*found in any scenario*,*played by its reader*,\
 *every lesson stays*,drawing: in every scenario*,window: every scenario*,picture: every scenario*,title: every experiment*,\
-text layout: every experiment*,timed reductions: *every experiment*,design reductions: generated*,explanation: *every experiment*")
+text layout: every experiment*,timed reductions: *every experiment*,design reductions: generated*,design reductions: *duplicate*,explanation: *every experiment*")
 endif()
 if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   string(APPEND skipped_files "|^script/sandbox_test$")

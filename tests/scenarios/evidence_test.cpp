@@ -47,7 +47,7 @@ TEST_CASE("evidence: a handful of runs is enough only if the user asked for that
 
 TEST_CASE("evidence: a proof needs no runs, but must be exact and have something to check") {
   Evidence evidence = sampled(1, VerifyStop::time);
-  evidence.proof = Proof{.faults = 1, .explored = losses};
+  evidence.proof = Proof{.faults = 1, .explored = losses, .repeats = {}};
   CHECK(status_of(evidence) == Is::holds);
   SUBCASE("inexact") { evidence.proof->is_exact = false; }
   SUBCASE("without a fault") { evidence.proof->faults = 0; }

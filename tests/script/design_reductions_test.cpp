@@ -20,6 +20,7 @@ namespace netsplit::test::design_reductions_test {
 namespace {
 
 using enum check::TimedReductions::Kind;
+constexpr std::uint32_t all_kinds = check::TimedReductions::all;
 using Data = std::set<std::string>;
 
 enum class Mode : std::uint8_t { until_end, endless, without_time };
@@ -129,7 +130,7 @@ void compare_with_plain(const SmallDesign& design, std::uint64_t seed, Tally& ta
   const Observed reduced = observe(design.source(), {});
   CHECK(difference(plain, reduced) == "");
   check_verdict(design, {}, plain.seen, seed);
-  for (std::uint32_t kind = time_shifts; kind < all; kind *= 2) {
+  for (std::uint32_t kind = time_shifts; kind < all_kinds; kind *= 2) {
     CAPTURE(kind);
     Search search{reduced.report.reductions};
     if ((search.reductions.kinds & kind) == 0) continue;
@@ -228,7 +229,7 @@ TEST_CASE("design reductions: each one changes the reachable data if it ignores 
     INFO(source);
     const Observed plain = observe(source, {{0}});
     CHECK(difference(plain, observe(source, {})) == "");
-    CHECK(difference(plain, observe(source, {{all, forced}})) != "");
+    CHECK(difference(plain, observe(source, {{all_kinds, forced}})) != "");
   }
 }
 
@@ -294,7 +295,7 @@ TEST_CASE("design reductions: generated designs reach the same data with and wit
                       << " without time.");
   CHECK(std::min({tally.plain, tally.endless, tally.without_time}) >= designs / 2);
   CHECK(tally.two_faults >= designs / 6);
-  CHECK(tally.effective == (all & ~zone_inclusion));
+  CHECK(tally.effective == (all_kinds & ~zone_inclusion));
 }
 
 }  // namespace netsplit::test::design_reductions_test

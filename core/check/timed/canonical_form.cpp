@@ -73,7 +73,7 @@ void CanonicalForm::label_nodes() {
   if (plan.instances == 0 || state_.started < std::ssize(labels)) return;
   std::array<std::uint64_t, 64> loads{};
   const auto load = [&](NodeId node) -> std::uint64_t& {
-    return loads[static_cast<std::size_t>(node.value + 1)];
+    return loads[static_cast<std::size_t>(std::int64_t{node.value} + 1)];
   };
   for (const Item& item : scratch_.tasks) load(state_.tasks[item.index].node) += item.hash;
   for (const Item& item : scratch_.pending) load(state_.pending[item.index].node) += item.hash;

@@ -49,7 +49,7 @@ void find_place(std::string_view trace, Fault& fault) {
 
 }  // namespace
 
-Engine::Engine() : runtime(blocks.new_runtime()), context(nullptr) {
+Engine::Engine() : runtime(blocks.new_runtime()) {
   PackedValues::add_class(runtime);
   context = JS_NewContext(runtime);
 }
