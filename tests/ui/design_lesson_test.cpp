@@ -103,4 +103,11 @@ TEST_CASE("design lessons: their fix-its accept solutions from before the proper
   }
 }
 
+TEST_CASE("design lesson: an exercise that is derived from the script has only the first version") {
+  const std::string source = exercise_source(experiment("recharge"));
+  CHECK(source.find("payments.charge(account, 20)") != std::string::npos);
+  CHECK(source.find("checkWith") == std::string::npos);
+  CHECK(parse_scenario(source, "mine.js").ok());
+}
+
 }  // namespace netsplit::ui::design_lesson_test

@@ -2,6 +2,7 @@
 /* global netsplit */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { exercise_fixes, with_handler } from '../challenges/exercise_fixes.mjs';
 import { laboratory } from './browser.mjs';
 
 const lab = laboratory();
@@ -68,27 +69,7 @@ for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['ph
   }, { ...options, viewport });
 }
 
-// For each lesson that ends in the editor: the handler's body with the tempting fix, and with a right one.
-const exercises = {
-  recharge: [`const { cache, payments } = ctx.parts;
-    if (await cache.set("busy", true, { ifAbsent: true })) await payments.charge(account, 20);`,
-  `const { db, payments } = ctx.parts;
-    const { balance, recharges } = await db.get("accounts", account);
-    if (balance >= 10) return;
-    await payments.charge(account, 20, { idempotencyKey: account + recharges });
-    await db.update("accounts", { id: account, recharges }, { balance: { add: 20 }, recharges: { add: 1 } });`],
-  mailing: ['{}', '{ idempotencyKey: body.mailing + to }'].map((key) => `const { email, queue } = ctx.parts;
-    for (const to of recipients) { await email.send(to, ${key}); await ctx.sleep("20s"); await queue.extend(receipt, "30s"); }
-    await queue.delete(receipt);`),
-  webhooks: [`if (type === "created" && await ctx.parts.db.get("subscriptions", id)) return;
-    await ctx.parts.db.insert("subscriptions", { id, ...object }, { onConflict: "update" });`,
-  `await ctx.parts.db.transaction(async (tx) => {
-      await tx.insert("subscriptions", { id }, { onConflict: "update" });
-      await tx.update("subscriptions", id, await ctx.parts.provider.get(id));
-    });`],
-};
-
-for (const [id, [tempting, right]] of Object.entries(exercises)) {
+for (const [id, { wrong: [tempting], right }] of Object.entries(exercise_fixes)) {
   lab.test(`the lesson ${id} ends in the editor, where only a right fix passes`, async (at) => {
     await at.command('learn', `${id}/8`);
     await at.shows((state) => state.lesson?.page_kind === 'takeaway' && !state.moving, 'the takeaway');
@@ -97,7 +78,7 @@ for (const [id, [tempting, right]] of Object.entries(exercises)) {
     assert.doesNotMatch(source, /parameters|idempotencyKey|transaction/);
     for (const [body, headline] of [[tempting, /violated/], [right, /no violation found/]]) {
       const { link } = await at.mirror();
-      await at.replace_code(source.replace(/(?<=\n {2}async .*\n)[^]*?(?=\n {2}\})/, `    ${body}`));
+      await at.replace_code(with_handler(source, body));
       await at.shows((state) => state.link !== link && state.design.verdict !== 'current', 'the edit is applied');
       await at.press('check');
       await verify_ends_with(at, headline);

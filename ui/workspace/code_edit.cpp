@@ -119,6 +119,12 @@ Status write_code(Workspace& workspace, std::string_view what) {
     if (workspace.stage.has_code_editor) workspace.screen->show_editor(workspace, false);
     return Done{};
   }
+  // These exercises make more calls than their lessons, so that a fix for one call does not pass.
+  const std::string& id = workspace.scenario.id;
+  const std::string exercise = id + "_exercise";
+  const bool has_exercise =
+      what == "exercise" && (id == "recharge" || id == "mailing" || id == "webhooks");
+  if (has_exercise) what = exercise;
   if (what == "exercise" && is_design_lesson(workspace.scenario)) {
     const std::string source = exercise_source(workspace.scenario);
     if (workspace.host.edit_code) return workspace.open_file(source, "mine.js");
@@ -133,7 +139,7 @@ Status write_code(Workspace& workspace, std::string_view what) {
           phrase("This protocol exists only in C++. The lease lock, two-phase commit, Raft and "
                  "gossip have JavaScript versions.")};
     what = workspace.session().protocol().name;
-  } else if (is_template && !is_code_template(what)) {
+  } else if (is_template && !has_exercise && !is_code_template(what)) {
     return Error{phrase("There is no code \"{}\"; expected new, checkout, lesson or close.",
                         {what.substr(0, 60)})};
   }

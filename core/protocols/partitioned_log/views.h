@@ -17,7 +17,7 @@
 
 namespace netsplit::partitioned_log {
 
-inline constexpr std::size_t effects_shown = 5;
+inline constexpr std::size_t effects_shown = 6;
 
 inline bool is_gone(const RunView& world, NodeId id) {
   return world.condition(id) == Condition::down || world.condition(id) == Condition::absent;
