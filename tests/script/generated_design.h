@@ -37,8 +37,8 @@ export class Shop {
 }
 )" + classes +
            R"(
-const client = (options) =>
-  Client.with({ attempts: 1, call: ({ shop }, n) => shop.Order({ n }, { timeout: "1500ms" }), ...options });
+const client = (options) => Client.with({
+  attempts: 1, call: ({ shop }, n) => shop.Order({ n }, { timeout: "1500ms" }), ...options });
 const base = design({
   user: )" +
            clients + ", shop: " + shop + R"(, cache: Cache,

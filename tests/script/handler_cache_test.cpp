@@ -108,7 +108,8 @@ export class Blue extends Die {}
 export const scenario = { nodes: { red: Red, blue: Blue }, until: "4s" };
 const red = (world) => world.first(Red).n;
 export const always = {
-  roles(world) { if (red(world) === 3 && world.first(Blue).n > 1) return `${world.first(Blue).n}`; },
+  roles(world) { if (red(world) === 3 && world.first(Blue).n > 1)
+    return `${world.first(Blue).n}`; },
   time(world) { if (red(world) === 2 && world.now > 2e6) return `${world.now}`; },
 };
 export const eventually = { low(world) { if (red(world) > 1) return `${red(world)}`; } };)js",

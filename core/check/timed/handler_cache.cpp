@@ -290,9 +290,9 @@ const HandlerResult& HandlerCache::call(const HandlerCall& call, const TimedNode
   // Copying the result of a compiled handler would cost as much as computing it.
   const bool is_costly = protocol_.info->design != nullptr;
   if (is_costly) {
-    const std::lock_guard lock(recent_guard_);
     for (const std::uint64_t key : {timeless_key, hasher.digest()}) {
-      if (const HandlerResult* recent = copy_result(key, recent_, own)) return *recent;
+      const auto copy = [&](const Tables& recent) { return copy_result(key, recent, own); };
+      if (const HandlerResult* copied = recent_.use(copy)) return *copied;
     }
   }
   HandlerResult result = compute(call, node, false, monotonic_us, wall_us, own);
@@ -304,16 +304,15 @@ const HandlerResult& HandlerCache::call(const HandlerCall& call, const TimedNode
     own.refuted |= Reduction::renamed_calls;
   const std::uint64_t key = result.reads_clock ? hasher.digest() : timeless_key;
   const HandlerResult& added = own.results.add(key, std::move(result));
-  if (is_costly) {
-    const std::lock_guard lock(recent_guard_);
-    copy_result(key, own, recent_);
-  }
+  if (is_costly) recent_.use([&](Tables& recent) { copy_result(key, own, recent); });
   return added;
 }
 
 void HandlerCache::absorb(Tables& own) {
-  recent_.values.clear();
-  recent_.results.clear();
+  recent_.use([](Tables& recent) {
+    recent.values.clear();
+    recent.results.clear();
+  });
   shared_.values.absorb(own.values);
   shared_.crashed.absorb(own.crashed);
   shared_.nodes.add(own.nodes);

@@ -4,7 +4,6 @@
 #include <array>
 #include <cstdint>
 #include <memory>
-#include <mutex>
 #include <vector>
 
 #include "core/check/model/client_history.h"
@@ -12,6 +11,7 @@
 #include "core/check/timed/reductions.h"
 #include "core/check/timed/value_template.h"
 #include "core/explorer/search_control.h"
+#include "core/threads/shared_cache.h"
 
 namespace netsplit::check {
 
@@ -150,8 +150,7 @@ class HandlerCache {
   const ReductionPlan& plan_;
   Tables shared_;
   // The results since the last absorb(), so that the slices of a batch need not all compute them.
-  mutable std::mutex recent_guard_;
-  mutable Tables recent_;
+  mutable SharedCache<Tables> recent_;
   bool has_read_clock_ = false;
 };
 

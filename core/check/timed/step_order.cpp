@@ -128,6 +128,12 @@ std::optional<std::size_t> independent_event(const TimedSystem& system,
   if (!plan.has(Reduction::atomic_calls) || branch.further_steps == further_steps_max ||
       state.started < std::ssize(state.nodes))
     return std::nullopt;
+  // The fates of a broadcast's messages would merge into so few states that the memory limit could
+  // not interrupt their enumeration.
+  constexpr std::ptrdiff_t new_events_max = 16;
+  const auto is_new = [&](const PendingEvent& event) { return event.at >= old_variables; };
+  if (std::count_if(state.pending.begin(), state.pending.end(), is_new) > new_events_max)
+    return std::nullopt;
   const Time end_us = system.options.timed->is_endless ? never_us : system.timetable.until_us();
   for (std::size_t i = 0; i < state.pending.size(); ++i) {
     const PendingEvent& event = state.pending[i];
