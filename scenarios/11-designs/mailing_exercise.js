@@ -33,15 +33,16 @@ const count = (sent, to) => sent.filter((one) => one === to).length;
 
 /** @type {Properties} */
 export const always = {
-  mailedAtMostOnce({ parts: { email } }) {
-    const to = recipients.find((to) => count(email.sent, to) > 2);
-    if (to) return `${to} got three emails from two mailings.`;
+  mailedAtMostOnce({ history, parts: { email } }) {
+    const mailings = history.length;
+    const to = recipients.find((to) => count(email.sent, to) > mailings);
+    if (to) return `A mailing was sent to ${to} twice.`;
   },
 };
 /** @type {Properties} */
 export const eventually = {
   everyoneIsMailed({ parts: { email, organizer } }) {
     const to = recipients.find((to) => count(email.sent, to) < organizer.confirmed.length);
-    if (to) return `${to} missed a mailing.`;
+    if (to) return `A mailing was never sent to ${to}.`;
   },
 };

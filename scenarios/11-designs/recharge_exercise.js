@@ -43,6 +43,6 @@ export const always = {
 /** @type {Properties} */
 export const eventually = {
   recharged({ parts: { db } }) {
-    if (db.row("accounts", "alice").spent < 40) return "Alice's account is never recharged.";
+    if (db.row("accounts", "alice").spent < 40) return "Alice waits for a recharge forever.";
   },
 };
