@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/call_fields.h"
 #include "core/base/names.h"
 
 namespace netsplit {
@@ -119,6 +120,14 @@ const SourceToken* SourceTokens::find(std::string_view text) const {
   const auto found =
       std::find_if(begin(), end(), [&](const SourceToken& token) { return token.text == text; });
   return found == end() ? nullptr : &*found;
+}
+
+bool SourceTokens::may_read_hidden_fields() const {
+  const auto contains = [&](std::string_view text) {
+    return source_.find(text) != std::string_view::npos;
+  };
+  return contains(call_fields::prefix) || contains("getOwnProperty") || contains("ownKeys") ||
+         find("Reflect") != nullptr;
 }
 
 bool SourceTokens::is_string(TokenIndex i) const {

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <utility>
 
-#include "core/base/call_fields.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/design_info.h"
 #include "core/run/script_tokens.h"
@@ -33,12 +32,6 @@ bool limits_overlaps(const CheckOptions& options) {
 bool mentions(const SourceTokens& tokens, SourceTokens::Texts names) {
   return std::any_of(names.begin(), names.end(),
                      [&](std::string_view name) { return tokens.find(name) != nullptr; });
-}
-
-// Whether the script may read a hidden field, or the fields of an object that it does not know.
-bool uses_reflection(std::string_view source, const SourceTokens& tokens) {
-  return source.find(call_fields::prefix) != std::string_view::npos ||
-         mentions(tokens, {"Reflect", "getOwnPropertyNames", "getOwnPropertyDescriptors"});
 }
 
 // The id is the member `tx` of a transaction, of its statements and of its timer. A parameter or a
@@ -133,7 +126,7 @@ std::uint32_t refuted_by_source(const Setup& setup) {
   if (setup.code.text == nullptr) return ~(Reduction::zone_inclusion | Reduction::time_shifts);
   const SourceTokens tokens(*setup.code.text);
   std::uint32_t refuted = 0;
-  if (uses_reflection(*setup.code.text, tokens) || may_read_call_number(tokens))
+  if (tokens.may_read_hidden_fields() || may_read_call_number(tokens))
     refuted |= Reduction::renamed_calls;
   if (may_read_transaction_id(tokens)) refuted |= Reduction::renamed_transactions;
   if (may_tell_nodes_apart(tokens)) refuted |= Reduction::symmetry;

@@ -6,6 +6,7 @@
 #include "core/base/call_fields.h"
 #include "core/base/encode.h"
 #include "core/base/packed.h"
+#include "core/run/script_tokens.h"
 
 namespace netsplit::script {
 namespace {
@@ -91,11 +92,8 @@ class NumberRewriter {
 }  // namespace
 
 bool hides_call_numbers(std::string_view source) {
-  const auto mentions = [&](std::string_view word) {
-    return source.find(word) != std::string_view::npos;
-  };
-  return !mentions("onTimeout") && !mentions(call_fields::prefix) && !mentions("getOwnProperty") &&
-         !mentions("ownKeys");
+  return source.find("onTimeout") == std::string_view::npos &&
+         !SourceTokens(source).may_read_hidden_fields();
 }
 
 bool CallNumbers::abstract(std::string_view packed, std::string& key) {
