@@ -374,8 +374,9 @@
       sweep: words('{} of {} seeds, {} failing', task.done, task.total, task.failing),
       judge: words('{} steps run', task.done),
     })[task.kind] ?? words('{} runs tried', task.done);
+    const has_violation = task.findings.some((finding) => finding.standing === 'violated');
     set_text(status, task.running ? words('Running: {}, {}', done(), seconds(task.elapsed_ms * 1000)) :
-      task.error || [task.cancelled ? words('Cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
+      task.error || [task.cancelled && !has_violation ? words('Cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
         .filter(Boolean).join('. '));
     by_id('mirror-check-cancel').hidden = !task.running;
     by_id('mirror-check-back').hidden = !checker.found;

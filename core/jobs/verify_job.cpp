@@ -11,7 +11,18 @@
 namespace netsplit::jobs {
 namespace {
 
-JobFinding finding_of_verified(const VerifiedProperty& property) {
+// A single client weakens a pass so much that the window says so beside the verdict.
+Phrase verified_remark(const VerifyReport& report, const VerifiedProperty& property, bool passes) {
+  std::vector<Phrase> details = verdict_details(property);
+  const auto is_second_client = [](const Untried& one) {
+    return one.kind == Untried::Kind::second_client;
+  };
+  if (passes && std::any_of(report.untried.begin(), report.untried.end(), is_second_client))
+    details.push_back(phrase("The design has one client, so no race between clients was tried."));
+  return joined(details, " ");
+}
+
+JobFinding finding_of_verified(const VerifyReport& report, const VerifiedProperty& property) {
   using Status = VerifiedProperty::Status;
   JobFinding finding;
   finding.name = supplied(property.name);
@@ -23,7 +34,7 @@ JobFinding finding_of_verified(const VerifiedProperty& property) {
   finding.is_sampled = property.status() == Status::no_violation;
   finding.expected = !property.fails();
   finding.verdict = verdict_phrase(property);
-  finding.remark = joined(verdict_details(property), " ");
+  finding.remark = verified_remark(report, property, finding.standing == PropertyStatus::holds);
   if (const std::optional<Counterexample>& counterexample = property.counterexample) {
     finding.why = counterexample->explanation.why;
     finding.steps = timed_sentences(counterexample->explanation);
@@ -56,7 +67,7 @@ JobResult result_of_verified(const VerifyReport& report, bool is_final) {
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) result.standing = PropertyStatus::violated;
     if (is_final || property.counterexample)
-      result.findings.push_back(finding_of_verified(property));
+      result.findings.push_back(finding_of_verified(report, property));
   }
   return result;
 }

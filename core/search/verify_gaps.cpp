@@ -293,7 +293,7 @@ std::vector<Untried> untried_conditions(const Exercised& exercised) {
   const std::vector<NodeId> clients = parts_where(exercised, &Part::is_client);
   if (clients.size() == 1 && parts_where(exercised, &Part::submits_twice).empty()) {
     untried.push_back({Untried::Kind::second_client,
-                       phrase("a second client, which selectors then see in an array"),
+                       phrase("a second client (selectors then get an array of clients)"),
                        exercised.initial.node_name(clients.front()) + ": [Client.with(…), 2]"});
   }
   add_simplifications(exercised, untried);

@@ -99,7 +99,7 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   designer.types(fixed_checkout());
   CHECK(designer.design("replay") == "now_passes");
   CHECK(designer.design("shows") == "steps");
-  CHECK(designer.draws("One run is no verdict"));
+  CHECK(designer.draws("This is only one run"));
   CHECK_FALSE(designer.marks("fault", charge));
   designer.clicks("design:comparison");
   CHECK(designer.draws("Before: fails"));
@@ -109,6 +109,8 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   CHECK(designer.design("shows") == "verdict");
   CHECK(designer.design("verdict") == "current");
   CHECK(designer.draws("What was not tried"));
+  CHECK(designer.draws("The design has one client"));
+  CHECK_FALSE(designer.draws("Search longer"));
   CHECK(designer.marks("tried", charge));
 
   designer.types(fixed_checkout() + "// a comment\n");
@@ -128,6 +130,27 @@ TEST_CASE("design: a wrong fix still fails, and code that no longer charges does
   designer.types(replaced(checkout(), "await payments.charge(order, 50)", "true"));
   CHECK(designer.design("replay") == "no_longer_applies");
   CHECK(designer.draws("The run no longer applies"));
+}
+
+TEST_CASE("design: a sampled pass offers a longer search") {
+  Designer designer;
+  designer.types(R"(import { Client, design } from "netsplit/parts";
+export class Clock {
+  last = 0;
+  async Read(ctx) { this.last = ctx.wallClock(); }
+}
+export const scenario = design({
+  user: [Client.with({ call: ({ clock }) => clock.Read({}) }), 2],
+  clock: Clock,
+});
+export const always = {
+  positive({ parts }) { if (parts.clock.last < 0) return "The time is negative."; },
+};)");
+  designer.clicks("check");
+  CHECK(designer.draws("This is not a proof"));
+  CHECK_FALSE(designer.draws("The design has one client"));
+  designer.clicks("design:longer");
+  CHECK(designer.draws(" in 4.0 s"));
 }
 
 TEST_CASE("design: a typo neither hides nor replaces the finding") {

@@ -123,7 +123,7 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
       is_verified ? p.green : p.sky,
       std::string(t("The run that failed now passes")),
       std::string(has_verdict ? t("Its replay on this code violates no property.")
-                              : t("One run is no verdict. Verify tries the others.")),
+                              : t("This is only one run. Press Verify to search the others.")),
       t("Compare"),
       "design:comparison"};
 }

@@ -80,6 +80,11 @@ class VerdictPage {
                        t("Search longer"), "design:longer"});
     }
     properties();
+    if (is_green_ && verdict_sign(result_, false).icon == Icon::tilde) {
+      notice(DesignNotice{Icon::search, palette().muted, std::string(t("This is not a proof")),
+                          std::string(t("A longer search may find a proof or a violation.")),
+                          t("Search longer"), "design:longer"});
+    }
     notice(replay_notice(workspace_, loop_));
     if (!result_.calls.empty()) tried_calls();
     if (!result_.gaps.empty()) gaps();
@@ -190,6 +195,10 @@ class VerdictPage {
       lines = std::max(lines, titles.back().size());
     }
     const Rect head = column_.take(static_cast<float>(lines) * face(type).line + px(6));
+    if (!is_narrow_) {
+      draw::text_in(surface_, {head.x, head.y, name_w, face(type).line}, type, palette().muted,
+                    t("line and call"));
+    }
     for (std::size_t i = 0; i < titles.size(); ++i) {
       Rect line{cell(head, i).x, head.y, cell_w, face(type).line};
       for (const std::string_view words : titles[i]) {
