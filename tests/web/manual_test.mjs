@@ -40,6 +40,12 @@ lab.test('the search finds nothing for an unknown word, but accepts partly typed
   for (const query of ['Kuberne', 'ctx.every', 'outboxes', 'relays poller']) assert.match(await summary(query), /^[1-9]/);
 }, { closed: true });
 
+lab.test('the search lists a guide before a page for contributors', async ({ page, url }) => {
+  await page.goto(`${url}docs/`);
+  await page.getByPlaceholder('Search the manual').fill('unique constraint');
+  assert.match(await page.locator('#manual-search').getByRole('link').first().getAttribute('href'), /parts\.html/);
+}, { closed: true });
+
 lab.test('the addresses of the old reference lead to the same headings', async ({ page, url }) => {
   for (const [old, now] of [['', 'designs.html#testing-your-own-design'], ['#database', 'parts.html#database']]) {
     await page.goto(`${url}reference.html${old}`, { waitUntil: 'commit' });
