@@ -19,7 +19,9 @@ async function complete_course(at, press) {
   let state = await at.shows((seen) => seen.view === 'lesson', 'the first lesson');
   while (state.screen !== 'catalogue') {
     const { page, scenario: { id } } = state;
-    const name = control_to_press(await at.shows((seen) => has(seen, 'guide.next'), 'the page is drawn'));
+    // The frame that turns the page still has the previous page's controls, so wait for the next frame.
+    await at.still(({ controls }) => controls.find((control) => control.name === 'guide.next'), 'the page is drawn');
+    const name = control_to_press(await at.mirror());
     (state.lesson.page_kind === 'closing_stage' ? closing_stages : visited).add(id);
     if (name === 'guide.target' || name === 'guide.task') acted.add(id);
     await press(await at.control(name));
