@@ -1,10 +1,10 @@
-// The page in Firefox and WebKit: a lesson, share links from the command line, and a check in a Worker.
+// The page in Firefox and WebKit: a lesson, share links from the command line, a check in a Worker, and the manual.
 // Requires: a display, geckodriver and WebKitWebDriver on PATH, build/web/site and build/dev/netsplit.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { Builder } from 'selenium-webdriver';
+import { Builder, By, until } from 'selenium-webdriver';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { serve } from '../../web/serve.mjs';
@@ -49,6 +49,8 @@ for (const { name, program, capabilities } of browsers) {
       return state && select(JSON.parse(state));
     }, 40_000, `expected ${description}`);
 
+    const located = (locator) => driver.wait(until.elementLocated(locator), 40_000);
+
     async function open(fragment) {
       await driver.get('about:blank');
       await driver.get(server.url + fragment);
@@ -83,8 +85,17 @@ for (const { name, program, capabilities } of browsers) {
 
     test('a Worker finds the counterexample of a challenge', async () => {
       await open('#fix-double-charge');
+      await driver.wait(until.elementIsVisible(await located(By.css('.cm-content'))));  // the editor moves the buttons
+      await driver.executeAsyncScript('requestAnimationFrame(() => requestAnimationFrame(arguments[0]))');
       await press('challenge.test');
       await shown((state) => state.challenge.shown === 'counterexample', 'the counterexample');
+    });
+
+    test('the search of the manual finds a section', async () => {
+      await open('docs/');
+      await located(By.css('#manual-search input')).sendKeys('poller');
+      const result = await located(By.linkText('How to model a poller'));
+      assert.match(await result.getAttribute('href'), /stuck\.html#how-to-model-a-poller$/);
     });
   });
 }
