@@ -85,7 +85,7 @@ for (const { name, program, capabilities } of browsers) {
 
     test('a Worker finds the counterexample of a challenge', async () => {
       await open('#fix-double-charge');
-      await driver.wait(until.elementIsVisible(await located(By.css('.cm-content'))));  // the editor moves the buttons
+      await shown((state) => state.code.shown, 'the editor');  // the editor moves the buttons
       await driver.executeAsyncScript('requestAnimationFrame(() => requestAnimationFrame(arguments[0]))');
       await press('challenge.test');
       await shown((state) => state.challenge.shown === 'counterexample', 'the counterexample');
