@@ -8,6 +8,10 @@
 #include "core/base/result.h"
 #include "core/explain/explanation.h"
 
+namespace netsplit {
+struct Scenario;
+}
+
 namespace netsplit::ui {
 
 struct Scene;
