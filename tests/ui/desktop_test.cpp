@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <random>
 
@@ -468,8 +469,10 @@ TEST_CASE("desktop: unsaved work is saved as a copy if its file has changed on d
 TEST_CASE("desktop: a second write with the same time and size is reloaded") {
   const Folder folder;
   put("mine.json", scenario_titled("Aaa"));
+  // Only recent files are compared by content. This one stays recent, however slow the test is.
+  const fs::file_time_type time = fs::last_write_time("mine.json") + std::chrono::hours(1);
+  fs::last_write_time("mine.json", time);
   Window window("mine.json");
-  const fs::file_time_type time = fs::last_write_time("mine.json");
   put("mine.json", scenario_titled("Bbb"));
   fs::last_write_time("mine.json", time);
   window.settle();
