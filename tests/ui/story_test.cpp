@@ -177,8 +177,7 @@ TEST_CASE("story: a replay keeps both outcomes on the screen, names the price, a
   press(window, "status.replay");
   play_for(window, 1);
   // The trial gets a fixed share of each frame, so a slow build needs more frames to open it.
-  REQUIRE(within(window, 10, [](const json& story) { return story["trial"] != ""; }));
-  CHECK(story_of(window)["trial"] == "pending");
+  REQUIRE(within(window, 10, [](const json& story) { return story["trial"] == "pending"; }));
   CHECK(met_count(window) == 1);
   REQUIRE(has_status_within(window, 14, "prevented"));
   CHECK(story_of(window)["price"] == "The price: 1 request did not succeed.");
