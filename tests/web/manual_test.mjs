@@ -9,6 +9,11 @@ import { laboratory, site } from './browser.mjs';
 const lab = laboratory();
 const folder = join(site, 'docs');
 
+async function search_summary(page, query) {
+  await page.getByLabel('Search the manual').fill(query);
+  return page.locator('#manual-search').getByText(new RegExp(`results? for ${query}$`)).textContent();
+}
+
 test('every link and picture of the manual exists in the site', () => {
   const pages = new Map(readdirSync(folder).filter((name) => name.endsWith('.html'))
     .map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
@@ -25,25 +30,28 @@ lab.test('the first screen leads to the manual, whose search finds a section', a
   await at.command('start');
   assert.deepEqual(at.requests.filter((url) => url.includes('/docs/')), []);
   const [manual] = await Promise.all([at.context.waitForEvent('page'), at.press('start.docs')]);
-  await manual.getByPlaceholder('Search the manual').fill('poller');
+  await manual.getByLabel('Search the manual').fill('poller');
   await manual.locator('#manual-search').getByRole('link', { name: 'How to model a poller' }).click();
   await manual.waitForURL(`${at.url}docs/stuck.html#how-to-model-a-poller`);
 }, { alone: true });
 
 lab.test('the search finds nothing for an unknown word, but accepts partly typed and inflected words', async ({ page, url }) => {
   await page.goto(`${url}docs/`);
-  const summary = async (query) => {
-    await page.getByPlaceholder('Search the manual').fill(query);
-    return page.locator('#manual-search').getByText(new RegExp(`results? for ${query}$`)).textContent();
-  };
-  for (const query of ['banana', 'asdf', 'lease asdf', '"banana"']) assert.match(await summary(query), /^No results/);
-  for (const query of ['Kuberne', 'ctx.every', 'outboxes', 'relays poller']) assert.match(await summary(query), /^[1-9]/);
+  for (const query of ['banana', 'asdf', 'lease asdf', '"banana"']) assert.match(await search_summary(page, query), /^No results/);
+  for (const query of ['Kuberne', 'ctx.every', 'outboxes', 'relays poller']) assert.match(await search_summary(page, query), /^[1-9]/);
 }, { closed: true });
 
 lab.test('the search lists a guide before a page for contributors', async ({ page, url }) => {
   await page.goto(`${url}docs/`);
-  await page.getByPlaceholder('Search the manual').fill('unique constraint');
+  await page.getByLabel('Search the manual').fill('unique constraint');
   assert.match(await page.locator('#manual-search').getByRole('link').first().getAttribute('href'), /parts\.html/);
+}, { closed: true });
+
+lab.test('quotes restrict the search to a phrase', async ({ page, url }) => {
+  await page.goto(`${url}docs/`);
+  assert.match(await search_summary(page, '"race condition"'), /^[1-9]/);
+  assert.match(await search_summary(page, 'condition race'), /^[1-9]/);
+  assert.match(await search_summary(page, '"condition race"'), /^No results/);
 }, { closed: true });
 
 lab.test('the addresses of the old reference lead to the same headings', async ({ page, url }) => {
@@ -57,4 +65,10 @@ lab.test('a page fits a phone and is accessible', async ({ page, url }) => {
   await page.goto(`${url}docs/designs.html`);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   assert.deepEqual(await axe_findings(page), []);
+}, { closed: true, viewport: { width: 390, height: 844 } });
+
+lab.test('a phone shows a link that opens a picture', async ({ page, url }) => {
+  await page.goto(`${url}docs/designs.html`);
+  await page.getByText('Open the picture to zoom in').first().click();
+  await page.waitForURL(`${url}docs/images/design-finding.png`);
 }, { closed: true, viewport: { width: 390, height: 844 } });

@@ -54,7 +54,7 @@ function for_the_site(html, page) {
     })
     .replace(/<img src="([^"]+)"([^>]*)>/g, (_, link, attributes) => {
       const address = publish(page, link);
-      return `<a href="${address}"><img src="${address}"${attributes}></a>`;
+      return `<a href="${address}"><img src="${address}"${attributes}><span class="zoom-hint" data-pagefind-ignore>Open the picture to zoom in</span></a>`;
     })
     .replace(/<(table|pre)\b/g, '<$1 tabindex="0"');  // they may scroll
 }

@@ -20,7 +20,7 @@ function quote_if_unknown(query) {
 // @ts-expect-error: pagefind-ui.js defines this class.
 new PagefindUI({
   element: '#manual-search', showSubResults: true, showImages: false, excerptLength: 20, processTerm: quote_if_unknown,
-  translations: { placeholder: 'Search the manual' },
+  translations: { placeholder: 'Search for words or a "phrase"' },
 });
 document.querySelector('#manual-search input')?.setAttribute('aria-label', 'Search the manual');
 
