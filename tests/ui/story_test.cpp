@@ -85,6 +85,15 @@ void follow_status(Harness& window, int duration_s) {
   }
 }
 
+// Injects the first suggestion's fault and waits for the replay's verdict. The replay rewinds, so
+// an earlier action could start a branch without the fault.
+void break_and_replay(Harness& window) {
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 45, "violated"));
+  press(window, "status.replay");
+  REQUIRE(within(window, 45, [](const json& story) { return story["trial"] == "held"; }));
+}
+
 void reach_every_goal(Harness& window, const Scenario& scenario) {
   const Playground& playground = *scenario.playground;
   const auto try_suggestions = [&](const netsplit::Settings& switches) {
@@ -95,10 +104,7 @@ void reach_every_goal(Harness& window, const Scenario& scenario) {
       const bool is_repair = !inputs.empty() && inputs.front().action == Action::clock_ntp;
       open(window, scenario.id);
       for (const auto& setting : switches) press(window, "set." + setting.first);
-      if (is_repair) {
-        press(window, "suggestion.0");
-        follow_status(window, 12);
-      }
+      if (is_repair) break_and_replay(window);
       press(window, "suggestion." + std::to_string(i));
       follow_status(window, 45);
     }
