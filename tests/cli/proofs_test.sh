@@ -29,6 +29,12 @@ expect 0 verify alternating.js --runs 100
 prints "~ done"
 prints "a violation that the simulator did not confirm"
 
+# A statement that waits for a lock refers to the transaction that blocks it.
+expect 1 verify lock-waiters.js --runs 300
+prints "✗ charged_once"
+expect 0 verify three-transactions.js --runs 300
+prints "✓ last_wins"
+
 # A proof for some kinds of fault is no proof for one fault, on any number of threads.
 for threads in 1 2; do
   expect 0 verify outbox-fixed.js --runs 10 --threads $threads

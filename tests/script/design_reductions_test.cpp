@@ -255,6 +255,24 @@ TEST_CASE("design reductions: the response to a duplicate can overtake the first
   CHECK(tally.plain >= 4);
 }
 
+TEST_CASE("design reductions: three transactions that wait for locks reach the same data") {
+  const std::vector<std::string> bodies = {
+      "await tx.update('t', 1, { v: n }); await ctx.sleep('600ms');",
+      "await tx.update('t', 1, { v: n });",
+      "await tx.update('t', 2, { v: (await tx.get('t', 1, { forUpdate: true })).v + n });"};
+  for (std::size_t choice = 0; choice < 27; ++choice) {
+    const SmallDesign design{.handler = "await db.transaction(async (tx) => { if (n === 1) {" +
+                                        bodies[choice % 3] + "} else if (n === 2) {" +
+                                        bodies[choice / 3 % 3] + "} else {" + bodies[choice / 9] +
+                                        "} });",
+                             .clients = "client({ calls: 3, every: '200ms' })",
+                             .settings = "faultModel: {}"};
+    INFO(design.source());
+    const Observed plain = observe(design.source(), {{zone_inclusion}});
+    CHECK(difference(plain, observe(design.source(), {})) == "");
+  }
+}
+
 TEST_CASE("design reductions: a poller's loop is final only once nothing else is pending") {
   SmallDesign design{.handler = "await db.update('t', 1, { v: 1 });",
                      .data = "db.rows('t').map((row) => row.v)",

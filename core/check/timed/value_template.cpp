@@ -45,12 +45,14 @@ void reset_counters(PackedTree& state, const ReductionPlan& plan) {
     count->number = first_transaction_id;
 }
 
-// The order of a Database's open transactions has no effect, but a waiting statement refers to its
-// transaction by position. Such a statement also holds the id, and the part lists those first. This
-// sorts the rest, and returns the ids of those that equal their predecessor.
+// Sorts a Database's open transactions, whose order has no effect, and returns the ids of those
+// that equal their predecessor. A suspended handler refers to objects by their position, and may
+// hold any transaction, such as the one that blocks it. A state with such a handler therefore keeps
+// its order.
 std::vector<std::int64_t> sort_idle_transactions(PackedTree& state) {
   PackedTree* open = member_of(state, "_open");
   if (open == nullptr || open->parts.size() < 2) return {};
+  if (member_of(state, call_fields::suspended) != nullptr) return {};
   std::vector<std::int64_t> mentions;
   change_transaction_ids(state, [&](std::int64_t id) { return mentions.emplace_back(id); });
   std::multimap<std::string, PackedTree> idle;
