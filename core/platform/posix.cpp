@@ -30,8 +30,8 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #elif defined(__APPLE__)
+#include <dlfcn.h>
 #include <mach-o/dyld.h>
-#include <sandbox.h>
 #elif defined(__EMSCRIPTEN__)
 #include <emscripten.h>
 
@@ -197,10 +197,12 @@ Status forbid_system_calls() {
   return Done{};
 }
 #elif defined(__APPLE__)
+// Apple has deprecated sandbox_init, so the program must also start on a system that lacks it.
 Status forbid_system_calls() {
+  using SandboxInit = int (*)(const char* profile, std::uint64_t flags, char** why);
+  const auto init = reinterpret_cast<SandboxInit>(dlsym(RTLD_DEFAULT, "sandbox_init"));
   char* why = nullptr;
-#pragma clang diagnostic ignored "-Wdeprecated-declarations"
-  if (sandbox_init(kSBXProfilePureComputation, SANDBOX_NAMED, &why) == 0) return Done{};
+  if (init != nullptr && init("(version 1)(deny default)", 0, &why) == 0) return Done{};
   return Error{why != nullptr ? why : "sandbox_init failed"};
 }
 #else

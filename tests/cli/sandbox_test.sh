@@ -16,6 +16,13 @@ expect 0 link "$scripts/silent-typos.js"
 expect 1 run "$(cat "$work/out")" --strict
 notes "did you mean term?"
 
+# With only one free file descriptor, the program cannot connect to a sandbox.
+program=$netsplit
+without_sandbox() { (ulimit -n 4 && exec "$program" "$@" 3>&-); }
+netsplit=without_sandbox expect 2 run "$link"
+notes "if you trust the link, set NETSPLIT_TRUST_LINKS=1"
+NETSPLIT_TRUST_LINKS=1 netsplit=without_sandbox expect 0 run "$link"
+
 # A search repeats most calls from the parent's cache, which must not change its report.
 for file in core/protocols/{lease_lock,two_phase_commit}.js tests/designs/corpus/lease-rmw-fixed.js; do
   file=$(dirname "$0")/../../$file
