@@ -32,7 +32,7 @@ endif()
 
 # --- zlib -------------------------------------------------------------------------------------------------------
 add_library(netsplit_zlib INTERFACE)
-if(EMSCRIPTEN OR NETSPLIT_PORTABLE)
+if(CMAKE_CROSSCOMPILING OR NETSPLIT_PORTABLE)
   netsplit_fetch(zlib zlib.h)
   file(GLOB zlib_sources ${zlib_SOURCE}/*.c)
   list(FILTER zlib_sources EXCLUDE REGEX "/gz[a-z]*\\.c$")  # its functions for files are not used
@@ -79,15 +79,16 @@ netsplit_fetch(quickjs quickjs.h)
 find_program(PATCH patch REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 set(quickjs_patch ${PROJECT_SOURCE_DIR}/core/script/interpreter/quickjs.patch)
 set(quickjs_patched ${NETSPLIT_GENERATED}/quickjs/quickjs_patched.c)
-file(MAKE_DIRECTORY ${NETSPLIT_GENERATED}/quickjs)
+# QuickJS's own folder must stay off the include path: where case is ignored, its file VERSION hides <version>.
+file(GLOB quickjs_headers ${quickjs_SOURCE}/*.h)
+file(COPY ${quickjs_headers} DESTINATION ${NETSPLIT_GENERATED}/quickjs)
 add_custom_command(OUTPUT ${quickjs_patched}
   COMMAND ${PATCH} -f -s -F 0 -o ${quickjs_patched} -i ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c
   DEPENDS ${quickjs_patch} ${quickjs_SOURCE}/quickjs.c COMMENT "Patching QuickJS ${quickjs_VERSION}" VERBATIM)
 set_source_files_properties(${quickjs_patched} PROPERTIES HEADER_FILE_ONLY ON)
 add_library(quickjs STATIC core/script/interpreter/quickjs_snapshot.c ${quickjs_patched}
   ${quickjs_SOURCE}/libregexp.c ${quickjs_SOURCE}/libunicode.c ${quickjs_SOURCE}/cutils.c ${quickjs_SOURCE}/dtoa.c)
-target_include_directories(quickjs SYSTEM PUBLIC ${quickjs_SOURCE}
-  PRIVATE ${PROJECT_SOURCE_DIR} ${NETSPLIT_GENERATED}/quickjs)
+target_include_directories(quickjs SYSTEM PUBLIC ${NETSPLIT_GENERATED}/quickjs PRIVATE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(quickjs PRIVATE _GNU_SOURCE CONFIG_VERSION="${quickjs_VERSION}"
   $<$<BOOL:${EMSCRIPTEN}>:EMSCRIPTEN>)
 target_compile_options(quickjs PRIVATE $<IF:$<CONFIG:Debug>,-O1;-g0,-O3>)

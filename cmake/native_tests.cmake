@@ -62,7 +62,6 @@ if(NETSPLIT_SANITIZE)  # only the tests of the tracer
 endif()
 
 netsplit_shell_tests(cli netsplit $<TARGET_FILE:netsplit>)
-find_program(NODE NAMES node nodejs NO_CACHE)
 if(NODE)
   foreach(folder parts challenges)
     file(GLOB scripts CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/${folder}/*_test.mjs)

@@ -9,6 +9,7 @@
 #   tests/challenges                               the same, for the grades of wrong and correct fixes
 #   tests/designs                                  the same, for a sample of the mutants of correct designs
 #   tests/web                                      *_test.mjs: the page in a real browser (preset web)
+#   tests/sources                                  letter_case_test.mjs, which gets the build folder
 #   tests/bench                                    netsplit-bench, not a test
 #
 # The tests in tests/slow.txt also get the label `slow`. Targets quick_tests and slow_tests build what each kind needs.
@@ -75,6 +76,13 @@ function(netsplit_shell_tests folder target program)
     set_tests_properties(${folder}/${name} PROPERTIES SKIP_RETURN_CODE 77)
   endforeach()
 endfunction()
+
+find_program(NODE NAMES node nodejs NO_CACHE)
+if(NODE)
+  netsplit_program_test(sources/letter_case_test - ${NODE} tests/sources/letter_case_test.mjs ${PROJECT_BINARY_DIR})
+else()
+  netsplit_skipped_test(sources/letter_case_test "this test needs Node")
+endif()
 
 include(cmake/doctests.cmake)
 if(EMSCRIPTEN)

@@ -58,7 +58,7 @@ diff <(grep -v '^Link' from_file) <(grep -vE '^(Link|Replay)' "$work/out") || fa
 
 # After the link, the library's scripts run there too. Each has its own instance, and the native trace hash.
 expect 0 list --ids
-mapfile -t experiments <"$work/out"
+read -r -d '' -a experiments <"$work/out"
 netsplit=with_fault expect 0 none run "$link" "${experiments[@]}" --json
 notes "instance 10"
 for hash in $hashes; do prints "\"$hash\""; done
