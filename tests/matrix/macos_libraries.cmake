@@ -1,0 +1,23 @@
+# Offers this machine's headers in place of a Mac's libraries. The sources that use them compile, but cannot be linked.
+set(headers ${CMAKE_BINARY_DIR}/headers/macos)
+file(MAKE_DIRECTORY ${headers})
+foreach(folder GLFW GL KHR benchmark)
+  file(CREATE_LINK /usr/include/${folder} ${headers}/${folder} SYMBOLIC)
+endforeach()
+file(CREATE_LINK /usr/include/GL ${headers}/OpenGL SYMBOLIC)
+foreach(target glfw OpenGL::GL benchmark::benchmark)
+  add_library(${target} INTERFACE IMPORTED)
+  target_include_directories(${target} INTERFACE ${headers})
+endforeach()
+foreach(package glfw3 opengl benchmark)
+  file(TOUCH ${CMAKE_FIND_PACKAGE_REDIRECTS_DIR}/${package}-config.cmake)
+endforeach()
+
+# SDL's own build needs Apple's frameworks.
+function(compile_system_dialogs)
+  netsplit_fetch(sdl include/SDL3/SDL_dialog.h)
+  add_library(system_dialogs OBJECT ui/desktop/dialogs/sdl.cpp)
+  target_include_directories(system_dialogs SYSTEM PRIVATE ${sdl_SOURCE}/include)
+  target_link_libraries(system_dialogs PRIVATE netsplit_core)
+endfunction()
+cmake_language(DEFER CALL compile_system_dialogs)
