@@ -19,8 +19,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
-if(NOT DEFINED CMAKE_UNITY_BUILD_BATCH_SIZE)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 36)
+if(NOT DEFINED CMAKE_UNITY_BUILD_BATCH_SIZE)  # each batch compiles the same headers and templates again
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 96)
 endif()
 set(NETSPLIT_GENERATED ${PROJECT_BINARY_DIR}/generated)
 if(PROJECT_IS_TOP_LEVEL)
@@ -75,10 +75,11 @@ netsplit_core_part(history ${history_sources})
 netsplit_core_part(probe core/threads/probe.cpp)  # it starts no thread, and the page needs it too
 netsplit_core_part(formats ${format_sources} ${embedded_scenarios})
 netsplit_runs_seldom(netsplit_formats)
+netsplit_optimise_lightly(netsplit_formats)
 netsplit_sources(recording_sources core/recording)
 netsplit_core_part(recording ${recording_sources})
 netsplit_runs_seldom(netsplit_recording)
-netsplit_small_batches(netsplit_protocols 4)
+netsplit_large_sources(netsplit_protocols 6)
 if(NETSPLIT_SANITIZE)  # tests run millions of their steps
   set(optimised engine search)
   if("$ENV{NETSPLIT_REPETITIONS}")  # only the tests of ./dev test --matrix repay the time to optimise these
@@ -171,14 +172,22 @@ if(UNIX AND NOT EMSCRIPTEN)
 endif()
 
 # --- The window: the same sources on the desktop and in the browser. --------------------------------------------
-netsplit_sources(ui_sources ui ui/analysis ui/catalogue ui/challenge ui/design ui/editor ui/history ui/history_chart ui/home ui/lab
-  ui/lesson ui/network ui/panels ui/playground ui/space_time ui/text ui/toolkit ui/sequence ui/views ui/workspace)
+netsplit_sources(drawing_sources ui/analysis ui/network ui/sequence ui/space_time ui/text ui/toolkit ui/views)
+netsplit_sources(ui_sources ui ui/catalogue ui/challenge ui/design ui/editor ui/history ui/history_chart ui/home ui/lab
+  ui/lesson ui/panels ui/playground ui/workspace)
 netsplit_embed_translations(embedded_translations)
 netsplit_embed_json(embedded_rules ${NETSPLIT_RULES_AND_REASONS} netsplit::ui)
-add_library(netsplit_ui STATIC ${ui_sources} ${embedded_translations} ${embedded_rules})
-target_link_libraries(netsplit_ui PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)
-target_compile_options(netsplit_ui PRIVATE ${NETSPLIT_QUICK_OPTIONS})
-netsplit_runs_seldom(netsplit_ui)
+add_library(netsplit_drawing OBJECT ${drawing_sources})  # visits every node and message in every frame
+add_library(netsplit_ui STATIC $<TARGET_OBJECTS:netsplit_drawing> ${ui_sources} ${embedded_translations} ${embedded_rules})
+foreach(target netsplit_drawing netsplit_ui)
+  target_link_libraries(${target} PUBLIC netsplit_picture netsplit_script_base imgui PRIVATE netsplit_json)
+  target_compile_options(${target} PRIVATE ${NETSPLIT_QUICK_OPTIONS})
+  netsplit_runs_seldom(${target})
+  if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")  # only ./dev test --matrix runs the window with sanitizers
+    target_compile_options(${target} PRIVATE -fno-sanitize=all -g0)
+  endif()
+endforeach()
+netsplit_optimise_lightly(netsplit_ui)
 # The lessons as static pages. A library of its own, so that the window does not carry it.
 netsplit_sources(learn_sources ui/learn)
 add_library(netsplit_learn STATIC EXCLUDE_FROM_ALL ${learn_sources})

@@ -9,6 +9,7 @@ set_source_files_properties(${version_source} PROPERTIES SKIP_UNITY_BUILD_INCLUS
 add_executable(netsplit ${cli_sources} ${version_source} ${windows_resources})
 add_dependencies(netsplit netsplit_version)
 netsplit_runs_seldom(netsplit)
+netsplit_optimise_lightly(netsplit)
 set(cli_libraries netsplit_test_command netsplit_ui netsplit_script netsplit_threads netsplit_cli11 netsplit_json)
 
 if(EMSCRIPTEN)

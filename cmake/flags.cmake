@@ -6,14 +6,14 @@
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
-# Debug still runs the simulator's long tests: -O1 keeps them quick. Lines for the debugger, without variables, which
-# -O1 mostly loses and which a quarter of the time to compile would go into: -DCMAKE_CXX_FLAGS=-g has them too.
+# Debug still runs the simulator's long tests: -O1 keeps them quick. Debug information lengthens the build, so a debugger
+# needs -DCMAKE_CXX_FLAGS=-g.
 # An optimiser takes three times as long over what a sanitizer makes of a source: then only engine and protocols are
 # optimised.
 if(NETSPLIT_SANITIZE)
   set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
 else()
-  set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
+  set(CMAKE_CXX_FLAGS_DEBUG -O1)
 endif()
 
 if(EMSCRIPTEN)  # -O3 makes the download larger and the build longer
@@ -34,12 +34,21 @@ function(netsplit_runs_seldom target)
   endif()
 endfunction()
 
+# For code that no inner loop runs. In a native release build, -O3 would double the time to compile it.
+function(netsplit_optimise_lightly target)
+  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT EMSCRIPTEN)
+    target_compile_options(${target} PRIVATE -O1)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 96)
+  endif()
+endfunction()
+
 # The core and the window throw nothing. They compile faster without the code for unwinding.
 set(NETSPLIT_QUICK_OPTIONS $<$<OR:$<CONFIG:Debug>,$<BOOL:${EMSCRIPTEN}>>:-fno-exceptions>)
 
-# Compiles fewer sources together than the presets do, so that an edit to one of them rebuilds quickly.
-function(netsplit_small_batches target size)
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT NETSPLIT_SANITIZE)
+# A source of this target costs as much as `weight` ordinary sources, so a debug build puts fewer of them into a batch.
+function(netsplit_large_sources target weight)
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug")
+    math(EXPR size "(${CMAKE_UNITY_BUILD_BATCH_SIZE} + ${weight} - 1) / ${weight}")
     set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${size})
   endif()
 endfunction()
@@ -55,6 +64,10 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND 
   if(GOLD)
     add_link_options(-fuse-ld=gold)
   endif()
+elseif(NETSPLIT_SANITIZE)
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=lld NETSPLIT_HAS_LLD)
+  add_link_options($<$<BOOL:${NETSPLIT_HAS_LLD}>:-fuse-ld=lld>)
 endif()
 
 if(WIN32)

@@ -24,6 +24,7 @@ target_link_libraries(netsplit_test_command PUBLIC netsplit_maelstrom netsplit_p
 foreach(target netsplit_maelstrom netsplit_process netsplit_test_command)
   netsplit_runs_seldom(${target})
 endforeach()
+netsplit_optimise_lightly(netsplit_test_command)
 
 if(BUILD_TESTING AND NOT EMSCRIPTEN)  # the node program of the tests and the benchmarks
   add_executable(maelstrom-node EXCLUDE_FROM_ALL tests/maelstrom/node.cpp)

@@ -89,6 +89,7 @@ add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
     -P ${PROJECT_SOURCE_DIR}/web/index.cmake
   DEPENDS shell.html web/index.cmake web/service.js.in web/german.json netsplit-web netsplit-worker netsplit-interpreter
     ${copied} ${NETSPLIT_SITE}/editor.js VERBATIM)
+add_custom_target(app DEPENDS ${NETSPLIT_SITE}/index.html)  # `./dev run` serves it while the rest is built
 # The lessons as static pages, written by another program under Node. Linking with -O1 skips wasm-opt.
 add_executable(netsplit-learn-pages web/tool/learn_main.cpp)
 target_link_libraries(netsplit-learn-pages PRIVATE netsplit_learn netsplit_script)
@@ -109,5 +110,5 @@ add_custom_command(OUTPUT ${NETSPLIT_SITE}/docs/pagefind/pagefind.js
   DEPENDS ${manual_files} CONTRIBUTING.md web/manual/build.mjs web/manual/package-lock.json
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/web/manual COMMENT "Writing the manual" VERBATIM)
 add_custom_target(manual DEPENDS ${NETSPLIT_SITE}/docs/pagefind/pagefind.js)
-add_custom_target(site ALL DEPENDS ${copied} ${NETSPLIT_SITE}/index.html ${NETSPLIT_SITE}/learn/index.html)
-add_dependencies(site manual)
+add_custom_target(site ALL DEPENDS ${NETSPLIT_SITE}/learn/index.html)
+add_dependencies(site app manual)
