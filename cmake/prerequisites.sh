@@ -41,6 +41,8 @@ tests    package                     -                    gnu-sed              G
 servers  package                     postgresql           -                    PostgreSQL
 servers  command:redis-server        redis-server         -                    Redis
 servers  command:etcd                etcd-server          -                    etcd
+shells   command:zsh                 zsh                  -                    Zsh
+shells   command:fish                fish                 fish                 fish
 lint     command:clang-tidy          clang-tidy           llvm                 clang-tidy
 lint     command:shellcheck          shellcheck           shellcheck           ShellCheck
 lint     package                     pyflakes3            flake8               Pyflakes

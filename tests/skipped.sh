@@ -1,4 +1,5 @@
 # Collects what a test run left out. A test reports a skipped part by printing a line "SKIPPED: what and why".
+# A repetition that belongs to the matrix on every machine is reported as "MATRIX: what and which entry".
 
 # Starts an empty list, unless the calling script has already started one.
 collect_skipped() {
@@ -12,13 +13,17 @@ collect_skipped() {
 note_skipped() {
   LC_ALL=C awk -v stage="$1" '
     /^[0-9]+\/[0-9]+ Test: / { name = $3 }
-    sub(/^SKIPPED: /, "") { print "  " (name == "" ? stage : name " (" stage ")") ": " $0 }' "$2" >>"${NETSPLIT_SKIPPED:-/dev/null}"
+    /^(SKIPPED|MATRIX): / { $1 = $1 "  " (name == "" ? stage : name " (" stage ")") ":"; print }' "$2" >>"${NETSPLIT_SKIPPED:-/dev/null}"
 }
 
 list_skipped() {
-  if [[ -s $NETSPLIT_SKIPPED ]]; then
+  if grep -q '^MATRIX:' "$NETSPLIT_SKIPPED"; then
+    echo "Left to ./dev test --matrix, on every machine:"
+    sed -n 's/^MATRIX://p' "$NETSPLIT_SKIPPED" | sort -u
+  fi
+  if grep -q '^SKIPPED:' "$NETSPLIT_SKIPPED"; then
     echo "Skipped:"
-    sort -u "$NETSPLIT_SKIPPED"
+    sed -n 's/^SKIPPED://p' "$NETSPLIT_SKIPPED" | sort -u
   else
     echo "No test reported that it was skipped."
   fi

@@ -1,4 +1,4 @@
-# Runs the same script as everybody else, on a bare Debian; on main, publishes the page that was tested.
+# Tests every change. On main, it also publishes the web app that was tested.
 name: ci
 on:
   push: { branches: [main] }
@@ -8,37 +8,24 @@ concurrency: { group: "ci-${{ github.ref }}", cancel-in-progress: true }
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    container: debian:12
-    timeout-minutes: 90
-    steps:
-      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends git ca-certificates
-      - uses: actions/checkout@v4
-        with: { fetch-depth: 0 }  # the tests compile the changed files by themselves
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: ./.github/actions/caches
-      - run: .ci/run
-        env:
-          NETSPLIT_SINCE: ${{ github.event.pull_request.base.sha || github.event.before }}
-      - uses: actions/upload-pages-artifact@v3
-        if: github.event_name == 'push'
-        with: { path: build/web/site }
+    uses: ./.github/workflows/tests.yml
 
   # GCC 13, and a user who is not root.
   ubuntu:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/caches
       - run: ./dev test
 
-  # Homebrew has the newest Emscripten, so publishing does not wait for this job.
+  # Nothing has run on a Mac yet, and Homebrew has the newest Emscripten, so this job may fail without blocking.
   macos:
     runs-on: macos-latest
+    continue-on-error: true
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/caches
       - run: ./dev test
 
@@ -47,7 +34,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: >-
           sudo apt-get -qq update && sudo apt-get -qq -y install --no-install-recommends
           ninja-build nlohmann-json3-dev doctest-dev libcli11-dev fonts-inter fonts-jetbrains-mono fonttools
@@ -67,4 +54,4 @@ jobs:
     environment: { name: github-pages, url: "${{ steps.pages.outputs.page_url }}" }
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -18,7 +18,7 @@ process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 // A correct fix uses the grader's whole budget, so only ./dev test --matrix grades more than one for each challenge.
 const grades_all = Boolean(process.env.NETSPLIT_REPETITIONS);
 let left_out = 0;
-after(() => left_out > 0 && console.log(`SKIPPED: further correct fixes (${left_out}), which ./dev test --matrix fixes grades`));
+after(() => left_out > 0 && console.log(`MATRIX: further correct fixes (${left_out}), which ./dev test --matrix fixes grades`));
 
 const correct_parameters = {
   'fix-commit-wait': ({ commit_wait }) => ['800ms', '1s'].includes(commit_wait),

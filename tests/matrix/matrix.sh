@@ -1,7 +1,7 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(current clang node fetch sources wasm sweeps fixes servers browsers screens sanitizers packages)
+matrix_entries=(current clang macos node fetch sources wasm sweeps fixes servers browsers screens sanitizers packages)
 long_sweeps='^(protocols/.*\.slow|core/commuting_steps_test|script/(library_sweep|small_setups)_test)$'
 toolchains=$PWD/.cache/toolchains
 current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
@@ -34,7 +34,7 @@ enter_clone() {
   ln -sfn "$top/.cache/deps" .cache/deps
 }
 
-# Starts ./dev run on a free port, and downloads the page and its program from it.
+# Starts ./dev run on a free port, and downloads the page, its program, the manual and the lessons from it.
 check_dev_run() {
   local server url status=0
   : >"$(log run)"
@@ -44,7 +44,8 @@ check_dev_run() {
     kill -0 "$server" 2>/dev/null || { cat "$(log run)"; die "./dev run failed."; }
     sleep 1
   done
-  curl --fail --silent --show-error --noproxy '*' --fail-early "$url" "${url}netsplit.wasm" >/dev/null || status=$?
+  curl --fail --silent --show-error --noproxy '*' --fail-early --retry 300 --retry-delay 2 --retry-all-errors \
+    "$url"{,netsplit.wasm,learn/,docs/pagefind/pagefind.js} >/dev/null || status=$?
   kill "$server"
   return "$status"
 }
@@ -64,6 +65,19 @@ matrix_clang() {
   export CC=clang CXX=clang++ CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=$toolchains/clang
   enter_clone clang
   test_tier dev quick
+}
+
+# Nothing here can run the program. Without Apple's frameworks, only the command line can be linked.
+matrix_macos() {
+  local folder=build/matrix/macos objects
+  need bench
+  use_toolchain zig zig=0.13
+  cmake -S . -B $folder -G Ninja --toolchain tests/matrix/macos_toolchain.cmake -D CMAKE_BUILD_TYPE=None --log-level=NOTICE
+  # The programs of single test files would compile those files a second time.
+  objects=$(ninja -C $folder -t targets all | sed -n '/_test\.dir\//d; s/\.o: .*/.o/p')
+  # shellcheck disable=SC2086  # one word for each object
+  cmake --build $folder --target netsplit $objects
+  [[ $(od -An -N8 -tx4 $folder/netsplit) == ' feedfacf 0100000c' ]] || die "$folder/netsplit is not a Mach-O program for arm64."
 }
 
 matrix_node() {

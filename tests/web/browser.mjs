@@ -286,7 +286,7 @@ export function laboratory() {
   after(async () => {
     await browser?.close();
     await server?.close();
-    if (left_out > 0) console.log(`SKIPPED: repetitions (${left_out}), which ./dev test --matrix screens runs`);
+    if (left_out > 0) console.log(`MATRIX: repetitions (${left_out}), which ./dev test --matrix screens runs`);
   });
 
   // `options` go to the browser's context (viewport, deviceScaleFactor, colorScheme, …), and besides:

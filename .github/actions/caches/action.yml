@@ -1,5 +1,9 @@
 name: caches
 description: Keeps the fetched sources and each job's ccache between runs.
+inputs:
+  name:
+    description: Tells apart the jobs of one matrix.
+    default: all
 runs:
   using: composite
   steps:
@@ -7,13 +11,13 @@ runs:
       run: |
         echo "CCACHE_DIR=$GITHUB_WORKSPACE/.cache/ccache" >>"$GITHUB_ENV"
         echo "CCACHE_MAXSIZE=1G" >>"$GITHUB_ENV"
-    - uses: actions/cache@v4
+    - uses: actions/cache@v6
       with:
         path: .cache/deps
         key: sources-${{ hashFiles('cmake/fetch.cmake') }}
     # A saved cache cannot be updated, so each commit saves a new one and restores the latest.
-    - uses: actions/cache@v4
+    - uses: actions/cache@v6
       with:
         path: .cache/ccache
-        key: ccache-${{ github.job }}-${{ github.sha }}
-        restore-keys: ccache-${{ github.job }}-
+        key: ccache-${{ github.job }}-${{ inputs.name }}-${{ github.sha }}
+        restore-keys: ccache-${{ github.job }}-${{ inputs.name }}-
