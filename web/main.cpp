@@ -18,6 +18,7 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/app.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -481,6 +482,7 @@ int main() {
     return 1;
   }
   connect_interpreter();
+  netsplit::ui::FrameBudget::clock = netsplit::ui::FrameBudget::real_time;
   start_imgui();
   use_browser_fonts();
   double width = 0;

@@ -271,6 +271,19 @@ TEST_CASE("sources: of the window only the desktop's own files use threads") {
       });
 }
 
+TEST_CASE("sources: in the window, only the frame budget and the desktop host read a clock") {
+  const std::regex clock_use(
+      "#include <(chrono|ctime|time\\.h)>|\\b(chrono|real_time|clock_gettime|gettimeofday|"
+      "glfwGetTime|emscripten_get_now)\\b|::now\\(|\\bstd::(time|clock)\\(");
+  for (const Source& source : sources()) {
+    if (!source.path.starts_with("ui/") || source.path.starts_with("ui/desktop/")) continue;
+    const auto use = std::ranges::find_if(
+        source.code, [&](const std::string& line) { return std::regex_search(line, clock_use); });
+    const bool reads_clock = use != source.code.end();
+    CHECK_MESSAGE(reads_clock == (source.path == "ui/analysis/frame_budget.h"), source.path);
+  }
+}
+
 TEST_CASE(
     "sources: a protocol includes the simulator's public headers, its own parts and shared ones, "
     "the standard library, nothing else") {

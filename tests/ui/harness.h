@@ -4,18 +4,40 @@
 
 #include <imgui.h>
 
+#include <chrono>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "tests/ui/state_parser/state_parser.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/app.h"
 
 namespace netsplit::ui {
+
+// While this object exists, frame budgets count steps instead of time. A seek then simulates 1,200
+// steps in each frame on every machine.
+class CountedBudget {
+ public:
+  CountedBudget() = default;
+  ~CountedBudget() { FrameBudget::clock = previous_; }
+  CountedBudget(const CountedBudget&) = delete;
+  CountedBudget& operator=(const CountedBudget&) = delete;
+
+ private:
+  static FrameBudget::Duration count(std::uint64_t steps) {
+    static FrameBudget::Duration now{};
+    return now += std::chrono::microseconds(10 * steps);
+  }
+
+  decltype(FrameBudget::clock) previous_ = std::exchange(FrameBudget::clock, count);
+};
 
 class Harness {
  public:
@@ -159,6 +181,7 @@ class Harness {
     return {};
   }
 
+  CountedBudget budget;
   std::shared_ptr<App> app;
   std::function<void(double)> draw_frame = [this](double dt_s) { app->frame(dt_s); };
   std::map<std::string, std::string> files;

@@ -369,6 +369,11 @@ TEST_CASE("window: a thousand nodes start over many frames, and a button leaves 
   const char* const thousand = R"({"protocol": "heartbeats", "until": "16s",
     "nodes": [{"name": "n", "count": 1000, "role": "peer"}]})";
   Harness window;
+  // A step that sends to a thousand nodes counts for more than the harness assumes.
+  FrameBudget::clock = [](std::uint64_t steps) {
+    static FrameBudget::Duration now{};
+    return now += std::chrono::microseconds(100 * steps);
+  };
   REQUIRE(window.app->open_file(thousand, "thousand.json").ok());
   window.frames();
   CHECK(window.seen()["heading"].get<std::string>().find(" nodes: ") != std::string::npos);

@@ -1,5 +1,5 @@
 // Preloaded into Node to imitate an overloaded machine: a second passes at every third reading of the clock.
-// More frequent stalls could starve a loop that checks its time limit before its first step.
+// Pictures have no frame budget, so a program that draws them fails here if it reads the clock at all.
 const process = require('node:process');
 
 let readings = 0;
@@ -10,7 +10,7 @@ process.hrtime = () => [seconds(), 0];
 performance.now = () => seconds() * 1000;
 
 process.on('exit', () => {
-  if (readings > 0) return;
+  if (readings === 0) return;
   process.exitCode = 1;  // throwing alone keeps a status that the program has set
-  throw new Error('The program never read the stalling clock.');
+  throw new Error(`The program read the clock ${readings} times.`);
 });

@@ -1,9 +1,9 @@
 #include "ui/analysis/branch_comparison.h"
 #include "core/run/event_text.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/text/translation.h"
 
 #include <algorithm>
-#include <chrono>
 
 namespace netsplit::ui {
 
@@ -13,7 +13,7 @@ void BranchComparison::start(BranchId a, BranchId b) {
   b_ = b;
 }
 
-void BranchComparison::advance(Timeline& timeline, double budget_ms) {
+void BranchComparison::advance(Timeline& timeline, int budget_ms) {
   if (a_ < 0) return;
   if (timeline.find_branch(a_) == nullptr || timeline.find_branch(b_) == nullptr) return clear();
   if (done_) {
@@ -23,15 +23,13 @@ void BranchComparison::advance(Timeline& timeline, double budget_ms) {
     return;
   }
   constexpr std::uint64_t slice = 128;
-  const auto begun = std::chrono::steady_clock::now();
+  const FrameBudget budget(budget_ms);
   // A branch without an end is compared as far as either branch has been played.
   const Time played_us = std::max(timeline.head(a_).now_us(), timeline.head(b_).now_us());
   for (const BranchId id : {a_, b_}) {
     const Time end_us = timeline.is_open_ended(id) ? played_us : timeline.head(id).setup().until_us;
     while (!timeline.run_branch_ahead_to(id, end_us, slice)) {
-      const std::chrono::duration<double, std::milli> taken =
-          std::chrono::steady_clock::now() - begun;
-      if (taken.count() > budget_ms) return;
+      if (!budget.has_time_after(slice)) return;
     }
   }
   compare(timeline);

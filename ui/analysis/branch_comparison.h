@@ -30,7 +30,7 @@ class BranchComparison {
   void start(BranchId a, BranchId b);
   void clear() { *this = {}; }
   // Goes on for about `budget_ms`. What has changed since it was compared is compared no more.
-  void advance(Timeline& timeline, double budget_ms);
+  void advance(Timeline& timeline, int budget_ms);
   bool running() const { return a_ >= 0 && !done_; }
   bool done() const { return done_; }
   BranchId a() const { return a_; }

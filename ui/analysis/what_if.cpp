@@ -1,9 +1,9 @@
 #include "ui/analysis/what_if.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/run/random_requests.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/analysis/input_label.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -104,13 +104,9 @@ bool WhatIf::fits(const Session& run, std::uint64_t generation, BranchId branch)
          run.setup().script.size() == asked_of_.script.size();
 }
 
-void WhatIf::advance(const MakeSession& make, double budget_ms) {
-  const auto begun = std::chrono::steady_clock::now();
-  const auto in_time = [&] {
-    const std::chrono::duration<double, std::milli> taken =
-        std::chrono::steady_clock::now() - begun;
-    return taken.count() < budget_ms;
-  };
+void WhatIf::advance(const MakeSession& make, int budget_ms) {
+  constexpr int slice = 64;
+  const FrameBudget budget(budget_ms);
   do {
     if (!running()) return;
     if (!run_) {
@@ -122,7 +118,6 @@ void WhatIf::advance(const MakeSession& make, double budget_ms) {
       }
       run_ = std::move(made).value();
     }
-    constexpr int slice = 64;
     bool more = true;
     for (int i = 0; more && i < slice; ++i) more = run_->step(nullptr);
     const bool decided = run_->properties()[property_].standing == PropertyStatus::violated;
@@ -135,7 +130,7 @@ void WhatIf::advance(const MakeSession& make, double budget_ms) {
       run_.reset();
       ++at_;
     }
-  } while (in_time());
+  } while (budget.has_time_after(slice));
 }
 
 void WhatIf::finish_trial() {

@@ -35,7 +35,7 @@ class WhatIf {
   void start(const Session& run, std::size_t property, std::uint64_t generation, BranchId branch);
   void clear() { *this = {}; }
   // Goes on for about `budget_ms`, or makes at least one step.
-  void advance(const MakeSession& make, double budget_ms);
+  void advance(const MakeSession& make, int budget_ms);
 
   // The setup that `verify` has to search next, or null. The caller runs that search.
   const Setup* to_verify() const;

@@ -141,7 +141,7 @@ Status visit_steps(const Scenario& scenario, Visit visit) {
   for (const LessonStep& step : scenario.lesson) {
     guide.next();
     guide.skip_animation();
-    while (guide.is_moving()) guide.advance(0);
+    guide.advance(0);
     scene.now_s += 1;  // lets the flash of a changed node fade
     if (scene.toast.tone == Tone::bad) return Error{scenario.id + ": " + scene.toast.text()};
     visit(scene, step);

@@ -1,21 +1,21 @@
 #include "ui/lesson/lesson_guide.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <utility>
 
 #include "core/scenario/design_lesson.h"
 #include "core/scenario/lesson_reader.h"
 #include "core/scenario/registry.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 namespace {
 
-constexpr std::chrono::milliseconds guide_budget{60};  // of a frame that looks for a moment
-constexpr std::uint64_t guide_slice = 256;             // steps between two looks at the clock
-constexpr std::uint64_t guide_preview = 200;           // steps
+constexpr int guide_budget_ms = 60;           // of a frame that looks for a moment
+constexpr std::uint64_t guide_slice = 256;    // steps between two looks at the clock
+constexpr std::uint64_t guide_preview = 200;  // steps
 constexpr double shortest_transition_s = 0.5;
 constexpr double idle_transition_s = 1.2;  // while no message is in flight
 constexpr double full_traffic_s = 3;  // after this, playing speeds up, to keep the transition short
@@ -224,8 +224,8 @@ void LessonGuide::answer(std::size_t index) {
 
 void LessonGuide::advance(double dt_s) {
   const std::vector<LessonStep>& steps = scene_.scenario.lesson;
-  const auto begun = std::chrono::steady_clock::now();
-  while (is_moving() && std::chrono::steady_clock::now() - begun < guide_budget) {
+  const FrameBudget budget(guide_budget_ms);
+  while (is_moving() && budget.has_time_after(guide_slice)) {
     Timeline& timeline = *scene_.timeline;
     if (goal_) {
       if (is_animated_ && !play_towards_goal(std::min(dt_s, 0.1))) break;

@@ -1,10 +1,10 @@
 #include "ui/playground/story.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "core/library/library.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/knobs.h"
 #include "ui/workspace/live.h"
@@ -159,15 +159,15 @@ Status Story::replay(Workspace& workspace) {
 
 // A replay needs the whole case before it can rewind to its beginning.
 void Story::follow_trial(Workspace& workspace) {
-  constexpr std::chrono::milliseconds budget{2};
+  constexpr int budget_ms = 2;
   constexpr std::uint64_t slice_steps = 64;
   if (!trial_) return;
   const Time now_us = workspace.timeline->cursor_us();
   const Time second_us = playback_second_us(workspace.scenario);
   const Time goal_us = replay_ ? replay_->harm_us + replay_reach_s * second_us : now_us;
-  const auto begun = std::chrono::steady_clock::now();
+  const FrameBudget budget(budget_ms);
   do is_busy_ = !trial_->follow(goal_us, slice_steps);
-  while (is_busy_ && std::chrono::steady_clock::now() - begun < budget);
+  while (is_busy_ && budget.has_time_after(slice_steps));
   if (is_busy_ || !trial_->found()) return;
   if (!outcomes_ && since_us_ <= trial_->found()->harm.from_us) show_case(workspace);
   if (!outcomes_) return;

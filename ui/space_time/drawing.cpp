@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <limits>
 #include <utility>
 
 #include "core/scenario/highlights.h"
@@ -269,8 +268,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
   hidden_x_ =
       x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
   surface_ = surface;
-  // A picture has no later frame in which to find the remaining locks.
-  const double budget_ms = surface.is_picture() ? std::numeric_limits<double>::infinity() : 20;
+  constexpr int budget_ms = 20;
   if (!scene.is_live()) locks_.follow(*scene.timeline, index_, scene.generation, budget_ms);
   find_emphasised(scene);
   draw_run(scene);

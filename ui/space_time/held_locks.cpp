@@ -1,9 +1,9 @@
 #include "ui/space_time/held_locks.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/scenario/registry.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/analysis/snapshot.h"
 
 namespace netsplit::ui {
@@ -44,7 +44,7 @@ void HeldLocks::begin(const Timeline& timeline) {
 }
 
 void HeldLocks::follow(const Timeline& timeline, const SpaceTimeIndex& index,
-                       std::uint64_t generation, double budget_ms) {
+                       std::uint64_t generation, int budget_ms) {
   const Session& head = timeline.head();
   if (generation != generation_ || timeline.branch() != branch_ ||
       inputs_ != head.setup().script.size() || (run_ && run_->steps() > head.steps())) {
@@ -56,16 +56,14 @@ void HeldLocks::follow(const Timeline& timeline, const SpaceTimeIndex& index,
   if (!run_) return;
   timeline.adopt_end(*run_);
   const Trace& trace = timeline.trace();
-  const auto begun = std::chrono::steady_clock::now();
+  const FrameBudget budget(budget_ms);
   while (run_->steps() < head.steps() && run_->step(nullptr)) {
     const EventIndex last = trace.first_after_step(run_->steps());
     for (EventIndex i = std::max(trace.first(), trace.first_after_step(run_->steps() - 1));
          i < last; ++i) {
       if (trace[i].node != nobody) look(*run_, trace[i].node, index.place(trace, i));
     }
-    const std::chrono::duration<double, std::milli> taken =
-        std::chrono::steady_clock::now() - begun;
-    running_ = taken.count() > budget_ms;
+    running_ = !budget.has_time_after(1);
     if (running_) return;
   }
 }

@@ -28,7 +28,7 @@ class HeldLocks {
 
   // Goes on for about `budget_ms`. Requires: the index follows the same time line.
   void follow(const Timeline& timeline, const SpaceTimeIndex& index, std::uint64_t generation,
-              double budget_ms);
+              int budget_ms);
   // Whether part of what is recorded has not been gone through yet.
   bool running() const { return running_; }
 

@@ -19,7 +19,7 @@ EventIndex comparable_event(const Scene& scene, EventIndex event) {
   return stamp != nullptr && !stamp->counts.empty() ? stamped : event;
 }
 
-constexpr double lock_budget_ms = 3;
+constexpr int lock_budget_ms = 3;
 
 // The events of one step share a dot. Of these, the one with a vector clock is meant, if there is
 // one.

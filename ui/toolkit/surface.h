@@ -28,7 +28,6 @@ class Surface {
   explicit Surface(picture::Picture& picture) : picture_(&picture) {}
 
   explicit operator bool() const { return screen_ != nullptr || picture_ != nullptr; }
-  bool is_picture() const { return picture_ != nullptr; }
   // The same surface, with everything at 40% of its contrast to the ground, or at full contrast.
   // Colours are mixed rather than made transparent, so a dimmed shape still hides what is behind.
   Surface dimmed(bool dim) const {

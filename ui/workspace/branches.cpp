@@ -99,7 +99,7 @@ void RunDocument::try_change(const WhatIf::Change& change, Time at_us) {
 
 // Questions go on while nothing else needs the time.
 void RunDocument::continue_questions() {
-  constexpr double budget_ms = 5;
+  constexpr int budget_ms = 5;
   comparison.advance(*timeline, budget_ms);
   if (what_if.asked() && !what_if.fits(timeline->head(), generation, timeline->branch()))
     what_if.clear();

@@ -1,7 +1,6 @@
 #include "ui/workspace/code_edit.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "core/library/challenge_map.h"
@@ -9,6 +8,7 @@
 #include "core/scenario/highlights.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/workspace.h"
 
@@ -54,9 +54,9 @@ Result<Scenario> changed_scenario(const Workspace& workspace, const std::string&
 // Whoever writes wants to see what is to come, and a fault before playing reaches it.
 void look_ahead(Timeline& timeline) {
   constexpr std::uint64_t steps_ahead_max = 2000;
-  const auto begun = std::chrono::steady_clock::now();
+  const FrameBudget budget(4 * frame_budget_ms);
   while (timeline.head().steps() < steps_ahead_max && timeline.run_ahead(1) &&
-         std::chrono::steady_clock::now() - begun < 4 * frame_budget) {
+         budget.has_time_after(1)) {
   }
 }
 

@@ -1,12 +1,12 @@
 #include "ui/workspace/explained_run.h"
 
 #include <algorithm>
-#include <chrono>
 #include <memory>
 #include <tuple>
 #include <utility>
 
 #include "core/report/explanation_text.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"
@@ -18,9 +18,9 @@ constexpr std::uint64_t steps_ahead_at_once = 200;
 
 // Simulates for part of a frame. Returns whether the run has reached what is to be explained.
 bool simulate_ahead(Scene& scene) {
-  const auto deadline = std::chrono::steady_clock::now() + frame_budget;
+  const FrameBudget budget(frame_budget_ms);
   while (!scene.is_live() && scene.timeline->run_ahead(steps_ahead_at_once)) {
-    if (std::chrono::steady_clock::now() > deadline) return false;
+    if (!budget.has_time_after(steps_ahead_at_once)) return false;
   }
   return true;
 }

@@ -2,9 +2,9 @@
 #include "ui/workspace/playback.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/library/share_link_check.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/live.h"
 #include "ui/workspace/original_run.h"
@@ -117,8 +117,7 @@ void Playback::start_seek(PendingSeek goal) {
 // Goes on towards where the window is heading, for as long as a frame may take.
 void Playback::continue_seek() {
   constexpr std::uint64_t slice = 8;  // one step may send to a thousand nodes
-  const auto begun = std::chrono::steady_clock::now();
-  const auto in_time = [&] { return std::chrono::steady_clock::now() - begun < frame_budget; };
+  const FrameBudget budget(frame_budget_ms);
   bool there = false;
   do {
     PendingSeek& goal = *pending_seek;
@@ -137,7 +136,7 @@ void Playback::continue_seek() {
       goal.to_end = false;
       goal.to_us = end_us();
     }
-  } while (!there && in_time());
+  } while (!there && budget.has_time_after(slice));
   if (there) pending_seek.reset();
   refresh();
 }
@@ -239,7 +238,7 @@ void Playback::play_on(double dt_s) {
     target_us = next_us - 1;
     lesson.waits_for_reader = true;
   }
-  const auto begun = std::chrono::steady_clock::now();
+  const FrameBudget budget(frame_budget_ms);
   bool in_time = true;
   for (std::int64_t i = 1; in_time && session().next_due_us() <= target_us; ++i) {
     if (!timeline->step_forward()) break;
@@ -249,7 +248,7 @@ void Playback::play_on(double dt_s) {
       break;
     }
     if (lesson_stops_here(*this) || stops_live_run(*this)) target_us = timeline->cursor_us();
-    if (i % 8 == 0) in_time = std::chrono::steady_clock::now() - begun < frame_budget;
+    if (i % 8 == 0) in_time = budget.has_time_after(8);
   }
   bool more = !in_time || timeline->seek_time(target_us);
   judge_final_properties();

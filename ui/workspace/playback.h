@@ -1,7 +1,6 @@
 // Moving through the open run: playing, stepping and seeking. Nothing here changes the run.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 
 #include "ui/toolkit/widgets.h"
@@ -10,7 +9,7 @@
 namespace netsplit::ui {
 
 // How long one frame may simulate before it shows what it has.
-inline constexpr std::chrono::milliseconds frame_budget{12};
+inline constexpr int frame_budget_ms = 12;
 
 struct Playback : Scene {
   Controls controls;

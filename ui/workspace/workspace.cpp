@@ -1,7 +1,6 @@
 #include "ui/workspace/workspace.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <cstdio>
 #include <utility>

@@ -13,6 +13,7 @@
 #include "core/picture/system_fonts.h"
 #include "core/platform/platform.h"
 #include "core/script/sandbox/sandbox.h"
+#include "ui/analysis/frame_budget.h"
 #include "ui/desktop/desktop.h"
 #include "ui/desktop/file_dialog.h"
 #include "ui/desktop/jobs.h"
@@ -26,6 +27,7 @@ namespace {
 
 int run_desktop(GLFWwindow* window, const Options& options) {
   const bool headless = options.is_headless();
+  if (!headless) FrameBudget::clock = FrameBudget::real_time;
   Host host;
   host.jobs = jobs_in_threads(glfwPostEmptyEvent);
   host.prefers_light = options.theme == "light";
