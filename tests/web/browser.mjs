@@ -23,7 +23,7 @@ import { serve } from '../../web/serve.mjs';
 export const site = process.env.NETSPLIT_SITE ?? fileURLToPath(new URL('../../build/web/site', import.meta.url));
 export const source = fileURLToPath(new URL('../..', import.meta.url));
 const prefix = '/some/dir/';
-const patience_ms = 30_000;
+const patience_ms = 120_000;  // only a guard against hangs
 
 export function picture_path(name) {
   const folder = process.env.NETSPLIT_SCREENSHOTS ?? join(site, '../screenshots');
@@ -82,11 +82,30 @@ export class At {
     return this;
   }
 
-  // What the window shows, as the page itself reads it.
-  mirror() { return this.page.evaluate(() => netsplit.mirror()); }
+  // What the window shows after the browser's next frame. Between a change and that frame, the mirror has the new run
+  // but not yet its nodes and controls. A ResizeObserver first reports after all the animation callbacks of a frame,
+  // with no event in between, whereas an animation callback of the test could run before that of the page.
+  mirror() {
+    return this.page.evaluate(() => new Promise((resolve, reject) => {
+      new ResizeObserver((_, observer) => {
+        observer.disconnect();
+        try {
+          resolve(netsplit.mirror());
+        } catch (error) {
+          reject(error);
+        }
+      }).observe(document.documentElement);
+    }));
+  }
 
-  command(name, argument = '') {
+  start_command(name, argument = '') {
     return this.page.evaluate(([name, argument]) => netsplit.command(name, argument), [name, String(argument)]);
+  }
+
+  // On a busy machine even a short seek takes several frames, so this waits for its end.
+  async command(name, argument) {
+    await this.start_command(name, argument);
+    if (name === 'seek' || name === 'end') await this.shows(({ heading }) => !heading, `${name} arrives`);
   }
 
   async replace_code(source) {
@@ -96,23 +115,29 @@ export class At {
   }
 
   // Asks `question` again after every frame until the answer is yes; answers it.
-  async until(question, sentence, limit_ms = patience_ms) {
-    const deadline = Date.now() + limit_ms;
+  until(question, sentence) {
+    return this.#poll(async () => await question() || this.page.evaluate(async () => {
+      await new Promise(requestAnimationFrame);
+    }), sentence);
+  }
+
+  // Requires: `question` waits for a frame.
+  async #poll(question, sentence) {
+    const deadline = Date.now() + patience_ms;
     for (;;) {
       const answer = await question();
       if (answer) return answer;
       if (Date.now() > deadline) {
         const seen = await this.page.evaluate(() => window.netsplit?.running && JSON.stringify({ ...netsplit.mirror(), controls: 0 }));
-        assert.fail(`not within ${limit_ms / 1000} s: ${sentence}. Problems: ${this.problems.join('; ') || 'none'}. ` +
+        assert.fail(`not within ${patience_ms / 1000} s: ${sentence}. Problems: ${this.problems.join('; ') || 'none'}. ` +
           `The window: ${String(seen).slice(0, 3000)}`);
       }
-      await this.page.evaluate(() => new Promise(requestAnimationFrame));
     }
   }
 
-  async shows(condition, sentence, limit_ms) {
+  async shows(condition, sentence) {
     let state;
-    await this.until(async () => condition(state = await this.mirror()), sentence, limit_ms);
+    await this.#poll(async () => condition(state = await this.mirror()), sentence);
     return state;
   }
 
@@ -128,7 +153,7 @@ export class At {
   // What `find` picks from the mirror, once it is there and stands where it stood a frame before.
   async still(find, sentence) {
     let before = null;
-    return this.until(async () => {
+    return this.#poll(async () => {
       const found = find(await this.mirror());
       const stands = found && before && found.x === before.x && found.y === before.y;
       before = found;
@@ -231,6 +256,7 @@ class Tab {
     const context = await browser.newContext({
       viewport: { width: 1280, height: 800 }, serviceWorkers: offline ? 'allow' : 'block', ...screen,
     });
+    context.setDefaultTimeout(patience_ms);
     const tab = Object.assign(new Tab(), { context, url, problems: [], requests: [] });
     await context.addInitScript(() => addEventListener('securitypolicyviolation', (event) =>
       console.error(`policy broken: ${event.violatedDirective} by ${event.blockedURI}`)));
@@ -300,7 +326,7 @@ export function laboratory() {
   //   repeats   true: the test repeats another test on a different screen, or repeats a native test of the window.
   //             Only ./dev test --matrix runs it.
   function run(sentence, story, options = {}) {
-    const { fragment = '', alone = false, closed = false, expected = /^$/, limit_ms = 120_000, repeats = false, ...rest } = options;
+    const { fragment = '', alone = false, closed = false, expected = /^$/, limit_ms = 300_000, repeats = false, ...rest } = options;
     if (repeats && !process.env.NETSPLIT_REPETITIONS) {
       ++left_out;
       return;

@@ -6,7 +6,7 @@ const lab = laboratory();
 
 const task = (state, kind) => state.checker.tasks.find((one) => one.kind === kind);
 const ended = (at, kind) => at.shows((state) => !task(state, kind).running && (task(state, kind).headline || task(state, kind).error),
-  `${kind} comes to an end`, 90_000);
+  `${kind} comes to an end`);
 
 async function unfenced(at) {
   await at.command('parameter', 'fencing=off');
@@ -123,7 +123,7 @@ lab.test('the same by keyboard as text: start, hear the answer, open it, go back
   await at.command('parameter', 'fencing=off');
   await at.focus('#mirror-check');
   await at.page.keyboard.press('Enter');
-  await at.page.getByText(/no.stale.write is violated/i).first().waitFor({ state: 'attached', timeout: 60_000 });
+  await at.page.getByText(/no.stale.write is violated/i).first().waitFor({ state: 'attached' });
   const open = at.page.locator('#mirror-findings button', { hasText: 'Open no_stale_write' });
   await open.focus();
   await at.page.keyboard.press('Enter');

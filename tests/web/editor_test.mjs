@@ -104,7 +104,7 @@ lab.test('completion follows parts through renamed nodes, destructuring, callbac
     await at.page.keyboard.insertText(before);
     await at.page.keyboard.type(keys);
     const labels = () => at.page.locator('#editor .cm-completionLabel').allTextContents();
-    await at.until(async () => (await labels()).join(' ') === expected, `${JSON.stringify(code)} offers ${expected}`, 5000);
+    await at.until(async () => (await labels()).join(' ') === expected, `${JSON.stringify(code)} offers ${expected}`);
   }
   await find(at, '.cm-completionInfo', 'committed row').waitFor();
 }, laptop);
@@ -126,6 +126,7 @@ lab.test('text with line breaks, inserted or pasted while the editor is scrolled
     await at.replace_code(source);
     await at.until(() => is_in_view(at, 'chargedOnce'), 'the editor has scrolled to the end');
     await insert();
+    await at.until(async () => await text(at) !== source, 'the text is inserted');
     await at.rests();
     assert.equal(await text(at), source + more);
   }
@@ -148,8 +149,10 @@ for (const [shrunk, leave_height] of Object.entries(keyboards)) {
     await leave_height(at, 500);
     await at.page.keyboard.press('End');
     await at.page.keyboard.type(' idem;');
-    const error = await find(at, '#status', 'idem').boundingBox();
-    assert.ok(error && error.height < 40 && error.y + error.height <= 500, JSON.stringify(error));
+    await at.until(async () => {
+      const error = await find(at, '#status', 'idem').boundingBox();
+      return error && error.height < 40 && error.y + error.height <= 500;
+    }, 'the error takes one line above the keyboard');
     for (const code of ['if (saved)', 'await payments.charge', 'cache.set']) await at.until(() => is_in_view(at, code), `${code} is in view`);
     await leave_height(at, 844);
     await at.until(async () => (await at.page.locator('#editor').boundingBox())?.height === place?.height, 'the editor returns to its place');

@@ -37,7 +37,7 @@ lab.test('names in other scripts are set by the browser, in the window and in it
 lab.test('a thousand peers are opened in slices, with a sentence, and Cancel ends the wait', async (at) => {
   await open(at, input('heartbeats-1000-peers.json'));
   await at.shows((state) => state.heading !== '', 'it says what takes so long');
-  await at.command('end');
+  await at.start_command('end');
   await at.press('time.cancel');
   const { time_us } = await at.shows((state) => state.heading === '', 'the wait is over');
   assert.ok(time_us < 16_000_000, 'before the end');

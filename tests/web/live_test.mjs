@@ -104,7 +104,7 @@ async function reach_all_goals(at, touch) {
       if (has('status.replay') && state.playground.trial === '') await visitor.press('status.replay');
       else if (has('status.continue')) await visitor.press('status.continue');
       return false;
-    }, 'the fault has run its course', 90_000);
+    }, 'the fault has run its course');
   }
   const more_moves = { 'play-fencing': [['set.check_lease', 'suggestion.1']], 'play-clocks': [['suggestion.0', 'suggestion.2']] };
   for (const id of ids.map((name) => name.replace('start.', ''))) {

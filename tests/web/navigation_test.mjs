@@ -89,7 +89,7 @@ lab.test('a seeded walk with Back, Forward and reload always finds the design’
     await at.until(async () => await editor_text(at) === text, `step ${step}: the editor has the latest text after ${screen}`);
   }
   assert.equal((await at.page.evaluate(() => netsplit.designs_text())).trim().split('\n').length, 1);
-}, { closed: true, limit_ms: 240_000 });
+}, { closed: true });
 
 lab.test('after a reload of the first screen, Continue opens the last run, also one with code', async (at) => {
   await visit(at);

@@ -175,7 +175,7 @@ for (const [name, screen] of Object.entries(screens)) {
         }
       }
       assert.equal((await at.mirror()).theme, colorScheme);
-    }, { ...screen, colorScheme, permissions: ['clipboard-read', 'clipboard-write'], limit_ms: 280_000,
+    }, { ...screen, colorScheme, permissions: ['clipboard-read', 'clipboard-write'],
       repeats: name !== 'phone' || colorScheme !== 'dark' });  // works_test.mjs covers the mouse
   }
 }

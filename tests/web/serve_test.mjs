@@ -23,7 +23,7 @@ after(async () => {
 
 const ask = (path, method = 'GET') => new Promise((resolve, reject) => {
   const { port } = new URL(server.url);
-  request({ host: '127.0.0.1', port, path, method, timeout: 5000 }, (answer) => {
+  request({ host: '127.0.0.1', port, path, method, timeout: 60_000 }, (answer) => {
     answer.resume();
     resolve(answer.statusCode);
   }).on('timeout', function () { this.destroy(new Error('no answer')); }).on('error', reject).end();

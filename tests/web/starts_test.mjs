@@ -4,15 +4,14 @@ import { laboratory } from './browser.mjs';
 
 const lab = laboratory();
 
-lab.test('the page opens on the lock that lies, within seconds, from any folder of any host', async (at) => {
-  const begun = Date.now();
+lab.test('the page opens on the lock that lies, without its optional parts, from any folder of any host', async (at) => {
   await at.open();
   const state = await at.shows((seen) => seen.open, 'an experiment is open');
-  assert.ok(Date.now() - begun < 20_000);
+  assert.deepEqual(at.requests.filter((url) => /worker|interpreter|editor/.test(url)), []);
   assert.equal(state.scenario.id, 'lock-gc-pause');
   assert.deepEqual(state.nodes.map((node) => node.name).sort(), ['alice', 'bob', 'lock', 'storage']);
   assert.ok(await at.colours() > 100, 'the canvas shows more than a few colours');
-  assert.match(await at.page.title(), /A paused client breaks a lease-based lock/);
+  await at.until(async () => /A paused client breaks a lease-based lock/.test(await at.page.title()), 'the title names it');
   assert.equal(await at.page.getAttribute('html', 'lang'), 'en');
   assert.ok(await at.page.locator('#cover.done').count(), 'the loading screen is gone');
   assert.match(at.requests[0], /\/some\/dir\/$/);

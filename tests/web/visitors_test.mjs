@@ -66,8 +66,7 @@ lab.test('share offers a link, code for a page, a picture and a video', async (a
   assert.equal((await picture).suggestedFilename(), 'lock-gc-pause.svg');
   const film = at.page.waitForEvent('download');
   await at.press('share.record');
-  await at.shows((state) => state.playing, 'it plays');
-  await new Promise((resolve) => setTimeout(resolve, 500));
+  await at.shows((state) => state.playing && state.time_us > 500_000, 'it has played for half a second');
   await at.command('pause');
   assert.match((await film).suggestedFilename(), /^netsplit\.(webm|mp4)$/);
 }, clipboard);

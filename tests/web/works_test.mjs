@@ -7,6 +7,7 @@ import { laboratory, source } from './browser.mjs';
 const lab = laboratory();
 
 lab.test('play advances the time, and pressing again stops it', async (at) => {
+  await at.command('speed', 200_000);  // the lesson must not stop the run before the second press
   await at.press('play');
   await at.shows((state) => state.playing && state.time_us > 100_000, 'the time runs');
   await at.press('play');
@@ -21,8 +22,7 @@ lab.test('the cut tool cuts a link by a click, heals it by another, and the addr
   await at.click(await at.link('alice', 'lock'));
   await at.until(async () => (await at.link('alice', 'lock')).state === 'cut', 'the link is cut');
   assert.equal((await at.link('bob', 'lock')).state, 'open');
-  const cut = await at.until(() => at.page.evaluate(() => location.hash), 'the run stands in the address');
-  assert.match(cut, /^#v1\./);
+  const cut = await at.until(() => at.page.evaluate(() => location.hash.startsWith('#v1.') && location.hash), 'the address has the run');
   await at.click(await at.link('alice', 'lock'));
   await at.until(async () => (await at.link('alice', 'lock')).state === 'open', 'the link is healed');
   await at.until(() => at.page.evaluate((before) => location.hash !== before, cut), 'the address changes again');
