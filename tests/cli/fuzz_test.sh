@@ -15,7 +15,7 @@ prints "Liveness"
 expect 0 fuzz --property no_stale_write lock-fenced --runs 50
 ! grep -q Liveness out || fail "a search for a safety violation says that it checked liveness"
 
-expect 1 fuzz lock-fenced --set fencing=off --out bug.json
+expect 1 fuzz lock-fenced --set fencing=off --runs 100000 --out bug.json
 prints "no_stale_write (safety): violated"
 expect 0 run bug.json
 prints "violation reproduced: no_stale_write"

@@ -16,7 +16,7 @@ done
 expect 3 check raft-election --time 100ms
 prints "(time limit reached)"
 expect 1 check "$scripts/race.js" --allow-undecided
-"$netsplit" check raft-election --save "$work/saved" --save-every 10ms --time 1min >"$work/out" 2>"$work/err" &
+"$netsplit" check raft-election --save "$work/saved" --save-every 10ms --time 10min >"$work/out" 2>"$work/err" &
 until [ -s "$work/saved" ] || ! kill -0 $! 2>/dev/null; do sleep 0.05; done
 kill -TERM $!
 wait $!

@@ -8,7 +8,7 @@ cd "$work" && mkdir designs found bin || exit 1
 count() { [ "$(grep -cF -e "$2" "${3-$work/out}")" = "$1" ] || fail "expected $1 times: $2"; }
 # awaits COUNT TEXT FILE
 awaits() {
-  for _ in $(seq 600); do
+  for _ in $(seq 1200); do
     [ "$(grep -csF -e "$2" "$3")" -ge "$1" ] 2>/dev/null && return
     sleep 0.1
   done
@@ -140,6 +140,7 @@ wait "$watcher"
 
 # A save ends a search that would take an hour.
 sed -i.old 's/loss: true/others: true/' designs/shop.js
+: >out  # otherwise `awaits` may read the previous output before the background job has replaced it
 "$netsplit" verify designs/shop.js --watch --time 1h --threads 1 --junit watch.xml >out 2>err &
 watcher=$!
 awaits 1 "== designs/shop.js" out

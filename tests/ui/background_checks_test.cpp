@@ -48,7 +48,9 @@ struct Checks {
       : window(width, height, [this](Host& host) {
           host.jobs = jobs_in_threads([this] { bell.ring(); });
           host.edit_code = [](const std::string&) {};
-        }) {}
+        }) {
+    window.app->command("check_set", "seconds=600");  // only a guard against hangs
+  }
 
   nlohmann::json task(std::string_view kind) const {
     const auto tasks = window.seen()["checker"]["tasks"];
@@ -174,7 +176,11 @@ TEST_CASE("checks: while work goes on the window draws, and it can be cancelled"
   window.app->command("check", "explore");
   window.app->command("check_show", "explore");
   window.frames();
-  while (checks.task("explore")["done"] == 0) {
+  // The first finding and the first progress report arrive in either order.
+  const auto awaits_news = [](const nlohmann::json& task) {
+    return task["running"] == true && (task["done"] == 0 || task["findings"].empty());
+  };
+  while (awaits_news(checks.task("explore"))) {
     checks.bell.wait();
     window.frames();
   }

@@ -13,7 +13,7 @@
 #include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
-#include "ui/desktop/jobs.h"
+#include "tests/ui/jobs_at_once.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::desktop_test {
@@ -71,7 +71,7 @@ struct Window : Harness {
     options.what = argument;
     options.settings = "settings";
     Host host;
-    host.jobs = jobs_in_threads([] {});
+    host.jobs = std::make_shared<JobsAtOnce>();
     host.reduced_motion = true;
     const auto show = [this, has_dialogs](FileDialogKind, const std::string&, auto done) {
       if (!has_dialogs) return done(Error{"no dialogs"});
@@ -285,6 +285,7 @@ TEST_CASE("desktop: each save of a design replays its finding, also one from the
   std::string link;
   {
     Window window("shop.js");
+    window.does("check_set:seconds=1");
     window.does("verify");
     await(window, "as_found");
     link = window.app->share_link().value();
