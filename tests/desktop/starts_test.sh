@@ -1,9 +1,13 @@
-# The desktop program opens its window and stays up: it is still running when its time is over.
-status=0
-settings=$(mktemp -d)
-trap 'rm -rf "$settings"' EXIT
-timeout 5 "$1" --settings "$settings" || status=$?
-if [ "$status" -ne 124 ]; then
-  echo "netsplit-desktop ended by itself with status $status" >&2
-  exit 1
-fi
+# The desktop program opens its window, stays up, and still responds afterwards.   starts_test.sh PROGRAM
+# shellcheck source=tests/desktop/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+
+# shellcheck disable=SC2317  # `eventually` calls it
+quits() { control q && has_ended; }
+
+open_window --settings "$work/settings"
+sleep 5
+! has_ended || fail "the program ended by itself"
+eventually "Ctrl+Q ends the program" quits
+wait "$program" || fail "the program ended with status $?"
+exit "$((failures > 0))"

@@ -1,31 +1,13 @@
 # A real window, driven through the X server: pasting, reloading, the title, and closing.
 #   window_test.sh PROGRAM
 # shellcheck disable=SC2317  # `eventually` calls the functions
-netsplit=$1
-# shellcheck source=tests/cli/prelude.sh
-. "$(dirname "$0")/../cli/prelude.sh"
-for tool in xdotool xclip; do
-  command -v "$tool" >/dev/null || { skip "this test needs $tool"; exit 77; }
-done
-cd "$work" || exit 1
-export XDG_CONFIG_HOME=$work/config HOME=$work NETSPLIT_PAGE=https://example.org/lab/
+# shellcheck source=tests/desktop/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+command -v xclip >/dev/null || { skip "this test needs xclip"; exit 77; }
+export NETSPLIT_PAGE=https://example.org/lab/
 
-eventually() {
-  local what=$1 tries
-  shift
-  for ((tries = 0; tries < 300; tries++)); do
-    "$@" && return
-    sleep 0.1
-  done
-  fail "$what (the title is: $(xdotool getwindowname "$window"))"
-  exit 1
-}
-has_window() { window=$(xdotool search --onlyvisible --class '^netsplit$'); }
 is_titled() { [ "$(xdotool getwindowname "$window")" = "$1 - Netsplit" ]; }
-has_ended() { ! kill -0 "$program" 2>/dev/null; }
 keys() { xdotool key --delay 200 "$@"; }
-# `xdotool key ctrl+q` releases Ctrl first, which a slow frame would take for a plain Q.
-control() { xdotool keydown ctrl key "$1" keyup ctrl sleep 0.2; }
 protocol() { printf 'export const title = "%s";\nexport class Node {}\n' "$1"; }
 has_shared_title() {
   xdotool mousemove --window "$window" 610 24 sleep 0.3 click 1 sleep 0.5 key Escape  # Share
@@ -38,12 +20,8 @@ expect 0 lamport --size 300x300 --do theme:light --do wait:1 --mirror
 [ ! -e config ] || fail "--mirror wrote settings"
 
 printf 'export class {' >'my #1.js'
-"$netsplit" 'my #1.js' --size 700x500 --language en --reduced-motion >out 2>err &
-program=$!
-trap 'kill "$program" 2>/dev/null; rm -rf "$work"' EXIT
-eventually "the window opens" has_window
+open_window 'my #1.js' --size 700x500 --language en --reduced-motion
 eventually "the error is printed" grep -q 'my #1.js: code: line 1' err
-xdotool windowfocus "$window"
 protocol Fixed >'my #1.js'
 eventually "saving a fix opens the file" is_titled 'my #1.js'
 protocol Reloaded >'my #1.js'
