@@ -558,6 +558,8 @@ declare module "netsplit/parts" {
     that<Value>(what: string, value: Value, isValid: boolean, expected: string): Value;
     /** Like `that`, but only warns. */
     advised<Value>(what: string, value: Value, isValid: boolean, expected: string): Value;
+    /** Returns the same checks, which accept an invalid value with a warning that ends in `consequence`. */
+    warnOnly(consequence: string): typeof checked;
     /** Converts a string of digits, with a warning. */
     integer(what: string, value: unknown, expected: string): number;
     key<Value>(what: string, value: Value): Value;

@@ -56,9 +56,9 @@ verifies 1 hidden-error.js --property once
 prints "✗ no_fault"
 prints "once: not tested"
 verifies 3 not-a-number.js
-prints "is NaN"
+notes "is NaN"
 verifies 3 unused-helper.js
-prints "never applies it"
+notes "never applies it"
 after_edit 3 unused-helper.js 's/once()/once(world)/'
 prints "was never applied"
 after_edit 1 unused-helper.js 's/once() { \(.*\); }/once(world) { return \1(world); }/'

@@ -2,7 +2,7 @@
 /* global Api, Email, Payments, Failure, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { assert_mistake, simulate } from './harness.mjs';
+import { simulate } from './harness.mjs';
 
 const run = (options, drive, more) => simulate({
   given: options, nodes: () => ({ api: Payments.with(given) }), drive, inspect: ({ api }) => api.charged, ...more,
@@ -156,15 +156,6 @@ test('a key or an id is the same as a number and as a string', () => {
     log(await api.put(2, { x: 1 }).then(() => api.get('2')));
   });
   assert.deepEqual([result.log, result.state], [[{ x: 1 }], [1]]);
-});
-
-test('what Stripe rejects is refused', () => {
-  for (const [drive, message] of [
-    [({ api }) => api.charge(1, 0), /amount in api.charge is 0: expected a positive integer/],
-    [({ api }) => api.refund(1, -5), /amount in api.refund is -5/],
-    [({ api }) => api.charge(1, { idempotencyKey: 1 }), /amount in api.charge/],
-    [({ api }) => api.charge(1, 5, { idempotencyKey: 'k'.repeat(256) }), /expected 1 to 255 characters/],
-  ]) assert_mistake({ nodes: () => ({ api: Payments }), drive }, message);
 });
 
 test('a null idempotency key is no key', () => {

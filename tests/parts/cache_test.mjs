@@ -1,7 +1,7 @@
 /* global Cache, Client, Failure, given, log, outcome */
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { assert_mistake, netsplit, outcomes, reboot, simulate } from './harness.mjs';
+import { netsplit, outcomes, reboot, simulate } from './harness.mjs';
 
 const run = (options, drive, more) => simulate({
   given: options, nodes: () => ({ cache: Cache.with(given) }), drive,
@@ -46,13 +46,6 @@ test('increment sets a ttl only if the key has none', () => {
   assert.deepEqual(run({}, async ({ cache }, ctx) => {
     for (const time of [0, '1s', '1s', '1s']) log(await ctx.sleep(time).then(() => cache.increment('n', 1, { ttl: '2s' })));
   }).log, [1, 2, 1, 2]);
-});
-
-test('arguments that would be misread are refused', () => {
-  for (const [drive, message] of [
-    [({ cache }) => cache.increment('n', { ttl: '1s' }), /as in increment\(key, 1, { ttl/],
-    [({ cache }) => cache.set('n', 1, { ifValue: 0, ifAbsent: true }), /either ifAbsent or ifValue/],
-  ]) assert_mistake({ nodes: () => ({ cache: Cache }), drive }, message);
 });
 
 test('a crash loses every key, even the initial ones', () => {

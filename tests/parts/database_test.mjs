@@ -319,9 +319,6 @@ test('mistakes in options and statements are explained', () => {
     [{}, ({ db }) => db.get('t'), /the id in this call to db is undefined/],
     [{}, ({ db }) => db.insert('t', {}, { onConflict: 'skip' }), /onConflict is skip/],
     [{}, ({ db }) => db.get('t', 1, { replica: true }), /needs Database.with\(\{ replica: true/],
-    [{ tables: { t: [{ id: 1 }, { id: 1 }] } }, undefined, /two initial rows of t have the same id/],
-    [{ unique: { t: [1] } }, undefined, /the unique keys of t are malformed/],
-    [{ unique: { t: [{ columns: ['n'], were: {} }] } }, undefined, /no option were: did you mean where/],
     [{ columns: { t: ['m'] } }, undefined, /the table t has no column n: expected id, m/],
     [{ columns: { t: ['n'] }, unique: { t: [['n', 'm']] } }, undefined, /has no column m/],
     ...[({ db }) => db.select('t', { m: 1 }), ({ db }) => db.select('t', {}, { orderBy: 'm' }), ({ db }) => db.insert('t', { m: 1 }),
@@ -331,8 +328,6 @@ test('mistakes in options and statements are explained', () => {
     [{}, ({ db }) => db.select('t', {}, { orderBy: { n: 'desc' } }), /orderBy needs a column/],
     [{}, ({ db }) => db.select('t', {}, { limit: -1 }), /the limit is -1/],
     [{}, ({ db }) => db.select('t', { n: { in: 1 } }), /in needs an array/],
-    [{}, ({ db }) => db.insert('t', { id: null }), /an id cannot be null/],
-    [{}, ({ db }) => db.update('t', 1, { n: { add: 'one' } }), /the addition to n is "one": expected an integer/],
     [{}, ({ db }) => db.update('t', 1, { n: undefined }), /line \d+.*column n is undefined: write null/],
     [{}, ({ db }) => db.transaction(), /db.transaction needs a function/],
     [{}, ({ db }) => db.transaction(() => {}, { isolation: 'strict' }), /isolation of Database is "strict"/],
@@ -347,13 +342,13 @@ test('a statement that does not fit a row names its line, also inside a transact
   const line = line_of(error_of('null.n'));
   for (const [statement, message] of [
     ["await db.update('t', 1, { id: 5 })", /cannot change a row's id/],
-    ["await db.transaction(async (tx) => { await tx.update('t', 1, { n: { add: 1 } }); })", /cannot add to n/],
-    ["try { await db.insert('t', { id: 1, n: { add: 1 } }, { onConflict: 'update' }); } catch {}", /cannot add to n/],
+    ["await db.transaction(async (tx) => { await tx.update('t', 1, { id: 5 }); })", /cannot change a row's id/],
+    ["try { await db.update('t', 1, { id: 5 }); } catch {}", /cannot change a row's id/],
   ]) {
     assert.match(error_of(statement), message);
     assert.equal(line_of(error_of(statement)), line, statement);
   }
-  assert.match(error_of("await db.update('t', 1, { n: { add: 1 } }).catch(() => {})"), /cannot add to n/);
+  assert.match(error_of("await db.update('t', 1, { id: 5 }).catch(() => {})"), /cannot change a row's id/);
 });
 
 const warnings_of = (options, drive, inspect) =>

@@ -8,7 +8,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { assert_mistake, simulate } from './harness.mjs';
+import { simulate } from './harness.mjs';
 import {
   LoopbackServer, find_program, hour_ms, is_long_run, minute_ms, picker, run_on_part, transcript,
 } from './loopback_server.mjs';
@@ -193,9 +193,9 @@ test('the Locks part and etcd', { skip: !program }, async (t) => {
       assert.ok(await seconds_left(ID) >= TTL - 1 - (Date.now() - before_ms) / 1000);
     });
 
-    await t.test('the part refuses an empty name, like etcd', async () => {
+    await t.test('the part warns of an empty name, which etcd rejects', async () => {
       assert.match((await etcd('kv/put', { key: '' })).error, /key is not provided/);
-      assert_mistake({ nodes, drive: ({ part }) => part.acquire('') }, /name in part.acquire is "": expected at least one character/);
+      assert.match(simulate({ nodes, drive: ({ part }) => part.acquire('') }).warnings.join(), /name in part.acquire is empty/);
     });
   } finally {
     await server.kill();

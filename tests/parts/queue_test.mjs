@@ -113,18 +113,7 @@ test('mistakes are explained', () => {
   assert_mistake(queue_design({ fifo: true }, ({ queue }) => queue.send('Job', 1, { delay: 1 }), remove), /queue.send .*delay/);
 });
 
-test('what SQS rejects is refused, with the line of the call', () => {
-  for (const [options, drive, message] of [
-    [{}, ({ queue }) => queue.send('Job', 1, { delay: '901s' }), /driver, line \d+, column \d+: the delay in queue.send is "901s": expected at most 15min/],
-    [{}, ({ queue }) => queue.extend('1.1', '13h'), /duration in queue.extend is "13h": expected at most 12h/],
-    [{}, ({ queue }) => queue.delete({ order: 1 }), /receipt in queue.delete .* expected the receipt of a delivery/],
-    [{}, ({ queue }) => queue.send('Job', ''), /body in queue.send/],
-    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { deduplicationId: 1 }), /group in queue.send is undefined/],
-    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { group: 1 }), /deduplicationId in queue.send is undefined/],
-    [{ fifo: true }, ({ queue }) => queue.send('Job', 1, { group: 'a b', deduplicationId: 1 }), /without spaces/],
-    [{ visibility: '13h' }, send_one, /option visibility of Queue is "13h"/],
-    [{ maxReceives: 0 }, send_one, /option maxReceives of Queue is 0/],
-    [{ maxReceives: 1001 }, send_one, /expected at most 1000/],
-  ]) assert_mistake(queue_design(options, drive, remove), message);
-  assert.deepEqual(timeline(run({}, ({ queue }) => queue.send('Job', 'a', { delay: '15min' }), remove, { until: '1h' })), ['900s a']);
+test('a delay of 15 minutes gets no warning', () => {
+  const result = run({}, ({ queue }) => queue.send('Job', 'a', { delay: '15min' }), remove, { until: '1h' });
+  assert.deepEqual([timeline(result), result.warnings], [['900s a'], []]);
 });

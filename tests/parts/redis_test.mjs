@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import test from 'node:test';
-import { assert_mistake } from './harness.mjs';
+import { assert_mistake, simulate } from './harness.mjs';
 import {
   LoopbackServer, find_program, hour_ms, is_long_run, minute_ms, picker, run_on_part, transcript,
 } from './loopback_server.mjs';
@@ -112,15 +112,16 @@ test('the Cache part and Redis', { skip: !program }, async (t) => {
       assert.deepEqual([...expected, 'increment 3', 'increment failed: not a number'].filter((one) => !seen.has(one)), []);
     });
 
-    await t.test('the part refuses what Redis rejects', async () => {
+    await t.test('the part warns of what Redis rejects', async () => {
       for (const [command, drive, message] of [
         [['SET', 'a', 1, 'PX', 0], ({ part }) => part.set('a', 1, { ttl: 0 }), /ttl in part.set is 0/],
-        [['INCRBY', 'a', 0.5], ({ part }) => part.increment('a', 0.5), /amount in part.increment is 0.5/],
-        [['PEXPIRE', 'a', 'soon'], ({ part }) => part.expire('a', 'soon'), /soon/],
+        [['INCRBY', 'a', 'one'], ({ part }) => part.increment('a', 'one'), /amount in part.increment is "one"/],
       ]) {
         assert.ok(await redis(...command) instanceof Error, command.join(' '));
-        assert_mistake({ nodes, drive }, message);
+        assert.match(simulate({ nodes, drive }).warnings.join(), message);
       }
+      assert.ok(await redis('PEXPIRE', 'a', 'soon') instanceof Error);
+      assert_mistake({ nodes, drive: ({ part }) => part.expire('a', 'soon') }, /soon/);
     });
   } finally {
     await server.kill();

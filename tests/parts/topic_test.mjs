@@ -97,5 +97,4 @@ test('mistakes are explained', () => {
   assert_mistake(topic_design({}, ({ topic }) => topic.append('Event', 1).then(() => topic.append('Other', 1))),
     /topic carries Event: use another Topic for Other/);
   assert_mistake(topic_design({}, ({ topic }) => topic.commit({ partition: 0, offset: 0 })), /record in topic.commit .* expected one of the records/);
-  assert_mistake(topic_design({ partitions: 0 }), /option partitions of Topic is 0/);
 });

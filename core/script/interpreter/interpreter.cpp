@@ -290,9 +290,9 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   if (judged.helpers_created > 0 && judged.helpers_applied == 0 &&
       (JS_IsFunction(machine.context(), value.get()) != 0 ||
        machine.text(machine.field(function.get(), "length").get()) == "0"))
-    return faulty(
-        "it creates a helper but never applies it: make the helper the property, as in "
-        "{ once: atMostOnce(…) }");
+    machine.mistakes.note("the property " + machine.declaration.properties[property].name +
+                          " creates a helper but never applies it: make the helper the property, "
+                          "as in { once: atMostOnce(…) }");
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
     return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));

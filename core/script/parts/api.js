@@ -9,6 +9,8 @@ const irregular = "10%";  // the rate of each enabled irregularity in a random r
 const irregular_delay = "1s";
 const webhook_retry = "30s";
 const key_length_max = 255;
+const stripe = checked.warnOnly("Stripe would reject this");
+const unusable = checked.warnOnly("A request that needs this option fails");
 const getters = new Map([["charge", "charged"], ["refund", "refunded"], ["send", "sent"]]);
 
 // Event ids are unique, but say nothing about the order of the events. The multiplier is coprime to
@@ -27,7 +29,7 @@ const idempotent_requester = (link) => (message, fields, options) => {
     const what = `the idempotencyKey in ${method}`;
     const { length } = String(checked.key(what, given.idempotencyKey));
     const expected = `1 to ${key_length_max} characters`;
-    checked.that(what, given.idempotencyKey, length <= key_length_max, expected);
+    stripe.that(`the length of ${what}`, length, length <= key_length_max, expected);
     checked.advised(what, given.idempotencyKey, length > 0, expected);
   }
   return requester(link)(message, fields, given, ["idempotencyKey"]);
@@ -44,8 +46,8 @@ export class Api extends Part {
   /** @param {Record<string, any>} options */
   static check(options) {
     super.check(options);
-    checked.duration(`the option processing of ${this.name}`, options.processing);
-    checked.duration(`the option keyLifetime of ${this.name}`, options.keyLifetime ?? 0);
+    unusable.duration(`the option processing of ${this.name}`, options.processing);
+    unusable.duration(`the option keyLifetime of ${this.name}`, options.keyLifetime ?? 0);
     checked.count(`the option webhookAttempts of ${this.name}`, options.webhookAttempts);
   }
 
@@ -249,8 +251,8 @@ export class Payments extends Api {
     const transfer = (message) => (id, given, options) => {
       const what = `the amount in ${link.name}.${message.toLowerCase()}`;
       const expected = "a positive integer, such as a number of cents";
-      const amount = checked.integer(what, given, expected);
-      checked.that(what, amount, amount > 0, expected);
+      const amount = stripe.integer(what, given, expected);
+      stripe.that(what, amount, amount > 0, expected);
       return idempotent_requester(link)(message, { id, amount }, options);
     };
     return { ...super.connect(link), charge: transfer("Charge"), refund: transfer("Refund") };

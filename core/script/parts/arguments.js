@@ -1,22 +1,22 @@
 // Checks for the arguments and options of parts. A handle runs them before it sends a request, so
 // that the error names the caller's line. Each check returns its value; `what` names the value.
-// A check throws if the real system rejects the value, and otherwise only warns.
+// The check of a value that any release has accepted must only warn: see `advised` and `warnOnly`.
 
 /** @type {(what: string, value: unknown, expected: string) => string} */
 const complaint = (what, value, expected) =>
   `${what} is ${JSON.stringify(value)}: expected ${expected}`;
 
-/** @type {(what: string, value: unknown, expected: string) => never} */
-const refuse = (what, value, expected) => { throw new TypeError(complaint(what, value, expected)); };
-
 /** @param {unknown} value */
 const is_plain = (value) =>
   typeof value === "object" && value !== null && !(Symbol.iterator in value);
 
-/** @type {typeof import("netsplit/parts").checked} */
-export const checked = {
+/** @type {(report: (text: string) => void) => typeof import("netsplit/parts").checked} */
+const checks = (report) => ({
+  warnOnly: (consequence) => checks((text) => noteMistake(`${text}. ${consequence}`)),
+
   that(what, value, is_valid, expected) {
-    return is_valid ? value : refuse(what, value, expected);
+    if (!is_valid) report(complaint(what, value, expected));
+    return value;
   },
 
   advised(what, value, is_valid, expected) {
@@ -27,7 +27,7 @@ export const checked = {
   // A node or a token has a text form, so it can serve as a key too. A client library sends any
   // other value as text, and the server accepts that.
   key(what, value) {
-    if (value === undefined) refuse(what, value, "a string or an integer");
+    checked.that(what, value, value !== undefined, "a string or an integer");
     const has_text = typeof value === "object" && value !== null && "toJSON" in value;
     if (typeof value !== "string" && !Number.isInteger(value) && !has_text) {
       const text = is_plain(value) ? "[object Object], like every other object" : "text";
@@ -41,12 +41,14 @@ export const checked = {
       noteMistake(`${what} is a string: convert it with Number()`);
       return Number(value);
     }
-    return Number.isInteger(value) ? Number(value) : refuse(what, value, expected);
+    if (!Number.isInteger(value)) report(complaint(what, value, expected));
+    return /** @type {number} */ (value);
   },
 
   count(what, value) {
     const is_count = value === Infinity || (Number.isInteger(value) && value >= 1);
-    return is_count ? value : refuse(what, value, "a positive integer");
+    if (!is_count) report(complaint(what, value, "a positive integer"));
+    return value;
   },
 
   fields(what, value) {
@@ -58,14 +60,17 @@ export const checked = {
   duration(what, value, { min = 0, max, warns = true } = {}) {
     const unit = typeof value === "number" ? ", and a number counts microseconds" : "";
     for (const bound of Array.isArray(value) ? value : [value]) {
-      if (typeof bound !== "string" && typeof bound !== "number")
-        refuse(what, value, 'a duration such as "5s"');
       if (warns && typeof bound === "number" && bound > 0)
         noteMistake(`${what} has no unit, and a number means microseconds: write "5s", or n + "us"`);
-      if (microseconds(bound) < microseconds(min)) refuse(what, value, `at least ${min}${unit}`);
-      if (max !== undefined && microseconds(bound) > microseconds(max))
-        refuse(what, value, `at most ${max}${unit}`);
+      if (typeof bound !== "string" && !(Number.isInteger(bound) && bound >= 0))
+        report(complaint(what, value, 'a duration such as "5s"'));
+      else if (microseconds(bound) < microseconds(min))
+        report(complaint(what, value, `at least ${min}${unit}`));
+      else if (max !== undefined && microseconds(bound) > microseconds(max))
+        report(complaint(what, value, `at most ${max}${unit}`));
     }
     return value;
   },
-};
+});
+
+export const checked = checks((text) => { throw new TypeError(text); });

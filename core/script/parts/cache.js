@@ -1,6 +1,9 @@
 // A key-value cache, after Redis without persistence.
 import { Part, checked, requester } from "netsplit/parts";
 
+const redis = checked.warnOnly("Redis would reject this");
+const unusable = checked.warnOnly("The cache fails if the key exists");
+
 export class Cache extends Part {
   static shape = "storage";
   static crashes = true;
@@ -24,12 +27,11 @@ export class Cache extends Part {
       const method = `${link.name}.${message.toLowerCase()}`;
       const given = checkedOptions(method, options, [...names, "timeout"]);
       checked.key(`the key in ${method}`, fields.key);
-      if (given.ttl !== undefined)
-        checked.duration(`the ttl in ${method}`, given.ttl, { min: "1us" });
+      if (given.ttl !== undefined) redis.duration(`the ttl in ${method}`, given.ttl, { min: "1us" });
       if ("ifValue" in given && given.ifValue === undefined)
         noteMistake(`ifValue in ${method} is undefined, which makes the command unconditional`);
-      if (given.ifValue !== undefined && given.ifAbsent)
-        throw new TypeError(`${method} takes either ifAbsent or ifValue`);
+      redis.that(`ifAbsent in ${method}`, given.ifAbsent,
+        given.ifValue === undefined || !given.ifAbsent, "either ifAbsent or ifValue");
       return request(message, fields, given, names);
     };
     return {
@@ -37,12 +39,12 @@ export class Cache extends Part {
       set: (key, value, options) =>
         command("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
       increment(key, by = 1, options) {
-        const amount = checked.integer(`the amount in ${link.name}.increment`, by,
+        const amount = redis.integer(`the amount in ${link.name}.increment`, by,
           'an integer, as in increment(key, 1, { ttl: "1min" })');
         return command("Increment", { key, by: amount }, options, ["ttl"]);
       },
       expire(key, ttl, options) {
-        checked.duration(`the ttl in ${link.name}.expire`, ttl);
+        unusable.duration(`the ttl in ${link.name}.expire`, ttl);
         return command("Expire", { key, ttl }, options, ["ifValue"]);
       },
       delete: (key, options) => command("Delete", { key }, options, ["ifValue"]),

@@ -2,7 +2,7 @@
 // tests/parts/postgres_test.mjs compares it with a real server.
 import { requester } from "netsplit/parts";
 import { database_handle } from "./database_handle.js";
-import { by_id, changed, is_addition, matches, selected } from "./query.js";
+import { by_id, changed, matches, selected } from "./query.js";
 import { Replica } from "./replica.js";
 import { check_schema, columns_of, key_values, unique_keys, with_nulls } from "./schema.js";
 import { TableStore } from "./tables.js";
@@ -35,10 +35,8 @@ const is_row = (table, id) => (write) => write.table === table && write.id === i
 // In a new row, an upsert's additions start from 0.
 /** @type {(given: TableRow) => TableRow} */
 const first_version = (given) => {
-  const row = { ...given };
-  for (const [column, value] of Object.entries(row))
-    if (is_addition(value)) row[column] = value.add && Number(value.add);
-  return row;
+  const zeros = Object.fromEntries(Object.keys(given).map((column) => [column, 0]));
+  return changed({ ...zeros, id: given.id }, given);
 };
 
 /** @param {Record<string, any>} options */
@@ -158,7 +156,7 @@ export class Database extends TableStore {
         if (onConflict === "ignore") return null;
         const current = this.latest(open, table, id);
         if (!current) continue;
-        await this.change(ctx, open, table, current, given);
+        await this.change(ctx, open, table, current, { ...given, id });
         return id;
       }
       await this.claimKeys(ctx, open, table, row, true);

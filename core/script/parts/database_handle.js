@@ -1,7 +1,9 @@
 // The caller's side of the database: statements, and transactions around them. Arguments are
 // checked here, so that an error names the caller's line.
 import { checked, requester } from "netsplit/parts";
-import { conditions_of, invalid_statement, is_addition, is_record, sort_keys } from "./query.js";
+import {
+  conditions_of, invalid_statement, is_addition, is_record, rejected, sort_keys,
+} from "./query.js";
 import { check_columns, check_id } from "./schema.js";
 
 /** @typedef {import("./schema.js").Schema} Schema */
@@ -12,8 +14,9 @@ const foreign_operators = ["increment", "decrement", "multiply", "divide", "subt
 /** @type {(values: unknown, usage: string, may_add: boolean) => void} */
 const check_values = (values, usage, may_add) => {
   if (Array.isArray(values)) return noteMistake(`an array is stored as a single row: write ${usage}`);
-  if (!is_record(values)) throw new TypeError(`expected an object with columns: ${usage}`);
-  if (values.id === null) throw new TypeError("an id cannot be null: omit it to generate an id");
+  if ((values ?? null) === null) throw new TypeError(`expected an object with columns: ${usage}`);
+  if (!is_record(values)) return noteMistake(`expected an object with columns: ${usage}`);
+  if (values.id === null) noteMistake(`the id is null: omit it to generate an id. ${rejected}`);
   check_id(values.id);
   for (const [column, change] of Object.entries(values)) {
     if (change === undefined) {
@@ -32,7 +35,7 @@ const check_values = (values, usage, may_add) => {
       continue;
     }
     if (others.length > 0) noteMistake(`the addition to ${column} ignores every key but add`);
-    if (change.add !== null) checked.integer(`the addition to ${column}`, change.add, "an integer");
+    checked.warnOnly(rejected).integer(`the addition to ${column}`, change.add ?? 0, "an integer");
   }
 };
 
@@ -82,7 +85,7 @@ class Session {
   /** @type {(table: string, columns: string[]) => void} */
   checkNames(table, columns) {
     if (typeof table !== "string")
-      throw new TypeError(`the first argument of a statement to ${this.link.name} must be a table`);
+      noteMistake(`the first argument of a statement must be a table's name. ${rejected}`);
     check_columns(this.schema, table, columns);
   }
 
@@ -140,8 +143,7 @@ class Session {
       throw new TypeError(`onConflict is ${options?.onConflict}: expected "ignore" or "update"`);
     check_values(row, 'insert("orders", { id: 1 })', options?.onConflict === "update");
     this.checkNames(table, Object.keys(row));
-    const response = this.request("Insert", { table, row }, options, ["onConflict"]);
-    return Object.values(row).some(is_addition) ? response.catch(as_mistake) : response;
+    return this.request("Insert", { table, row }, options, ["onConflict"]);
   }
 
   /** @type {Statements["update"]} */
@@ -150,8 +152,7 @@ class Session {
     this.checkNames(table, Object.keys(set));
     const response =
       this.request("Update", { table, where: this.conditions(table, where), set }, options);
-    const may_be_invalid = "id" in set || Object.values(set).some(is_addition);
-    return may_be_invalid ? response.catch(as_mistake) : response;
+    return Object.hasOwn(set, "id") ? response.catch(as_mistake) : response;
   }
 
   /** @type {Statements["delete"]} */

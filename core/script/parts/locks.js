@@ -25,12 +25,17 @@ export class Locks extends Part {
         "the { name, token } that acquire has returned");
       return { name: lease.name, token: lease.token };
     };
+    const { ttl: default_ttl } = this.options;
     return {
       acquire(name, options) {
         const what = `the name in ${link.name}.acquire`;
-        checked.that(what, name, checked.key(what, name) !== "", "at least one character");
+        if (checked.key(what, name) === "") noteMistake(`${what} is empty. etcd would reject it`);
         const given = checkedOptions(`${link.name}.acquire`, options, ["ttl", "timeout"]);
         if (given.ttl !== undefined) checked.duration(`the ttl in ${link.name}.acquire`, given.ttl);
+        const ttl = given.ttl ?? default_ttl;
+        const is_exact = [ttl].flat().every((bound) => granted_us(bound) === microseconds(bound));
+        checked.advised(`the ttl in ${link.name}.acquire`, ttl, is_exact,
+          "whole seconds, and at least 2s, because etcd rounds it up");
         return request("Acquire", { name }, given, ["ttl"]);
       },
       renew: (lease, options) => request("Renew", fields_of("renew", lease), options),

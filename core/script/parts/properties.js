@@ -51,11 +51,12 @@ const has_data = (value) => {
 /** @type {(helper: string, options: unknown) => Record<string, any>} */
 const options_of = (helper, options) => {
   if (typeof options === "string" || typeof options === "function") return { why: options };
-  const given = typeof options === "object" ? options : undefined;  // map() passes an index
-  const checked = checkedOptions(helper, given, ["mayBeEmpty", "why"]);
-  if (!["undefined", "string", "function"].includes(typeof checked.why))
-    throw new TypeError(`the option why of ${helper} needs a string or a function`);
-  return checked;
+  const { mayBeEmpty, why, ...others } = Object(options);  // map() passes an index
+  for (const name of Object.keys(others))
+    noteMistake(`${helper} ignores the option ${name}: expected mayBeEmpty, why`);
+  if (!["undefined", "string", "function"].includes(typeof why))
+    noteMistake(`the option why of ${helper} needs a string or a function`);
+  return { mayBeEmpty, why };
 };
 
 // `report` tells verify whether the helper had anything to check. `sentence` returns the author's
@@ -168,9 +169,11 @@ export const neverNegative = (select, options) => {
   return (world) => {
     const value = select(world.parts);
     const numbers = [value].flat();
-    if (numbers.some((number) => typeof number !== "number" || Number.isNaN(number)))
+    if (numbers.some((number) => typeof number !== "number"))
       throw new TypeError(`${name} is ${shown(value)}: expected a number, or an array of numbers`);
-    report(numbers);
+    const has_nan = numbers.includes(NaN);
+    if (has_nan) noteMistake(`${name} is NaN, so never negative: check it`, "neverNegative");
+    report(has_nan ? [] : numbers);
     if (numbers.some((number) => number < 0))
       return sentence(value) ?? witness`${name} is negative: ${shown(value)}.`;
   };

@@ -4,6 +4,8 @@
 /** @typedef {Record<string, any>} Conditions  a constant or a condition for each column */
 /** @typedef {{ table: string, where: Conditions } & SelectOptions} Query */
 
+export const rejected = "PostgreSQL would reject this";
+
 /** @type {(value: unknown) => value is Record<string, any>} */
 export const is_object = (value) =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !("toJSON" in value);
@@ -119,16 +121,17 @@ export const invalid_statement = "invalid statement: ";
 /** @type {(change: unknown) => change is { add: number | null }} */
 export const is_addition = (change) => is_object(change) && "add" in change;
 
-/** @type {(row: TableRow, column: string, amount: number | null) => number | null} */
+/** @type {(row: TableRow, column: string, amount: any) => unknown} */
 const sum = (row, column, amount) => {
   const value = row[column];
   if (value === undefined) {
     noteMistake(`a row has no ${column}, so adding to that column leaves it null, as in SQL: ` +
       `insert the row with ${column}: 0`, column);
   } else if (value !== null && typeof value !== "number") {
-    throw new Failure(`${invalid_statement}cannot add to ${column}, which does not hold a number`);
+    noteMistake(`an addition changes ${column}, which does not hold a number. ${rejected}`, column);
   }
-  return value === undefined || value === null || amount === null ? null : value + Number(amount);
+  if (value === undefined || value === null || amount === null) return null;
+  return value + (typeof value === "number" && Number.isInteger(+amount) ? +amount : amount);
 };
 
 /** @type {(old: TableRow, changes: object) => TableRow} */

@@ -18,6 +18,7 @@ const delay_max = "15min";
 const visibility_max = "12h";
 const receives_max = 1000;
 const id_pattern = /^[!-~]{1,128}$/;  // of a group, and of a deduplicationId
+const sqs = checked.warnOnly("SQS would reject this");
 
 export class Queue extends Part {
   static shape = "storage";
@@ -31,12 +32,11 @@ export class Queue extends Part {
   static check(options) {
     super.check(options);
     const { visibility, maxReceives } = options;
-    checked.duration(`the option visibility of ${this.name}`, visibility,
+    sqs.duration(`the option visibility of ${this.name}`, visibility,
       { max: visibility_max, warns: false });
     const what = `the option maxReceives of ${this.name}`;
-    checked.count(what, maxReceives);
-    checked.that(what, maxReceives, maxReceives <= receives_max || maxReceives === Infinity,
-      `at most ${receives_max}`);
+    const fits = Number.isInteger(maxReceives) && maxReceives >= 1 && maxReceives <= receives_max;
+    sqs.that(what, maxReceives, fits || maxReceives === Infinity, `1 to ${receives_max}`);
   }
 
   /** @type {(link: Link) => QueueHandle} */
@@ -46,7 +46,7 @@ export class Queue extends Part {
     const known = fifo ? ["group", "deduplicationId"] : ["delay"];
     /** @type {(method: string, receipt: string) => string} */
     const checked_receipt = (method, receipt) =>
-      checked.that(`the receipt in ${link.name}.${method}`, receipt,
+      sqs.that(`the receipt in ${link.name}.${method}`, receipt,
         typeof receipt === "string" && /^\d+\.\d+$/.test(receipt), "the receipt of a delivery");
     return {
       send(message, body, options) {
@@ -54,14 +54,14 @@ export class Queue extends Part {
           throw new TypeError(`no service in the scenario has a handler named ${message}`);
         const method = `${link.name}.send`;
         const given = checkedOptions(method, options, [...known, "timeout"]);
-        checked.that(`the body in ${method}`, body, body !== "", "at least one character");
+        sqs.that(`the body in ${method}`, body, body !== "", "at least one character");
         if (given.delay !== undefined)
-          checked.duration(`the delay in ${method}`, given.delay, { max: delay_max });
+          sqs.duration(`the delay in ${method}`, given.delay, { max: delay_max });
         for (const name of fifo ? known : []) {
           const what = `the ${name} in ${method}`;
-          checked.that(what, given[name], (given[name] ?? null) !== null,
-            "a value, because a FIFO queue requires { group, deduplicationId }");
-          checked.that(what, given[name], id_pattern.test(String(checked.key(what, given[name]))),
+          const id = given[name] ?? null;
+          sqs.that(what, given[name], id !== null, "a value, because the queue is a FIFO queue");
+          sqs.that(what, id, id === null || id_pattern.test(String(checked.key(what, id))),
             "1 to 128 ASCII characters, without spaces");
         }
         return request("Send", { name: message, body }, given, known);
@@ -70,7 +70,7 @@ export class Queue extends Part {
         request("Delete", { receipt: checked_receipt("delete", receipt) }, options),
       extend(receipt, duration, options) {
         checked_receipt("extend", receipt);
-        checked.duration(`the duration in ${link.name}.extend`, duration, { max: visibility_max });
+        sqs.duration(`the duration in ${link.name}.extend`, duration, { max: visibility_max });
         return request("Extend", { receipt, duration }, options);
       },
       redrive: (options) => request("Redrive", {}, options),
@@ -157,7 +157,7 @@ export class Queue extends Part {
   // A receipt is the message's id and the number of its delivery.
   /** @param {string} receipt */
   find(receipt) {
-    const [id, delivery] = receipt.split(".").map(Number);
+    const [id, delivery] = String(receipt).split(".").map(Number);
     const item = this.disk.items.find((one) => one.id === id);
     return { item, is_current: item?.receives === delivery };
   }

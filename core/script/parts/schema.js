@@ -1,5 +1,6 @@
 // The options of a database that describe its tables: initial rows, columns and unique keys.
-import { conditions_of, is_object, is_record, matches } from "./query.js";
+import { checked } from "netsplit/parts";
+import { conditions_of, is_object, is_record, matches, rejected } from "./query.js";
 
 /** @typedef {Record<string, any>} Schema  the database's options */
 /** @typedef {{ columns: string[], where: Record<string, any> }} UniqueKey */
@@ -19,7 +20,7 @@ export const unique_keys = (schema, table) =>
 /** @type {(key: UniqueKey, row: TableRow) => unknown[] | null} */
 export const key_values = ({ columns, where }, row) => {
   const values = columns.map((column) => row[column] ?? null);
-  return values.includes(null) || !matches(row, where) ? null : values;
+  return values.length === 0 || values.includes(null) || !matches(row, where) ? null : values;
 };
 
 // Gives a row the declared columns that it lacks.
@@ -54,11 +55,11 @@ const check_keys = (schema, table) => {
   const given = [schema.unique[table] ?? []].flat();
   const usage = `the unique keys of ${table} are malformed: expected a list such as ` +
     '["email", ["team", "name"], { columns: ["user"], where: { state: "active" } }]';
-  for (const key of given.filter(is_object))
-    checkedOptions("a unique key", key, ["columns", "where"]);
+  const names = given.filter(is_object).flatMap(Object.keys);
+  if (names.some((name) => name !== "columns" && name !== "where")) noteMistake(usage);
   for (const key of unique_keys(schema, table)) {
     if (!is_names(key.columns) || key.columns.length === 0 || !is_record(key.where))
-      throw new TypeError(usage);
+      noteMistake(usage);
     conditions_of(key.where);
     check_columns(schema, table, columns_of(key));
   }
@@ -67,24 +68,27 @@ const check_keys = (schema, table) => {
 /** @type {(schema: Schema, table: string) => void} */
 const check_rows = (schema, table) => {
   const rows = schema.tables[table];
-  if (!Array.isArray(rows) || rows.some((row) => (row?.id ?? null) === null))
+  if (!Array.isArray(rows) || rows.some((row) => row?.id === undefined))
     throw new TypeError("each initial row needs an id: tables: { stock: [{ id: 1, left: 3 }] }");
   for (const row of rows) {
+    if (row.id === null) noteMistake(`an initial row of ${table} has the id null. ${rejected}`);
     check_id(row.id);
     check_columns(schema, table, Object.keys(row));
   }
   for (const key of unique_keys(schema, table)) {
     const used = rows.map((row) => key_values(key, row)).filter((values) => values !== null);
     if (new Set(used.map((values) => JSON.stringify(values))).size === used.length) continue;
-    throw new TypeError(`two initial rows of ${table} have the same ${key.columns.join(" and ")}`);
+    const columns = key.columns.join(" and ");
+    noteMistake(`two initial rows of ${table} have the same ${columns}. ${rejected}`);
   }
 };
 
 /** @type {(schema: Schema) => void} */
 export const check_schema = (schema) => {
   for (const option of ["tables", "columns", "unique"]) {
-    if (!is_record(schema[option]))
-      throw new TypeError(`the option ${option} needs a list for each table: { orders: […] }`);
+    const check = (schema[option] ?? null) === null ? checked.that : checked.advised;
+    check(`the option ${option}`, schema[option], is_record(schema[option]),
+      "a list for each table: { orders: […] }");
   }
   if (!Object.values(schema.columns).every(is_names))
     throw new TypeError('the option columns needs lists of names: { orders: ["state", "total"] }');

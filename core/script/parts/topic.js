@@ -14,6 +14,7 @@ import { Part, checked, requester } from "netsplit/parts";
 
 const rebalance_time = "3s";
 const poll_interval = "5s";  // as auto.commit.interval.ms
+const kafka = checked.warnOnly("Kafka would reject this");
 
 export class Topic extends Part {
   static shape = "storage";
@@ -26,9 +27,9 @@ export class Topic extends Part {
   static check(options) {
     super.check(options);
     const { partitions, session } = options;
-    checked.that(`the option partitions of ${this.name}`, partitions,
+    kafka.that(`the option partitions of ${this.name}`, partitions,
       Number.isInteger(partitions) && partitions >= 1, "a positive integer");
-    checked.duration(`the option session of ${this.name}`, session, { min: "1ms", warns: false });
+    kafka.duration(`the option session of ${this.name}`, session, { min: "1ms", warns: false });
   }
 
   /** @type {(link: Link) => TopicHandle} */
