@@ -24,7 +24,7 @@ export default [
     languageOptions: { sourceType: 'module', globals: { BUNDLED: 'readonly' } },
   },
   {
-    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js', 'tests/designs/**/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
+    files: ['core/**/*.js', 'scenarios/**/*.js', 'tests/fuzz/seeds/**/*.js', 'tests/cli/verdicts/*.js', 'tests/designs/**/*.js', 'tests/released/designs/**/*.js'],  // protocols, which find what core/script/netsplit.d.ts declares
     languageOptions: {
       globals: Object.fromEntries(
         ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector',
