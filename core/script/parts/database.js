@@ -356,16 +356,11 @@ export class Database extends TableStore {
     open.wants = locks;
     for (let blocker; !open.failure && (blocker = this.blocker(open));) {
       this.breakDeadlock(ctx, open);
-      this.listWaitersFirst();
       await ctx.until(() => open.failure || this.blocker(open) !== blocker);
     }
     open.wants = [];
-    this.listWaitersFirst();
     if (open.failure) throw new Failure(open.failure);
   }
-
-  // A lock has one holder, so the order has no effect. The timed model checker sorts the others.
-  listWaitersFirst() { this._open.sort((a, b) => b.wants.length - a.wants.length); }
 
   /** @type {(ctx: Context, open: Transaction) => void} */
   breakDeadlock(ctx, open) {
