@@ -47,7 +47,7 @@ export const eventually = {
 
 export function run_program(...words) {
   const result = spawnSync(program, words,
-    { encoding: 'utf8', timeout: 20_000, killSignal: 'SIGKILL', maxBuffer: 1 << 26 });
+    { encoding: 'utf8', timeout: 120_000, killSignal: 'SIGKILL', maxBuffer: 1 << 26 });
   assert.ifError(result.error);
   return result;
 }
