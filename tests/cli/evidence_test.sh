@@ -56,9 +56,11 @@ verifies 1 hidden-error.js --property once
 prints "✗ no_fault"
 prints "once: not tested"
 verifies 3 not-a-number.js
-notes "is NaN"
+prints "is NaN"
 verifies 3 unused-helper.js
 notes "never applies it"
+after_edit 3 unused-helper.js 's/once() { \(.*\); }/once() { return \1; }/'
+prints "never applies it"
 after_edit 3 unused-helper.js 's/once()/once(world)/'
 prints "was never applied"
 after_edit 1 unused-helper.js 's/once() { \(.*\); }/once(world) { return \1(world); }/'

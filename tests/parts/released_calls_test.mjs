@@ -98,10 +98,8 @@ for (const [part, call, timeline, message] of [
 
 test('a property with a slip keeps its verdict', () => {
   for (const [always, violated, message] of [
-    [() => ({ p: neverNegative(() => NaN) }), [], /is NaN, so never negative/],
-    [() => ({ p: neverNegative(() => [NaN, -1]) }), ['p'], /is NaN/],
     [() => ({ p: atMostOnce(() => [1, 1], { message: 'twice' }) }), ['p'], /atMostOnce ignores the option message/],
-    [() => ({ p() { atMostOnce(() => [1, 1]); } }), [], /the property p creates a helper but never applies it/],
+    [() => ({ p() { atMostOnce(() => [1, 1]); } }), [], /p creates a helper but never applies it/],
   ]) {
     const { violations, warnings } = simulate({ nodes, always });
     assert.deepEqual(Object.keys(violations), violated);

@@ -287,12 +287,15 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   const PropertyKind kind = machine.declaration.properties[property].kind;
   if (value.failed()) return faulty(with_line(machine.fault(function.get())));
   // A property that takes the world may apply its helper in another state.
-  if (judged.helpers_created > 0 && judged.helpers_applied == 0 &&
-      (JS_IsFunction(machine.context(), value.get()) != 0 ||
-       machine.text(machine.field(function.get(), "length").get()) == "0"))
-    machine.mistakes.note("the property " + machine.declaration.properties[property].name +
-                          " creates a helper but never applies it: make the helper the property, "
-                          "as in { once: atMostOnce(…) }");
+  if (judged.helpers_created > 0 && judged.helpers_applied == 0) {
+    const std::string mistake =
+        " creates a helper but never applies it: make the helper the property, as in "
+        "{ once: atMostOnce(…) }";
+    // A returned helper would count as a witness, and so give a wrong verdict.
+    if (JS_IsFunction(machine.context(), value.get()) != 0) return faulty("it" + mistake);
+    if (machine.text(machine.field(function.get(), "length").get()) == "0")
+      machine.mistakes.note(machine.declaration.properties[property].name + mistake);
+  }
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
     return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));

@@ -169,11 +169,9 @@ export const neverNegative = (select, options) => {
   return (world) => {
     const value = select(world.parts);
     const numbers = [value].flat();
-    if (numbers.some((number) => typeof number !== "number"))
+    if (numbers.some((number) => typeof number !== "number" || Number.isNaN(number)))
       throw new TypeError(`${name} is ${shown(value)}: expected a number, or an array of numbers`);
-    const has_nan = numbers.includes(NaN);
-    if (has_nan) noteMistake(`${name} is NaN, so never negative: check it`, "neverNegative");
-    report(has_nan ? [] : numbers);
+    report(numbers);
     if (numbers.some((number) => number < 0))
       return sentence(value) ?? witness`${name} is negative: ${shown(value)}.`;
   };

@@ -43,7 +43,7 @@ export const check_columns = (schema, table, names) => {
 /** @type {(id: unknown) => void} */
 export const check_id = (id) => {
   if (!Array.isArray(id) && !is_object(id)) return;
-  throw new TypeError("an id must be a string or an integer: use select to find rows by " +
+  noteMistake("an id should be a string or an integer: use select to find rows by " +
     "conditions, and the option unique for a key of several columns");
 };
 
