@@ -259,11 +259,12 @@ TEST_CASE("design reductions: three transactions that wait for locks reach the s
   const std::vector<std::string> bodies = {
       "await tx.update('t', 1, { v: n }); await ctx.sleep('600ms');",
       "await tx.update('t', 1, { v: n });",
+      "await ctx.sleep('280ms'); await tx.update('t', 1, { v: n });",
       "await tx.update('t', 2, { v: (await tx.get('t', 1, { forUpdate: true })).v + n });"};
-  for (std::size_t choice = 0; choice < 27; ++choice) {
+  for (std::size_t choice = 0; choice < 64; ++choice) {
     const SmallDesign design{.handler = "await db.transaction(async (tx) => { if (n === 1) {" +
-                                        bodies[choice % 3] + "} else if (n === 2) {" +
-                                        bodies[choice / 3 % 3] + "} else {" + bodies[choice / 9] +
+                                        bodies[choice % 4] + "} else if (n === 2) {" +
+                                        bodies[choice / 4 % 4] + "} else {" + bodies[choice / 16] +
                                         "} });",
                              .clients = "client({ calls: 3, every: '200ms' })",
                              .settings = "faultModel: {}"};
