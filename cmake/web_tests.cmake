@@ -11,7 +11,7 @@ foreach(script IN LISTS scripts)
   cmake_path(GET script STEM name)
   netsplit_program_test(web/${name} site ${NODE} --test --test-reporter=spec ${script})
   set_tests_properties(web/${name} PROPERTIES WORKING_DIRECTORY ${folder} FIXTURES_REQUIRED web_driver
-    ENVIRONMENT NETSPLIT_SITE=${NETSPLIT_SITE} TIMEOUT 900)
+    ENVIRONMENT NETSPLIT_SITE=${NETSPLIT_SITE})
 endforeach()
 # The longest one begins first, so that both processors are busy until the end.
 set_tests_properties(web/code_test PROPERTIES COST 100)

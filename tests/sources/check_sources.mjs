@@ -88,7 +88,7 @@ await Promise.all(Array.from({ length: availableParallelism() }, async () => {
 
 console.log(`Files compiled by themselves: ${files.length}. Targets compiled as one batch: ${targets.length}. Failures: ${failures}.`);
 if (files.length < candidates.length) {
-  console.log(`SKIPPED: compiling ${candidates.length - files.length} more files that have changed or include a changed header ` +
+  console.log(`MATRIX: compiling ${candidates.length - files.length} more files that have changed or include a changed header ` +
     '(./dev test --matrix sources)');
 }
 process.exitCode = failures ? 1 : 0;

@@ -13,7 +13,8 @@ const commands = JSON.parse(readFileSync(join(process.argv[2], 'compile_commands
 
 // The compiler's own include folders, and the names of the C++ library's headers.
 function standard_library() {
-  const [compiler] = commands.find(({ file }) => /\.(cpp|cxx)$/.test(file)).command.match(/^(?:"[^"]+"|\S+)/);
+  const { command } = commands.find(({ file }) => /\.(cpp|cxx)$/.test(file));
+  const compiler = command.match(/(?:^| -isysroot | -stdlib=)(?:"[^"]+"|\S+)/g).join('');
   const report = execSync(`${compiler} -E -v -x c++ /dev/null 2>&1`, { encoding: 'utf8' });
   const folders = report.split('#include <...>')[1].split('End of search list')[0].split('\n').map((line) => line.trim());
   const headers = readdirSync(folders.find((folder) => existsSync(join(folder, 'version'))));
