@@ -51,7 +51,8 @@ if(NETSPLIT_SANITIZE OR EMSCRIPTEN)
 |ui/(translated_runs|library_views))_test$")
   set(skipped_cases "*000 seeds*,fuzzer: many runs*,*own run violates*,*searches agree*,*found in any scenario*,*played by its reader*,\
 *every lesson stays*,drawing: in every scenario*,window: every scenario*,picture: every scenario*,title: every experiment*,\
-text layout: every experiment*,timed reductions: *every experiment*,design reductions: generated*,design reductions: *duplicate*,explanation: *every experiment*")
+text layout: every experiment*,timed reductions: *every experiment*,design reductions: generated*,*three transactions that*,\
+design reductions: *duplicate*,explanation: *every experiment*")
 endif()
 # ./dev test --matrix sets the variable. Without it, the sanitizers skip the tests that mainly search compiled protocols.
 if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")

@@ -18,7 +18,7 @@ notes "did you mean term?"
 
 # With only one free file descriptor, the program cannot connect to a sandbox.
 program=$netsplit
-without_sandbox() { (ulimit -n 4 && exec "$program" "$@" 3>&-); }
+without_sandbox() { (exec 3>&- && ulimit -n 4 && exec "$program" "$@"); }
 netsplit=without_sandbox expect 2 run "$link"
 notes "if you trust the link, set NETSPLIT_TRUST_LINKS=1"
 NETSPLIT_TRUST_LINKS=1 netsplit=without_sandbox expect 0 run "$link"
