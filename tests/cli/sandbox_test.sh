@@ -18,6 +18,7 @@ notes "did you mean term?"
 
 # With only one free file descriptor, the program cannot connect to a sandbox.
 program=$netsplit
+# shellcheck disable=SC2317  # `expect` calls it
 without_sandbox() { (exec 3>&- && ulimit -n 4 && exec "$program" "$@"); }
 netsplit=without_sandbox expect 2 run "$link"
 notes "if you trust the link, set NETSPLIT_TRUST_LINKS=1"

@@ -1,5 +1,5 @@
 // A doubtful call or option that ran in a release still runs, and gets a warning.
-/* global Cache, Client, Database, Locks, Payments, atMostOnce, log, neverNegative */
+/* global Cache, Client, Database, Locks, Payments, atMostOnce, log */
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { assert_mistake, simulate } from './harness.mjs';
