@@ -9,7 +9,7 @@
 #   tests/challenges                               the same, for the grades of wrong and correct fixes
 #   tests/designs                                  the same, for a sample of the mutants of correct designs
 #   tests/web                                      *_test.mjs: the page in a real browser (preset web)
-#   tests/sources                                  letter_case_test.mjs, which gets the build folder
+#   tests/sources                                  *_test.mjs, which gets the build folder
 #   tests/bench                                    netsplit-bench, not a test
 #
 # The tests in tests/slow.txt also get the label `slow`. Targets quick_tests and slow_tests build what each kind needs.
@@ -79,9 +79,11 @@ endfunction()
 
 find_program(NODE NAMES node nodejs NO_CACHE)
 if(NODE)
-  netsplit_program_test(sources/letter_case_test - ${NODE} tests/sources/letter_case_test.mjs ${PROJECT_BINARY_DIR})
+  foreach(name letter_case_test hidden_functions_test)
+    netsplit_program_test(sources/${name} - ${NODE} tests/sources/${name}.mjs ${PROJECT_BINARY_DIR})
+  endforeach()
 else()
-  netsplit_skipped_test(sources/letter_case_test "this test needs Node")
+  netsplit_skipped_test(sources/all "these tests need Node")
 endif()
 
 include(cmake/doctests.cmake)

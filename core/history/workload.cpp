@@ -55,7 +55,7 @@ bool is_part_of_log(const std::vector<Datum>& parts) {
 
 // Transactions are told from the first one. Registers whose values are written more than once are
 // an object: nobody can say which write a read saw.
-Workload transactions_of(const RecordedHistory& history) {
+Workload transaction_workload_of(const RecordedHistory& history) {
   std::set<std::pair<std::string, std::string>> written_values;
   Workload found = Workload::rw_register;
   for (const RecordedOperation& operation : history.operations) {
@@ -165,7 +165,7 @@ Workload guessed_workload(const RecordedHistory& history) {
     if (!asked) break;
     const Datum& value = asked.value();
     if (value.kind == Datum::Kind::list && value.items.empty()) continue;
-    if (is_transaction(unwrapped_transaction(value))) return transactions_of(history);
+    if (is_transaction(unwrapped_transaction(value))) return transaction_workload_of(history);
     if (is_part_of_log(value.items)) return Workload::log;
     break;
   }

@@ -13,7 +13,7 @@ bool is_ascii_word_letter(char c) {
 }
 
 // Requires: the text is in lower case.
-bool is_word_byte(std::string_view text, std::size_t at) {
+bool is_in_word_at(std::string_view text, std::size_t at) {
   const auto is_lead = [&](std::size_t i) {
     return static_cast<unsigned char>(text[i]) == latin_lead_byte;
   };
@@ -50,11 +50,11 @@ std::optional<TextRange> find_mention(std::string_view text, const GlossaryEntry
     const std::string_view form = rest.substr(0, rest.find('|'));
     rest.remove_prefix(std::min(form.size() + 1, rest.size()));
     std::size_t begin = form.empty() ? std::string::npos : lower.find(form);
-    while (begin != std::string::npos && begin > 0 && is_word_byte(lower, begin - 1))
+    while (begin != std::string::npos && begin > 0 && is_in_word_at(lower, begin - 1))
       begin = lower.find(form, begin + 1);
     if (begin == std::string::npos) continue;
     std::size_t end = begin + form.size();
-    while (end < lower.size() && is_word_byte(lower, end)) ++end;
+    while (end < lower.size() && is_in_word_at(lower, end)) ++end;
     if (!first || begin < first->begin || (begin == first->begin && end > first->end))
       first = TextRange{begin, end};
   }

@@ -43,7 +43,7 @@ struct Index {
   std::vector<TopicEntry> topics;
 };
 
-bool is_word_byte(char c) {
+bool is_folded_letter_or_digit(char c) {
   const auto byte = static_cast<unsigned char>(c);
   return byte >= 0x80 || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
 }
@@ -64,7 +64,7 @@ std::vector<std::string> words_of(std::string_view text) {
   const std::string lower = folded(text);
   std::vector<std::string> words(1);
   for (const char c : lower) {
-    if (is_word_byte(c)) {
+    if (is_folded_letter_or_digit(c)) {
       words.back() += c;
     } else if (c != '\'' && !words.back().empty()) {
       words.emplace_back();

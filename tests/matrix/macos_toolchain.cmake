@@ -10,4 +10,5 @@ foreach(language C CXX)
   set(CMAKE_${language}_ARCHIVE_FINISH "")
 endforeach()
 set(CMAKE_INSTALL_NAME_TOOL false)  # CMake requires a name, and no shared library is built
+set(CMAKE_INSTALL_LIBDIR lib CACHE PATH "")
 set(CMAKE_PROJECT_netsplit_INCLUDE ${CMAKE_CURRENT_LIST_DIR}/macos_libraries.cmake)

@@ -73,10 +73,10 @@ matrix_macos() {
   need bench
   use_toolchain zig zig=0.13
   cmake -S . -B $folder -G Ninja --toolchain tests/matrix/macos_toolchain.cmake -D CMAKE_BUILD_TYPE=None --log-level=NOTICE
-  # The programs of single test files would compile those files a second time.
-  objects=$(ninja -C $folder -t targets all | sed -n '/_test\.dir\//d; s/\.o: .*/.o/p')
+  # The programs of single test files would compile those files a second time. Dear ImGui's own GLFW code needs Cocoa.
+  objects=$(ninja -C $folder -t targets all | sed -n '/_test\.dir\//d; /imgui_glfw\.dir\//d; s/\.o: .*/.o/p')
   # shellcheck disable=SC2086  # one word for each object
-  cmake --build $folder --target netsplit $objects
+  cmake --build $folder --target netsplit $objects -- -k 0
   [[ $(od -An -N8 -tx4 $folder/netsplit) == ' feedfacf 0100000c' ]] || die "$folder/netsplit is not a Mach-O program for arm64."
 }
 
