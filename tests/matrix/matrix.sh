@@ -2,7 +2,8 @@
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
 matrix_entries=(current clang macos node fetch sources wasm sweeps fixes servers browsers screens sanitizers packages)
-long_sweeps='^(protocols/.*\.slow|core/commuting_steps_test|script/(library_sweep|small_setups)_test)$'
+long_sweeps='^((protocols/.*|script/challenge_library_test)\.slow|core/commuting_steps_test|scenarios/remedies_test'
+long_sweeps+='|script/(library_sweep|small_setups)_test|ui/lessons_played_test)$'
 toolchains=$PWD/.cache/toolchains
 current_libraries=(cli11 doctest nlohmann_json zlib glfw libgl-devel)
 
