@@ -32,7 +32,7 @@ if(NOT TARGET netsplit_ui)
 endif()
 add_executable(netsplit-bench EXCLUDE_FROM_ALL ${bench_sources})
 set_target_properties(netsplit-bench PROPERTIES UNITY_BUILD OFF)  # what is measured is compiled alone
-target_link_libraries(netsplit-bench PRIVATE netsplit_script benchmark::benchmark)
+target_link_libraries(netsplit-bench PRIVATE netsplit_script netsplit_json benchmark::benchmark)
 if(TARGET netsplit_ui)
   target_link_libraries(netsplit-bench PRIVATE netsplit_ui)
 endif()
