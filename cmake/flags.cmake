@@ -34,7 +34,7 @@ function(netsplit_runs_seldom target)
   endif()
 endfunction()
 
-# For code that no inner loop runs. In a native release build, -O3 would double the time to compile it.
+# For code that no inner loop runs. In a native release build, -O3 would mainly lengthen its compilation.
 function(netsplit_optimise_lightly target)
   if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT EMSCRIPTEN)
     target_compile_options(${target} PRIVATE -O1)
