@@ -149,7 +149,7 @@ std::string frame_name(const std::string& out, std::int64_t number) {
 int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out) {
   const Time end_us = window.timeline->cursor_us();
   for (std::int64_t i = 0; i < plan.frames; ++i) {
-    window.timeline->seek_time(end_us / (plan.frames - 1) * i);
+    window.jump_to_time(end_us / (plan.frames - 1) * i);
     window.refresh();
     const auto bytes = bytes_of(ui::run_picture(window, plan.part, plan.width, plan.height), plan);
     if (!bytes) return refuse(bytes.error());

@@ -324,7 +324,7 @@ void write_code_marks(JsonBuilder& out, const Scene& scene) {
       scene.selected_event != no_event ? scene.selected_event : session.events() - 1;
   const bool has_editor = scene.stage.has_code_editor;
   out.key("code").open('{').key("shown").flag(has_editor);
-  out.key("run").number(static_cast<std::int64_t>(scene.generation));
+  out.key("run").number(static_cast<std::int64_t>(scene.generation()));
   out.key("beside_result").flag(scene.stage.is_code_beside_result).key("marks").open('[');
   for (const CodeMark& mark : scene.stage.code_marks) {
     out.open('{').key("line").number(mark.line).key("kind").text(enumerator_name_of(mark.kind));
@@ -437,7 +437,7 @@ void write_sequence_state(JsonBuilder& out, const Workspace& workspace) {
 void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("open").flag(workspace.open());
   out.key("playing")
-      .flag(workspace.playing)
+      .flag(workspace.is_playing())
       .key("speed_ppm")
       .number(std::llround(workspace.speed * 1e6));
   out.key("tool").text(tool_names[static_cast<std::size_t>(workspace.stage.tool)]);

@@ -243,7 +243,7 @@ bool App::seeking() const {
 
 bool App::animating() const {
   const Workspace& workspace = *workspace_;
-  if (workspace.playing || seeking() || !workspace.effects.empty()) return true;
+  if (workspace.is_playing() || seeking() || !workspace.effects.empty()) return true;
   if (workspace.screen->is_moving(workspace)) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (workspace.what_if.to_verify() != nullptr && !workspace.what_if.job.is_running()) return true;

@@ -74,21 +74,6 @@ void add_repairs(const Session& session, std::span<const Input> made, std::vecto
   }
 }
 
-Phrase describe_message_move(const Input& move, const Session& session,
-                             const MessageNamer& name_message) {
-  const std::vector<MessageView> messages = session.messages();
-  const MessageView& message = *std::find_if(
-      messages.begin(), messages.end(), [&](const auto& one) { return one.id == move.message.id; });
-  const Phrase target =
-      phrase("{} from {} to {}", {name_message(session, message), session.node_name(message.from),
-                                  session.node_name(message.to)});
-  if (move.action == Action::drop) return phrase("Drop {}", {target});
-  if (move.action == Action::duplicate) return phrase("Duplicate {}", {target});
-  if (move.action == Action::delay)
-    return phrase("Delay {} by {}", {target, format_duration(move.duration_us)});
-  return phrase("Set {} to {} in {}", {move.name, move.arguments[0].second, target});
-}
-
 }  // namespace
 
 std::optional<Input> repair_of(const Input& move, const Session& session) {
@@ -129,37 +114,6 @@ bool is_same_move(Input a, Input b) {
     if (ends.size() == 2 && !move->one_way && ends[1] < ends[0]) std::swap(ends[0], ends[1]);
   }
   return a == b;
-}
-
-Phrase describe_move(const Input& move, const Session& session, const MessageNamer& name_message) {
-  if (is_message_move(move.action)) return describe_message_move(move, session, name_message);
-  const std::string node = session.node_name(move.groups[0][0]);
-  const std::string other = session.node_name(move.groups.back()[0]);
-  const std::string amount = format_duration(std::max(move.duration_us, -move.duration_us));
-  switch (move.action) {
-    case Action::pause:
-      return phrase("Pause {}", {node});
-    case Action::resume:
-      return phrase("Resume {}", {node});
-    case Action::crash:
-      return phrase("Crash {}", {node});
-    case Action::restart:
-      return phrase("Restart {}", {node});
-    case Action::isolate:
-      return phrase("Isolate {}", {node});
-    case Action::cut:
-      return move.one_way ? phrase("Cut the link from {} to {}", {node, other})
-                          : phrase("Cut the link between {} and {}", {node, other});
-    case Action::heal:
-      if (move.groups[1].size() > 1) return phrase("Reconnect {}", {node});
-      return phrase("Heal the link between {} and {}", {node, other});
-    case Action::clock_step:
-      return move.duration_us > 0 ? phrase("Set the clock of {} forward by {}", {node, amount})
-                                  : phrase("Set the clock of {} back by {}", {node, amount});
-    default:
-      return move.ppm > 0 ? phrase("Make the clock of {} run {} ppm fast", {node, move.ppm})
-                          : phrase("Make the clock of {} run {} ppm slow", {node, -move.ppm});
-  }
 }
 
 }  // namespace netsplit::challenge

@@ -2,12 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
 
-#include "core/base/phrase.h"
 #include "core/run/fault_end.h"
 #include "core/run/session.h"
 #include "core/scenario/challenge.h"
@@ -28,10 +26,5 @@ std::vector<Input> legal_moves(const Challenge& challenge, const Session& sessio
 
 // Compares two moves apart from their times.
 bool is_same_move(Input a, Input b);
-
-using MessageNamer = std::function<std::string(const Session&, const MessageView&)>;
-
-// "Pause alice". Requires: the move is legal in the session's state.
-Phrase describe_move(const Input& move, const Session& session, const MessageNamer& name_message);
 
 }  // namespace netsplit::challenge

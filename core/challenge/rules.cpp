@@ -7,6 +7,7 @@
 #include "core/challenge/moves.h"
 #include "core/library/library.h"
 #include "core/recording/recording.h"
+#include "core/run/input_words.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/setup_json.h"
@@ -117,7 +118,7 @@ bool step_with_moves(const Challenge& challenge, Session& session, Trace& trace,
   move->text = {};
   for (const Input& legal : legal_moves(challenge, session, made)) {
     if (!is_same_move(legal, move->input)) continue;
-    move->text = describe_move(legal, session, [](const Session& of, const MessageView& message) {
+    move->text = describe_input(legal, session, [](const Session& of, const MessageView& message) {
       return of.protocol().messages[message.kind].name;
     });
     made.push_back(legal);

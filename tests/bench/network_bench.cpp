@@ -66,7 +66,7 @@ void network(benchmark::State& state) {
   workspace.show_run(scenario, phold::run_of(setup));
   workspace.speed = 0.01;
   workspace.seek_time(milliseconds(1));
-  workspace.playing = true;
+  workspace.resume_playback();
   ui::Canvas canvas;
   const ui::Rect rect{268, 48, 836, 560};
   std::vector<double> each_ms;

@@ -352,7 +352,7 @@ TEST_CASE("desktop: unsaved work is not replaced without a question") {
     window.strike(ImGuiKey_Space);  // presses Save, and must not reach the run
     window.strike(ImGuiKey_Escape);
     CHECK(window.title() == "*a.json - Netsplit");
-    CHECK_FALSE(window.app->workspace().playing);
+    CHECK_FALSE(window.app->workspace().is_playing());
   }
   put("a.json", scenario_titled("Changed elsewhere"));
   window.settle();

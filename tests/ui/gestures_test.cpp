@@ -73,7 +73,7 @@ RunDocument lock_run_at(Time time_us) {
   const Scenario& scenario = *find_scenario("lock-gc-pause");
   RunDocument run;
   run.load(scenario, open_timeline(scenario).value());
-  run.timeline->seek_time(time_us);
+  run.jump_to_time(time_us);
   run.refresh();
   return run;
 }

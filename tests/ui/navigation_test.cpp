@@ -206,7 +206,7 @@ class RandomWalk {
 
   template <class Travel>
   void expect_same_place_after(const std::string& what, Travel travel) {
-    if (tab_.workspace().playing && tab_.screen() != "lesson") tab_.command("pause");
+    if (tab_.workspace().is_playing() && tab_.screen() != "lesson") tab_.command("pause");
     const std::string screen = tab_.screen();
     const std::string work = work_in(tab_);
     const std::string address = tab_.address();

@@ -35,7 +35,7 @@ struct Stage {
   }
 
   void draw_at(Time time_us, float width = 900, float height = 560) {
-    workspace.timeline->seek_time(time_us);
+    workspace.jump_to_time(time_us);
     workspace.refresh();
     picture = {};
     drawing.arrange(workspace, {0, 0, width, height}, workspace.network, true);

@@ -84,7 +84,7 @@ TEST_CASE("picture: it says what the window says: roles and messages") {
   Shown raft(*find_scenario("raft-election"), seconds(3));
   ui::Workspace& window = raft.window;
   while (window.moment.messages.empty()) {
-    REQUIRE(window.timeline->step_forward());
+    REQUIRE(window.jump_to_step(window.timeline->cursor_step() + 1));
     window.refresh();
   }
   const std::set<std::string> drawn = texts(raft.draw());

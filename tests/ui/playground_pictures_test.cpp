@@ -35,13 +35,13 @@ struct Played {
   Time now_us() const { return scene.timeline->cursor_us(); }
   const viz::Views& views() const { return scene.views.shown(); }
   void seek(Time time_us) {
-    scene.timeline->seek_time(time_us);
+    scene.jump_to_time(time_us);
     scene.views.refresh(*scene.timeline, 1, scene.scenario.lesson_view.views);
   }
   void inject(Input input, Time for_us = 0) {
     input.at_us = now_us();
     input.by_hand = true;
-    REQUIRE(scene.timeline->push(input, for_us).ok());
+    REQUIRE(scene.add_input(input, for_us).ok());
   }
   void press(std::size_t index) {
     const Suggestion& suggestion = scene.scenario.playground->suggestions[index];

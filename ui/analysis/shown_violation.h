@@ -1,5 +1,9 @@
-// Which of a run's violated properties a picture points at.
+// Which of a run's violated properties the window may show, and which one a picture points at.
 #pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
 
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
@@ -15,6 +19,18 @@ enum class ViolationAge : std::uint8_t {
 // A playground reports only the properties that it claims. The others are listed under Details.
 // So are the liveness properties that a counterexample leaves open by ending at another violation.
 bool is_watched(const Scenario& scenario, const PropertyState& property);
+
+enum class VerdictReach : std::uint8_t { cursor, simulated };
+
+struct ShownVerdict {
+  std::size_t index;  // among the run's properties
+  const PropertyState& state;
+};
+
+// The properties that are violated within this reach, except those that a lesson withholds. Every
+// part of the window that reports a violation of the open run takes it from here.
+std::vector<ShownVerdict> disclosed_violations(const Timeline& timeline, const Withheld& withheld,
+                                               VerdictReach reach);
 
 // Returns a property violated up to the cursor, or null. Properties rank by their order in the
 // scenario's "expect", and those that it does not list rank last. Verdicts that a lesson

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "core/run/input_words.h"
 #include "core/run/random_requests.h"
 #include "ui/analysis/frame_budget.h"
-#include "ui/analysis/input_label.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -24,7 +24,7 @@ Phrase added_faults(const Session& run, const Setup& own, const Setup& found) {
                             entry.action == Action::heal;
     if (entry.action != Action::request && !ends_fault &&
         std::find(own.script.begin(), own.script.end(), entry) == own.script.end())
-      faults.emplace_back(input_text(run, entry));
+      faults.push_back(describe_input(entry, run));
   }
   if (faults.empty()) return phrase("with another timing");
   if (faults.size() > named_max) return phrase("with {} faults", {faults.size()});
@@ -87,7 +87,7 @@ void WhatIf::start(const Session& run, std::size_t property, std::uint64_t gener
     // What comes after so many steps of one run comes by time alone in another.
     for (Input& input : setup.script) input.after_step = -1;
     changes_.push_back({Change::Kind::input,
-                        t("without: {}", {input_text(run, asked_of_.script[i])}),
+                        t("without: {}", {describe_input(asked_of_.script[i], run)}),
                         std::move(setup)});
   }
   for (std::uint64_t seed = 1; seed <= seeds_tried; ++seed) {

@@ -32,12 +32,10 @@ void put_on_stage(Workspace& workspace, ChallengePlay& play, ShownRun shown, con
   play.tool.reset();
   workspace.scenario.setup = setup;
   workspace.side_runs.at(0).scenario = workspace.scenario;
-  workspace.timeline.emplace(Timeline::open(setup, make_session).value());
-  ++workspace.generation;
+  workspace.replace_timeline(Timeline::open(setup, make_session).value());
   workspace.leave_run();
-  workspace.timeline->run_ahead(setup.manual ? 0 : previewed_steps);
-  if (workspace.timeline->run_ahead_to(0, challenge::run_steps_max))
-    workspace.timeline->seek_time(0);
+  workspace.simulate_ahead(setup.manual ? 0 : previewed_steps);
+  if (workspace.simulate_to(0, challenge::run_steps_max)) workspace.jump_to_time(0);
   stop_at(workspace, play, cursor_us);
   workspace.refresh();
   workspace.changed();

@@ -107,7 +107,7 @@ Explanation explain_counterexample(const Challenge& rules, const Setup& setup,
 
 void follow_messages(Scene& scene, ChallengePlay& play) {
   if (play.pane != ChallengePlay::Pane::messages || play.counterexample) return;
-  const std::pair<std::uint64_t, std::uint64_t> now{scene.generation,
+  const std::pair<std::uint64_t, std::uint64_t> now{scene.generation(),
                                                     scene.timeline->cursor_step()};
   if (std::exchange(play.messages_at, now) != now || !play.messages)
     play.messages = std::make_shared<const Explanation>(explain_messages_so_far(scene));

@@ -8,6 +8,7 @@
 #include "core/library/challenge_map.h"
 #include "core/library/library.h"
 #include "core/run/event_text.h"
+#include "core/run/input_words.h"
 #include "core/scenario/meters.h"
 #include "ui/challenge/challenge_commands.h"
 #include "ui/challenge/challenge_messages.h"
@@ -232,7 +233,7 @@ class ChallengeText {
       if (play_.tool ? move.action != *play_.tool : !challenge::is_free(move.action)) continue;
       page_.targets.push_back(
           action("move=" + std::to_string(i),
-                 translated(challenge::describe_move(move, workspace_.session(), name_message))));
+                 translated(describe_input(move, workspace_.session(), name_message))));
     }
     if (play_.tool && page_.targets.empty())
       page_.prompt = is_message_move(*play_.tool)

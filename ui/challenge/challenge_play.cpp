@@ -68,12 +68,12 @@ bool is_at_end(const Scene& scene) {
 }
 
 void hop_forward(Scene& scene, ChallengePlay& play, bool keep_playing) {
-  Timeline& timeline = *scene.timeline;
-  if (play.hop && !play.keeps_playing) timeline.seek_time(play.hop->to_us);
+  const Timeline& timeline = *scene.timeline;
+  if (play.hop && !play.keeps_playing) scene.jump_to_time(play.hop->to_us);
   stop_at(scene, play, timeline.cursor_us());
   const Time until_us = scene.session().setup().until_us;
   const Time event_us = std::min(scene.session().next_due_us(), until_us);
-  if (is_at_end(scene) || !timeline.run_ahead_to(event_us, challenge::run_steps_max)) return;
+  if (is_at_end(scene) || !scene.simulate_to(event_us, challenge::run_steps_max)) return;
   play.hop = {timeline.cursor_us(), event_us, until_us, 0};
   if (event_us < until_us) play.hop->to_us = stop_after(*timeline.at(event_us));
   play.keeps_playing = keep_playing;
@@ -91,8 +91,7 @@ void stop_at(Scene& scene, ChallengePlay& play, Time time_us) {
   play.hop.reset();
   play.keeps_playing = false;
   if (time_us == scene.timeline->cursor_us()) return;
-  if (scene.timeline->run_ahead_to(time_us, challenge::run_steps_max))
-    scene.timeline->seek_time(time_us);
+  if (scene.simulate_to(time_us, challenge::run_steps_max)) scene.jump_to_time(time_us);
 }
 
 void advance_hop(Scene& scene, ChallengePlay& play, double dt_s) {
@@ -104,7 +103,7 @@ void advance_hop(Scene& scene, ChallengePlay& play, double dt_s) {
     const Time from_us = before_event ? hop.from_us : hop.event_us;
     const auto span_us = static_cast<double>((before_event ? hop.event_us : hop.to_us) - from_us);
     const double part = 2 * hop.progress - (before_event ? 0 : 1);
-    scene.timeline->seek_time(from_us + static_cast<Time>(part * span_us));
+    scene.jump_to_time(from_us + static_cast<Time>(part * span_us));
   } else if (hop.progress >= 1 || !play.keeps_playing) {
     const bool continues = play.keeps_playing && !has_reached_finding(play);
     stop_at(scene, play, hop.to_us);

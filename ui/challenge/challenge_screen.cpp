@@ -358,7 +358,7 @@ void ChallengeScreen::enter(Workspace& workspace) { begin_attempt(workspace, pla
 
 void ChallengeScreen::leave(Workspace& workspace) {
   play_.job.cancel();
-  workspace.playing = false;
+  workspace.stop();
   workspace.withheld.clear();
   const bool shows_attempt = play_.shown == ChallengePlay::Shown::attempt;
   workspace.left_challenge =
@@ -377,7 +377,7 @@ void ChallengeScreen::advance(Workspace& workspace, double dt_s) {
   if (!workspace.is_held) advance_hop(workspace, play_, dt_s);
   workspace.note_effects(from_step);
   follow_challenge(workspace, play_);
-  workspace.playing = play_.hop.has_value();
+  workspace.report_motion(play_.hop.has_value());
   workspace.stage.draws_all_links = play_.tool == Action::cut;
   workspace.withheld.hide_after(workspace.timeline->cursor_us());
   workspace.read_run();

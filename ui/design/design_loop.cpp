@@ -143,7 +143,7 @@ void DesignLoop::set_finding(DesignFinding finding) {
 // A violating run that this class did not open comes from a link, the lab or the user's own faults.
 void DesignLoop::adopt_open_run(Workspace& workspace, const Scenario& design) {
   if (opened_run_ == key_of_run(workspace)) return;
-  if (!workspace.is_live()) workspace.timeline->run_ahead(adopted_steps_max);
+  if (!workspace.is_live()) workspace.simulate_ahead(adopted_steps_max);
   const PropertyState* violated = explained_violation(workspace);
   const Scenario run = workspace.edited();
   const bool is_known = state_.replayed && state_.replayed->run.setup == run.setup;
@@ -156,7 +156,7 @@ void DesignLoop::return_to_code(Workspace& workspace) {
   const Scenario declared = declared_design(own);
   adopt_open_run(workspace, declared);
   const bool is_finding = state_.finding && state_.finding->run.setup == workspace.edited().setup;
-  workspace.playing = false;
+  workspace.stop();
   workspace.leave_found();
   if (own != declared) {
     const Phrase code_error = workspace.code_error;
@@ -170,9 +170,9 @@ void DesignLoop::return_to_code(Workspace& workspace) {
   wants_finding_ = state_.finding.has_value();
 }
 
-void DesignLoop::verify(Workspace& workspace) {
+void DesignLoop::verify(Workspace& workspace, std::optional<std::int64_t> time_ms_max) {
   if (wants_result_) advance(workspace);
-  start_check(workspace, JobKind::verify);
+  start_verification(workspace, time_ms_max.value_or(workspace.checker.verify_ms_max));
   if (!workspace.checker.task(JobKind::verify).job.is_running()) return;
   state_.verdict.reset();
   state_.page = ResultPage::steps;

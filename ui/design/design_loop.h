@@ -34,7 +34,7 @@ class DesignLoop {
   void show_run(Workspace& workspace);
   void show_page(ResultPage page) { state_.page = page; }
 
-  void verify(Workspace& workspace);
+  void verify(Workspace& workspace, std::optional<std::int64_t> time_ms_max = {});
   // Errors: the verdict has no counterexample with this index.
   Status open_counterexample(std::size_t index);
 

@@ -170,9 +170,7 @@ std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_vi
   if (name == "design" && argument == "longer") {
     const std::int64_t usual_ms = workspace.checker.verify_ms_max;
     const std::int64_t last_ms = workspace.checker.task(JobKind::verify).request.time_ms_max;
-    workspace.checker.verify_ms_max = longer_search_factor * std::max(usual_ms, last_ms);
-    loop_.verify(workspace);
-    workspace.checker.verify_ms_max = usual_ms;
+    loop_.verify(workspace, longer_search_factor * std::max(usual_ms, last_ms));
     return Done{};
   }
   if (name == "design") return show(workspace, argument);

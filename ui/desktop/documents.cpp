@@ -66,7 +66,7 @@ Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings&
 Documents::Document& Documents::document() {
   const auto [entry, is_new] = documents_.try_emplace(workspace_.document);
   Document& open = entry->second;
-  const std::tuple now{workspace_.generation, workspace_.link_due_s,
+  const std::tuple now{workspace_.generation(), workspace_.link_due_s,
                        workspace_.stage.is_simplified};
   if (std::exchange(compared_at_, now) == now && current_ == workspace_.document && !is_new)
     return open;

@@ -117,9 +117,9 @@ void ask(Editing& edit, std::size_t at, Steps lesson) {
   step.reveal.kind = Reveal::Kind::field;
   step.reveal.node = spoken != step.highlight.end() ? spoken->node : session.node(NodeId{0}).name;
   step.reveal.name = field_to_ask(session, step.reveal.node);
-  step.reveal.at_us = change_after(*edit.workspace.timeline, step,
+  step.reveal.at_us = change_after(edit.workspace, step,
                                    std::min(step.at_us + usual_wait_us, session.setup().until_us));
-  const Status found = find_answers(*edit.workspace.timeline, step);
+  const Status found = find_answers(edit.workspace, step);
   if (!found) return edit.workspace.say_toast(found.error_phrase(), Tone::bad);
   step.question = t("What value will {} have in its field \"{}\"?",
                     {step.reveal.node, path_words(step.reveal.name)});
@@ -173,9 +173,9 @@ void reveal_rows(Editing& edit, std::size_t at, const Steps& lesson) {
     return;
   }
   const std::string typed = time ? field_text(when, *time) : std::string();
-  const Result<std::string> truth = ask_run(*edit.workspace.timeline, changed[at]);
+  const Result<std::string> truth = ask_run(edit.workspace, changed[at]);
   const bool still = time && truth && right_answer(changed[at], truth.value());
-  const Status found = still ? Status(Done{}) : find_answers(*edit.workspace.timeline, changed[at]);
+  const Status found = still ? Status(Done{}) : find_answers(edit.workspace, changed[at]);
   if (!found) return edit.fields.refuse(field, typed, found.error_phrase());
   take(edit, field, typed, std::move(changed));
 }
@@ -183,12 +183,12 @@ void reveal_rows(Editing& edit, std::size_t at, const Steps& lesson) {
 // What the run says to the question; looked up when either has changed.
 const std::string& truth_for(Editing& edit, std::size_t at, const LessonStep& step) {
   const Reveal& reveal = step.reveal;
-  const std::string asked = std::to_string(edit.workspace.generation) + " " + std::to_string(at) +
+  const std::string asked = std::to_string(edit.workspace.generation()) + " " + std::to_string(at) +
                             " " + std::to_string(edit.workspace.timeline->branch()) + " " +
                             reveal.node + " " + reveal.name + " " + std::to_string(reveal.at_us);
   if (edit.state.asked != asked) {
     edit.state.asked = asked;
-    const Result<std::string> truth = ask_run(*edit.workspace.timeline, step);
+    const Result<std::string> truth = ask_run(edit.workspace, step);
     edit.state.answer = truth ? truth.value() : std::string();
   }
   return edit.state.answer;

@@ -43,7 +43,7 @@ HomeDemo::HomeDemo(const Workspace& window) {
   NETSPLIT_ASSERT(timeline.ok());
   run_.load(*raft, std::move(timeline).value());
   run_.set_speed(static_cast<double>(raft->speed_ppm) / 1e6);
-  run_.timeline->seek_time(raft->playground->start_us);
+  run_.jump_to_time(raft->playground->start_us);
   begin_playground(run_);
   network_.alone = true;
 }
@@ -68,7 +68,7 @@ void HomeDemo::finish_frame(Workspace& window) {
   if (!started) return window.say_toast(started.error_phrase(), Tone::bad);
   window.seek_time(run_.timeline->cursor_us());
   window.live = run_.live;
-  window.playing = run_.playing;
+  if (run_.is_playing()) window.resume_playback();
   if (step) window.seek_step(*step);
   window.changed();
 }
@@ -76,15 +76,15 @@ void HomeDemo::finish_frame(Workspace& window) {
 void HomeDemo::buttons(Workspace& window, const Rect& row) {
   const std::string_view lab = t("Open in the lab");
   const ButtonLook open{.label = lab, .plain = true};
-  const ButtonLook play{.icon = run_.playing ? Icon::pause : Icon::play,
-                        .tip = run_.playing ? t("Pause") : t("Play"),
+  const ButtonLook play{.icon = run_.is_playing() ? Icon::pause : Icon::play,
+                        .tip = run_.is_playing() ? t("Pause") : t("Play"),
                         .plain = true};
   const float others = row.h + button_width(open) + px(12);
   const float width = std::min(px(200), row.w - others);
   const Rect first{std::round(row.center().x - (width + others) / 2), row.y, width, row.h};
   if (suggestion_button(run_, window.controls, 0, first, true)) take_suggestion(run_, 0);
   const Rect second{first.right() + px(8), row.y, row.h, row.h};
-  if (button(window.controls, "home.play", second, play)) run_.play(!run_.playing);
+  if (button(window.controls, "home.play", second, play)) run_.play(!run_.is_playing());
   if (button(window.controls, "home.open",
              {second.right() + px(4), row.y, button_width(open), row.h}, open))
     opens_lab_ = true;
@@ -126,7 +126,7 @@ void HomeDemo::draw_latest_event(const Rect& rect) {
 }
 
 void HomeDemo::write_state(JsonBuilder& out) {
-  out.key("home").open('{').key("playing").flag(run_.playing);
+  out.key("home").open('{').key("playing").flag(run_.is_playing());
   out.key("time_us").number(run_.timeline->cursor_us()).key("nodes").open('[');
   for (NodeId node{0}; node.value < run_.session().node_count(); ++node.value) {
     out.open('{').key("name").text(run_.session().node_name(node));

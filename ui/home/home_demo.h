@@ -25,7 +25,7 @@ class HomeDemo {
   // Opens the run in the lab if the user has asked for that. Requires: the drawing is over.
   void finish_frame(Workspace& window);
 
-  bool moving() const { return run_.playing || run_.pending_seek.has_value(); }
+  bool moving() const { return run_.is_playing() || run_.pending_seek.has_value(); }
   void write_state(JsonBuilder& out);
 
  private:

@@ -48,7 +48,7 @@ void network(Workspace& workspace, Panels& panels, const Rect& rect) {
   panels.canvas.head = panels.compare.heading_room(workspace);
   const bool floats = workspace.compared.empty() && workspace.places.form != Form::narrow;
   panels.canvas.corner = floats ? panels.compare.button_place() : Rect{};
-  if (own.w > px(40)) panels.canvas.frame(workspace, own);
+  if (own.w > px(40) && panels.canvas.frame(workspace, own)) workspace.show_panel(Panel::inspector);
   panels.compare.frame(workspace, rect);
 }
 
@@ -185,9 +185,9 @@ void LabScreen::leave(Workspace& workspace) {
 
 // When a lesson's step or a violation stops playback, a phone shows the tab that says why.
 void LabScreen::advance(Workspace& workspace, double dt_s) {
-  const bool was_playing = workspace.playing;
+  const bool was_playing = workspace.is_playing();
   Screen::advance(workspace, dt_s);
-  if (was_playing && !workspace.playing && holds_up(workspace, step_index(workspace)))
+  if (was_playing && !workspace.is_playing() && holds_up(workspace, step_index(workspace)))
     state_.sheet = Sheet::lesson;
   const bool is_at_violation = is_paused_at_violation(workspace);
   if (!std::exchange(was_at_violation_, is_at_violation) && is_at_violation &&

@@ -83,7 +83,7 @@ struct Transport {
 };
 
 std::array<Transport, 4> play_buttons(const Scene& scene, bool labels) {
-  const bool playing = scene.playing;
+  const bool playing = scene.is_playing();
   std::array<Transport, 4> all{{
       {"restart",
        {.icon = Icon::restart, .tip = t("Go to the start of the run"), .tip_key = key_of("home")},
@@ -124,12 +124,11 @@ std::array<Transport, 4> play_buttons(const Scene& scene, bool labels) {
 float verdict_counts(Workspace& workspace, float right, const Rect& row) {
   const Palette& p = palette();
   int holds = 0;
-  int violated = 0;
+  const auto violated = static_cast<int>(workspace.violations().size());
   const std::vector<PropertyState>& states = workspace.session().properties();
   for (std::size_t i = 0; i < states.size(); ++i) {
     if (workspace.withheld.covers(i, states[i])) continue;
     holds += states[i].standing == PropertyStatus::holds;
-    violated += states[i].standing == PropertyStatus::violated;
   }
   struct Count {
     Icon icon;

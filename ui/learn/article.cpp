@@ -135,8 +135,7 @@ Status visit_steps(const Scenario& scenario, Visit visit) {
   if (scenario.lesson.empty()) return Done{};
   Scene scene;
   scene.scenario = scenario;
-  scene.generation = 1;
-  scene.timeline.emplace(std::move(opened).value());
+  scene.replace_timeline(std::move(opened).value());
   LessonGuide guide(scene, 0);
   for (const LessonStep& step : scenario.lesson) {
     guide.next();

@@ -17,10 +17,8 @@ namespace {
 constexpr float listing_width_css = 385;
 
 const PropertyState* highlighted_violation(const Scene& scene) {
-  for (const PropertyState& state : scene.session().properties()) {
-    if (state.standing == PropertyStatus::violated &&
-        points_at(scene, Highlight::Kind::property, state.name))
-      return &state;
+  for (const auto& [index, state] : scene.violations()) {
+    if (points_at(scene, Highlight::Kind::property, state.name)) return &state;
   }
   return nullptr;
 }
@@ -181,7 +179,7 @@ std::vector<std::string> design_step_text(const Explanation& explanation) {
 }
 
 const Explanation& DesignStage::explanation(const Scene& scene) {
-  const std::tuple now{scene.generation, scene.timeline->cursor_step(), scene.lesson.page,
+  const std::tuple now{scene.generation(), scene.timeline->cursor_step(), scene.lesson.page,
                        scene.stage.transition.is_moving};
   if (std::exchange(explained_for_, now) != now || !explanation_) {
     explanation_ = std::make_shared<const Explanation>(explain_design_step(scene));

@@ -21,10 +21,11 @@ constexpr double idle_transition_s = 1.2;  // while no message is in flight
 constexpr double full_traffic_s = 3;  // after this, playing speeds up, to keep the transition short
 
 // Simulates a slice of what the step needs. Returns true when nothing more is needed.
-bool simulate_for(Timeline& timeline, const LessonStep& step) {
-  if (!timeline.run_ahead_to(std::max(step.at_us, step.reveal.at_us), guide_slice)) return false;
+bool simulate_for(OpenRun& run, const LessonStep& step) {
+  const Timeline& timeline = *run.timeline;
+  if (!run.simulate_to(std::max(step.at_us, step.reveal.at_us), guide_slice)) return false;
   return !step.when || step_of(*step.when, step.at_us, timeline.head(), timeline.trace()) ||
-         !timeline.run_ahead(guide_slice);
+         !run.simulate_ahead(guide_slice);
 }
 
 auto named_setups(const Timeline& timeline) {
@@ -44,14 +45,14 @@ LessonGuide::Moment LessonGuide::moment_at_cursor() const {
 
 void LessonGuide::seek_to(const Moment& moment) {
   if (moment.step)
-    scene_.timeline->seek_step(*moment.step);
+    scene_.jump_to_step(*moment.step);
   else
-    scene_.timeline->seek_time(moment.time_us);
+    scene_.jump_to_time(moment.time_us);
 }
 
 // Carries out the task of the page that is being left.
 void LessonGuide::finish_page() {
-  Timeline& timeline = *scene_.timeline;
+  const Timeline& timeline = *scene_.timeline;
   seek_to(shown_);
   replay_from_us_ = shown_.time_us;
   first_step_ = timeline.cursor_step() + 1;
@@ -59,27 +60,26 @@ void LessonGuide::finish_page() {
   if (reached_ == 0 || reached_ > steps.size() || !steps[reached_ - 1].wait) return;
   Task task = *steps[reached_ - 1].wait;
   if (moves_.contains(reached_)) task.input = moves_.at(reached_);
-  const Status done = task.input ? scene_.add_input(*task.input) : carry_out(task, timeline);
+  const Status done = task.input ? scene_.add_input(*task.input) : scene_.restart_for_task(task);
   if (!done) scene_.say_toast(done.error_phrase(), Tone::bad);
-  if (begins_next_version(steps[reached_ - 1])) timeline.seek_time(0);
+  if (begins_next_version(steps[reached_ - 1])) scene_.jump_to_time(0);
   shown_ = moment_at_cursor();
   if (task.input) return;
-  ++scene_.generation;  // a changed parameter makes another run, which is played from its start
-  replay_from_us_ = 0;
+  replay_from_us_ = 0;  // a changed parameter makes another run, which is played from its start
   first_step_ = 0;
 }
 
 // Requires: the run was simulated as far as the step needs. A step that never begins is shown
 // where the step before it was, with a notice.
 LessonGuide::Moment LessonGuide::moment_of(const LessonStep& step) {
-  if (seek_begin(*scene_.timeline, step)) return moment_at_cursor();
+  if (scene_.jump_to_lesson_step(step)) return moment_at_cursor();
   scene_.say_toast(phrase("That does not happen in this run."), Tone::bad);
   return shown_;
 }
 
 // Moves the cursor towards the goal. Returns true when it has arrived.
 bool LessonGuide::play_towards_goal(double dt_s) {
-  Timeline& timeline = *scene_.timeline;
+  const Timeline& timeline = *scene_.timeline;
   const Time goal_us = goal_->time_us;
   const auto transition_us = static_cast<double>(goal_us - replay_from_us_);
   double rate = static_cast<double>(scene_.scenario.speed_ppm);  // microseconds a second
@@ -97,7 +97,7 @@ bool LessonGuide::play_towards_goal(double dt_s) {
   rate = std::min(rate, transition_us / shortest_transition_s);
   const Time to_us =
       std::min(limit_us, timeline.cursor_us() + std::max<Time>(1, static_cast<Time>(rate * dt_s)));
-  return to_us >= goal_us || !timeline.seek_time(to_us);
+  return to_us >= goal_us || !scene_.jump_to_time(to_us);
 }
 
 void LessonGuide::arrive_at_goal() {
@@ -110,17 +110,15 @@ void LessonGuide::arrive_at_goal() {
 
 // Replaces the guide's run by the scenario's own, in which no task has been done.
 void LessonGuide::begin_lesson_run() {
-  ++scene_.generation;
   if (first_own_branch_ == 0) {
-    scene_.timeline.emplace(Timeline::open(lesson_setup(scene_.scenario), make_session).value());
+    scene_.replace_timeline(Timeline::open(lesson_setup(scene_.scenario), make_session).value());
     return;
   }
-  Timeline& timeline = *scene_.timeline;
-  const std::vector<BranchInfo> before = timeline.branches();
-  const Status restarted = timeline.restart(lesson_setup(scene_.scenario));
+  const std::vector<BranchInfo> before = scene_.timeline->branches();
+  const Status restarted = scene_.restart_timeline(lesson_setup(scene_.scenario));
   NETSPLIT_ASSERT(restarted.ok());  // it ran before
   for (const BranchInfo& branch : before) {
-    if (branch.id >= first_own_branch_) (void)timeline.delete_branch(branch.id);
+    if (branch.id >= first_own_branch_) (void)scene_.discard_branch(branch.id);
   }
 }
 
@@ -161,7 +159,7 @@ LessonBookmark LessonGuide::close() {
   reset_for_new_run(scene_);
   scene_.lesson.page = page;
   scene_.lesson.passed = page > scene_.scenario.lesson.size() ? page - 1 : step_index(scene_);
-  scene_.playing = false;
+  scene_.stop();
   std::erase_if(scene_.lesson.truths,  // the lab would show them as soon as it asks
                 [&](const auto& truth) { return !scene_.lesson.picked.contains(truth.first); });
   scene_.time_view.fit();
@@ -186,8 +184,8 @@ void LessonGuide::jump(std::size_t page) {
   // A manual run would be judged as if it had ended.
   if (!scene_.manual() && scene_.session().node_count() <= detailed_nodes_max &&
       simulated < guide_preview)
-    scene_.timeline->run_ahead(guide_preview - simulated);
-  scene_.timeline->seek_time(0);
+    scene_.simulate_ahead(guide_preview - simulated);
+  scene_.jump_to_time(0);
   reached_ = 0;
   replay_from_us_ = 0;
   first_step_ = 0;
@@ -206,7 +204,7 @@ void LessonGuide::replay() {
   goal_ = shown_;
   is_animated_ = true;
   traffic_s_ = 0;
-  scene_.timeline->seek_time(replay_from_us_);
+  scene_.jump_to_time(replay_from_us_);
 }
 
 void LessonGuide::rewind(Time time_us) {
@@ -226,26 +224,26 @@ void LessonGuide::advance(double dt_s) {
   const std::vector<LessonStep>& steps = scene_.scenario.lesson;
   const FrameBudget budget(guide_budget_ms);
   while (is_moving() && budget.has_time_after(guide_slice)) {
-    Timeline& timeline = *scene_.timeline;
+    const Timeline& timeline = *scene_.timeline;
     if (goal_) {
       if (is_animated_ && !play_towards_goal(std::min(dt_s, 0.1))) break;
       arrive_at_goal();
     } else if (reached_ >= steps.size()) {  // the run stays at the last step
       goal_ = shown_;
       is_animated_ = false;
-    } else if (const LessonStep& step = steps[reached_]; simulate_for(timeline, step)) {
+    } else if (const LessonStep& step = steps[reached_]; simulate_for(scene_, step)) {
       goal_ = moment_of(step);
       traffic_s_ = 0;
       if (!step.answers.empty()) scene_.lesson.truths[reached_] = reveal_answer(timeline, step);
       if (is_animated_ && replay_from_us_ == shown_.time_us)
         seek_to(shown_);
       else if (is_animated_)
-        timeline.seek_time(replay_from_us_);
+        scene_.jump_to_time(replay_from_us_);
     }
   }
   scene_.stage.transition = {replay_from_us_, shown_.time_us, first_step_, is_moving(),
                              is_arriving()};
-  scene_.playing = goal_.has_value();
+  scene_.report_motion(goal_.has_value());
   scene_.withheld.clear();
   scene_.withheld.hide_after(scene_.timeline->cursor_us());
   scene_.read_run();

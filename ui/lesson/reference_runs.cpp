@@ -109,7 +109,7 @@ void ReferenceRuns::follow(const Scene& scene) {
   }
 
   if (find_panel(*step, "before") == nullptr) return;
-  if (const std::tuple now{scene.generation, step}; std::exchange(before_for_, now) != now) {
+  if (const std::tuple now{scene.generation(), step}; std::exchange(before_for_, now) != now) {
     before_.timeline.reset();
     if (const auto setup = setup_before_change(scene)) before_.open(*setup, step->at_us);
   }

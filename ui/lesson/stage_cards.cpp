@@ -85,7 +85,7 @@ std::vector<StageCards::Card> StageCards::by_importance(const Scene& scene) cons
 
 void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) {
   begin_region("lesson data", rect, palette().ground, Region::scrolls);
-  const std::tuple now{scene.generation, scene.timeline->cursor_step(), step_told(scene)};
+  const std::tuple now{scene.generation(), scene.timeline->cursor_step(), step_told(scene)};
   if (std::exchange(evidence_for_, now) != now) evidence_ = evidence_of(scene);
   references_.follow(scene);
   std::vector<Card> cards = by_importance(scene);

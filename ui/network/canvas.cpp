@@ -8,39 +8,39 @@
 
 namespace netsplit::ui {
 
-void Canvas::frame(Workspace& workspace, const Rect& rect) {
+bool Canvas::frame(RunDocument& document, const Rect& rect) {
   begin_region(region.c_str(), rect, palette().ground);
   const Surface surface = ImGui::GetWindowDrawList();
-  const bool enters_selection = grant(workspace);
-  const bool fit = std::exchange(workspace.fit_wanted, false);
-  if (arrange(workspace, rect, workspace.network, fit)) lasso_.clear();
-  act(workspace, rect);
+  const bool enters_selection = grant(document);
+  const bool fit = std::exchange(document.fit_wanted, false);
+  if (arrange(document, rect, document.network, fit)) lasso_.clear();
+  act(document, rect);
   // A gesture may have changed what waits and what is on its way.
   {
     const Zoom zoom(magnification_);
-    measure(workspace, workspace.network);
+    measure(document, document.network);
   }
   gesture_ = gesture();
-  draw(workspace, surface, workspace.network);
-  for (const InboxRow& row : rows_) workspace.controls.add(row.control, row.rect);
-  if (!bare) draw_narration(workspace, rect);
+  draw(document, surface, document.network);
+  for (const InboxRow& row : rows_) document.controls.add(row.control, row.rect);
+  if (!bare) draw_narration(document, rect);
   if (dragging_ == Drag::knife && moved_)
-    draw_stroke(workspace, *this, offers_of(workspace), pressed_at_);
-  draw_lasso(workspace);
-  if (!bare) draw_hints(workspace, rect);
-  explain(workspace);
-  if (const auto pressed =
-          target_controls(workspace, workspace.controls, *this, offers_of(workspace)))
-    enter(workspace, *pressed);
-  if (enters_selection) enter_selection(workspace);
-  draw_offer_row(workspace);
-  menus(workspace);
+    draw_stroke(document, *this, offers_of(document), pressed_at_);
+  draw_lasso(document);
+  if (!bare) draw_hints(document, rect);
+  explain(document);
+  if (const auto pressed = target_controls(document, document.controls, *this, offers_of(document)))
+    enter(document, *pressed);
+  if (enters_selection) enter_selection(document);
+  draw_offer_row(document);
+  menus(document);
   end_region();
+  return std::exchange(wants_inspector_, false);
 }
 
 // What keys and commands have asked for since the last frame. Returns true if Enter was pressed.
-bool Canvas::grant(Workspace& workspace) {
-  const NetworkWish wish = std::exchange(workspace.network_wish, {});
+bool Canvas::grant(RunDocument& document) {
+  const NetworkWish wish = std::exchange(document.network_wish, {});
   if (wish.zoom != 1) zoom_by(wish.zoom, area_.center());
   pan_ = pan_ + wish.pan;
   return wish.press;

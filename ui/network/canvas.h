@@ -24,7 +24,8 @@ class Canvas : private NetworkDrawing {
   using NetworkDrawing::bare, NetworkDrawing::dims_rest, NetworkDrawing::large;
   using NetworkDrawing::corner, NetworkDrawing::head;
 
-  void frame(Workspace& workspace, const Rect& rect);
+  // Returns true if the user has asked to inspect the selected node.
+  bool frame(RunDocument& document, const Rect& rect);
   // The tools and hints that float over the network.
   void overlay(Workspace& workspace, const Rect& rect);
   // Where the legend and zoom buttons are.
@@ -46,27 +47,27 @@ class Canvas : private NetworkDrawing {
   Gesture gesture() const;
 
   // Gestures.
-  void act(Workspace& workspace, const Rect& rect);
+  void act(RunDocument& document, const Rect& rect);
   void zoom_by(float factor, ImVec2 about);
   void begin_drag(Scene& scene);
-  void go_on_dragging(Workspace& workspace);
-  void end_drag(Workspace& workspace);
-  void press(Workspace& workspace, const Hit& at);
-  void press_link(Workspace& workspace, const LinkShown& link);
-  void press_with_partition_tool(Workspace& workspace, NodeId node, ImVec2 at);
-  void press_waiting_message(Workspace& workspace, std::size_t index, ImVec2 anchor);
-  void press_row(Workspace& workspace, const InboxRow& row);
-  void finish_lasso(Workspace& workspace);
+  void go_on_dragging(RunDocument& document);
+  void end_drag(RunDocument& document);
+  void press(RunDocument& document, const Hit& at);
+  void press_link(RunDocument& document, const LinkShown& link);
+  void press_with_partition_tool(RunDocument& document, NodeId node, ImVec2 at);
+  void press_waiting_message(RunDocument& document, std::size_t index, ImVec2 anchor);
+  void press_row(RunDocument& document, const InboxRow& row);
+  void finish_lasso(RunDocument& document);
   void step_aside(const Scene& scene);
-  void keep_places(Workspace& workspace);
+  void keep_places(RunDocument& document);
   std::vector<NodeId> nodes_in_lasso(const Scene& scene) const;
   std::int64_t island_at(ImVec2 point) const;
   bool opens_island_of(const Scene& scene, NodeId node, bool by_key);
   std::int64_t drift_of_drag() const;
-  void enter(Workspace& workspace, const NetworkTarget& target);
-  void enter_selection(Workspace& workspace);
-  void mark(Workspace& workspace, NodeId id);
-  bool grant(Workspace& workspace);
+  void enter(RunDocument& document, const NetworkTarget& target);
+  void enter_selection(RunDocument& document);
+  void mark(RunDocument& document, NodeId id);
+  bool grant(RunDocument& document);
 
   void draw_lasso(const Scene& scene) const;
   void draw_hints(const Scene& scene, const Rect& rect) const;
@@ -77,33 +78,33 @@ class Canvas : private NetworkDrawing {
 
   // canvas_actions.cpp
   static std::vector<std::string> requests_of(const Scene& scene, NodeId node);
-  static void inject(Workspace& workspace, const Input& input);
-  void draw_offer_row(Workspace& workspace);
+  static void inject(RunDocument& document, const Input& input);
+  void draw_offer_row(RunDocument& document);
   bool offers_new_nodes(const Scene& scene) const;
-  void draw_node_bar(Workspace& workspace);
+  void draw_node_bar(RunDocument& document);
 
   // Menus and tips.
-  void explain(Workspace& workspace);
-  void node_tip(Workspace& workspace, NodeId id);
-  void message_tip(Workspace& workspace, std::size_t index);
-  void open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor, bool by_key = false);
+  void explain(RunDocument& document);
+  void node_tip(RunDocument& document, NodeId id);
+  void message_tip(RunDocument& document, std::size_t index);
+  void open_menu(RunDocument& document, const Hit& at, ImVec2 anchor, bool by_key = false);
   void ask_for(Menu menu, ImVec2 anchor, bool by_key = false);
-  void menus(Workspace& workspace);
+  void menus(RunDocument& document);
   ImVec2 pivot_for(const Scene& scene) const;
   bool begin_menu(const Scene& scene);
   // One row; `less_css` is left free at its right.
-  bool entry(Workspace& workspace, std::string_view name, Icon icon, std::string_view label,
+  bool entry(RunDocument& document, std::string_view name, Icon icon, std::string_view label,
              float less_css = 0);
-  void node_menu(Workspace& workspace);
-  void link_menu(Workspace& workspace);
-  void message_menu(Workspace& workspace);
-  void message_fields(Workspace& workspace, const MessageView& message);
-  void delay_row(Workspace& workspace);
-  void request_entries(Workspace& workspace);
-  void requests_menu(Workspace& workspace);
-  void island_menu(Workspace& workspace);
-  void clock_menu(Workspace& workspace);
-  void inbox_menu(Workspace& workspace);
+  void node_menu(RunDocument& document);
+  void link_menu(RunDocument& document);
+  void message_menu(RunDocument& document);
+  void message_fields(RunDocument& document, const MessageView& message);
+  void delay_row(RunDocument& document);
+  void request_entries(RunDocument& document);
+  void requests_menu(RunDocument& document);
+  void island_menu(RunDocument& document);
+  void clock_menu(RunDocument& document);
+  void inbox_menu(RunDocument& document);
 
   OfferRow row_;
   Drag dragging_ = Drag::none;
@@ -131,6 +132,7 @@ class Canvas : private NetworkDrawing {
   std::string edited_;  // the field of the message that is being written
   char edit_[64] = "";
   bool edit_begun_ = false;
+  bool wants_inspector_ = false;
 };
 
 }  // namespace netsplit::ui

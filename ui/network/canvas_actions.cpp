@@ -15,11 +15,11 @@
 namespace netsplit::ui {
 namespace {
 
-void add_node_of_role(Workspace& workspace, const std::string& role) {
-  Scenario changed = workspace.edited();
+void add_node_of_role(RunDocument& document, const std::string& role) {
+  Scenario changed = document.edited();
   Status done = add_node(changed, role);
-  if (done) done = workspace.edit(std::move(changed));
-  if (!done) workspace.say_toast(done.error_phrase(), Tone::bad);
+  if (done) done = document.edit(std::move(changed));
+  if (!done) document.say_toast(done.error_phrase(), Tone::bad);
 }
 
 }  // namespace
@@ -36,41 +36,41 @@ std::vector<std::string> Canvas::requests_of(const Scene& scene, NodeId node) {
   return names;
 }
 
-void Canvas::inject(Workspace& workspace, const Input& input) {
-  if (input.action == Action::cut) workspace.hints.cut = true;
-  workspace.apply(input);
-  workspace.selected_message = 0;
+void Canvas::inject(RunDocument& document, const Input& input) {
+  if (input.action == Action::cut) document.hints.cut = true;
+  document.apply(input);
+  document.selected_message = 0;
 }
 
 // The common faults, then the node's requests, then a button for the full menu.
-void Canvas::draw_offer_row(Workspace& workspace) {
-  const std::optional<NetworkTarget> target = row_.follow(workspace, workspace.controls);
+void Canvas::draw_offer_row(RunDocument& document) {
+  const std::optional<NetworkTarget> target = row_.follow(document, document.controls);
   if (!target) return;
   const ImVec2 anchor = row_.anchor();
-  const std::vector<Input> faults = offers_of(workspace).on(*target);
+  const std::vector<Input> faults = offers_of(document).on(*target);
   if (faults.empty() && target->kind == ToolTarget::message) {
     const bool by_key = row_.takes_focus();
-    row_.close(workspace);
-    return open_menu(workspace, hit_of(target), anchor, by_key);
+    row_.close(document);
+    return open_menu(document, hit_of(target), anchor, by_key);
   }
-  std::vector<OfferButton> buttons = offer_buttons(workspace, *target, faults);
+  std::vector<OfferButton> buttons = offer_buttons(document, *target, faults);
   std::vector<std::string> requests;
-  if (target->kind == ToolTarget::node) requests = requests_of(workspace, target->node());
+  if (target->kind == ToolTarget::node) requests = requests_of(document, target->node());
   if (requests.size() > 1) {
     buttons.push_back({"action.requests", std::string(t("Request"))});
   } else if (!requests.empty()) {
     buttons.push_back({"action.request." + requests[0], std::string(t("Request")),
                        t("Request: {}", {translated_name(requests[0])})});
   }
-  if (!workspace.is_recording()) buttons.push_back({"action.more", std::string(t("More"))});
+  if (!document.is_recording()) buttons.push_back({"action.more", std::string(t("More"))});
 
-  const auto pressed = row_.draw(workspace, workspace.controls, *this, *target, buttons, open_);
+  const auto pressed = row_.draw(document, document.controls, *this, *target, buttons, open_);
   if (!pressed) return;
-  if (*pressed < faults.size()) return inject(workspace, faults[*pressed]);
+  if (*pressed < faults.size()) return inject(document, faults[*pressed]);
   const bool is_more = *pressed + 1 == buttons.size();
-  if (!is_more && requests.size() == 1) return workspace.ask(target->node(), requests[0]);
-  const bool by_key = !workspace.controls.focus.empty();
-  if (is_more) return open_menu(workspace, hit_of(target), anchor, by_key);
+  if (!is_more && requests.size() == 1) return document.ask(target->node(), requests[0]);
+  const bool by_key = !document.controls.focus.empty();
+  if (is_more) return open_menu(document, hit_of(target), anchor, by_key);
   menu_node_ = target->node();
   ask_for(Menu::requests, anchor, by_key);
 }
@@ -82,16 +82,16 @@ bool Canvas::offers_new_nodes(const Scene& scene) const {
 }
 
 // One button for each role. The buttons fill rows from the bottom up, and each row is centred.
-void Canvas::draw_node_bar(Workspace& workspace) {
+void Canvas::draw_node_bar(RunDocument& document) {
   bar_rows_.clear();
   // A region that appears takes the focus, which would close an open menu.
-  if (!offers_new_nodes(workspace) || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
-  const std::vector<RoleInfo>& roles = workspace.session().protocol().roles;
+  if (!offers_new_nodes(document) || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
+  const std::vector<RoleInfo>& roles = document.session().protocol().roles;
   std::vector<std::string> labels;
   labels.reserve(roles.size());
   for (const RoleInfo& role : roles) labels.push_back(translated_name(role.name));
-  const bool narrow = workspace.places.form == Form::narrow;
-  const float height = px(workspace.touch || narrow ? 44 : 30);
+  const bool narrow = document.places.form == Form::narrow;
+  const float height = px(document.touch || narrow ? 44 : 30);
   const float gap = px(4);
   const float room = whole_.w - px(16);
   const auto look_of = [&](std::size_t i) {
@@ -111,7 +111,7 @@ void Canvas::draw_node_bar(Workspace& workspace) {
                  Region::floats);
     float x = row.x;
     for (std::size_t i = first; i < end; ++i) {
-      if (button(workspace.controls, "action.add." + roles[i].name, {x, row.y, width_of(i), height},
+      if (button(document.controls, "action.add." + roles[i].name, {x, row.y, width_of(i), height},
                  look_of(i)))
         pressed = roles[i].name;
       x += width_of(i) + gap;
@@ -119,7 +119,7 @@ void Canvas::draw_node_bar(Workspace& workspace) {
     end_region();
     bottom -= height + gap;
   }
-  if (!pressed.empty()) add_node_of_role(workspace, pressed);
+  if (!pressed.empty()) add_node_of_role(document, pressed);
 }
 
 }  // namespace netsplit::ui

@@ -36,7 +36,7 @@ void Canvas::zoom_by(float factor, ImVec2 about) {
   zoom_ = zoom;
 }
 
-void Canvas::act(Workspace& workspace, const Rect& rect) {
+void Canvas::act(RunDocument& document, const Rect& rect) {
   ImGuiIO& io = ImGui::GetIO();
   if (dragging_ == Drag::none && row_.covers(io.MousePos)) {
     hovered_ = false;
@@ -48,24 +48,24 @@ void Canvas::act(Workspace& workspace, const Rect& rect) {
                          ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight |
                              ImGuiButtonFlags_MouseButtonMiddle);
   hovered_ = ImGui::IsItemHovered();
-  hot_ = hovered_ && dragging_ == Drag::none ? hit(workspace, io.MousePos) : Hit{};
+  hot_ = hovered_ && dragging_ == Drag::none ? hit(document, io.MousePos) : Hit{};
   if (hovered_ && io.MouseWheel != 0) zoom_by(std::pow(1.12f, io.MouseWheel), io.MousePos);
   const bool on_nothing = hot_.node == nobody && hot_.link < 0 && hot_.message < 0 && hot_.row < 0;
-  const bool draws = workspace.stage.tool == Tool::cut || workspace.stage.tool == Tool::partition;
+  const bool draws = document.stage.tool == Tool::cut || document.stage.tool == Tool::partition;
   if (hovered_ && dragging_ == Drag::none && (draws || !on_nothing))
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (hovered_ && on_nothing && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left))
-    workspace.fit_wanted = true;
-  if (ImGui::IsItemActivated()) begin_drag(workspace);
-  if (dragging_ != Drag::none && ImGui::IsItemActive()) go_on_dragging(workspace);
-  if (ImGui::IsItemDeactivated()) end_drag(workspace);
+    document.fit_wanted = true;
+  if (ImGui::IsItemActivated()) begin_drag(document);
+  if (dragging_ != Drag::none && ImGui::IsItemActive()) go_on_dragging(document);
+  if (ImGui::IsItemDeactivated()) end_drag(document);
   // A finger has no right button: holding it still does the same.
-  const bool held_still = workspace.touch && dragging_ != Drag::none && !moved_ &&
+  const bool held_still = document.touch && dragging_ != Drag::none && !moved_ &&
                           io.MouseDownDuration[ImGuiMouseButton_Left] > long_press_s;
   if (held_still) dragging_ = Drag::none;
   if (held_still || (hovered_ && ImGui::IsMouseReleased(ImGuiMouseButton_Right))) {
-    row_.close(workspace);
-    open_menu(workspace, hit(workspace, io.MousePos), io.MousePos);
+    row_.close(document);
+    open_menu(document, hit(document, io.MousePos), io.MousePos);
   }
 }
 
@@ -97,11 +97,11 @@ void Canvas::begin_drag(Scene& scene) {
   if (scene.stage.tool == Tool::clock) dragging_ = Drag::clock;
 }
 
-void Canvas::go_on_dragging(Workspace& workspace) {
+void Canvas::go_on_dragging(RunDocument& document) {
   const ImGuiIO& io = ImGui::GetIO();
-  if (is_dragged_from(workspace, pressed_at_)) moved_ = true;
+  if (is_dragged_from(document, pressed_at_)) moved_ = true;
   if (!moved_) return;
-  row_.close(workspace);
+  row_.close(document);
   if (!ImGui::IsMousePosValid()) return;
   if (dragging_ == Drag::pan) pan_ = pan_ + io.MouseDelta;
   if (dragging_ == Drag::node) {
@@ -111,26 +111,26 @@ void Canvas::go_on_dragging(Workspace& workspace) {
   }
   if (dragging_ == Drag::lasso && length(io.MousePos - lasso_.back()) > px(3))
     lasso_.push_back(io.MousePos);
-  if (dragging_ == Drag::knife) workspace.marked.clear();
+  if (dragging_ == Drag::knife) document.marked.clear();
 }
 
-void Canvas::end_drag(Workspace& workspace) {
+void Canvas::end_drag(RunDocument& document) {
   const Drag was = dragging_;
   dragging_ = Drag::none;
   if (was == Drag::none) return;
   // The host withdraws the pointer when a touch turns out to be a scroll or a pinch.
   if (!ImGui::IsMousePosValid() && was != Drag::node) return;
-  if (!moved_) return press(workspace, pressed_on_);
+  if (!moved_) return press(document, pressed_on_);
   if (was == Drag::knife) {
-    for (const Input& input : stroke_inputs(workspace, *this, offers_of(workspace), pressed_at_))
-      inject(workspace, input);
+    for (const Input& input : stroke_inputs(document, *this, offers_of(document), pressed_at_))
+      inject(document, input);
   }
-  if (was == Drag::lasso) finish_lasso(workspace);
+  if (was == Drag::lasso) finish_lasso(document);
   if (was == Drag::node) {
-    step_aside(workspace);
-    keep_places(workspace);
+    step_aside(document);
+    keep_places(document);
   }
-  if (was == Drag::clock) workspace.set_drift(dragged_, drift_of_drag());
+  if (was == Drag::clock) document.set_drift(dragged_, drift_of_drag());
 }
 
 // A node that is dropped on another takes the nearest free place, if there is one.
@@ -158,15 +158,15 @@ void Canvas::step_aside(const Scene& scene) {
 
 // Where nodes were dragged to goes into the scenario, and with it into files and links. Of a few
 // nodes all, so that the next reader sees the same picture.
-void Canvas::keep_places(Workspace& workspace) {
+void Canvas::keep_places(RunDocument& document) {
   if (places_.size() > all_places_max) {
-    workspace.move_node(dragged_, places_[static_cast<std::size_t>(dragged_.value)]);
+    document.move_node(dragged_, places_[static_cast<std::size_t>(dragged_.value)]);
   } else {
     for (std::size_t i = 0; i < places_.size(); ++i)
-      workspace.move_node(NodeId{static_cast<std::int32_t>(i)}, places_[i]);
+      document.move_node(NodeId{static_cast<std::int32_t>(i)}, places_[i]);
   }
-  placed_positions_ = workspace.scenario.positions;  // they are drawn so already
-  workspace.changed();
+  placed_positions_ = document.scenario.positions;  // they are drawn so already
+  document.changed();
 }
 
 // To the right the clock runs fast, to the left slow; slowly at first, so that small drifts can be
@@ -180,31 +180,31 @@ std::int64_t Canvas::drift_of_drag() const {
   return way < 0 ? -ppm : ppm;
 }
 
-void Canvas::press(Workspace& workspace, const Hit& at) {
+void Canvas::press(RunDocument& document, const Hit& at) {
   const ImVec2 mouse = ImGui::GetIO().MousePos;
   if (at.row >= 0) {
     if (static_cast<std::size_t>(at.row) < rows_.size())
-      press_row(workspace, InboxRow(rows_[static_cast<std::size_t>(at.row)]));
+      press_row(document, InboxRow(rows_[static_cast<std::size_t>(at.row)]));
     return;
   }
-  switch (workspace.stage.tool) {
+  switch (document.stage.tool) {
     case Tool::select:
-      row_.open(workspace);
-      if (at.node != nobody) workspace.show_panel(Panel::inspector);
-      if (at.node != nobody) workspace.lesson.panel_due = false;  // the reader looks elsewhere
+      row_.open(document);
+      if (at.node != nobody) wants_inspector_ = true;
+      if (at.node != nobody) document.lesson.panel_due = false;  // the reader looks elsewhere
       break;
     case Tool::cut:
       if (at.link >= 0)
-        press_link(workspace, LinkShown(workspace.moment.links[static_cast<std::size_t>(at.link)]));
+        press_link(document, LinkShown(document.moment.links[static_cast<std::size_t>(at.link)]));
       break;
     case Tool::partition:
-      press_with_partition_tool(workspace, at.node, mouse);
+      press_with_partition_tool(document, at.node, mouse);
       break;
     case Tool::pause:
-      if (at.node != nobody) workspace.toggle_pause(at.node);
+      if (at.node != nobody) document.toggle_pause(at.node);
       break;
     case Tool::crash:
-      if (at.node != nobody) workspace.toggle_crash(at.node);
+      if (at.node != nobody) document.toggle_crash(at.node);
       break;
     case Tool::clock:
       if (at.node == nobody) break;
@@ -214,34 +214,34 @@ void Canvas::press(Workspace& workspace, const Hit& at) {
   }
 }
 
-void Canvas::press_link(Workspace& workspace, const LinkShown& link) {
-  workspace.cut_link(link.a, link.b, !(link.cut_ab || link.cut_ba));
+void Canvas::press_link(RunDocument& document, const LinkShown& link) {
+  document.cut_link(link.a, link.b, !(link.cut_ab || link.cut_ba));
 }
 
 // A click on a partition opens its menu, and a click on any other node partitions that node.
-void Canvas::press_with_partition_tool(Workspace& workspace, NodeId node, ImVec2 at) {
+void Canvas::press_with_partition_tool(RunDocument& document, NodeId node, ImVec2 at) {
   if (node == nobody) {
     menu_island_ = island_at(at);
     if (menu_island_ >= 0) ask_for(Menu::island, at);
-  } else if (!opens_island_of(workspace, node, false)) {
-    workspace.partition({node}, Apart::both_ways);
+  } else if (!opens_island_of(document, node, false)) {
+    document.partition({node}, Apart::both_ways);
   }
 }
 
 // By hand a click delivers or fires; in a run that goes by itself it shows the message.
-void Canvas::press_row(Workspace& workspace, const InboxRow& row) {
+void Canvas::press_row(RunDocument& document, const InboxRow& row) {
   menu_node_ = row.node;
   if (row.more > 0) return ask_for(Menu::inbox, row.rect.center());
-  if (row.timer >= 0) return workspace.fire_timer(row.node, static_cast<std::size_t>(row.timer));
-  if (row.message < 0 || static_cast<std::size_t>(row.message) >= workspace.moment.messages.size())
+  if (row.timer >= 0) return document.fire_timer(row.node, static_cast<std::size_t>(row.timer));
+  if (row.message < 0 || static_cast<std::size_t>(row.message) >= document.moment.messages.size())
     return;
-  press_waiting_message(workspace, static_cast<std::size_t>(row.message), row.rect.center());
+  press_waiting_message(document, static_cast<std::size_t>(row.message), row.rect.center());
 }
 
-void Canvas::press_waiting_message(Workspace& workspace, std::size_t index, ImVec2 anchor) {
-  if (workspace.manual())
-    return workspace.on_message(Action::deliver, workspace.moment.messages[index].id);
-  open_menu(workspace, {.node = nobody, .message = static_cast<std::int64_t>(index)}, anchor);
+void Canvas::press_waiting_message(RunDocument& document, std::size_t index, ImVec2 anchor) {
+  if (document.manual())
+    return document.on_message(Action::deliver, document.moment.messages[index].id);
+  open_menu(document, {.node = nobody, .message = static_cast<std::int64_t>(index)}, anchor);
 }
 
 std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
@@ -254,12 +254,12 @@ std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
   return found;
 }
 
-void Canvas::finish_lasso(Workspace& workspace) {
-  const std::vector<NodeId> caught = nodes_in_lasso(workspace);
+void Canvas::finish_lasso(RunDocument& document) {
+  const std::vector<NodeId> caught = nodes_in_lasso(document);
   lasso_.clear();
   if (caught.empty())
-    return workspace.say_toast(phrase("No node was selected. Draw around the centre of a node."));
-  workspace.partition(caught, Apart::both_ways);
+    return document.say_toast(phrase("No node was selected. Draw around the centre of a node."));
+  document.partition(caught, Apart::both_ways);
 }
 
 std::int64_t Canvas::island_at(ImVec2 point) const {
@@ -282,57 +282,57 @@ bool Canvas::opens_island_of(const Scene& scene, NodeId node, bool by_key) {
 }
 
 // Enter without a focused control acts on the selected message or node.
-void Canvas::enter_selection(Workspace& workspace) {
-  const std::vector<MessageView>& messages = workspace.moment.messages;
+void Canvas::enter_selection(RunDocument& document) {
+  const std::vector<MessageView>& messages = document.moment.messages;
   for (std::size_t i = 0; i < messages.size(); ++i) {
-    if (messages[i].id == workspace.selected_message)
-      return enter(workspace, {ToolTarget::message, i});
+    if (messages[i].id == document.selected_message)
+      return enter(document, {ToolTarget::message, i});
   }
-  workspace.selected_message = 0;
-  if (workspace.selected_node != nobody)
-    enter(workspace, {ToolTarget::node, static_cast<std::size_t>(workspace.selected_node.value)});
+  document.selected_message = 0;
+  if (document.selected_node != nobody)
+    enter(document, {ToolTarget::node, static_cast<std::size_t>(document.selected_node.value)});
 }
 
 // Enter does what a click with the chosen tool would do.
-void Canvas::enter(Workspace& workspace, const NetworkTarget& target) {
-  if (target.kind != ToolTarget::node) return row_.open_by_key(workspace, target);
+void Canvas::enter(RunDocument& document, const NetworkTarget& target) {
+  if (target.kind != ToolTarget::node) return row_.open_by_key(document, target);
   const NodeId id = target.node();
-  switch (workspace.stage.tool) {
+  switch (document.stage.tool) {
     case Tool::select:
-      return row_.open_by_key(workspace, target);
+      return row_.open_by_key(document, target);
     case Tool::cut:
     case Tool::partition:
-      return mark(workspace, id);
+      return mark(document, id);
     case Tool::pause:
-      return workspace.toggle_pause(id);
+      return document.toggle_pause(id);
     case Tool::crash:
-      return workspace.toggle_crash(id);
+      return document.toggle_crash(id);
     case Tool::clock:
       menu_node_ = id;
-      return ask_for(Menu::clock, workspace.network.nodes[target.index], true);
+      return ask_for(Menu::clock, document.network.nodes[target.index], true);
   }
 }
 
 // With the knife the second mark cuts (or heals) the link between the two; with the lasso Enter on
 // a marked node takes all that are marked.
-void Canvas::mark(Workspace& workspace, NodeId id) {
-  const auto known = std::find(workspace.marked.begin(), workspace.marked.end(), id);
-  if (workspace.stage.tool == Tool::partition) {
-    if (workspace.marked.empty() && opens_island_of(workspace, id, true)) return;
-    if (known == workspace.marked.end()) return workspace.marked.push_back(id);
-    return workspace.partition(std::exchange(workspace.marked, {}), Apart::both_ways);
+void Canvas::mark(RunDocument& document, NodeId id) {
+  const auto known = std::find(document.marked.begin(), document.marked.end(), id);
+  if (document.stage.tool == Tool::partition) {
+    if (document.marked.empty() && opens_island_of(document, id, true)) return;
+    if (known == document.marked.end()) return document.marked.push_back(id);
+    return document.partition(std::exchange(document.marked, {}), Apart::both_ways);
   }
-  if (known != workspace.marked.end()) return workspace.marked.clear();
-  if (workspace.marked.empty()) return workspace.marked.push_back(id);
-  const NodeId other = workspace.marked.front();
-  workspace.marked.clear();
-  for (const LinkShown& link : workspace.moment.links) {
+  if (known != document.marked.end()) return document.marked.clear();
+  if (document.marked.empty()) return document.marked.push_back(id);
+  const NodeId other = document.marked.front();
+  document.marked.clear();
+  for (const LinkShown& link : document.moment.links) {
     if ((link.a == id && link.b == other) || (link.a == other && link.b == id))
-      return press_link(workspace, LinkShown(link));
+      return press_link(document, LinkShown(link));
   }
-  workspace.say_toast(
+  document.say_toast(
       phrase("There is no link between {} and {} to cut.",
-             {workspace.session().node_name(other), workspace.session().node_name(id)}));
+             {document.session().node_name(other), document.session().node_name(id)}));
 }
 
 // The line as it is drawn, closed by a straight one, and how many nodes are inside.

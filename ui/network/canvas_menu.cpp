@@ -34,27 +34,27 @@ void Canvas::ask_for(Menu menu, ImVec2 anchor, bool by_key) {
   edited_.clear();
 }
 
-void Canvas::open_menu(Workspace& workspace, const Hit& at, ImVec2 anchor, bool by_key) {
+void Canvas::open_menu(RunDocument& document, const Hit& at, ImVec2 anchor, bool by_key) {
   menu_node_ = at.node;
   menu_link_ = at.link;
   menu_message_ = 0;
   if (at.message >= 0) {
-    menu_message_ = workspace.moment.messages[static_cast<std::size_t>(at.message)].id;
-    workspace.selected_message = menu_message_;
-    workspace.play(false);  // it must not arrive while the reader chooses
-    delay_us_ = workspace.usual_delay_us();
+    menu_message_ = document.moment.messages[static_cast<std::size_t>(at.message)].id;
+    document.selected_message = menu_message_;
+    document.play(false);  // it must not arrive while the reader chooses
+    delay_us_ = document.usual_delay_us();
     return ask_for(Menu::message, anchor, by_key);
   }
   if (at.row >= 0) return;
   if (at.node != nobody) return ask_for(Menu::node, anchor, by_key);
-  if (workspace.is_recording()) return;  // the menus of links and partitions have only faults
+  if (document.is_recording()) return;  // the menus of links and partitions have only faults
   if (at.link >= 0) return ask_for(Menu::link, anchor, by_key);
   menu_island_ = island_at(anchor);
   if (menu_island_ >= 0) ask_for(Menu::island, anchor);
 }
 
-void Canvas::menus(Workspace& workspace) {
-  constexpr std::array<void (Canvas::*)(Workspace&), popup_names.size()> menu_contents{
+void Canvas::menus(RunDocument& document) {
+  constexpr std::array<void (Canvas::*)(RunDocument&), popup_names.size()> menu_contents{
       nullptr,
       &Canvas::node_menu,
       &Canvas::link_menu,
@@ -64,15 +64,15 @@ void Canvas::menus(Workspace& workspace) {
       &Canvas::clock_menu,
       &Canvas::inbox_menu};
   if (asked_ != Menu::none) {
-    workspace.controls.focus.clear();  // a menu has its own focus
+    document.controls.focus.clear();  // a menu has its own focus
     ImGui::OpenPopup(popup_names[static_cast<std::size_t>(asked_)]);
-    pivot_ = pivot_for(workspace);
+    pivot_ = pivot_for(document);
     // A guess, until it has been laid out; that is before it is seen.
     menu_size_ = {px(menu_width_css + 12), px(asked_ == Menu::message ? 250 : 200)};
     shown_ = std::exchange(asked_, Menu::none);
   }
-  if (!begin_menu(workspace)) return;
-  (this->*menu_contents[static_cast<std::size_t>(shown_)])(workspace);
+  if (!begin_menu(document)) return;
+  (this->*menu_contents[static_cast<std::size_t>(shown_)])(document);
   ImGui::Dummy({px(menu_width_css), 0});
   // ImGui does not know the popup's size in its first frame.
   menu_size_ = ImGui::GetItemRectMax() - ImGui::GetWindowPos() + ImVec2(px(6), px(6));
@@ -134,13 +134,13 @@ bool Canvas::begin_menu(const Scene& scene) {
   return true;
 }
 
-bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::string_view label,
+bool Canvas::entry(RunDocument& document, std::string_view name, Icon icon, std::string_view label,
                    float less_css) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float h = px(workspace.touch ? 44 : 30);
+  const float h = px(document.touch ? 44 : 30);
   const Rect r{at.x, at.y, px(menu_width_css - less_css), h};
   const bool focused = entries_++ == focus_;
-  bool pressed = button(workspace.controls, std::string("menu.") + std::string(name), r,
+  bool pressed = button(document.controls, std::string("menu.") + std::string(name), r,
                         {.icon = icon, .label = label, .plain = true, .left = true});
   if (focused) {
     draw::frame(ImGui::GetWindowDrawList(), r.grown(-px(1)), palette().sky, px(7), px(1.6f));
@@ -151,84 +151,83 @@ bool Canvas::entry(Workspace& workspace, std::string_view name, Icon icon, std::
   return pressed;
 }
 
-void Canvas::request_entries(Workspace& workspace) {
-  for (const std::string& name : requests_of(workspace, menu_node_)) {
-    if (entry(workspace, "request." + name, Icon::play, t("Request: {}", {translated_name(name)})))
-      workspace.ask(menu_node_, name);
+void Canvas::request_entries(RunDocument& document) {
+  for (const std::string& name : requests_of(document, menu_node_)) {
+    if (entry(document, "request." + name, Icon::play, t("Request: {}", {translated_name(name)})))
+      document.ask(menu_node_, name);
   }
 }
 
-void Canvas::requests_menu(Workspace& workspace) {
-  menu_title(workspace.session().node_name(menu_node_));
-  request_entries(workspace);
+void Canvas::requests_menu(RunDocument& document) {
+  menu_title(document.session().node_name(menu_node_));
+  request_entries(document);
 }
 
-void Canvas::node_menu(Workspace& workspace) {
-  const Session& session = workspace.session();
+void Canvas::node_menu(RunDocument& document) {
+  const Session& session = document.session();
   menu_title(session.node_name(menu_node_));
-  if (entry(workspace, "select", Icon::pointer, t("Inspect"))) {
-    workspace.selected_node = menu_node_;
-    workspace.show_panel(Panel::inspector);
+  if (entry(document, "select", Icon::pointer, t("Inspect"))) {
+    document.selected_node = menu_node_;
+    wants_inspector_ = true;
   }
-  if (workspace.is_recording()) return;
-  request_entries(workspace);
+  if (document.is_recording()) return;
+  request_entries(document);
   const Condition condition = session.node_condition(menu_node_);
-  if (condition == Condition::up && entry(workspace, "pause", Icon::pause_bars, t("Pause")))
-    workspace.toggle_pause(menu_node_);
-  if (condition == Condition::paused && entry(workspace, "resume", Icon::play, t("Resume")))
-    workspace.toggle_pause(menu_node_);
+  if (condition == Condition::up && entry(document, "pause", Icon::pause_bars, t("Pause")))
+    document.toggle_pause(menu_node_);
+  if (condition == Condition::paused && entry(document, "resume", Icon::play, t("Resume")))
+    document.toggle_pause(menu_node_);
   if (condition == Condition::down) {
-    if (entry(workspace, "restart", Icon::restart, t("Restart")))
-      workspace.toggle_crash(menu_node_);
-  } else if (condition != Condition::absent && entry(workspace, "crash", Icon::cross, t("Crash"))) {
-    workspace.toggle_crash(menu_node_);
+    if (entry(document, "restart", Icon::restart, t("Restart"))) document.toggle_crash(menu_node_);
+  } else if (condition != Condition::absent && entry(document, "crash", Icon::cross, t("Crash"))) {
+    document.toggle_crash(menu_node_);
   }
-  if (entry(workspace, "clock", Icon::clock, t("Adjust clock")))
+  if (entry(document, "clock", Icon::clock, t("Adjust clock")))
     ask_for(Menu::clock, anchor_, focus_ >= 0);
-  if (entry(workspace, "isolate", Icon::isolate, t("Isolate from all others")))
-    workspace.isolate(menu_node_);
+  if (entry(document, "isolate", Icon::isolate, t("Isolate from all others")))
+    document.isolate(menu_node_);
   bool any_cut = false;
-  for (const LinkShown& link : workspace.moment.links) any_cut |= link.cut_ab || link.cut_ba;
-  if (any_cut && entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
+  for (const LinkShown& link : document.moment.links) any_cut |= link.cut_ab || link.cut_ba;
+  if (any_cut && entry(document, "heal_all", Icon::link, t("Heal all cuts"))) document.heal_all();
 }
 
-void Canvas::link_menu(Workspace& workspace) {
-  if (menu_link_ >= 0 && menu_link_ < static_cast<std::int64_t>(workspace.moment.links.size())) {
-    const LinkShown link = workspace.moment.links[static_cast<std::size_t>(menu_link_)];
-    const std::string a = workspace.session().node_name(link.a);
-    const std::string b = workspace.session().node_name(link.b);
+void Canvas::link_menu(RunDocument& document) {
+  if (menu_link_ >= 0 && menu_link_ < static_cast<std::int64_t>(document.moment.links.size())) {
+    const LinkShown link = document.moment.links[static_cast<std::size_t>(menu_link_)];
+    const std::string a = document.session().node_name(link.a);
+    const std::string b = document.session().node_name(link.b);
     menu_title(a + " \xE2\x80\x93 " + b);
     const bool cut = link.cut_ab || link.cut_ba;
-    if (entry(workspace, "link", cut ? Icon::link : Icon::scissors,
+    if (entry(document, "link", cut ? Icon::link : Icon::scissors,
               cut ? t("Heal this link") : t("Cut this link"))) {
-      workspace.cut_link(link.a, link.b, !cut);
+      document.cut_link(link.a, link.b, !cut);
     }
     const auto one_way = [&](NodeId from, NodeId to, std::string_view name) {
-      const std::string label = t("Cut {} to {} only", {workspace.session().node_name(from),
-                                                        workspace.session().node_name(to)});
-      if (!entry(workspace, name, Icon::scissors, label)) return;
+      const std::string label = t("Cut {} to {} only", {document.session().node_name(from),
+                                                        document.session().node_name(to)});
+      if (!entry(document, name, Icon::scissors, label)) return;
       Input input = on_link(Action::cut, 0, from, to);
       input.one_way = true;
-      workspace.apply(input);
+      document.apply(input);
     };
     if (!link.cut_ab) one_way(link.a, link.b, "cut_forth");
     if (!link.cut_ba) one_way(link.b, link.a, "cut_back");
   }
 }
 
-void Canvas::island_menu(Workspace& workspace) {
+void Canvas::island_menu(RunDocument& document) {
   if (menu_island_ >= 0 &&
-      menu_island_ < static_cast<std::int64_t>(workspace.moment.islands.size())) {
-    const Island island = workspace.moment.islands[static_cast<std::size_t>(menu_island_)];
+      menu_island_ < static_cast<std::int64_t>(document.moment.islands.size())) {
+    const Island island = document.moment.islands[static_cast<std::size_t>(menu_island_)];
     menu_title(island.caption);
-    if (entry(workspace, "heal_island", Icon::link, t("Heal this partition")))
-      workspace.heal_around(island.nodes);
+    if (entry(document, "heal_island", Icon::link, t("Heal this partition")))
+      document.heal_around(island.nodes);
     const auto variant = [&](std::string_view name, Icon icon, std::string_view label,
                              Apart apart) {
-      if (!entry(workspace, name, icon, label)) return;
+      if (!entry(document, name, icon, label)) return;
       // A partition only adds cuts, so the direction that it leaves open is healed first.
-      if (apart == Apart::not_heard || apart == Apart::deaf) workspace.heal_around(island.nodes);
-      workspace.partition(island.nodes, apart);
+      if (apart == Apart::not_heard || apart == Apart::deaf) document.heal_around(island.nodes);
+      document.partition(island.nodes, apart);
     };
     if (island.one_way)
       variant("apart", Icon::scissors, t("Partition both ways"), Apart::both_ways);
@@ -236,17 +235,17 @@ void Canvas::island_menu(Workspace& workspace) {
     variant("deaf", Icon::drop, t("Block incoming only"), Apart::deaf);
     if (island.nodes.size() > 1)
       variant("each_alone", Icon::isolate, t("Isolate each of them"), Apart::each_alone);
-    if (entry(workspace, "heal_all", Icon::link, t("Heal all cuts"))) workspace.heal_all();
+    if (entry(document, "heal_all", Icon::link, t("Heal all cuts"))) document.heal_all();
   }
 }
 
 // Steps in a row of buttons, drift and NTP below.
-void Canvas::clock_menu(Workspace& workspace) {
-  workspace.moment.describe(*workspace.timeline, menu_node_);
-  const NodeShown& node = workspace.moment.nodes[static_cast<std::size_t>(menu_node_.value)];
+void Canvas::clock_menu(RunDocument& document) {
+  document.moment.describe(*document.timeline, menu_node_);
+  const NodeShown& node = document.moment.nodes[static_cast<std::size_t>(menu_node_.value)];
   const std::int64_t drift = node.drift_ppm;
   const bool ntp = node.ntp;
-  menu_title(t("Clock of {}", {workspace.session().node_name(menu_node_)}) + " \xC2\xB7 " +
+  menu_title(t("Clock of {}", {document.session().node_name(menu_node_)}) + " \xC2\xB7 " +
              with_decimal_sign(format_wall_clock(node.wall_us)));
   struct Step {
     std::string_view name, label;
@@ -259,14 +258,14 @@ void Canvas::clock_menu(Workspace& workspace) {
                                        {"on_second", "+1 s", seconds(1)},
                                        {"on_minute", "+60 s", minutes(1)}}};
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float h = px(workspace.touch ? 44 : 28);
+  const float h = px(document.touch ? 44 : 28);
   const float w = px(menu_width_css) / static_cast<float>(steps.size());
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const Rect r{at.x + w * static_cast<float>(i), at.y, w, h};
     const std::string label = with_decimal_sign(std::string(steps[i].label));
-    if (button(workspace.controls, "menu.step." + std::string(steps[i].name), r,
+    if (button(document.controls, "menu.step." + std::string(steps[i].name), r,
                {.label = label, .plain = true, .type = Type::small}))
-      workspace.step_clock(menu_node_, steps[i].by_us);
+      document.step_clock(menu_node_, steps[i].by_us);
   }
   ImGui::SetCursorScreenPos({at.x, at.y + h + px(2)});
   struct Drift {
@@ -276,37 +275,37 @@ void Canvas::clock_menu(Workspace& workspace) {
   for (const Drift& each : {Drift{"fast", 10'000}, Drift{"slow", -10'000}, Drift{"right", 0}}) {
     if (each.ppm == drift) continue;
     const std::string label = t("From now on: clock {}", {drift_text(each.ppm)});
-    if (entry(workspace, "drift." + std::string(each.name), Icon::clock, label))
-      workspace.set_drift(menu_node_, each.ppm);
+    if (entry(document, "drift." + std::string(each.name), Icon::clock, label))
+      document.set_drift(menu_node_, each.ppm);
   }
-  if (entry(workspace, "ntp", Icon::link, ntp ? t("Stop NTP") : t("Synchronize with NTP")))
-    workspace.set_ntp(menu_node_, !ntp);
+  if (entry(document, "ntp", Icon::link, ntp ? t("Stop NTP") : t("Synchronize with NTP")))
+    document.set_ntp(menu_node_, !ntp);
 }
 
 // All that waits for one node, where its inbox has no room for it.
-void Canvas::inbox_menu(Workspace& workspace) {
+void Canvas::inbox_menu(RunDocument& document) {
   constexpr std::int32_t listed_max = 14;
-  const Session& session = workspace.session();
+  const Session& session = document.session();
   menu_title(t("Inbox of {}", {session.node_name(menu_node_)}));
   std::int32_t listed = 0;
-  for (std::size_t i = 0; i < workspace.moment.messages.size() && listed < listed_max; ++i) {
-    const MessageView message = workspace.moment.messages[i];
+  for (std::size_t i = 0; i < document.moment.messages.size() && listed < listed_max; ++i) {
+    const MessageView message = document.moment.messages[i];
     if (message.to != menu_node_ || message.status != MessageStatus::waiting) continue;
     ++listed;
     const std::string label =
-        workspace.moment.message_text(session, i) + " \xC2\xB7 " + session.node_name(message.from);
-    if (!entry(workspace, "inbox." + std::to_string(message.id), Icon::deliver, label)) continue;
-    press_waiting_message(workspace, i, anchor_);
+        document.moment.message_text(session, i) + " \xC2\xB7 " + session.node_name(message.from);
+    if (!entry(document, "inbox." + std::to_string(message.id), Icon::deliver, label)) continue;
+    press_waiting_message(document, i, anchor_);
     break;
   }
   std::size_t own = 0;
-  for (const TimerView& timer : std::vector<TimerView>(workspace.moment.timers)) {
-    if (!workspace.manual() || timer.node != menu_node_) continue;
+  for (const TimerView& timer : std::vector<TimerView>(document.moment.timers)) {
+    if (!document.manual() || timer.node != menu_node_) continue;
     const std::size_t number = own++;
     if (listed++ >= listed_max) break;
-    if (entry(workspace, "fire." + std::to_string(number), Icon::delay,
+    if (entry(document, "fire." + std::to_string(number), Icon::delay,
               translated_name(session.protocol().timers[timer.kind].name))) {
-      workspace.fire_timer(menu_node_, number);
+      document.fire_timer(menu_node_, number);
       break;
     }
   }

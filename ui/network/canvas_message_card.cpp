@@ -47,81 +47,81 @@ std::string stamp(const Scene& scene, const MessageView& message) {
 
 }  // namespace
 
-void Canvas::message_tip(Workspace& workspace, std::size_t index) {
+void Canvas::message_tip(RunDocument& document, std::size_t index) {
   const Palette& p = palette();
-  const MessageView& message = workspace.moment.messages[index];
-  const Session& session = workspace.session();
+  const MessageView& message = document.moment.messages[index];
+  const Session& session = document.session();
   std::vector<TipLine> lines{{Type::caption_strong, p.text, message_title(session, message)}};
   const std::string content = field_value(session.message_content(message.id));
   if (!content.empty()) lines.push_back({Type::mono_small, p.text, content});
   lines.push_back({Type::small, p.muted, when(message)});
-  if (message.status == MessageStatus::waiting && workspace.manual())
+  if (message.status == MessageStatus::waiting && document.manual())
     lines.push_back(
         {Type::small, p.orange, std::string(t("Click to deliver; right-click for more"))});
   tip_lines(lines, px(330));
 }
 
-void Canvas::message_menu(Workspace& workspace) {
+void Canvas::message_menu(RunDocument& document) {
   const auto found =
-      std::find_if(workspace.moment.messages.begin(), workspace.moment.messages.end(),
+      std::find_if(document.moment.messages.begin(), document.moment.messages.end(),
                    [&](const MessageView& each) { return each.id == menu_message_; });
-  if (found == workspace.moment.messages.end()) {
+  if (found == document.moment.messages.end()) {
     // It arrived meanwhile.
     ImGui::CloseCurrentPopup();
     return;
   }
   const MessageView message = *found;
-  const Session& session = workspace.session();
+  const Session& session = document.session();
   menu_title(message_title(session, message));
   const ImVec2 at = ImGui::GetCursorScreenPos();
   float y = at.y - px(6);
-  for (const std::string& line : {when(message), stamp(workspace, message)}) {
+  for (const std::string& line : {when(message), stamp(document, message)}) {
     if (line.empty()) continue;
     draw::text_in(ImGui::GetWindowDrawList(), {at.x + px(11), y, px(menu_width_css - 16), px(18)},
                   Type::small, palette().muted, line);
     y += px(16);
   }
   ImGui::SetCursorScreenPos({at.x, y + px(6)});
-  message_fields(workspace, message);
-  if (workspace.is_recording()) return;
-  if (entry(workspace, "drop", Icon::drop, t("Drop")))
-    workspace.on_message(Action::drop, menu_message_);
-  if (entry(workspace, "duplicate", Icon::duplicate, t("Duplicate")))
-    workspace.on_message(Action::duplicate, menu_message_);
-  if (entry(workspace, "deliver", Icon::deliver, t("Deliver now")))
-    workspace.on_message(Action::deliver, menu_message_);
-  if (!workspace.manual()) delay_row(workspace);
+  message_fields(document, message);
+  if (document.is_recording()) return;
+  if (entry(document, "drop", Icon::drop, t("Drop")))
+    document.on_message(Action::drop, menu_message_);
+  if (entry(document, "duplicate", Icon::duplicate, t("Duplicate")))
+    document.on_message(Action::duplicate, menu_message_);
+  if (entry(document, "deliver", Icon::deliver, t("Deliver now")))
+    document.on_message(Action::deliver, menu_message_);
+  if (!document.manual()) delay_row(document);
 }
 
 // How much is set by the two buttons at the right, or with the left and right arrow.
-void Canvas::delay_row(Workspace& workspace) {
+void Canvas::delay_row(RunDocument& document) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float h = px(workspace.touch ? 44 : 30);
-  const float side_css = workspace.touch ? 44 : 28;
+  const float h = px(document.touch ? 44 : 30);
+  const float side_css = document.touch ? 44 : 28;
   const float side = px(side_css);
   const bool focused = entries_ == focus_ && !ImGui::GetIO().WantTextInput;
   if (focused && ImGui::IsKeyPressed(ImGuiKey_RightArrow)) delay_us_ *= 2;
   if (focused && ImGui::IsKeyPressed(ImGuiKey_LeftArrow)) delay_us_ /= 2;
   const Rect less{at.x + px(menu_width_css) - 2 * side, at.y, side, h};
   const Rect more{less.right(), at.y, side, h};
-  const bool down = button(workspace.controls, "menu.delay_less", less,
+  const bool down = button(document.controls, "menu.delay_less", less,
                            {.icon = Icon::minus, .tip = t("Halve the delay"), .plain = true});
-  const bool up = button(workspace.controls, "menu.delay_more", more,
+  const bool up = button(document.controls, "menu.delay_more", more,
                          {.icon = Icon::plus, .tip = t("Double the delay"), .plain = true});
   if (down) delay_us_ /= 2;
   if (up) delay_us_ *= 2;
   delay_us_ = std::clamp<Time>(delay_us_, milliseconds(1), hours(1));
   ImGui::SetCursorScreenPos(at);
   const std::string label = t("Delay by {}", {duration_text(delay_us_)});
-  if (entry(workspace, "delay", Icon::delay, label, 2 * side_css))
-    workspace.delay_message(menu_message_, delay_us_);
+  if (entry(document, "delay", Icon::delay, label, 2 * side_css))
+    document.delay_message(menu_message_, delay_us_);
 }
 
-void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
+void Canvas::message_fields(RunDocument& document, const MessageView& message) {
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
-  const float h = px(workspace.touch ? 40 : 24);
-  const std::vector<FieldShown> fields = fields_of(workspace.session().message_content(message.id));
+  const float h = px(document.touch ? 40 : 24);
+  const std::vector<FieldShown> fields = fields_of(document.session().message_content(message.id));
   const float names = name_width(fields);
   for (const FieldShown& field : fields) {
     const ImVec2 at = ImGui::GetCursorScreenPos();
@@ -133,22 +133,22 @@ void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
                      draw::text_width(Type::mono_small, field.text) > box.w - px(12);
     const std::string control = "field." + field.path;
     const bool can_be_set =
-        is_available(workspace, "alter") && (!field.raw.empty() || field.hint == Hint::text);
+        is_available(document, "alter") && (!field.raw.empty() || field.hint == Hint::text);
     if (edited_ == field.path) {
       ImGui::SetCursorScreenPos({box.x, box.y});
       ImGui::SetNextItemWidth(box.w);
       if (!edit_begun_) ImGui::SetKeyboardFocusHere();
       edit_begun_ = true;
-      workspace.controls.add(control, box);
+      document.controls.add(control, box);
       const bool done = ImGui::InputText(
           "##alter", edit_, sizeof edit_,
           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
       // What is refused stays to be mended.
       if (done) edit_begun_ = false;
-      if (done && workspace.alter_message(message.id, field.path, edit_)) edited_.clear();
+      if (done && document.alter_message(message.id, field.path, edit_)) edited_.clear();
       if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) edited_.clear();
     } else {
-      const Touch touch = touch_area(workspace.controls, control, box, can_be_set);
+      const Touch touch = touch_area(document.controls, control, box, can_be_set);
       if (can_be_set) {
         draw::fill(list, box, touch.hovered ? p.hover : p.ground, px(5));
         draw::frame(list, box, touch.hovered ? p.strong_line : p.line, px(5), px(1));
@@ -164,7 +164,7 @@ void Canvas::message_fields(Workspace& workspace, const MessageView& message) {
       if (touch.hovered && cut) tip(name + ": " + field.text);
       if (touch.hovered && !cut) tip(t("Click to change this field of the message"));
       if (touch.pressed && field.hint == Hint::flag) {
-        workspace.alter_message(message.id, field.path, field.raw == "true" ? "false" : "true");
+        document.alter_message(message.id, field.path, field.raw == "true" ? "false" : "true");
       } else if (touch.pressed) {
         edited_ = field.path;
         edit_begun_ = false;

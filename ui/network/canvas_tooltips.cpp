@@ -20,24 +20,24 @@ std::string log_text(const LogShown& log) {
 
 }  // namespace
 
-void Canvas::explain(Workspace& workspace) {
+void Canvas::explain(RunDocument& document) {
   if (!hovered_ || dragging_ != Drag::none || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopupId))
     return;
   if (row_.is_open()) return;  // a tooltip would hide its buttons
   if (hot_.row >= 0 && hot_.message < 0) return;
-  if (hot_.message >= 0) return message_tip(workspace, static_cast<std::size_t>(hot_.message));
-  if (hot_.node != nobody) return node_tip(workspace, hot_.node);
+  if (hot_.message >= 0) return message_tip(document, static_cast<std::size_t>(hot_.message));
+  if (hot_.node != nobody) return node_tip(document, hot_.node);
 }
 
-void Canvas::node_tip(Workspace& workspace, NodeId id) {
+void Canvas::node_tip(RunDocument& document, NodeId id) {
   const Palette& p = palette();
-  workspace.moment.describe(*workspace.timeline, id);
-  const NodeShown& node = workspace.moment.nodes[static_cast<std::size_t>(id.value)];
-  const Session& session = workspace.session();
+  document.moment.describe(*document.timeline, id);
+  const NodeShown& node = document.moment.nodes[static_cast<std::size_t>(id.value)];
+  const Session& session = document.session();
   std::vector<TipLine> lines{
       {Type::caption_strong, p.text,
        node.name + " \xC2\xB7 " + translated_name(role_info(session, id).name)}};
-  const Time since_us = std::max<Time>(0, workspace.timeline->cursor_us() - node.since_us);
+  const Time since_us = std::max<Time>(0, document.timeline->cursor_us() - node.since_us);
   if (node.condition == Condition::paused) {
     lines.push_back({Type::caption, p.orange, t("paused for {}", {duration_text(since_us)})});
   }
@@ -55,9 +55,9 @@ void Canvas::node_tip(Workspace& workspace, NodeId id) {
     for (const auto& [name, index] : node.log->marks)
       lines.push_back({Type::caption, p.muted, name + " " + std::to_string(index)});
   }
-  for (const TimerView& timer : workspace.moment.timers) {
+  for (const TimerView& timer : document.moment.timers) {
     if (timer.node != id || timer.due_us == never_us) continue;
-    const Time left_us = std::max<Time>(0, timer.due_us - workspace.timeline->cursor_us());
+    const Time left_us = std::max<Time>(0, timer.due_us - document.timeline->cursor_us());
     lines.push_back({Type::caption, p.muted,
                      translated_name(session.protocol().timers[timer.kind].name) + " in " +
                          duration_text(left_us)});

@@ -49,7 +49,7 @@ void Crowd::read(const Scene& scene) {
   const Session& session = scene.session();
   const Timeline& timeline = *scene.timeline;
   const bool light = theme() == Theme::light;
-  if (scene.generation != generation_) {
+  if (scene.generation() != generation_) {
     find_choices(session);
     // A state says more than that all are up.
     const auto telling = std::find_if(choices_.begin(), choices_.end(), [](const Choice& choice) {
@@ -57,12 +57,12 @@ void Crowd::read(const Scene& scene) {
     });
     chosen_ = telling == choices_.end() ? 0 : static_cast<std::size_t>(telling - choices_.begin());
   }
-  const bool same = scene.generation == generation_ && timeline.cursor_step() == step_ &&
+  const bool same = scene.generation() == generation_ && timeline.cursor_step() == step_ &&
                     timeline.branch() == branch_ && read_ == chosen_ && light == light_;
   if (same) return;
   // In another language they have other names.
-  if (read_ != chosen_ || generation_ != scene.generation) texts_.clear();
-  generation_ = scene.generation;
+  if (read_ != chosen_ || generation_ != scene.generation()) texts_.clear();
+  generation_ = scene.generation();
   step_ = timeline.cursor_step();
   branch_ = timeline.branch();
   light_ = light;

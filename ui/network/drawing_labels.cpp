@@ -129,7 +129,7 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
   const float stamp_room = stamp != nullptr ? stamp_width(*stamp) + px(4) : 0;
   // Fields cannot be read on a message that moves; they appear when the run is paused.
   const bool is_brief =
-      stamp != nullptr || (scene.is_live() && (scene.playing || is_calm) && !chosen);
+      stamp != nullptr || (scene.is_live() && (scene.is_playing() || is_calm) && !chosen);
   const std::size_t most =
       is_brief ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
   const bool may_stand_off = chosen || scene.moment.nodes.size() <= few_nodes_max;
@@ -180,7 +180,7 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
       const bool chosen = message.id == scene.selected_message ||
                           gesture_.over.message == static_cast<std::int64_t>(i);
       const std::size_t copies = chosen ? 1 : labelled_copies(moment, i);
-      if (copies == 0 || (dimmed && scene.stage.follows_lesson() && !scene.playing)) continue;
+      if (copies == 0 || (dimmed && scene.stage.follows_lesson() && !scene.is_playing())) continue;
       const bool is_repeated = std::find(labelled_kinds.begin(), labelled_kinds.end(),
                                          message.kind) != labelled_kinds.end();
       if (is_calm && is_repeated && !chosen && stamp_on(scene, message) == nullptr) continue;

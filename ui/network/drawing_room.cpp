@@ -285,7 +285,7 @@ bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces
   }
   const bool same_lesson =
       std::exchange(spoken_in_, scene.opened) == scene.opened && scene.stage.is_simplified;
-  spoken_.follow(*scene.timeline, scene.generation, same_lesson);
+  spoken_.follow(*scene.timeline, scene.generation(), same_lesson);
   places.nodes.resize(places_.size());
   const ImVec2 middle = area_.center();
   for (std::size_t i = 0; i < places_.size(); ++i) {
@@ -354,7 +354,8 @@ float NetworkDrawing::message_part(const Scene& scene, const MessageView& messag
   const auto span = static_cast<double>(std::max<Time>(1, message.due_us - message.sent_us));
   const auto gone = static_cast<double>(scene.timeline->cursor_us() - message.sent_us);
   auto part = static_cast<float>(std::clamp(gone / span, 0.0, 1.0));
-  const bool rests_on_step = scene.stage.follows_lesson() && !scene.is_live() && !scene.playing;
+  const bool rests_on_step =
+      scene.stage.follows_lesson() && !scene.is_live() && !scene.is_playing();
   if ((scene.reduced_motion && !rests_on_step) || message.due_us == never_us) part = 0.5f;
   // What the network will lose is lost half-way, or at the scissors.
   if (message.doomed) part *= scissors_part(scene, message.from, message.to);

@@ -16,20 +16,18 @@ const PropertyState* recent_violation(const Scene& scene) {
   if (scene.stage.marked_properties) {
     const std::vector<std::string>& judged = *scene.stage.marked_properties;
     const bool has_ended = scene.timeline->cursor_us() >= scene.session().setup().until_us;
-    for (const PropertyState& state : scene.session().properties()) {
-      if (state.standing == PropertyStatus::violated && (!judged_at_end(state) || has_ended) &&
+    for (const auto& [index, state] : scene.violations()) {
+      if ((!judged_at_end(state) || has_ended) &&
           std::find(judged.begin(), judged.end(), state.name) != judged.end())
         return &state;
     }
     return nullptr;
   }
   if (scene.stage.follows_lesson()) {  // a lesson's step shows only the violation that it is about
-    for (const PropertyState& state : scene.session().properties()) {
+    for (const auto& [index, state] : scene.violations()) {
       const bool of_this_step =
           judged_at_end(state) || state.first_us >= scene.stage.transition.from_us;
-      if (state.standing == PropertyStatus::violated && of_this_step &&
-          points_at(scene, Highlight::Kind::property, state.name))
-        return &state;
+      if (of_this_step && points_at(scene, Highlight::Kind::property, state.name)) return &state;
     }
     return nullptr;
   }

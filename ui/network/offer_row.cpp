@@ -69,7 +69,7 @@ void OfferRow::aim(Scene& scene, const NetworkTarget& target) {
   target_ = target;
   control_ = target_control(scene, target);
   run_ = scene.opened;
-  was_playing_ = scene.playing;
+  was_playing_ = scene.is_playing();
   if (target.kind == ToolTarget::link)
     along_link_ = ImGui::GetIO().MousePos - scene.network.links[target.index];
   if (target.kind != ToolTarget::message) return;
@@ -118,7 +118,7 @@ std::optional<NetworkTarget> OfferRow::follow(Scene& scene, Controls& controls) 
   const bool is_clicked_away = (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
                                 ImGui::IsMouseClicked(ImGuiMouseButton_Right)) &&
                                !rect_.contains(ImGui::GetIO().MousePos);
-  const bool has_resumed = !std::exchange(was_playing_, scene.playing) && scene.playing;
+  const bool has_resumed = !std::exchange(was_playing_, scene.is_playing()) && scene.is_playing();
   const bool is_deselected =
       scene.selected_message != message_ ||
       (target_.kind == ToolTarget::node && scene.selected_node != target_.node());

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <optional>
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/run/input_words.h"
 #include "core/scenario/lesson.h"
-#include "ui/analysis/input_label.h"
-#include "ui/network/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -75,12 +73,6 @@ std::vector<Input> faults_of_message(const Scene& scene, const MessageView& mess
   return inputs;
 }
 
-// The input heals the links between one node and several others.
-bool is_reconnection(const Input& input) {
-  return input.action == Action::heal && input.groups.size() == 2 && input.groups[0].size() == 1 &&
-         input.groups[1].size() > 1;
-}
-
 bool strikes_node(const Input& input, NodeId node) {
   return (input.groups.size() == 1 || is_reconnection(input)) &&
          input.groups[0] == std::vector{node};
@@ -119,49 +111,13 @@ std::optional<Input> input_for_target(const Scene& scene, const Input& input,
   return narrowed;
 }
 
-std::string link_offer_label(const Session& session, const Input& input) {
-  const bool heals = input.action == Action::heal;
-  if (heals && input.groups.empty()) return std::string(t("Heal the network"));
-  if (is_reconnection(input)) return t("Reconnect {}", {session.node_name(input.groups[0][0])});
-  if (!input.one_way || input.groups.size() != 2) return std::string(t(heals ? "Heal" : "Cut"));
-  return t(heals ? "Heal {} to {} only" : "Cut {} to {} only",
-           {session.node_name(input.groups[0][0]), session.node_name(input.groups[1][0])});
-}
-
-std::string offer_label(const Input& input, bool is_one_of_several) {
-  switch (input.action) {
-    case Action::pause:
-      return std::string(t("Pause"));
-    case Action::resume:
-      return std::string(t("Resume"));
-    case Action::crash:
-      return std::string(t("Crash"));
-    case Action::restart:
-      return std::string(t("Restart"));
-    case Action::isolate:
-    case Action::partition:
-      return std::string(t("Isolate"));
-    case Action::heal:
-      return std::string(t("Reconnect"));
-    case Action::drop:
-      return std::string(t("Drop"));
-    case Action::duplicate:
-      return std::string(t("Duplicate"));
-    case Action::delay:
-      if (!is_one_of_several) return std::string(t("Delay"));
-      return t("Delay by {}", {duration_text(input.duration_us)});
-    case Action::alter:
-      return t("Set {} to {}", {field_name(input.name), input.arguments.at(0).second});
-    case Action::clock_step:
-      return t("Clock {}", {(input.duration_us < 0 ? "\u2212" : "+") +
-                            duration_text(std::abs(input.duration_us))});
-    case Action::clock_drift:
-      return t("Clock {}", {drift_text(input.ppm)});
-    case Action::request:
-      return t("Request: {}", {translated_name(input.name)});
-    default:
-      return input_verb(input);
-  }
+// A link's button names the node that it reconnects. A delay names its length only among others.
+std::string offer_label(const Session& session, const NetworkTarget& target, Input input,
+                        bool is_one_of_several) {
+  if (target.kind == ToolTarget::link && is_reconnection(input))
+    return translated(describe_input(input, session));
+  if (input.action == Action::delay && !is_one_of_several) input.duration_us = 0;
+  return capitalized(translated(describe_input_briefly(input, session)));
 }
 
 }  // namespace
@@ -204,9 +160,8 @@ std::vector<OfferButton> offer_buttons(const Scene& scene, const NetworkTarget& 
     const bool is_one_of_several = std::count_if(inputs.begin(), inputs.end(), is_alike) > 1;
     std::string name = "action." + std::string(enumerator_name_of(input->action));
     if (earlier > 0) name += "." + std::to_string(earlier + 1);
-    buttons.push_back({std::move(name), target.kind == ToolTarget::link
-                                            ? link_offer_label(scene.session(), *input)
-                                            : offer_label(*input, is_one_of_several)});
+    buttons.push_back(
+        {std::move(name), offer_label(scene.session(), target, *input, is_one_of_several)});
   }
   return buttons;
 }

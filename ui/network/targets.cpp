@@ -131,7 +131,7 @@ void describe_target(const Scene& scene, Controls& controls, const std::string& 
   if (is_cut_link(scene, target)) detail = t("cut");
   if (target.kind == ToolTarget::message) {
     // Moving messages would change a screen reader's list all the time.
-    if (scene.playing && name != controls.focus) return;
+    if (scene.is_playing() && name != controls.focus) return;
     const MessageView& message = scene.moment.messages[target.index];
     detail = t("Message from {} to {}",
                {scene.session().node_name(message.from), scene.session().node_name(message.to)});
@@ -207,7 +207,8 @@ std::optional<NetworkTarget> target_at(const Scene& scene, const NetworkDrawing&
 std::optional<NetworkTarget> pressed_target(const Scene& scene, const NetworkDrawing& network,
                                             const Offers& offers, ImVec2 point) {
   const std::optional<NetworkTarget> exact = target_at(scene, network, offers, point);
-  if (!scene.playing || scene.is_held || (exact && exact->kind != ToolTarget::link)) return exact;
+  if (!scene.is_playing() || scene.is_held || (exact && exact->kind != ToolTarget::link))
+    return exact;
   // A press on a link means that link, unless one of its own messages has just passed.
   const auto is_meant = [&](const NetworkTarget& target) {
     const MessageView& message = scene.moment.messages[target.index];

@@ -60,10 +60,7 @@ void find_retries(ClientsState& state, const Session& session, const Trace& trac
 // A promise that the run did not keep: an answered operation that a violated property names.
 bool is_broken(const OperationRecord& record, const Scene& scene) {
   if (record.outcome != Outcome::ok) return false;
-  const std::vector<PropertyState>& properties = scene.session().properties();
-  for (std::size_t i = 0; i < properties.size(); ++i) {
-    const PropertyState& state = properties[i];
-    if (state.standing != PropertyStatus::violated || scene.withheld.covers(i, state)) continue;
+  for (const auto& [index, state] : scene.violations()) {
     for (const EventIndex event : state.witness.events) {
       if (event == record.invoked_event || event == record.completed_event) return true;
     }
@@ -140,11 +137,12 @@ void take(ClientsState& state, const Scene& scene) {
     const bool withheld = scene.withheld.covers(verdicts.size() / 2, property);
     verdicts.insert(verdicts.end(), {withheld, property.standing == PropertyStatus::violated});
   }
-  if (state.generation == scene.generation && state.branch == timeline.branch() &&
+  if (state.generation == scene.generation() && state.branch == timeline.branch() &&
       state.step == timeline.cursor_step() && state.verdicts == verdicts)
     return;
-  if (state.generation != scene.generation || state.branch != timeline.branch()) state.chosen = -1;
-  state.generation = scene.generation;
+  if (state.generation != scene.generation() || state.branch != timeline.branch())
+    state.chosen = -1;
+  state.generation = scene.generation();
   state.branch = timeline.branch();
   state.step = timeline.cursor_step();
   state.verdicts = std::move(verdicts);

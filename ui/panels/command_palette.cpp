@@ -26,7 +26,7 @@ struct Item {
 void add_commands(const Scene& scene, std::vector<Item>& items) {
   for (const Command& command : commands()) {
     if (command.title == nullptr || !command.in_palette) continue;
-    const bool stops = command.name == "toggle_play" && scene.playing;
+    const bool stops = command.name == "toggle_play" && scene.is_playing();
     items.push_back({stops ? std::string(t("Pause")) : title_of(command), t("command"),
                      key_text(command), call_of(command)});
   }

@@ -200,15 +200,17 @@ void Compare::make(Workspace& workspace) {
     scenario.stagings.clear();
     variant->what = what;
     variant->shares_script = scenario.setup.script == first.script;
-    variant->workspace.touch = workspace.touch;
-    variant->workspace.reduced_motion = workspace.reduced_motion;
+    variant->run.touch = workspace.touch;
+    variant->run.reduced_motion = workspace.reduced_motion;
     variant->canvas.region = "network " + what;
     variant->canvas.head = heading_height(workspace);
-    const Status started = variant->workspace.start(scenario);
-    if (!started) {
-      workspace.say_toast(started.error_phrase(), Tone::bad);
+    Result<Timeline> opened = open_timeline(scenario);
+    if (!opened) {
+      workspace.say_toast(opened.error_phrase(), Tone::bad);
       continue;
     }
+    variant->run.load(scenario, std::move(opened).value());
+    variant->run.seek_time(0);
     variants_.push_back(std::move(variant));
   }
   steps_.clear();
@@ -220,7 +222,7 @@ void Compare::follow(Workspace& workspace) {
     source_ = {};
     return;
   }
-  const Source now{workspace.generation, workspace.timeline->branch(),
+  const Source now{workspace.generation(), workspace.timeline->branch(),
                    workspace.timeline->head().setup().script.size(), workspace.compared};
   if (!(now == source_)) {
     source_ = now;
@@ -229,7 +231,7 @@ void Compare::follow(Workspace& workspace) {
   const Time at_us = workspace.timeline->cursor_us();
   const bool over = workspace.over();
   for (const auto& variant : variants_) {
-    Workspace& other = variant->workspace;
+    RunDocument& other = variant->run;
     other.now_s = workspace.now_s;
     other.touched_s = workspace.touched_s;
     other.stage.tool = workspace.stage.tool;
@@ -242,7 +244,7 @@ void Compare::follow(Workspace& workspace) {
     } else if (!over && other.timeline->cursor_us() != at_us) {
       other.seek_time(at_us);
     }
-    if (other.pending_seek) other.advance(0);
+    if (other.pending_seek) other.advance_run(0);
     other.refresh();
   }
   if (variants_.size() < workspace.pane) workspace.pane = 0;
@@ -256,7 +258,7 @@ void Compare::tabulate(Workspace& workspace) {
     steps.push_back(session.steps() * 4 + static_cast<std::uint64_t>(session.ending()));
   };
   note(workspace.session());
-  for (const auto& variant : variants_) note(variant->workspace.session());
+  for (const auto& variant : variants_) note(variant->run.session());
   // What a lesson's open question asks for is not told here either.
   const std::vector<PropertyState>& own = workspace.session().properties();
   std::vector<std::string_view> withheld;
@@ -271,8 +273,8 @@ void Compare::tabulate(Workspace& workspace) {
   std::vector<Compared> runs{
       {std::string(t("This run")), &workspace.session(), &workspace.timeline->trace()}};
   for (const auto& variant : variants_) {
-    runs.push_back({name_of(first, variant->what), &variant->workspace.session(),
-                    &variant->workspace.timeline->trace()});
+    runs.push_back(
+        {name_of(first, variant->what), &variant->run.session(), &variant->run.timeline->trace()});
   }
   const ComparisonTable table = compare_runs(runs);
   ComparedShown& shown = workspace.compared_shown;
@@ -314,14 +316,14 @@ std::vector<views::Overlaid> Compare::overlaid(const Scene& scene) const {
   std::vector<views::Overlaid> all;
   const std::vector<std::string>& names = scene.compared_shown.names;
   for (std::size_t i = 0; i < variants_.size() && i + 1 < names.size(); ++i)
-    all.push_back({names[i + 1], &variants_[i]->workspace.views});
+    all.push_back({names[i + 1], &variants_[i]->run.views});
   return all;
 }
 
 std::vector<Scene*> Compare::scenes() const {
   std::vector<Scene*> all;
   all.reserve(variants_.size());
-  for (const auto& variant : variants_) all.push_back(&variant->workspace);
+  for (const auto& variant : variants_) all.push_back(&variant->run);
   return all;
 }
 
@@ -401,10 +403,10 @@ void Compare::heading(Workspace& workspace, const Rect& rect, std::size_t index)
 
 // What a hand did in a variant is done in the run itself; the variant is then made anew from it.
 void Compare::hand_over(Workspace& workspace, Variant& variant) {
-  const Session& session = variant.workspace.session();
+  const Session& session = variant.run.session();
   const std::int64_t applied = session.script_applied();
   if (applied == 0) return;
-  const Setup made = portable_setup(*variant.workspace.timeline);
+  const Setup made = portable_setup(*variant.run.timeline);
   if (variant.shares_script) workspace.apply(made.script[static_cast<std::size_t>(applied - 1)]);
 }
 
@@ -415,10 +417,10 @@ void Compare::frame(Workspace& workspace, const Rect& rect) {
     Variant& variant = *variants_[i];
     const Rect where = pane(workspace, rect, i + 1);
     if (where.w < px(40)) continue;
-    const std::size_t lines = variant.workspace.session().setup().script.size();
-    variant.workspace.controls.begin_frame();
-    variant.canvas.frame(variant.workspace, where);
-    const bool acted = variant.workspace.session().setup().script.size() != lines;
+    const std::size_t lines = variant.run.session().setup().script.size();
+    variant.run.controls.begin_frame();
+    variant.canvas.frame(variant.run, where);
+    const bool acted = variant.run.session().setup().script.size() != lines;
     if (acted && !pushed) hand_over(workspace, variant);
     pushed = pushed || acted;
   }
@@ -514,8 +516,8 @@ void Compare::overlay(Workspace& workspace, const Rect& rect, const Rect& view_b
 
 bool Compare::moving() const {
   return std::any_of(variants_.begin(), variants_.end(), [](const auto& variant) {
-    return variant->canvas.moving() || variant->workspace.pending_seek.has_value() ||
-           variant->workspace.views.catching_up();
+    return variant->canvas.moving() || variant->run.pending_seek.has_value() ||
+           variant->run.views.catching_up();
   });
 }
 

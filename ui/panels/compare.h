@@ -36,7 +36,7 @@ class Compare {
   struct Variant {
     std::string what;  // as the workspace lists it
     bool shares_script = false;
-    Workspace workspace;
+    RunDocument run;
     Canvas canvas;
   };
   // What the variants were made from.

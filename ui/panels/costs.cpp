@@ -15,10 +15,10 @@ void take(CostsState& state, const Scene& scene) {
   // The last judgement is passed without a step.
   const Session& session = scene.session();
   const std::uint64_t step = session.steps() * 4 + static_cast<std::uint64_t>(session.ending());
-  if (state.generation == scene.generation && state.branch == timeline.branch() &&
+  if (state.generation == scene.generation() && state.branch == timeline.branch() &&
       state.step == step)
     return;
-  state.generation = scene.generation;
+  state.generation = scene.generation();
   state.branch = timeline.branch();
   state.step = step;
   state.readings = read_meters(scene.session(), timeline.trace());

@@ -61,7 +61,7 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
   begin_region("short play row", rect, palette().panel);
   const float side = px(36);
   const float y = std::round(rect.y + (rect.h - side) / 2);
-  const bool playing = workspace.playing;
+  const bool playing = workspace.is_playing();
   // At the end it plays once more.
   if (button(workspace.controls, "play", {rect.x + px(8), y, px(44), side},
              {.icon = playing ? Icon::pause : Icon::play,

@@ -36,11 +36,8 @@ std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
       return entry.kind == FeedEntry::Kind::state && entry.at_us < start_us;
     });
   }
-  const std::vector<PropertyState>& properties = scene.session().properties();
-  for (std::size_t i = 0; i < properties.size(); ++i) {
-    const PropertyState& state = properties[i];
-    if (state.standing != PropertyStatus::violated || state.kind != PropertyKind::always) continue;
-    if (!is_watched(scene.scenario, state) || scene.withheld.covers(i, state)) continue;
+  for (const auto& [index, state] : scene.violations()) {
+    if (state.kind != PropertyKind::always || !is_watched(scene.scenario, state)) continue;
     entries.push_back(
         {FeedEntry::Kind::violation, state.first_step, state.first_us,
          state.witness.why.empty() ? supplied(state.sentence) : state.witness.why_phrase()});

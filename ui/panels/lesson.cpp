@@ -207,7 +207,7 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   column.advance(height);
   column.skip(10);
   if (now) skipped_task_note(workspace, column);
-  if (now && workspace.playing && state.waits_for_reader) reading_row(workspace, column);
+  if (now && workspace.is_playing() && state.waits_for_reader) reading_row(workspace, column);
   const bool asks = !step.question.empty() && !step.answers.empty();
   if (asks && (now || (done && state.picked.count(index) != 0)))
     question(workspace, column, index, now);
@@ -299,12 +299,12 @@ void lesson_panel(Workspace& workspace, Column& column) {
   const Palette& p = palette();
   const Scenario& scenario = workspace.scenario;
   if (workspace.lesson.left) {
-    const std::uint64_t generation = workspace.generation;
+    const std::uint64_t generation = workspace.generation();
     stepped_aside(workspace, column);
     // Its writer goes on with the run as it is now.
     if (workspace.written == workspace.opened) first_step(workspace, column);
-    if (generation == workspace.generation) stagings_panel(workspace, column);
-    if (generation == workspace.generation) next_panel(workspace, column);
+    if (generation == workspace.generation()) stagings_panel(workspace, column);
+    if (generation == workspace.generation()) next_panel(workspace, column);
     return column.skip(10);
   }
   if (!scenario.summary.empty() || !scenario.lesson.empty()) {
@@ -330,7 +330,7 @@ void lesson_panel(Workspace& workspace, Column& column) {
   }
   if (scenario.summary.empty() && scenario.lesson.empty()) column.heading(t("Lesson"));
   if (scenario.lesson.empty()) return first_step(workspace, column);
-  const std::uint64_t generation = workspace.generation;
+  const std::uint64_t generation = workspace.generation();
   for (std::size_t i = 0; i < workspace.scenario.lesson.size(); ++i) {
     if (follows_open_question(workspace, i)) {  // the titles would give the answer away
       line_of(column, Type::caption, p.muted, t("The remaining steps appear after the question."));
@@ -347,7 +347,8 @@ void lesson_panel(Workspace& workspace, Column& column) {
     column.skip(6);
   }
   (at_end ? next_panel : stagings_panel)(workspace, column);
-  if (generation == workspace.generation) (at_end ? stagings_panel : next_panel)(workspace, column);
+  if (generation == workspace.generation())
+    (at_end ? stagings_panel : next_panel)(workspace, column);
   column.skip(10);
 }
 

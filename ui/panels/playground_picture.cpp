@@ -26,11 +26,11 @@ std::unique_ptr<Thumbnail> make_thumbnail(const Scenario& playground) {
   RunDocument& run = thumbnail->run;
   run.load(playground, open_timeline(playground).value());
   run.stage.is_simplified = true;
-  run.timeline->seek_time(playground.playground->start_us);
+  run.jump_to_time(playground.playground->start_us);
   run.set_speed(static_cast<double>(playground.speed_ppm) / 1e5);
   const Time end_us = run.timeline->cursor_us() + played_s * playback_second_us(playground);
   take_suggestion(run, 0);
-  for (int frame = 0; frame < frames_max && run.playing && run.timeline->cursor_us() < end_us;
+  for (int frame = 0; frame < frames_max && run.is_playing() && run.timeline->cursor_us() < end_us;
        ++frame)
     run.advance_run(frame_s);
   thumbnail->diagram.has_axis = false;

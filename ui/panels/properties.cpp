@@ -348,7 +348,7 @@ void note_withheld(RunDocument& document) {
   std::set<std::size_t> answered;
   for (const auto& [step, answer] : document.lesson.picked) answered.insert(step);
   // Before the lesson has looked at this run its place is that of another.
-  const bool looked = document.lesson.generation == document.generation;
+  const bool looked = document.lesson.generation == document.generation();
   const std::size_t told = document.over() ? document.scenario.lesson.size()
                            : looked        ? step_index(document)
                                            : 0;

@@ -70,10 +70,10 @@ void preview(ImDrawList* list, const picture::Picture& picture, const Rect& rect
 
 void draw_anew(Workspace& workspace, ShareState& state) {
   const std::uint64_t step = workspace.timeline->cursor_step();
-  if (state.generation == workspace.generation && state.step == step &&
+  if (state.generation == workspace.generation() && state.step == step &&
       state.drawn_theme == state.theme)
     return;
-  state.generation = workspace.generation;
+  state.generation = workspace.generation();
   state.step = step;
   state.drawn_theme = state.theme;
   const Theme before = theme();

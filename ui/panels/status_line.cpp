@@ -43,23 +43,22 @@ RunStatus run_status(const Scene& scene) {
             {}};
   }
   const std::vector<PropertyState>& now = scene.session().properties();
-  const std::vector<PropertyState>& ahead = scene.timeline->head().properties();
   std::optional<std::size_t> latest;
-  std::optional<std::size_t> coming;
   std::uint64_t violations = 0;
+  for (const auto& [index, state] : scene.violations()) {
+    if (!is_watched(scene.scenario, state)) continue;
+    ++violations;
+    if (!latest || state.first_step > now[*latest].first_step) latest = index;
+  }
+  std::optional<std::size_t> coming;
+  for (const auto& [index, state] : scene.violations(VerdictReach::simulated)) {
+    if (is_watched(scene.scenario, state)) coming = index;
+  }
   bool is_withheld = false;
   bool is_undecided = false;
   for (std::size_t i = 0; i < now.size(); ++i) {
     if (!is_watched(scene.scenario, now[i])) continue;
-    if (scene.withheld.covers(i, now[i])) {
-      is_withheld = true;
-    } else if (now[i].standing == PropertyStatus::violated) {
-      ++violations;
-      if (!latest || now[i].first_step > now[*latest].first_step) latest = i;
-    } else if (i < ahead.size() && ahead[i].standing == PropertyStatus::violated &&
-               !scene.withheld.covers_ahead(i, ahead[i])) {
-      coming = i;
-    }
+    is_withheld |= scene.withheld.covers(i, now[i]);
     is_undecided |= now[i].standing == PropertyStatus::open;
   }
   if (latest) {

@@ -135,7 +135,7 @@ bool follow_closing_stage(Workspace& workspace, ExerciseState& state) {
   workspace.withheld.hide_after(now_us);
   if (state.confirmed_us != now_us) state.confirmed_us.reset();
   const Time quarter_second_us = std::max<Time>(1, playback_second_us(workspace.scenario) / 4);
-  const std::tuple now{workspace.generation, timeline.cursor_step(), now_us / quarter_second_us};
+  const std::tuple now{workspace.generation(), timeline.cursor_step(), now_us / quarter_second_us};
   if (workspace.pending_seek || std::exchange(state.checked, now) == now) return false;
   const RunMoment moment{workspace.scenario, workspace.session(), timeline.trace(),
                          workspace.views.shown(), now_us};

@@ -138,7 +138,7 @@ std::optional<Status> restart_with_suggestion(Workspace& workspace, const Exerci
     if (index != std::to_string(i)) continue;
     Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
     workspace.live.waiting = i;
-    workspace.playing = true;
+    workspace.resume_playback();
     return restarted;
   }
   return std::nullopt;
@@ -177,7 +177,7 @@ void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
   story_.follow(workspace);
   // On a phone the outcomes take the network's place, so they last only until the run continues.
   const Outcomes* outcomes = story_.outcomes(workspace);
-  if (outcomes != nullptr && workspace.places.form == Form::narrow && workspace.playing &&
+  if (outcomes != nullptr && workspace.places.form == Form::narrow && workspace.is_playing() &&
       workspace.timeline->cursor_us() >
           outcomes->trial.to_us + playback_second_us(workspace.scenario))
     story_.close_outcomes();
@@ -274,10 +274,10 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
   const std::string_view resume = is_stopped ? t("Continue") : t("Play");
   // The label "Pause" belongs to the fault, so stopping playback has only an icon.
   add(exercise_ ? "guide.play" : "play",
-      {.icon = workspace.playing ? Icon::pause : Icon::play,
-       .label = workspace.playing ? "" : resume,
-       .tip = workspace.playing ? t("Stop playback") : "",
-       .loud = !workspace.playing && exercise_ && !exercise_->confirmed_us},
+      {.icon = workspace.is_playing() ? Icon::pause : Icon::play,
+       .label = workspace.is_playing() ? "" : resume,
+       .tip = workspace.is_playing() ? t("Stop playback") : "",
+       .loud = !workspace.is_playing() && exercise_ && !exercise_->confirmed_us},
       "toggle_play");
   add("guide.restart",
       {.icon = Icon::restart,

@@ -46,7 +46,8 @@ Time latest_user_input_us(const Scene& scene) {
 }  // namespace
 
 Story::RunKey Story::key_of(const Scene& scene) {
-  return {scene.generation, scene.timeline->branch(), scene.timeline->head().setup().script.size()};
+  return {scene.generation(), scene.timeline->branch(),
+          scene.timeline->head().setup().script.size()};
 }
 
 void Story::follow(Workspace& workspace) {
@@ -68,7 +69,7 @@ void Story::follow(Workspace& workspace) {
 void Story::note_changed_run(Workspace& workspace) {
   const Time now_us = workspace.timeline->cursor_us();
   const Time oldest_us = now_us - harm_age_max_s * playback_second_us(workspace.scenario);
-  const bool is_other_past = std::get<0>(run_) != workspace.generation;
+  const bool is_other_past = std::get<0>(run_) != workspace.generation();
   const Remedy* remedy = remedy_of(workspace);
   const Incident* harm = remedy != nullptr ? report_.latest(remedy->against) : nullptr;
   if (outcomes_ && outcomes_->trial.verdict != TrialVerdict::pending)
@@ -151,7 +152,7 @@ Status Story::replay(Workspace& workspace) {
     settings_ = workspace.session().setup();
     run_ = key_of(workspace);
   }
-  workspace.playing = false;
+  workspace.stop();
   workspace.live.waiting.reset();
   replay_ = {since_us_, workspace.speed, false};
   return Done{};
@@ -214,7 +215,7 @@ void Story::follow_replay(Workspace& workspace) {
   if (!std::exchange(replay_->has_rewound, true)) {
     workspace.set_speed(replay_->speed * replay_speedup);
     workspace.seek_time(workspace.reduced_motion ? trial.to_us : trial.from_us);
-    workspace.playing = !workspace.reduced_motion;
+    workspace.autoplay();
     is_busy_ = true;
   } else if (trial.verdict != TrialVerdict::pending) {
     replayed_until_us_ = trial.to_us;
@@ -247,7 +248,7 @@ void Story::assess_run(Workspace& workspace) {
 
 // The run pauses once for each thing that the user does, however many violations follow.
 void Story::pause_at_new_violation(Workspace& workspace, Time since_us) const {
-  if (!workspace.playing || replay_) return;
+  if (!workspace.is_playing() || replay_) return;
   const Time input_us = latest_user_input_us(workspace);
   const auto first =
       std::find_if(report_.incidents.begin(), report_.incidents.end(), [&](const Incident& one) {

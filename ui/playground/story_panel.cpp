@@ -49,7 +49,7 @@ std::vector<StatusButton> status_buttons(const Scene& scene, const Story& story)
   if (story.replayable_harm(scene) != nullptr)
     buttons.push_back({"status.replay", t("Replay with {}", {remedy_name(scene)}), "replay"});
   const bool is_stopped = is_paused_at_violation(scene) || story.outcomes(scene) != nullptr;
-  if (is_stopped && !scene.playing && !story.is_replaying())
+  if (is_stopped && !scene.is_playing() && !story.is_replaying())
     buttons.push_back({"status.continue", std::string(t("Continue")), "play"});
   return buttons;
 }

@@ -132,10 +132,10 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   shows_clients_ = may_show_clients && scene.shows_clients_chart();
   if (shows_clients_) view_->switch_axis(Axis::real);
   whole_ = rect;
-  index_.follow(timeline, scene.generation);
+  index_.follow(timeline, scene.generation());
   hides_heartbeats_ = !scene.shows_heartbeats() && index_.has_heartbeats();
   cone_ = &scene.cone;
-  scene.cone.follow(trace, scene.generation, timeline.branch(),
+  scene.cone.follow(trace, scene.generation(), timeline.branch(),
                     is_bare_ ? lesson_cone_event(scene) : scene.selected_event);
   const std::int32_t count = scene.session().node_count();
   const std::string scenario = scene.scenario.id + "\n" + scene.scenario.title;
@@ -146,7 +146,7 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   if (is_bare_)
     choose_rows(scene);
   else
-    hidden_.follow(trace, index_, *view_, scene.generation, timeline.branch());
+    hidden_.follow(trace, index_, *view_, scene.generation(), timeline.branch());
   line_of_.assign(static_cast<std::size_t>(count), -1);
   for (std::size_t i = 0; i < view_->order.size(); ++i)
     line_of_[static_cast<std::size_t>(view_->order[i].value)] = static_cast<std::int32_t>(i);
@@ -185,7 +185,7 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   if (view_->fitted) view_->fit();
   // While playing, the view follows the cursor.
   const double cursor = cursor_at(scene);
-  if (scene.playing && !held_ && !view_->fitted &&
+  if (scene.is_playing() && !held_ && !view_->fitted &&
       (cursor > view_->to - view_->width() * 0.08 || cursor < view_->from)) {
     view_->show_range(cursor - view_->width() * 0.6, cursor + view_->width() * 0.4);
   }
@@ -269,7 +269,7 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
       x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
   surface_ = surface;
   constexpr int budget_ms = 20;
-  if (!scene.is_live()) locks_.follow(*scene.timeline, index_, scene.generation, budget_ms);
+  if (!scene.is_live()) locks_.follow(*scene.timeline, index_, scene.generation(), budget_ms);
   find_emphasised(scene);
   draw_run(scene);
 }

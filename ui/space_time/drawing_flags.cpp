@@ -21,11 +21,11 @@ constexpr float flag_css = 18;
 // A moment that waits for something to happen is looked for in what is recorded.
 void SpaceTimeDrawing::find_moments(const Scene& scene) {
   const Trace& trace = scene.timeline->trace();
-  const bool same = moments_generation_ == scene.generation &&
+  const bool same = moments_generation_ == scene.generation() &&
                     moments_branch_ == scene.timeline->branch() && trace.size() >= moments_known_;
   if (same && trace.size() == moments_known_) return;
   // Looking through a long run again for every event that it grows by would be felt.
-  if (same && trace.size() < moments_known_ + moments_known_ / 8 && scene.playing) return;
+  if (same && trace.size() < moments_known_ + moments_known_ / 8 && scene.is_playing()) return;
   if (!same) {
     moments_.clear();
     for (std::size_t i = 0; i < scene.scenario.lesson.size(); ++i)
@@ -33,7 +33,7 @@ void SpaceTimeDrawing::find_moments(const Scene& scene) {
     for (std::size_t i = 0; i < scene.scenario.stagings.size(); ++i)
       moments_.push_back({Flag::Kind::staging, i, {}, scene.scenario.stagings[i].at_us});
   }
-  moments_generation_ = scene.generation;
+  moments_generation_ = scene.generation();
   moments_branch_ = scene.timeline->branch();
   moments_known_ = trace.size();
   for (LessonMoment& moment : moments_) {
@@ -58,13 +58,8 @@ void SpaceTimeDrawing::gather_flags(const Scene& scene) {
   const auto add = [&](Flag::Kind kind, double at, std::size_t index) {
     if (at >= view_->from && at <= view_->to) flags_.push_back({kind, x_of(at), 0, index});
   };
-  const auto& properties = scene.timeline->head().properties();
-  for (std::size_t i = 0; i < properties.size(); ++i) {
-    const PropertyState& state = properties[i];
-    const bool begun = scene.timeline->head().now_us() > 0;
-    if (!begun || state.standing != PropertyStatus::violated ||
-        scene.withheld.covers_ahead(i, state) || !is_watched(scene.scenario, state))
-      continue;
+  for (const auto& [i, state] : scene.violations(VerdictReach::simulated)) {
+    if (scene.timeline->head().now_us() == 0 || !is_watched(scene.scenario, state)) continue;
     const Trace& trace = scene.timeline->trace();
     const EventIndex event = bad_event_of(state, trace);
     const bool by_event = view_->axis == Axis::logical && event != no_event;
@@ -225,7 +220,7 @@ void SpaceTimeDrawing::draw_scrubber(const Scene& scene) const {
 // Before anything has happened, what to do, between two lines.
 void SpaceTimeDrawing::draw_empty(const Scene& scene) {
   const Session& head = scene.timeline->head();
-  if (head.now_us() > 0 || scene.stage.follows_lesson() || scene.playing || scene.pending_seek)
+  if (head.now_us() > 0 || scene.stage.follows_lesson() || scene.is_playing() || scene.pending_seek)
     return;
   const bool scripted =
       head.script_applied() < static_cast<std::int64_t>(head.setup().script.size());

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/analysis/input_label.h"
+#include "core/run/input_words.h"
 #include "ui/analysis/lesson_detail.h"
 #include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
@@ -284,7 +284,7 @@ void SpaceTimeDrawing::draw_planned(const Scene& scene) {
     const Input& input = script[i];
     const auto at = static_cast<double>(input.at_us);
     if (at < view_->from || at > view_->to || ++drawn > drawn_most) continue;
-    const std::string word = input_verb(input);
+    const std::string word = translated(describe_input_briefly(input, head));
     const float x = x_of(at);
     const ImU32 ink = with_alpha(p.orange, input.at_us > now_us_ ? 0.8f : 1.f);
     const float size = std::min(px(4.4f), pitch_ * 0.45f);

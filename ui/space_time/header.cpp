@@ -4,8 +4,8 @@
 #include <cmath>
 #include <cstdint>
 
+#include "core/run/input_words.h"
 #include "core/scenario/lesson.h"
-#include "ui/analysis/input_label.h"
 #include "ui/space_time/space_time.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -79,7 +79,7 @@ void SpaceTime::draw_header(RunDocument& document) {
       right_button("time.sequence", Icon::none, t("Sequence"), t("Sequence diagram"),
                    key_of("sequence"))) {
     document.sequence.is_open = true;
-    document.playing = false;
+    document.stop();
   }
   if (document.seeks_long() && right_button("time.cancel", Icon::none, t("Cancel"),
                                             t("Stop simulating and stay at the time shown.")))

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/run/event_text.h"
-#include "ui/analysis/input_label.h"
+#include "core/run/input_words.h"
 #include "ui/space_time/vector_comparison.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -51,7 +51,7 @@ void SpaceTime::frame(RunDocument& document, const Rect& rect) {
   if (dragging_ != Drag::row) dragged_row_ = nobody;
   const std::size_t above = document.controls.list.size();
   if (!shows_clients_)
-    locks_.follow(*document.timeline, index_, document.generation, lock_budget_ms);
+    locks_.follow(*document.timeline, index_, document.generation(), lock_budget_ms);
   arrange(document, rect);  // a gesture may have changed the branch, the axis or the lines
   draw_run(document);
   const std::int64_t pressed_flag = touched_flag(document);
@@ -67,8 +67,7 @@ void SpaceTime::frame(RunDocument& document, const Rect& rect) {
     over_.push_back(document.controls.list[i].rect);
   if (pressed_flag >= 0) go_to_flag(document, static_cast<std::size_t>(pressed_flag));
   if (pressed_input >= 0) {
-    document.playing = false;
-    document.seek_time(
+    document.stop_at(
         document.session().setup().script[static_cast<std::size_t>(pressed_input)].at_us);
   }
   end_region();
@@ -114,7 +113,7 @@ std::int64_t SpaceTime::touched_flag(RunDocument& document) {
 
 void SpaceTime::go_to_flag(RunDocument& document, std::size_t index) {
   const Flag flag = flags_[index];
-  document.playing = false;
+  document.stop();
   if (flag.kind == Flag::Kind::violation) return document.show_bad_event(flag.index);
   if (flag.kind == Flag::Kind::difference)
     return document.seek_event(document.comparison.result().event);
@@ -141,10 +140,11 @@ std::int64_t SpaceTime::touched_input(RunDocument& document) {
                                    {c.x - px(6), c.y - px(7), px(12), px(14)});
     if (document.controls.focus == "input." + std::to_string(i))
       document.controls.describe(document.controls.focus,
-                                 input_text(document.session(), script[i]));
+                                 translated(describe_input(script[i], document.session())));
     if (touch.hovered) {
       hot_input_ = static_cast<std::int64_t>(i);
-      tip(input_text(document.session(), script[i]) + "\n" + clock_text(script[i].at_us));
+      tip(translated(describe_input(script[i], document.session())) + "\n" +
+          clock_text(script[i].at_us));
     }
     if (touch.pressed) pressed = static_cast<std::int64_t>(i);
   }
@@ -162,7 +162,7 @@ void SpaceTime::wheel(RunDocument& document) {
 // On the logical axis the scrubber stands after all that is within its number.
 void SpaceTime::scrub_to(RunDocument& document, float x) const {
   const double at = std::clamp(at_of(x), 0.0, view_->end);
-  document.playing = false;
+  document.stop();
   if (view_->axis == Axis::real) {
     if (static_cast<Time>(at) != document.timeline->cursor_us())
       document.seek_time(static_cast<Time>(at));

@@ -164,7 +164,7 @@ float ViewStack::draw(const Scene& scene, std::span<const viz::DataView* const> 
                       Surface surface, const Rect& room,
                       std::span<const views::Overlaid> overlaid) {
   const std::size_t offered = scene.views.shown().all.size();
-  const std::tuple size{scene.generation, scene.views.reader_plot_count(),
+  const std::tuple size{scene.generation(), scene.views.reader_plot_count(),
                         offered - std::min(offered, chosen.size()), room.w, room.h};
   if (std::exchange(fitted_for_, size) != size) fit_ = 0;
   const auto subject = [&](std::size_t i) {

@@ -170,6 +170,12 @@ void start_check(Workspace& workspace, JobKind kind) {
   begin(workspace, request_for(workspace, kind));
 }
 
+void start_verification(Workspace& workspace, std::int64_t time_ms_max) {
+  JobRequest request = request_for(workspace, JobKind::verify);
+  request.time_ms_max = time_ms_max;
+  begin(workspace, std::move(request));
+}
+
 void start_small_check(Workspace& workspace) {
   JobRequest request = request_for(workspace, JobKind::explore);
   request.check = {};
@@ -189,7 +195,7 @@ Status open_found_run(Workspace& workspace, Scenario run, const std::string& pro
   Status opened =
       workspace.open_side_run(std::move(run), t("found: {}", {in_plain_words(property)}));
   if (!opened) return opened;
-  workspace.timeline->run_ahead(opened_steps_max);
+  workspace.simulate_ahead(opened_steps_max);
   workspace.refresh();
   return Done{};
 }
@@ -253,8 +259,7 @@ void show_finding(Workspace& workspace, std::size_t index) {
   if (finding == nullptr || finding->at_us < 0)
     return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   workspace.switch_branch(workspace.checker.task(workspace.checker.shown).asked_on);
-  workspace.playing = false;
-  workspace.seek_time(finding->at_us);
+  workspace.stop_at(finding->at_us);
 }
 
 void copy_check_command(Workspace& workspace, JobKind kind) {

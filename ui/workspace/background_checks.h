@@ -79,6 +79,7 @@ void toggle_verify(Workspace& workspace);
 
 // Starts nothing while the editor's text has an error, because the run has the previous code.
 void start_check(Workspace& workspace, JobKind kind);
+void start_verification(Workspace& workspace, std::int64_t time_ms_max);
 // Model-checks the small setup of the open scenario's protocol.
 void start_small_check(Workspace& workspace);
 void cancel_check(Workspace& workspace, JobKind kind);

@@ -10,12 +10,12 @@ namespace netsplit::ui {
 void RunDocument::switch_branch(BranchId id) {
   if (id == timeline->branch()) return;
   if (timeline->find_branch(id) == nullptr) return;
-  playing = false;
+  stop();
   leave_run();
   const Time looking_us = timeline->cursor_us();
   const std::int32_t nodes = session().node_count();
-  timeline->switch_near(id);
-  if (session().node_count() != nodes) ++generation;
+  owned_timeline().switch_near(id);
+  if (session().node_count() != nodes) begin_generation();
   if (selected_node.value >= session().node_count()) selected_node = nobody;
   take_scenario();
   seek_time(looking_us);
@@ -32,7 +32,7 @@ void RunDocument::name_branch(BranchId id, std::string name) {
   std::size_t end = std::min(name.size(), letters_most);
   while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xC0) == 0x80) --end;
   name.resize(end);
-  timeline->name_branch(id, std::move(name));
+  owned_timeline().name_branch(id, std::move(name));
   touched_s = now_s;
 }
 
@@ -49,16 +49,13 @@ void RunDocument::delete_branch(BranchId id) {
       if (info.parent == id) side_runs.emplace(info.id, kept);
     }
   }
-  const Status done = timeline->delete_branch(id);
+  const Status done = owned_timeline().delete_branch(id);
   if (!done) return say_toast(done.error_phrase(), Tone::bad);
   side_runs.erase(id);
   const BranchId owner = scenario_branch(timeline->branch());
   if (here) {
-    if (owner != scenario_owner) {
-      scenario = side_runs.at(owner).scenario;
-      ++generation;
-    }
-    playing = false;
+    if (owner != scenario_owner) adopt_scenario(side_runs.at(owner).scenario);
+    stop();
     leave_run();
     if (selected_node.value >= session().node_count()) selected_node = nobody;
     changed();
@@ -85,7 +82,7 @@ void RunDocument::show_bad_event(std::size_t property) {
 }
 
 void RunDocument::ask_what_if(std::size_t property) {
-  what_if.start(timeline->head(), property, generation, timeline->branch());
+  what_if.start(timeline->head(), property, generation(), timeline->branch());
 }
 
 void RunDocument::try_change(const WhatIf::Change& change, Time at_us) {
@@ -93,15 +90,15 @@ void RunDocument::try_change(const WhatIf::Change& change, Time at_us) {
   const Setup setup = change.setup;  // what asks may be forgotten on the way
   const Status done = restart_with(setup);
   if (!done) return say_toast(done.error_phrase(), Tone::bad);
-  timeline->name_branch(timeline->branch(), name);
+  owned_timeline().name_branch(timeline->branch(), name);
   seek_time(at_us);
 }
 
 // Questions go on while nothing else needs the time.
 void RunDocument::continue_questions() {
   constexpr int budget_ms = 5;
-  comparison.advance(*timeline, budget_ms);
-  if (what_if.asked() && !what_if.fits(timeline->head(), generation, timeline->branch()))
+  comparison.advance(owned_timeline(), budget_ms);
+  if (what_if.asked() && !what_if.fits(timeline->head(), generation(), timeline->branch()))
     what_if.clear();
   if (what_if.running() && !pending_seek) what_if.advance(make_session, budget_ms);
 }

@@ -52,10 +52,10 @@ Result<Scenario> changed_scenario(const Workspace& workspace, const std::string&
 }
 
 // Whoever writes wants to see what is to come, and a fault before playing reaches it.
-void look_ahead(Timeline& timeline) {
+void look_ahead(OpenRun& run) {
   constexpr std::uint64_t steps_ahead_max = 2000;
   const FrameBudget budget(4 * frame_budget_ms);
-  while (timeline.head().steps() < steps_ahead_max && timeline.run_ahead(1) &&
+  while (run.timeline->head().steps() < steps_ahead_max && run.simulate_ahead(1) &&
          budget.has_time_after(1)) {
   }
 }
@@ -96,7 +96,7 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   const bool at_end = stays && looking_us > 0 && (workspace.over() || workspace.found_from() >= 0);
   // The run before may not have come as far yet as the reader was.
   const std::optional<PendingSeek> heading = stays ? workspace.pending_seek : std::nullopt;
-  const bool plays_on = stays && workspace.playing && workspace.is_live();
+  const bool plays_on = stays && workspace.is_playing() && workspace.is_live();
   const Status done = stays && change == CodeChange::typed
                           ? workspace.replace_run(scenario.value(), lost)
                           : workspace.start(scenario.value(), to::Design{});
@@ -104,12 +104,12 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   if (lost)
     workspace.say_toast(
         phrase("The scenario in the code has replaced this run. Undo brings it back."));
-  look_ahead(*workspace.timeline);
+  look_ahead(workspace);
   if (heading ? heading->to_end : at_end)
     workspace.to_end();
   else
     workspace.seek_time(heading ? heading->to_us : looking_us);
-  workspace.playing = plays_on && workspace.is_live();
+  if (plays_on && workspace.is_live()) workspace.resume_playback();
   workspace.touched_s = workspace.now_s;
   workspace.changed();
   return Done{};

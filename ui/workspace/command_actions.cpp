@@ -43,14 +43,12 @@ Result<std::vector<NodeId>> nodes_called(const Workspace& w, std::string_view li
 
 // --- The run -------------------------------------------------------------------------------------
 
-Status play_or_stop(Workspace& w, std::string_view) { return w.play(!w.playing), Done{}; }
+Status play_or_stop(Workspace& w, std::string_view) { return w.play(!w.is_playing()), Done{}; }
 Status to_start(Workspace& w, std::string_view) {
-  return w.playing = false, w.seek_time(0), Done{};
+  w.stop_at(0);
+  return Done{};
 }
-void seek(Workspace& w, std::int64_t at_us) {
-  w.playing = false;
-  w.seek_time(at_us);
-}
+void seek(Workspace& w, std::int64_t at_us) { w.stop_at(at_us); }
 void seek_step(Workspace& w, std::int64_t step) { w.seek_step(static_cast<std::uint64_t>(step)); }
 void set_speed(Workspace& w, std::int64_t ppm) { w.set_speed(static_cast<double>(ppm) / 1e6); }
 void set_seed(Workspace& w, std::int64_t seed) { w.set_seed(static_cast<std::uint64_t>(seed)); }
@@ -169,10 +167,8 @@ void ask_what_if(Workspace& w, std::size_t property) {
 void show_verdict(Workspace& w, std::size_t property) { w.withheld.show(property); }
 
 Status show_bad_event(Workspace& w, std::string_view argument) {
-  const auto& properties = w.timeline->head().properties();
-  for (std::size_t i = 0; i < properties.size(); ++i) {
-    if (properties[i].name == argument && properties[i].standing == PropertyStatus::violated)
-      return w.show_bad_event(i), Done{};
+  for (const auto& [index, state] : w.violations(VerdictReach::simulated)) {
+    if (state.name == argument) return w.show_bad_event(index), Done{};
   }
   return Error{phrase("\"{}\" is not violated.", {argument.substr(0, 60)})};
 }
@@ -304,7 +300,7 @@ Status record(Workspace& w, std::string_view) {
         "Video export needs a browser. Use \"netsplit draw --frames\" to export single frames.")};
   if (w.over()) w.seek_time(0);
   w.play(true);
-  if (!w.playing) return Done{};
+  if (!w.is_playing()) return Done{};
   w.host.record(true);
   w.recording = true;
   return Done{};

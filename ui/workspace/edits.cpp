@@ -19,7 +19,7 @@ Scenario RunDocument::edited() const {
 }
 
 void Workspace::add_lesson_step() {
-  playing = false;
+  stop();
   Scenario changed = edited();
   if (lesson.left && &original_of(scenario) == find_scenario(scenario.id)) {
     // The library's lesson is about another run.
@@ -64,26 +64,24 @@ Status RunDocument::edit(Scenario changed) {
   if (!writes_lesson()) remember_original(changed, scenario);
   if (changed.setup == was.scenario.setup) {  // in other words only: the run goes on
     undo_stack.push(std::move(was));
-    scenario = std::move(changed);
-    ++generation;
+    adopt_scenario(std::move(changed));
     refresh();
     this->changed();
     return Done{};
   }
   const bool building = is_unplayed() && timeline->branches().size() == 1;
-  const Status done = timeline->restart(changed.setup);
+  const Status done = restart_timeline(changed.setup);
   if (!done) return done;
   const BranchId before = was.branch;
   undo_stack.push(std::move(was));
   own_scenario(std::move(changed));
   if (building) {  // there is no run worth keeping; Undo makes it again
     const std::string name = timeline->find_branch(before)->name;
-    (void)timeline->delete_branch(before);
-    timeline->name_branch(timeline->branch(), name);
+    (void)owned_timeline().delete_branch(before);
+    owned_timeline().name_branch(timeline->branch(), name);
     side_runs.erase(before);
   }
-  ++generation;
-  playing = false;
+  stop();
   leave_run();
   seek_time(looking_us);
   this->changed();
@@ -92,12 +90,11 @@ Status RunDocument::edit(Scenario changed) {
 
 Status RunDocument::restart_with(const Setup& setup) {
   UndoState was = work();
-  const Status done = timeline->restart(setup);
+  const Status done = restart_timeline(setup);
   if (!done) return done;
   undo_stack.push(std::move(was));
-  ++generation;
   leave_run();
-  timeline->seek_time(0);
+  jump_to_time(0);
   refresh();
   changed();
   return Done{};
@@ -113,15 +110,15 @@ Status RunDocument::vary(const Setup& setup) {
   if (!done) return done;
   if (is_live() && scenario.lesson.empty()) {
     // Each move of a slider would otherwise keep a copy of a long run. Undo simulates it again.
-    (void)timeline->delete_branch(before.id);
-    timeline->name_branch(timeline->branch(), before.name);
+    (void)owned_timeline().delete_branch(before.id);
+    owned_timeline().name_branch(timeline->branch(), before.name);
     if (side_runs.contains(before.id)) {
       side_runs.insert_or_assign(timeline->branch(), side_runs.at(before.id));
       scenario_owner = timeline->branch();
     }
   }
-  playing = playing || resumes;
-  told.generation = generation;
+  if (resumes) resume_playback();
+  told.generation = generation();
   told.cursor_us = -1;
   told.begun_us.clear();
   lesson = std::move(told);

@@ -17,9 +17,9 @@ namespace {
 constexpr std::uint64_t steps_ahead_at_once = 200;
 
 // Simulates for part of a frame. Returns whether the run has reached what is to be explained.
-bool simulate_ahead(Scene& scene) {
+bool reach_explained_event(Scene& scene) {
   const FrameBudget budget(frame_budget_ms);
-  while (!scene.is_live() && scene.timeline->run_ahead(steps_ahead_at_once)) {
+  while (!scene.is_live() && scene.simulate_ahead(steps_ahead_at_once)) {
     if (!budget.has_time_after(steps_ahead_at_once)) return false;
   }
   return true;
@@ -39,9 +39,9 @@ const PropertyState* explained_violation(const Scene& scene) {
                       expected - expect.begin(), state.first_step);
   };
   const PropertyState* best = nullptr;
-  for (const PropertyState& state : scene.timeline->head().properties()) {
-    if (state.standing == PropertyStatus::violated && state.kind != PropertyKind::sometimes &&
-        is_watched(scene.scenario, state) && (best == nullptr || rank(state) < rank(*best)))
+  for (const auto& [index, state] : scene.violations(VerdictReach::simulated)) {
+    if (state.kind != PropertyKind::sometimes && is_watched(scene.scenario, state) &&
+        (best == nullptr || rank(state) < rank(*best)))
       best = &state;
   }
   return best;
@@ -65,7 +65,7 @@ Explanation explanation_of(const Scene& scene) {
 void open_sequence(Workspace& workspace) {
   workspace.sequence.is_open = true;
   workspace.sequence.explanation.reset();
-  workspace.playing = false;
+  workspace.stop();
 }
 
 bool is_counterexample(const Scenario& scenario) {
@@ -86,16 +86,16 @@ void open_on_violation(Workspace& workspace) {
 
 void follow_sequence(Workspace& workspace) {
   SequenceState& sequence = workspace.sequence;
-  if (workspace.playing || workspace.stage.is_simplified) sequence.is_open = false;
+  if (workspace.is_playing() || workspace.stage.is_simplified) sequence.is_open = false;
   if (!sequence.is_open || sequence.is_frozen || workspace.pending_seek) return;
-  const SequenceState::RunKey run{workspace.generation, workspace.timeline->branch(),
+  const SequenceState::RunKey run{workspace.generation(), workspace.timeline->branch(),
                                   workspace.timeline->head().setup().script.size()};
   if (run != sequence.run && sequence.explanation) {
     sequence.explanation.reset();
     // Editing the code discards a finding. The user's own run would then look like its repair.
     sequence.needs_violation = sequence.is_of_finding && workspace.found_from() < 0;
   }
-  if (sequence.explanation || !simulate_ahead(workspace)) return;
+  if (sequence.explanation || !reach_explained_event(workspace)) return;
   if (std::exchange(sequence.needs_violation, false) && explained_violation(workspace) == nullptr) {
     sequence.is_open = false;
     return;

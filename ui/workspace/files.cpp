@@ -100,7 +100,7 @@ Result<std::string> Workspace::share_link() {
     return encode_share_link(attempt);
   // Not further than who opens the link compares, however often it is shared.
   const std::uint64_t steps = timeline->head().steps();
-  if (!is_live()) timeline->run_ahead(compared_steps_max - std::min(steps, compared_steps_max));
+  if (!is_live()) simulate_ahead(compared_steps_max - std::min(steps, compared_steps_max));
   ShareLink link = screen->link(*this);
   add_run_hash(link, timeline->head());
   return encode_share_link(link);

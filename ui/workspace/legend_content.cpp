@@ -144,20 +144,17 @@ void Legend::read_moment(const Scene& scene) {
        }));
   note(Sign::lost, scene.session().counters().lost > 0);
   note(Sign::input, !scene.session().setup().script.empty());
-  const std::vector<PropertyState>& properties = scene.timeline->head().properties();
-  for (std::size_t i = 0; i < properties.size(); ++i) {
-    const bool told = !scene.withheld.covers_ahead(i, properties[i]);
-    const bool violated = told && properties[i].standing == PropertyStatus::violated;
-    note(Sign::violation, violated);
-    note(Sign::violating_node, violated && !properties[i].witness.nodes.empty());
+  for (const auto& [index, state] : scene.violations(VerdictReach::simulated)) {
+    note(Sign::violation, true);
+    note(Sign::violating_node, !state.witness.nodes.empty());
   }
 }
 
 void Legend::follow(const Scene& scene) {
   const BranchId branch = scene.timeline->branch();
-  const bool fresh = scene.generation != generation_ || branch != branch_;
+  const bool fresh = scene.generation() != generation_ || branch != branch_;
   if (fresh) read_run(scene);
-  generation_ = scene.generation;
+  generation_ = scene.generation();
   branch_ = branch;
   read_moment(scene);
   note(Sign::token, !tokens_.empty());

@@ -70,21 +70,21 @@ std::vector<std::string> field_paths(const Session& session, const std::string& 
   return paths;
 }
 
-Result<std::string> ask_run(Timeline& timeline, const LessonStep& step) {
-  if (!timeline.run_ahead_to(step.reveal.at_us, ahead_steps_max))
+Result<std::string> ask_run(OpenRun& run, const LessonStep& step) {
+  if (!run.simulate_to(step.reveal.at_us, ahead_steps_max))
     return Error{phrase("Simulating that far ahead takes too many steps. Choose an earlier time.")};
-  return answer_in(timeline, step);
+  return reveal_answer(*run.timeline, step).text;
 }
 
-Time change_after(Timeline& timeline, const LessonStep& step, Time usual_us) {
+Time change_after(OpenRun& run, const LessonStep& step, Time usual_us) {
   LessonStep then = step;
   then.reveal.at_us = step.at_us;
-  const Result<std::string> now = ask_run(timeline, then);
+  const Result<std::string> now = ask_run(run, then);
   std::string last = now ? now.value() : std::string();
   for (int i = 0; now && i < looked_most; ++i) {
     then.reveal.at_us += looked_every_us;
-    if (then.reveal.at_us > timeline.session().setup().until_us) break;
-    const Result<std::string> said = ask_run(timeline, then);
+    if (then.reveal.at_us > run.session().setup().until_us) break;
+    const Result<std::string> said = ask_run(run, then);
     if (!said) break;
     if (said.value() == last && last != now.value() && last != "nobody") return then.reveal.at_us;
     last = said.value();
@@ -92,11 +92,11 @@ Time change_after(Timeline& timeline, const LessonStep& step, Time usual_us) {
   return usual_us;
 }
 
-Status find_answers(Timeline& timeline, LessonStep& step) {
+Status find_answers(OpenRun& run, LessonStep& step) {
   step.answers.clear();
   step.explanations.clear();
   step.reveal.values.clear();
-  const Result<std::string> truth = ask_run(timeline, step);
+  const Result<std::string> truth = ask_run(run, step);
   if (!truth) return truth.failure();
   if (truth.value().empty()) {
     return Error{phrase("{} has no such field at {}.",
@@ -111,19 +111,19 @@ Status find_answers(Timeline& timeline, LessonStep& step) {
   };
   LessonStep other = step;
   other.reveal.at_us = std::min(step.at_us, step.reveal.at_us);
-  offer(answer_in(timeline, other));
-  const std::int32_t count = std::min(timeline.session().node_count(), 12);
+  offer(reveal_answer(*run.timeline, other).text);
+  const std::int32_t count = std::min(run.session().node_count(), 12);
   // Of nodes the others of the same kind are the likely guesses.
-  const NodeId meant = timeline.session().find_node(truth.value());
+  const NodeId meant = run.session().find_node(truth.value());
   for (std::int32_t i = 0; i < count && meant != nobody; ++i) {
-    const NodeView node = timeline.session().node(NodeId{i});
-    if (node.role == timeline.session().node(meant).role) offer(node.name);
+    const NodeView node = run.session().node(NodeId{i});
+    if (node.role == run.session().node(meant).role) offer(node.name);
   }
   for (std::int32_t i = 0; i < count; ++i) {
-    other.reveal.node = timeline.session().node(NodeId{i}).name;
+    other.reveal.node = run.session().node(NodeId{i}).name;
     for (const Time at_us : {step.reveal.at_us, step.at_us}) {
       other.reveal.at_us = at_us;
-      offer(answer_in(timeline, other));
+      offer(reveal_answer(*run.timeline, other).text);
     }
   }
   if (step.answers.size() == 1) step.answers.push_back(somewhere_else(step.answers.front()));

@@ -8,6 +8,7 @@
 
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
+#include "ui/workspace/open_run.h"
 
 namespace netsplit::ui {
 
@@ -29,14 +30,14 @@ std::size_t move_step(std::vector<LessonStep>& lesson, std::size_t index, bool u
 std::vector<std::string> field_paths(const Session& session, const std::string& node);
 
 // What the run says to the step's question. Errors: it is too long to look so far ahead.
-Result<std::string> ask_run(Timeline& timeline, const LessonStep& step);
+Result<std::string> ask_run(OpenRun& run, const LessonStep& step);
 
 // When the field that the question is about has become another and stays so for a while; `usual_us`
 // when it does not soon.
-Time change_after(Timeline& timeline, const LessonStep& step, Time usual_us);
+Time change_after(OpenRun& run, const LessonStep& step, Time usual_us);
 
 // Gives the question answers: what the field shows at the moment that the step names, and what it
 // shows before and at other nodes. Errors: as ask_run; the field is not there then.
-Status find_answers(Timeline& timeline, LessonStep& step);
+Status find_answers(OpenRun& run, LessonStep& step);
 
 }  // namespace netsplit::ui

@@ -94,13 +94,13 @@ void tell_variation(Scene& scene) {
 
 // Moves to the first time it comes about, or else to the moment. False, with a toast, when never.
 bool seek_moment(Workspace& workspace, Time at_us, const std::optional<Occurrence>& when) {
-  workspace.playing = false;
+  workspace.stop();
   if (!when) {
     workspace.seek_time(at_us);
     return true;
   }
-  Timeline& timeline = *workspace.timeline;
-  timeline.run_ahead_to(at_us, looked_slice * looked_slices_max);
+  const Timeline& timeline = *workspace.timeline;
+  workspace.simulate_to(at_us, looked_slice * looked_slices_max);
   bool more = true;
   for (int i = 0; i < looked_slices_max; ++i) {
     const auto found = step_of(*when, at_us, timeline.head(), timeline.trace());
@@ -109,7 +109,7 @@ bool seek_moment(Workspace& workspace, Time at_us, const std::optional<Occurrenc
       return true;
     }
     if (!more) break;
-    more = timeline.run_ahead(looked_slice);
+    more = workspace.simulate_ahead(looked_slice);
   }
   workspace.say_toast(phrase("That does not happen in this run."));
   return false;
@@ -140,7 +140,7 @@ bool follows_open_question(const Scene& scene, std::size_t index) {
 void follow_lesson(Playback& playback) {
   LessonState& state = playback.lesson;
   const Timeline& timeline = *playback.timeline;
-  if (state.generation != playback.generation) reset_for_new_run(playback);
+  if (state.generation != playback.generation()) reset_for_new_run(playback);
   if (playback.scenario.lesson.empty()) return;
   if (state.branch != timeline.branch()) state.begun_us.clear();
   if (state.branch == timeline.branch() && state.step == timeline.cursor_step() &&
@@ -206,7 +206,7 @@ void follow_lesson(Playback& playback) {
       break;
     }
   }
-  if (!playback.playing || !holds_up(playback, place)) return;
+  if (!playback.is_playing() || !holds_up(playback, place)) return;
   playback.play(false);
   if (!step.when) return;
   const auto begun = step_of(*step.when, step.at_us, playback.session(), timeline.trace());
@@ -276,7 +276,7 @@ void pick_answer(Workspace& workspace, std::size_t answer) {
   state.cursor_us = -1;
   follow_lesson(workspace);
   // Whoever has guessed wants to see.
-  if (truth_of(workspace, step_index(workspace)) == nullptr && !workspace.playing)
+  if (truth_of(workspace, step_index(workspace)) == nullptr && !workspace.is_playing())
     workspace.play(true);
 }
 
@@ -286,7 +286,7 @@ void show_task(Workspace& workspace) {
   const Task task = *step->wait;
   const bool starts_over = begins_next_version(*step);
   // The lab shows the first step before its moment, and an earlier move would not be the task.
-  if (workspace.timeline->cursor_us() < step->at_us) workspace.timeline->seek_time(step->at_us);
+  if (workspace.timeline->cursor_us() < step->at_us) workspace.jump_to_time(step->at_us);
   if (task.input) {
     workspace.apply(*task.input);
     return;
@@ -302,12 +302,11 @@ void back_to_lesson(Workspace& workspace) {
 
 // As it was opened: what the reader did and set stays on the branch that is left.
 void restart_lesson(Workspace& workspace) {
-  workspace.playing = false;
+  workspace.stop();
   back_to_lesson(workspace);
   if (!(workspace.timeline->setup() == workspace.scenario.setup)) {
-    const Status done = workspace.timeline->restart(workspace.scenario.setup);
+    const Status done = workspace.restart_timeline(workspace.scenario.setup);
     if (!done) return workspace.say_toast(done.error_phrase(), Tone::bad);
-    ++workspace.generation;
     workspace.leave_run();
     workspace.changed();
   }
@@ -324,7 +323,7 @@ void stage(Workspace& workspace, std::size_t index) {
   if (!seek_moment(workspace, staging.at_us, staging.when)) return;
   if (staging.then.empty()) return;
   // What is done there must find the moment reached.
-  if (!staging.when) workspace.timeline->seek_time(staging.at_us);
+  if (!staging.when) workspace.jump_to_time(staging.at_us);
   workspace.pending_seek.reset();
   for (const Input& input : staging.then) {
     if (!workspace.apply(input)) return;

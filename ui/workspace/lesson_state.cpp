@@ -93,7 +93,7 @@ std::optional<AnswerFeedback> answer_feedback(const Scene& scene, std::size_t in
 
 void reset_for_new_run(Scene& scene) {
   LessonState fresh;
-  fresh.generation = scene.generation;
+  fresh.generation = scene.generation();
   fresh.opened = scene.opened;
   if (scene.lesson.opened == scene.opened) {
     fresh.picked = std::move(scene.lesson.picked);

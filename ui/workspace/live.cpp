@@ -103,10 +103,9 @@ void inject_suggestion_if_due(RunDocument& document) {
 }
 
 bool has_violation_after(const OpenRun& run, std::uint64_t step) {
-  const std::vector<PropertyState>& properties = run.session().properties();
-  return std::any_of(properties.begin(), properties.end(), [&](const PropertyState& property) {
-    return property.standing == PropertyStatus::violated && property.first_step > step &&
-           is_watched(run.scenario, property);
+  const std::vector<ShownVerdict> violations = run.violations();
+  return std::any_of(violations.begin(), violations.end(), [&](const ShownVerdict& verdict) {
+    return verdict.state.first_step > step && is_watched(run.scenario, verdict.state);
   });
 }
 
@@ -119,7 +118,7 @@ bool stops_for_violation_after(const OpenRun& run, std::uint64_t step) {
 void begin_playground(RunDocument& document) {
   if (!document.scenario.playground) return;
   document.seek_time(document.scenario.playground->start_us);
-  document.playing = !document.reduced_motion;
+  document.autoplay();
 }
 
 bool can_generate(const OpenRun& run, Action generator) {
@@ -198,7 +197,7 @@ void pause_at_violation(RunDocument& document) {
 }
 
 bool is_paused_at_violation(const OpenRun& run) {
-  return !run.playing && run.live.stopped_step == run.timeline->cursor_step() &&
+  return !run.is_playing() && run.live.stopped_step == run.timeline->cursor_step() &&
          has_violation_after(run, 0);
 }
 
@@ -210,9 +209,8 @@ void rewind_before_fault(RunDocument& document) {
         !is_switch(applied.input))
       fault_us = applied.input.at_us;
   }
-  document.playing = false;
   document.live.waiting.reset();
-  document.seek_time(fault_us - second_us);
+  document.stop_at(fault_us - second_us);
   document.changed();
 }
 

@@ -12,7 +12,7 @@
 namespace netsplit::ui {
 
 void Workspace::flush_address() {
-  if (playing) changed();  // playing does not update the address
+  if (is_playing()) changed();  // playing does not update the address
   tell_link();
 }
 

@@ -3,19 +3,46 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <utility>
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
 #include "core/recording/recording.h"
 #include "core/run/generator_switch.h"
+#include "core/scenario/lesson_reader.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
 
-// The run's end, once nothing is due any more: the last thing that happened, or the moment of the
-// lesson's last step. What the end of time cuts off is still under way until then.
+bool OpenRun::jump_to_lesson_step(const LessonStep& step) {
+  return seek_begin(owned_timeline(), step);
+}
+
+void OpenRun::replace_timeline(Timeline run) {
+  timeline.owned_.emplace(std::move(run));
+  begin_generation();
+}
+
+Status OpenRun::restart_timeline(const Setup& setup) {
+  Status restarted = owned_timeline().restart(setup);
+  if (restarted) begin_generation();
+  return restarted;
+}
+
+Status OpenRun::restart_for_task(const Task& task) {
+  begin_generation();
+  return carry_out(task, owned_timeline());
+}
+
+void OpenRun::adopt_scenario(Scenario other) {
+  scenario = std::move(other);
+  begin_generation();
+}
+
 bool OpenRun::is_recording() const { return netsplit::is_recording(scenario.setup); }
 
+// The run's end, once nothing is due any more: the last thing that happened, or the moment of the
+// lesson's last step. What the end of time cuts off is still under way until then.
 Time OpenRun::end_us() const {
   const Session& head = timeline->head();
   const Time until_us = head.setup().until_us;

@@ -10,11 +10,23 @@
 #include "core/library/share_link.h"
 #include "core/run/timeline.h"
 #include "core/scenario/scenario.h"
+#include "ui/analysis/shown_violation.h"
 #include "ui/workspace/lesson_player.h"
 #include "ui/workspace/run_state.h"
 #include "ui/workspace/stage_options.h"
 
 namespace netsplit::ui {
+
+// Gives read access to a timeline. Only OpenRun can move or change the timeline.
+class TimelineView {
+ public:
+  const Timeline& operator*() const { return *owned_; }
+  const Timeline* operator->() const { return &*owned_; }
+
+ private:
+  friend struct OpenRun;
+  std::optional<Timeline> owned_;
+};
 
 struct OpenRun : RunState {
   Scenario scenario;
@@ -27,17 +39,16 @@ struct OpenRun : RunState {
   };
   std::map<BranchId, SideRun> side_runs;
   BranchId scenario_owner = 0;  // whose `scenario` is
-  std::optional<Timeline> timeline;
-  std::uint64_t generation = 0;  // counts runs, so that caches know when to start anew
-  std::uint64_t opened = 0;      // counts time lines
-  std::uint64_t written = 0;     // in which of them the reader wrote the lesson
+  TimelineView timeline;
+  std::uint64_t opened = 0;   // counts time lines
+  std::uint64_t written = 0;  // in which of them the reader wrote the lesson
 
   double speed = 1;  // simulated seconds per second
   LessonState lesson;
   StageOptions stage;
 
   // False only before the first start(). The window starts a run before it draws or takes commands.
-  bool open() const { return timeline.has_value(); }
+  bool open() const { return timeline.owned_.has_value(); }
   // The scenario is a playground with an exercise, such as the closing stage of a lesson.
   bool has_exercise() const { return scenario.playground && scenario.playground->exercise; }
   const Session& session() const { return timeline->session(); }
@@ -57,6 +68,48 @@ struct OpenRun : RunState {
   // The branch whose scenario this one has.
   BranchId scenario_branch(BranchId id) const;
   std::string seek_text() const;  // what takes so long, and how far it is
+  std::vector<ShownVerdict> violations(VerdictReach reach = VerdictReach::cursor) const {
+    return disclosed_violations(*timeline, withheld, reach);
+  }
+
+  // Changes whenever the results that were derived from the run become invalid.
+  std::uint64_t generation() const { return generation_; }
+  bool is_playing() const { return is_playing_; }
+  // Stops playback at once. Playback::play() also informs the lesson and the host.
+  void stop() { is_playing_ = false; }
+  // For a screen that moves the cursor itself, instead of letting playback move it.
+  void report_motion(bool is_moving) { is_playing_ = is_moving; }
+
+  // These finish within the call, unlike the seeks of Playback. They do not change the run, and
+  // they return what Timeline's seek_time, seek_step, run_ahead and run_ahead_to return.
+  bool jump_to_time(Time time_us) { return owned_timeline().seek_time(time_us); }
+  bool jump_to_step(std::uint64_t step) { return owned_timeline().seek_step(step); }
+  bool simulate_ahead(std::uint64_t steps_max) { return owned_timeline().run_ahead(steps_max); }
+  bool simulate_to(Time time_us, std::uint64_t steps_max) {
+    return owned_timeline().run_ahead_to(time_us, steps_max);
+  }
+  // Returns false if the lesson's step never begins.
+  bool jump_to_lesson_step(const LessonStep& step);
+
+  // Each of these begins a new generation.
+  void replace_timeline(Timeline run);
+  // Errors: as Timeline::restart.
+  Status restart_timeline(const Setup& setup);
+  // Requires: the task changes a parameter.
+  Status restart_for_task(const Task& task);
+
+  Status discard_branch(BranchId id) { return owned_timeline().delete_branch(id); }
+
+ protected:
+  Timeline& owned_timeline() { return *timeline.owned_; }
+  void start_playing() { is_playing_ = true; }
+  // Shows another scenario with the same timeline, and begins a new generation.
+  void adopt_scenario(Scenario other);
+  void begin_generation() { ++generation_; }
+
+ private:
+  std::uint64_t generation_ = 0;
+  bool is_playing_ = false;
 };
 
 inline constexpr double speed_min = 0.00001;

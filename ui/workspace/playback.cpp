@@ -35,8 +35,8 @@ const PropertyState* counterexample_of(const Scene& scene) {
   if (!scene.scenario.lesson.empty() && !has_left_lesson(scene.scenario, head.setup()))
     return nullptr;
   const PropertyState* last = nullptr;
-  for (const PropertyState& state : head.properties()) {
-    if (state.standing == PropertyStatus::violated && state.kind != PropertyKind::sometimes &&
+  for (const auto& [index, state] : scene.violations(VerdictReach::simulated)) {
+    if (state.kind != PropertyKind::sometimes &&
         (last == nullptr || std::pair(!judged_at_end(state), state.first_step) >
                                 std::pair(!judged_at_end(*last), last->first_step)))
       last = &state;
@@ -55,25 +55,36 @@ std::string roughly(Time us) {
 }  // namespace
 
 void Playback::play(bool on) {
-  if (on == playing) return;
+  if (on == is_playing()) return;
   hints.space = true;
   if (on && over()) {
     say_toast(phrase("The run ends here."));
     return;
   }
   if (on) pass_step(*this);
-  playing = on;
+  stop();
+  if (on) start_playing();
   pending_seek.reset();
   carry_us = 0;
   if (!on) changed();
   refresh();
 }
 
+void Playback::autoplay() {
+  stop();
+  if (!reduced_motion) start_playing();
+}
+
+void Playback::stop_at(Time time_us) {
+  stop();
+  seek_time(time_us);
+}
+
 void Playback::step() {
-  playing = false;
+  stop();
   pending_seek.reset();
   const std::uint64_t from = timeline->cursor_step();
-  timeline->step_forward();
+  owned_timeline().step_forward();
   if (timeline->cursor_step() == from) {
     say_toast(phrase("The run ends here."));
   } else {
@@ -83,7 +94,7 @@ void Playback::step() {
 }
 
 void Playback::step_back() {
-  playing = false;
+  stop();
   pending_seek.reset();
   hints.back = true;
   effects.clear();
@@ -124,15 +135,16 @@ void Playback::continue_seek() {
     if (goal.of_link()) {
       const std::uint64_t steps = timeline->head().steps();
       const std::uint64_t wanted = goal.link_steps();
-      const bool more = steps < wanted && timeline->run_ahead(std::min(slice, wanted - steps));
+      const bool more = steps < wanted && simulate_ahead(std::min(slice, wanted - steps));
       if (!more && pass_link()) return;
     } else if (goal.to_step >= 0) {
-      if (!timeline->travel_to_step(static_cast<std::uint64_t>(goal.to_step), slice)) continue;
+      if (!owned_timeline().travel_to_step(static_cast<std::uint64_t>(goal.to_step), slice))
+        continue;
       goal.to_step = -1;
       there = goal.to_us <= session().now_us();
     } else if (!goal.to_end) {
-      there = timeline->travel_to_time(goal.to_us, slice);
-    } else if (timeline->run_ahead_to(goal.to_us, slice)) {
+      there = owned_timeline().travel_to_time(goal.to_us, slice);
+    } else if (simulate_to(goal.to_us, slice)) {
       goal.to_end = false;
       goal.to_us = end_us();
     }
@@ -147,7 +159,7 @@ void Playback::stop_seek() {
 }
 
 void Playback::seek_step(std::uint64_t step) {
-  playing = false;
+  stop();
   effects.clear();
   PendingSeek goal;
   goal.to_step = static_cast<std::int64_t>(step);
@@ -163,7 +175,7 @@ void Playback::seek_event(EventIndex index) {
 }
 
 void Playback::to_end() {
-  playing = false;
+  stop();
   if (is_live()) return seek_time(std::max(timeline->head().now_us(), timeline->cursor_us()));
   effects.clear();
   PendingSeek goal;
@@ -241,7 +253,7 @@ void Playback::play_on(double dt_s) {
   const FrameBudget budget(frame_budget_ms);
   bool in_time = true;
   for (std::int64_t i = 1; in_time && session().next_due_us() <= target_us; ++i) {
-    if (!timeline->step_forward()) break;
+    if (!owned_timeline().step_forward()) break;
     if (reads && timeline->cursor_us() > 0 && begins_next_step(*this)) {
       target_us = timeline->cursor_us() - 1;
       lesson.waits_for_reader = true;
@@ -250,10 +262,10 @@ void Playback::play_on(double dt_s) {
     if (lesson_stops_here(*this) || stops_live_run(*this)) target_us = timeline->cursor_us();
     if (i % 8 == 0) in_time = budget.has_time_after(8);
   }
-  bool more = !in_time || timeline->seek_time(target_us);
+  bool more = !in_time || jump_to_time(target_us);
   judge_final_properties();
   if (over()) {
-    timeline->seek_time(end_us());
+    jump_to_time(end_us());
     more = false;
   }
   if (timeline->cursor_step() != from) {
@@ -261,7 +273,7 @@ void Playback::play_on(double dt_s) {
     note_effects(from);
   }
   if (more) return;
-  playing = false;
+  stop();
   carry_us = 0;
   if (session().ending() == Ending::too_many_steps)
     say_toast(phrase("The run was stopped at the limit of {} steps.",

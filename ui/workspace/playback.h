@@ -23,6 +23,12 @@ struct Playback : Scene {
   void changed() { link_due_s = now_s + 0.4; }
 
   void play(bool on);
+  // Plays, unless the user prefers reduced motion. Unlike play(), it lets a seek finish first.
+  void autoplay();
+  // Plays on after a change that has stopped playback.
+  void resume_playback() { start_playing(); }
+  // Stops playback, and seeks.
+  void stop_at(Time time_us);
   void step();
   void step_back();
   void seek_time(Time time_us);

@@ -11,14 +11,14 @@ void RunDocument::load(const Scenario& what, Timeline run) {
   scenario = what;
   side_runs = {{0, SideRun{what, -1, 0, 1}}};
   scenario_owner = 0;
-  timeline.emplace(std::move(run));
+  stop();
+  replace_timeline(std::move(run));
   ++opened;
-  ++generation;
 }
 
 void RunDocument::advance_run(double dt_s) {
   if (pending_seek) return continue_seek();
-  if (playing && !is_held) {
+  if (is_playing() && !is_held) {
     const std::uint64_t from_step = timeline->cursor_step();
     play_on(dt_s);
     follow_live(*this, from_step);

@@ -92,7 +92,6 @@ struct SequenceState {
 };
 
 struct RunState {
-  bool playing = false;
   bool is_held = false;  // playback waits while the user chooses an action for a message
   double carry_us = 0;   // the part of a microsecond not yet played
   std::optional<PendingSeek> pending_seek;

@@ -14,8 +14,8 @@ void Scene::judge_final_properties() {
       is_live())
     return;
   const Time looking_us = timeline->cursor_us();
-  timeline->run_ahead(1);
-  timeline->seek_time(looking_us);
+  simulate_ahead(1);
+  jump_to_time(looking_us);
 }
 
 void Scene::read_run() {
@@ -27,10 +27,10 @@ void Scene::read_run() {
   moment.set_detail(stage.is_simplified ? scenario.lesson_view : everything);
   moment.observes_links = views.makes_state_tables =
       scenario.id.empty() && !stage.is_simplified && session().setup().code.text != nullptr;
-  moment.refresh(*timeline, generation, selected_node, playing, now_s);
+  moment.refresh(owned_timeline(), generation(), selected_node, is_playing(), now_s);
   refresh_views();
-  feed.follow(*timeline, generation, scenario.speed_ppm);
-  cone.follow(timeline->trace(), generation, timeline->branch(), selected_event);
+  feed.follow(*timeline, generation(), scenario.speed_ppm);
+  cone.follow(timeline->trace(), generation(), timeline->branch(), selected_event);
 }
 
 bool Scene::shows_clients_chart() const {
@@ -41,7 +41,7 @@ bool Scene::shows_clients_chart() const {
 Status Scene::add_input(Input input, Time for_us) {
   pending_seek.reset();
   const BranchId before = timeline->branch();
-  Status pushed = timeline->push(std::move(input), for_us);
+  Status pushed = owned_timeline().push(std::move(input), for_us);
   if (timeline->branch() != before) selected_event = no_event;
   return pushed;
 }
@@ -64,7 +64,7 @@ void Scene::say_toast(Phrase message, Tone tone) { toast = {std::move(message), 
 
 void Scene::refresh_views() {
   const std::vector<std::string>& of_lesson = moment.detail().views;
-  views.refresh(*timeline, generation, of_lesson.empty() ? scenario.views : of_lesson);
+  views.refresh(*timeline, generation(), of_lesson.empty() ? scenario.views : of_lesson);
 }
 
 }  // namespace netsplit::ui

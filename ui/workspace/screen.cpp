@@ -44,7 +44,7 @@ void Screen::show_editor(Workspace& workspace, bool is_shown) {
 }
 
 void PageScreen::enter(Workspace& workspace) {
-  workspace.playing = false;
+  workspace.stop();
   workspace.pending_seek.reset();
   workspace.effects.clear();
 }

@@ -30,9 +30,8 @@ void RunDocument::take_scenario() {
   if (owner == scenario_owner) return;
   keep_scenario();
   scenario_owner = owner;
-  scenario = side_runs.at(owner).scenario;
+  adopt_scenario(side_runs.at(owner).scenario);
   set_speed(static_cast<double>(scenario.speed_ppm) / 1e6);
-  ++generation;
   if (selected_node.value >= session().node_count()) selected_node = nobody;
   refresh();
 }

@@ -17,7 +17,7 @@ constexpr std::int64_t exact_steps_max = 50'000;
 }  // namespace
 
 void Workspace::bring_back(const UndoState& what) {
-  playing = false;
+  stop();
   leave_run();
   if (what.opened != opened) {
     Result<Timeline> again = open_timeline(what.scenario);
@@ -36,18 +36,17 @@ void Workspace::bring_back(const UndoState& what) {
   } else if (timeline->find_branch(what.branch) != nullptr &&
              timeline->head(what.branch).setup() == what.scenario.setup) {
     keep_scenario();
-    timeline->switch_to(what.branch);
+    owned_timeline().switch_to(what.branch);
     scenario_owner = scenario_branch(what.branch);
   } else {
     // It has got further inputs since, or is gone.
-    const Status done = timeline->restart(what.scenario.setup);
+    const Status done = restart_timeline(what.scenario.setup);
     if (!done) return say_toast(done.error_phrase(), Tone::bad);
     own_scenario(what.scenario);
   }
-  scenario = what.scenario;
-  ++generation;
+  adopt_scenario(what.scenario);
   if (what.cursor_step >= 0 && what.cursor_step <= exact_steps_max) {
-    timeline->seek_step(static_cast<std::uint64_t>(what.cursor_step));
+    jump_to_step(static_cast<std::uint64_t>(what.cursor_step));
     refresh();
   } else {
     seek_time(what.cursor_us);

@@ -106,8 +106,8 @@ Status Workspace::open_side_run(Scenario other, std::string name) {
     selected_node = selected;
     return done;
   }
-  playing = false;
-  timeline->name_branch(timeline->branch(), std::move(name));
+  stop();
+  owned_timeline().name_branch(timeline->branch(), std::move(name));
   side_runs[timeline->branch()] = std::move(made);
   take_scenario();
   return Done{};
@@ -225,7 +225,7 @@ void Workspace::advance(double dt_s) {
   hand_out_link();
   note_finished_lesson();
   continue_questions();
-  if (recording && !playing) {
+  if (recording && !is_playing()) {
     recording = false;
     host.record(false);
     say_toast(phrase("The video was saved to your downloads."), Tone::good);
@@ -237,7 +237,7 @@ void Workspace::advance(double dt_s) {
 void Workspace::note_finished_lesson() {
   const std::size_t steps = scenario.lesson.size();
   const bool turns_pages = stage.subject == StageSubject::lesson_page;
-  if (steps == 0 || (!turns_pages && lesson.generation != generation)) return;
+  if (steps == 0 || (!turns_pages && lesson.generation != generation())) return;
   const bool finished = turns_pages ? lesson.page > steps
                                     : lesson.page >= steps && !lesson.left &&
                                           !holds_up(*this, steps - 1) && timeline->cursor_us() > 0;
@@ -261,7 +261,7 @@ void Workspace::speak(Language language) {
     if (host.fetch_translations) host.fetch_translations();
     return;
   }
-  ++generation;  // what was read off the run is said anew
+  begin_generation();  // what was read off the run is said anew
   if (language == Language::english) return;
   search_also_in([](const Scenario* scenario, std::string_view text) {
     return scenario != nullptr ? translated(*scenario, text) : translated(text);

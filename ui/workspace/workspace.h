@@ -32,7 +32,7 @@ struct Workspace : RunDocument {
   std::string last_link;    // the address, as the host last learned it
   std::string shared_link;  // that the user has copied last
 
-  // Never null. Without `make_screen`, as for a compared variant, the screen stays the default.
+  // Never null. Without `make_screen`, as for a picture, the screen stays the default.
   std::unique_ptr<Screen> screen = std::make_unique<Screen>(ScreenKind::lab);
   std::function<std::unique_ptr<Screen>(const Destination&)> make_screen;
   // The screen that last showed the open run. It is empty until the user has opened a run.
