@@ -405,7 +405,7 @@ void write_live_state(JsonBuilder& out, Workspace& workspace) {
   const std::optional<Playground>& playground = workspace.scenario.playground;
   for (std::size_t i = 0; playground && i < playground->suggestions.size(); ++i) {
     write_button(translated(workspace.scenario, playground->suggestions[i].title), "suggestion",
-                 std::to_string(i), workspace.live.waiting == i);
+                 std::to_string(i), workspace.live.plan.awaits(i));
   }
   for (const Action generator : {Action::traffic, Action::chaos}) {
     if (!can_generate(workspace, generator)) continue;

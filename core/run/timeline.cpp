@@ -339,7 +339,17 @@ bool Timeline::run_ahead_to(Time time_us, std::uint64_t steps_max) {
   return true;
 }
 
-Status Timeline::push(Input input, Time for_us) {
+Input Timeline::portable(Input input) const {
+  if (!session().setup().manual) input.after_step = -1;
+  for (EventIndex i = trace().first(); input.message.id != 0 && i < trace().size(); ++i) {
+    const Event& event = trace()[i];
+    if (event.kind == EventKind::send && event.message == input.message.id)
+      input.message = {0, event.node, event.peer, event_label(session(), event)};
+  }
+  return input;
+}
+
+Status Timeline::push(Input input, Time for_us, LaterInputs later) {
   input.by_hand = true;
   input.at_us = cursor_us_;
   // Between two events of one instant the time alone does not say where it belongs.
@@ -355,11 +365,13 @@ Status Timeline::push(Input input, Time for_us) {
   // What a person did later belongs to this branch, also where it has not come yet (in a link).
   bool leaves_some = false;
   for (std::size_t i = applied; i < old.size(); ++i) leaves_some = leaves_some || old[i].by_hand;
+  for (std::size_t i = applied; later == LaterInputs::kept && i < old.size(); ++i)
+    script.push_back(portable(old[i]));
   if (cursor_->steps() < current().head->steps() || leaves_some) fork();
   // What the scenario itself has in store still comes; what a person did later belongs to the other
   // branch.
   std::vector<Input> ends_left_behind;
-  for (std::size_t i = applied; i < old.size(); ++i) {
+  for (std::size_t i = applied; later == LaterInputs::left_behind && i < old.size(); ++i) {
     const auto is_this = [&](const Input& end) {
       return end.action == old[i].action && end.groups == old[i].groups;
     };

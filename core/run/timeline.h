@@ -33,6 +33,9 @@ struct BranchInfo {
 // the run approaches it, so its generators never stop and its liveness is never judged.
 enum class OpenEnd : std::uint8_t { if_switched_by_hand, always, never };
 
+// What becomes of the inputs that the user made later, when an input is added in the past.
+enum class LaterInputs : std::uint8_t { left_behind, kept };
+
 struct TimelineLimits {
   std::int64_t keyframe_bytes_max = 64 << 20;  // of all branches together
   std::int64_t events_max = 1 << 19;
@@ -86,7 +89,10 @@ class Timeline {
   // one and switches to it. Errors: as Session::check_input.
   // If `for_us` is positive, the end of the fault is scheduled that much later. Unlike a person's
   // inputs, the end stays in a branch that begins during the fault.
-  Status push(Input input, Time for_us = 0);
+  Status push(Input input, Time for_us = 0, LaterInputs later = LaterInputs::left_behind);
+  // The input of this branch in a form that also works in a run with another past. Messages and
+  // steps have other numbers there, so a message is chosen by its type, sender and receiver.
+  Input portable(Input input) const;
   // The script that reproduces this branch.
   Setup setup() const;
   // A branch that differs from the first moment on (a parameter, the seed); the cursor goes to 0.

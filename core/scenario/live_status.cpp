@@ -1,13 +1,13 @@
 #include "core/scenario/live_status.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <utility>
 
 #include "core/scenario/event_filter.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/meters.h"
+#include "core/scenario/remedy.h"
 
 namespace netsplit {
 namespace {
@@ -67,9 +67,11 @@ Time patience_us(const RunMoment& run, const std::vector<OperationRecord>& opera
 
 // A client that was paused or down has only itself to blame for a late response.
 bool was_client_stopped(const RunMoment& run, const OperationRecord& operation) {
-  const EventIndex end = operation.outcome == Outcome::pending
-                             ? std::min<EventIndex>(run.session.events(), run.trace.size())
-                             : std::min(operation.completed_event + 1, run.trace.size());
+  EventIndex end = std::min<EventIndex>(run.session.events(), run.trace.size());
+  // A crash ends its node's operations in the same step, but before its own event.
+  const EventIndex completed = operation.completed_event;
+  if (operation.outcome != Outcome::pending && completed < end)
+    end = completed < run.trace.first() ? 0 : run.trace.first_after_step(run.trace[completed].step);
   for (EventIndex i = std::max(operation.invoked_event, run.trace.first()); i < end; ++i) {
     const Event& event = run.trace[i];
     const bool stops = event.kind == EventKind::pause || event.kind == EventKind::crash;
@@ -146,22 +148,6 @@ void decide_status(const RunMoment& run, LiveReport& report) {
   if (cause == nullptr) return;
   report.status = lasts ? cause->kind : LiveStatus::recovered;
   report.cause = *cause;
-}
-
-// Whether a node is paused or down, a link is cut, or a wall clock is wrong by a tenth of a second.
-bool has_lasting_fault(const Session& session) {
-  constexpr Time clock_error_max_us = milliseconds(100);
-  constexpr std::int32_t nodes_searched_max = 60;
-  const std::int32_t count = std::min(session.node_count(), nodes_searched_max);
-  for (NodeId node{0}; node.value < count; ++node.value) {
-    const Condition condition = session.node_condition(node);
-    if (condition == Condition::paused || condition == Condition::down) return true;
-    if (std::abs(session.node_excerpt(node, 0).wall_error_us) >= clock_error_max_us) return true;
-    for (NodeId other{0}; other.value < count; ++other.value) {
-      if (other != node && session.link(node, other) == LinkState::cut) return true;
-    }
-  }
-  return false;
 }
 
 // Follows a goal's `after` and `when` through the events of a run.
@@ -270,7 +256,43 @@ bool is_meter_within(const MeterRange& range, const RunMoment& run) {
   return false;
 }
 
+bool has_node_count(const NodeCount& wanted, const Session& session) {
+  std::int64_t count = 0;
+  for (NodeId node{0}; node.value < session.node_count(); ++node.value) {
+    if (session.node_condition(node) == Condition::down) continue;
+    if (session.node_state_name(node) == wanted.state) ++count;
+  }
+  return count >= wanted.min;
+}
+
+bool has_goal_status(const Goal& goal, const RunMoment& run, const LiveReport& report,
+                     const GoalEvidence& evidence) {
+  const LiveStatus wanted = *goal.status;
+  if (wanted == LiveStatus::prevented) return evidence.is_prevented;
+  // The user has not seen the start-up. Only a violation in it leaves a trace.
+  const auto has_lasted = [&](const Incident& incident) {
+    const bool is_unseen =
+        incident.kind != LiveStatus::violated && incident.from_us <= startup_end_us(run.scenario);
+    return !is_unseen && std::min(incident.to_us, run.now_us) - incident.from_us >= goal.for_us;
+  };
+  const std::vector<Incident>& incidents = report.incidents;
+  const bool had_trouble = std::any_of(incidents.begin(), incidents.end(), has_lasted);
+  if (wanted == LiveStatus::recovered) return report.status == wanted && had_trouble;
+  if (wanted == LiveStatus::working) {
+    const bool is_calm = report.status == wanted || report.status == LiveStatus::recovered;
+    return is_calm && (had_trouble || evidence.is_prevented) && !report.faults.any();
+  }
+  return std::any_of(incidents.begin(), incidents.end(), [&](const Incident& incident) {
+    return incident.kind == wanted && has_lasted(incident);
+  });
+}
+
 }  // namespace
+
+viz::Views stage_views(const Scenario& scenario, const Session& session, const Trace& trace) {
+  const std::vector<std::string>& of_stage = scenario.lesson_view.views;
+  return session.views(&trace, of_stage.empty() ? scenario.views : of_stage);
+}
 
 const Incident* LiveReport::latest(LiveStatus kind) const {
   const auto found = std::find_if(incidents.rbegin(), incidents.rend(),
@@ -300,28 +322,23 @@ LiveReport assess(const RunMoment& run) {
         return one.kind == LiveStatus::unavailable && one.to_us == never_us;
       });
   report.is_total_outage = clients > 0 && static_cast<std::size_t>(unserved) == clients;
+  report.faults = standing_faults(run.session);
   decide_status(run, report);
   return report;
 }
 
+bool is_ordered_as(std::optional<EventOrder> found, EventOrder wanted) {
+  return found == wanted ||
+         (found == EventOrder::falsely_ordered && wanted == EventOrder::concurrent);
+}
+
 bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,
-                bool is_prevented) {
+                const GoalEvidence& evidence) {
   if (!has_settings(run.session.setup(), run.session.protocol(), goal.with)) return false;
-  if (goal.status == LiveStatus::prevented) {
-    if (!is_prevented) return false;
-  } else if (goal.status == LiveStatus::working) {
-    const bool is_calm =
-        report.status == LiveStatus::working || report.status == LiveStatus::recovered;
-    if (!is_calm || report.incidents.empty() || has_lasting_fault(run.session)) return false;
-  } else if (goal.status == LiveStatus::recovered) {
-    if (report.status != goal.status) return false;
-  } else if (goal.status) {
-    // A slow start-up is not an outage that the user has caused.
-    const Incident* incident = report.latest(*goal.status);
-    if (incident == nullptr || (incident->kind == LiveStatus::unavailable &&
-                                incident->from_us <= startup_end_us(run.scenario)))
-      return false;
-  }
+  if (goal.remedy && *goal.remedy != is_remedy_on(run.scenario, run.session)) return false;
+  if (goal.pair && !is_ordered_as(evidence.pair, *goal.pair)) return false;
+  if (goal.status && !has_goal_status(goal, run, report, evidence)) return false;
+  if (goal.nodes && !has_node_count(*goal.nodes, run.session)) return false;
   if (goal.shows && !views_show(run.views, *goal.shows)) return false;
   return has_goal_events(goal, run) && (!goal.meter || is_meter_within(*goal.meter, run));
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/run/session.h"
+#include "core/run/standing_faults.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit {
@@ -30,6 +31,7 @@ struct LiveReport {
   std::vector<Incident> incidents;          // the recent ones, by their beginning
   std::optional<Incident> cause;            // of the status; empty while it is `working`
   bool is_total_outage = false;             // no client is served
+  StandingFaults faults;
 
   const Incident* latest(LiveStatus kind) const;
   std::size_t count(LiveStatus kind) const;
@@ -48,14 +50,26 @@ struct RunMoment {
 // One second of playback at the scenario's own speed, in simulated time.
 inline Time playback_second_us(const Scenario& scenario) { return scenario.speed_ppm; }
 
+// The views that a playground's stage shows of this session.
+viz::Views stage_views(const Scenario& scenario, const Session& session, const Trace& trace);
+
 // Violations are those of the claimed properties, and the views' bad marks. A node is blocked
 // during a bad bar. A client is not served once a request times out or takes three times as long as
 // usual, or two requests in a row fail.
 LiveReport assess(const RunMoment& run);
 
-// The status `working` requires that some trouble has ended, and that no fault lasts.
-// `is_prevented` says that a trial of the remedy has held; see remedy_trial.h.
+// What a goal may ask for that the run alone does not show.
+struct GoalEvidence {
+  bool is_prevented = false;            // a trial of the remedy has held; see remedy_trial.h
+  std::optional<EventOrder> pair = {};  // of the two selected events
+};
+
+// A falsely ordered pair is also concurrent.
+bool is_ordered_as(std::optional<EventOrder> found, EventOrder wanted);
+
+// The status `working` requires that some trouble has ended or was prevented, and that no fault
+// lasts.
 bool meets_goal(const Goal& goal, const RunMoment& run, const LiveReport& report,
-                bool is_prevented);
+                const GoalEvidence& evidence = {});
 
 }  // namespace netsplit

@@ -2,6 +2,7 @@
 // end, and offers its controls and suggestions. docs/lessons.md describes the keys.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -34,6 +35,14 @@ struct Suggestion {
   std::vector<Input> then;       // `at_us` and `by_hand` mean nothing here
   Time for_us = 0;               // the faults are ended after this time; 0 means that they stay
   friend bool operator==(const Suggestion&, const Suggestion&) = default;
+};
+
+// One step of a goal's solution.
+struct PlannedMove {
+  Time wait_us = 0;                   // after the previous step
+  std::optional<std::size_t> listed;  // the index of `suggestion`, if the playground lists it
+  Suggestion suggestion;
+  friend bool operator==(const PlannedMove&, const PlannedMove&) = default;
 };
 
 // A question that playing answers. The lesson view shows a playground that has one.
@@ -74,9 +83,11 @@ struct Remedy {
   LiveStatus against = LiveStatus::violated;
   // The remedy is on if the run has any one of these. Replaying switches to the first.
   std::vector<Settings> settings;
-  // A JSON merge patch of the scenario, for a remedy that is another design. Such a remedy is
-  // replayed beside the run, and never switched on.
+  // A JSON merge patch of the scenario, for a remedy that is another design. While the remedy
+  // `is_applied`, this is the patch that removes it again.
   std::string changes;
+  bool is_applied = false;
+  bool is_replayed = true;  // otherwise the remedy is only a switch
   friend bool operator==(const Remedy&, const Remedy&) = default;
 };
 
@@ -90,17 +101,43 @@ struct MeterRange {
   friend bool operator==(const MeterRange&, const MeterRange&) = default;
 };
 
+// At least `min` nodes have this state and are not down.
+struct NodeCount {
+  std::string state;
+  std::int64_t min = 1;
+  friend bool operator==(const NodeCount&, const NodeCount&) = default;
+};
+
+// How two events are related. Two concurrent events are falsely ordered if their Lamport timestamps
+// differ.
+enum class EventOrder : std::uint8_t { causal, concurrent, falsely_ordered };
+
+// One way to meet a goal from the playground's start. The main button leads along it.
+struct GoalSolution {
+  std::string title;  // of the button; empty means the title of the first move
+  Settings with;      // where they differ from the scenario's and the goal's
+  std::vector<PlannedMove> moves;
+  friend bool operator==(const GoalSolution&, const GoalSolution&) = default;
+};
+
 // Something to achieve by playing. Every condition that the goal has must be met.
 struct Goal {
   std::string title;
+  std::string id;            // under which the goal is saved; empty means its number
   std::string confirmation;  // one sentence
+  std::string hint;          // one sentence, shown after a move that has missed the goal
+  std::optional<GoalSolution> solution;
   std::optional<LiveStatus> status;
+  Time for_us = 0;                   // the trouble behind `status` has lasted this long
   std::vector<GoalStep> after;       // have happened in this order, before `when`
   std::optional<Occurrence> when;    // has happened recently
   std::vector<Occurrence> unless;    // none has happened since the first of `after`
   Settings with;                     // a repeated name may have any of its values
   std::optional<MeterRange> meter;   // contains the meter's present value
   std::optional<viz::Status> shows;  // a row, a cell or a note of a view has this status
+  std::optional<NodeCount> nodes;
+  std::optional<bool> remedy;      // is on, or is off
+  std::optional<EventOrder> pair;  // of the two events that the user has selected
   friend bool operator==(const Goal&, const Goal&) = default;
 };
 
@@ -113,7 +150,9 @@ struct Playground {
   std::optional<Exercise> exercise;
   std::vector<Goal> goals;
   std::optional<Remedy> remedy;
-  std::string picture;  // diagram_picture, or the title of a view; empty means the first view
+  std::string picture;     // diagram_picture, or the title of a view; empty means the first view
+  std::string conclusion;  // what the user has shown by meeting all goals
+  std::string lesson;      // the id of the lesson that is offered then
   friend bool operator==(const Playground&, const Playground&) = default;
 };
 

@@ -14,8 +14,9 @@ constexpr std::size_t knobs_max = 4;
 constexpr std::size_t knob_values_max = 16;
 constexpr std::size_t suggestions_max = 3;
 constexpr std::size_t suggested_actions_max = 16;
-constexpr std::size_t goals_max = 3;
+constexpr std::size_t goals_max = 4;
 constexpr std::size_t goal_events_max = 16;
+constexpr std::size_t solution_moves_max = 8;
 constexpr std::size_t remedy_settings_max = 16;
 
 const ParameterInfo* require_setting(const JsonCursor& at, const std::string& name,
@@ -152,7 +153,7 @@ Json settings_json(const Settings& settings, const SetupNames& names) {
 }
 
 Remedy read_remedy(const JsonCursor& at, const SetupNames& names) {
-  at.only_keys({"name", "against", "with", "changes"});
+  at.only_keys({"name", "against", "with", "changes", "on", "replay"});
   Remedy remedy;
   if (const auto name = at.require("name")) remedy.name = name->text(80);
   if (const auto against = at.find("against")) {
@@ -173,6 +174,11 @@ Remedy read_remedy(const JsonCursor& at, const SetupNames& names) {
   } else {
     remedy.settings.push_back(read_settings(*with, names));
   }
+  if (const auto on = at.find("on")) {
+    remedy.is_applied = on->flag();
+    if (!changes) on->fail(R"("on" needs "changes")");
+  }
+  if (const auto replay = at.find("replay")) remedy.is_replayed = replay->flag();
   return remedy;
 }
 
@@ -185,6 +191,8 @@ Json remedy_json(const Remedy& remedy, const SetupNames& names) {
     json["with"].push_back(settings_json(settings, names));
   if (remedy.settings.size() == 1) json["with"] = settings_json(remedy.settings.front(), names);
   if (!remedy.changes.empty()) json["changes"] = parse_json(remedy.changes, "").value();
+  if (remedy.is_applied) json["on"] = true;
+  if (!remedy.is_replayed) json["replay"] = false;
   return json;
 }
 
@@ -203,10 +211,75 @@ MeterRange read_meter_range(const JsonCursor& at) {
   return range;
 }
 
-Goal read_goal(const JsonCursor& at, const SetupNames& names, bool has_remedy) {
-  at.only_keys(
-      {"title", "status", "after", "when", "unless", "with", "meter", "shows", "confirmation"});
+NodeCount read_node_count(const JsonCursor& at) {
+  at.only_keys({"state", "min"});
+  NodeCount count;
+  if (const auto state = at.require("state")) count.state = state->text(40);
+  if (const auto min = at.find("min")) count.min = min->integer(1, INT32_MAX);
+  return count;
+}
+
+// A move is the index of a listed suggestion, or a suggestion of its own. A duration before it is
+// a time to wait.
+std::vector<PlannedMove> read_solution_moves(const JsonCursor& at, SetupNames& names,
+                                             const std::vector<Suggestion>& listed) {
+  std::vector<PlannedMove> moves;
+  PlannedMove move;
+  for (const JsonCursor& item : at.items(solution_moves_max)) {
+    if (item.json().is_string()) {
+      move.wait_us = item.duration(1, until_max_us);
+      continue;
+    }
+    if (item.json().is_object() || listed.empty()) {
+      move.suggestion = read_suggestion(item, names);
+    } else {
+      move.listed = static_cast<std::size_t>(item.integer(0, std::ssize(listed) - 1));
+      if (*move.listed < listed.size()) move.suggestion = listed[*move.listed];
+    }
+    moves.push_back(std::exchange(move, {}));
+  }
+  if (move.wait_us != 0) at.fail("expected a move after the last duration");
+  return moves;
+}
+
+GoalSolution read_goal_solution(const JsonCursor& at, SetupNames& names,
+                                const std::vector<Suggestion>& listed) {
+  at.only_keys({"title", "with", "moves"});
+  GoalSolution solution;
+  if (const auto title = at.find("title")) solution.title = title->text(title_bytes_max);
+  if (const auto with = at.find("with")) solution.with = read_settings(*with, names);
+  if (const auto moves = at.find("moves"))
+    solution.moves = read_solution_moves(*moves, names, listed);
+  return solution;
+}
+
+// Another design may lack the parameters that the settings name.
+void add_known_settings(Json& json, const Settings& settings, const SetupNames& names) {
+  if (Json known = settings_json(settings, names); !known.empty()) json["with"] = std::move(known);
+}
+
+Json goal_solution_json(const GoalSolution& solution, const SetupNames& names) {
+  Json json = Json::object();
+  if (!solution.title.empty()) json["title"] = solution.title;
+  add_known_settings(json, solution.with, names);
+  for (const PlannedMove& move : solution.moves) {
+    if (move.wait_us != 0) json["moves"].push_back(format_duration(move.wait_us));
+    json["moves"].push_back(move.listed ? Json(*move.listed)
+                                        : suggestion_json(move.suggestion, names));
+  }
+  return json;
+}
+
+// Requires: the playground's suggestions and its remedy have been read.
+Goal read_goal(const JsonCursor& at, SetupNames& names, const Playground& playground) {
+  at.only_keys({"title", "id", "status", "for", "after", "when", "unless", "with", "meter", "shows",
+                "nodes", "remedy", "pair", "confirmation", "hint", "solution"});
+  const bool has_remedy = playground.remedy.has_value();
   Goal goal;
+  if (const auto id = at.find("id")) goal.id = id->text(40);
+  if (const auto hint = at.find("hint")) goal.hint = hint->text(text_bytes_max);
+  if (const auto solution = at.find("solution"))
+    goal.solution = read_goal_solution(*solution, names, playground.suggestions);
   if (const auto title = at.require("title")) goal.title = title->text(title_bytes_max);
   if (const auto text = at.require("confirmation")) goal.confirmation = text->text(text_bytes_max);
   if (const auto status = at.find("status")) {
@@ -227,15 +300,27 @@ Goal read_goal(const JsonCursor& at, const SetupNames& names, bool has_remedy) {
   }
   if (const auto meter = at.find("meter")) goal.meter = read_meter_range(*meter);
   if (const auto shows = at.find("shows")) goal.shows = shows->choice<viz::Status>();
-  if (!goal.status && !goal.when && goal.after.empty())
-    at.fail(R"(expected "status", "after" or "when")");
+  if (const auto length = at.find("for")) {
+    goal.for_us = length->duration(1, until_max_us);
+    if (!goal.status) length->fail(R"("for" needs "status")");
+  }
+  if (const auto nodes = at.find("nodes")) goal.nodes = read_node_count(*nodes);
+  if (const auto remedy = at.find("remedy")) {
+    goal.remedy = remedy->flag();
+    if (!has_remedy) remedy->fail(R"("remedy" needs the playground's "remedy")");
+  }
+  if (const auto pair = at.find("pair")) goal.pair = pair->choice<EventOrder>();
+  if (!goal.status && !goal.when && goal.after.empty() && !goal.nodes && !goal.pair)
+    at.fail(R"(expected "status", "after", "when", "nodes" or "pair")");
   return goal;
 }
 
 Json goal_json(const Goal& goal, const SetupNames& names) {
   Json json = Json::object();
   json["title"] = goal.title;
+  if (!goal.id.empty()) json["id"] = goal.id;
   if (goal.status) json["status"] = std::string(enumerator_name_of(*goal.status));
+  if (goal.for_us != 0) json["for"] = format_duration(goal.for_us);
   for (const GoalStep& step : goal.after) {
     if (const Time* wait_us = std::get_if<Time>(&step))
       json["after"].push_back(format_duration(*wait_us));
@@ -251,15 +336,24 @@ Json goal_json(const Goal& goal, const SetupNames& names) {
     if (goal.meter->max != INT64_MAX) json["meter"]["max"] = goal.meter->max;
   }
   if (goal.shows) json["shows"] = std::string(enumerator_name_of(*goal.shows));
-  if (!goal.with.empty()) json["with"] = settings_json(goal.with, names);
+  if (goal.nodes) {
+    json["nodes"]["state"] = goal.nodes->state;
+    json["nodes"]["min"] = goal.nodes->min;
+  }
+  if (goal.remedy) json["remedy"] = *goal.remedy;
+  if (goal.pair) json["pair"] = std::string(enumerator_name_of(*goal.pair));
+  add_known_settings(json, goal.with, names);
   json["confirmation"] = goal.confirmation;
+  if (!goal.hint.empty()) json["hint"] = goal.hint;
+  if (goal.solution) json["solution"] = goal_solution_json(*goal.solution, names);
   return json;
 }
 
 }  // namespace
 
 Playground read_playground(const JsonCursor& at, SetupNames& names) {
-  at.only_keys({"start", "controls", "suggestions", "exercise", "goals", "remedy", "picture"});
+  at.only_keys({"start", "controls", "suggestions", "exercise", "goals", "remedy", "picture",
+                "conclusion", "lesson"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
   if (const auto knobs = at.find("controls")) {
@@ -275,9 +369,11 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
   if (const auto remedy = at.find("remedy")) playground.remedy = read_remedy(*remedy, names);
   if (const auto goals = at.find("goals")) {
     for (const JsonCursor& item : goals->items(goals_max))
-      playground.goals.push_back(read_goal(item, names, playground.remedy.has_value()));
+      playground.goals.push_back(read_goal(item, names, playground));
   }
   if (const auto picture = at.find("picture")) playground.picture = picture->text(title_bytes_max);
+  if (const auto text = at.find("conclusion")) playground.conclusion = text->text(text_bytes_max);
+  if (const auto lesson = at.find("lesson")) playground.lesson = lesson->text(80);
   return playground;
 }
 
@@ -294,6 +390,8 @@ Json playground_json(const Playground& playground, const SetupNames& names) {
   if (playground.remedy) json["remedy"] = remedy_json(*playground.remedy, names);
   for (const Goal& goal : playground.goals) json["goals"].push_back(goal_json(goal, names));
   if (!playground.picture.empty()) json["picture"] = playground.picture;
+  if (!playground.conclusion.empty()) json["conclusion"] = playground.conclusion;
+  if (!playground.lesson.empty()) json["lesson"] = playground.lesson;
   return json;
 }
 

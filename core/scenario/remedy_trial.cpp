@@ -6,7 +6,6 @@
 #include "core/run/fault_end.h"
 #include "core/run/generator_switch.h"
 #include "core/scenario/registry.h"
-#include "core/scenario/scenario_json.h"
 
 namespace netsplit {
 namespace {
@@ -18,11 +17,6 @@ constexpr Time lead_in_without_fault_s = 6;
 constexpr Time settling_after_violation_s = 4;
 constexpr Time settling_after_blocking_s = 10;
 constexpr Time horizon_s = 60;  // past the end of a case
-
-viz::Views views_at_head(const Scenario& scenario, const Timeline& timeline) {
-  const std::vector<std::string>& of_stage = scenario.lesson_view.views;
-  return timeline.head().views(&timeline.trace(), of_stage.empty() ? scenario.views : of_stage);
-}
 
 // The text of a view as the phrase that it was made from, so that the window can translate it.
 Phrase source_of(const viz::Views& views, const Phrase& text) {
@@ -85,59 +79,8 @@ Result<Timeline> open_timeline(const Scenario& scenario) {
 
 Setup portable_setup(const Timeline& timeline) {
   Setup setup = timeline.setup();
-  const Trace& trace = timeline.trace();
-  for (Input& input : setup.script) {
-    if (!setup.manual) input.after_step = -1;
-    for (EventIndex i = trace.first(); input.message.id != 0 && i < trace.size(); ++i) {
-      const Event& event = trace[i];
-      if (event.kind == EventKind::send && event.message == input.message.id)
-        input.message = {0, event.node, event.peer, event_label(timeline.session(), event)};
-    }
-  }
+  for (Input& input : setup.script) input = timeline.portable(std::move(input));
   return setup;
-}
-
-bool is_remedy_on(const Remedy& remedy, const Setup& setup, const ProtocolInfo& protocol) {
-  return std::any_of(remedy.settings.begin(), remedy.settings.end(), [&](const Settings& settings) {
-    return has_settings(setup, protocol, settings);
-  });
-}
-
-Settings settings_changed_by(const Remedy& remedy, const Setup& setup,
-                             const ProtocolInfo& protocol) {
-  Settings values;
-  for (const Settings& settings : remedy.settings) {
-    for (const auto& [name, value] : settings) {
-      if (const ParameterInfo* info = find_setting(protocol, name))
-        values.emplace_back(name, setting_value(setup, *info));
-    }
-  }
-  return values;
-}
-
-Result<Scenario> with_remedy(Scenario scenario) {
-  NETSPLIT_ASSERT(scenario.playground && scenario.playground->remedy);
-  const Remedy remedy = *scenario.playground->remedy;
-  if (remedy.changes.empty()) {
-    const Result<std::unique_ptr<Session>> made = make_session(scenario.setup);
-    if (!made) return made.failure();
-    const ProtocolInfo& protocol = made.value()->protocol();
-    if (!is_remedy_on(remedy, scenario.setup, protocol))
-      apply_settings(scenario.setup, protocol, remedy.settings.front());
-    return scenario;
-  }
-  // The controls and goals name parameters, which the other design may lack.
-  Playground bare;
-  bare.start_us = scenario.playground->start_us;
-  bare.picture = scenario.playground->picture;
-  scenario.playground = std::move(bare);
-  scenario.original.clear();
-  const Result<Json> patch = parse_json(remedy.changes, "playground.remedy.changes");
-  if (!patch) return patch.failure();
-  Json json = scenario_json(scenario);
-  if (patch.value().contains("protocol")) json.erase("parameters");
-  json.merge_patch(patch.value());
-  return scenario_of_json(json, "playground.remedy.changes");
 }
 
 RemedyTrial::RemedyTrial(Run without, Run with, Time since_us)
@@ -164,12 +107,12 @@ bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
   if (is_done()) return true;
   const Time second_us = playback_second_us(without_.scenario);
   const Time next_us = found_ ? judged_us_ + second_us : std::min(now_us, judged_us_ + second_us);
-  const std::uint64_t steps_before = without_.timeline.head().steps();
   const bool is_first_there = without_.timeline.run_ahead_to(next_us, steps_max);
   const bool is_second_there = with_.timeline.run_ahead_to(next_us, steps_max);
   if (!is_first_there || !is_second_there) return false;
   judged_us_ = next_us;
-  if (!found_ && without_.timeline.head().steps() != steps_before) find_harm();
+  const std::uint64_t steps = without_.timeline.head().steps();
+  if (!found_ && std::exchange(judged_steps_, steps) != steps) find_harm();
   if (found_) watch_remedy();
   if (!is_done() && found_ && judged_us_ >= found_->to_us + horizon_s * second_us) judge();
   return is_done();
@@ -177,7 +120,7 @@ bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
 
 void RemedyTrial::find_harm() {
   const Timeline& timeline = without_.timeline;
-  const viz::Views views = views_at_head(without_.scenario, timeline);
+  const viz::Views views = stage_views(without_.scenario, timeline.head(), timeline.trace());
   const LiveReport report =
       assess({without_.scenario, timeline.head(), timeline.trace(), views, judged_us_});
   const LiveStatus against = without_.scenario.playground->remedy->against;
@@ -201,7 +144,7 @@ void RemedyTrial::watch_remedy() {
   TrialCase& found = *found_;
   const Timeline& timeline = with_.timeline;
   const Trace& trace = timeline.trace();
-  const viz::Views views = views_at_head(with_.scenario, timeline);
+  const viz::Views views = stage_views(with_.scenario, timeline.head(), trace);
   if (!views.all.empty() && views.all.front().title == error_view_title) {
     found.verdict = TrialVerdict::untested;
     found.sentence = views.all.front().note;

@@ -14,16 +14,8 @@ namespace netsplit {
 // Opens a timeline that is open-ended if the scenario is a playground.
 Result<Timeline> open_timeline(const Scenario& scenario);
 
-// The branch's setup, in a form that injects the same faults when a parameter differs. Messages and
-// steps have other numbers in such a run, so a message is chosen by its type, sender and receiver.
+// The branch's setup, in a form that injects the same faults when a parameter differs.
 Setup portable_setup(const Timeline& timeline);
-
-bool is_remedy_on(const Remedy& remedy, const Setup& setup, const ProtocolInfo& protocol);
-// The setup's values of the settings that the remedy changes.
-Settings settings_changed_by(const Remedy& remedy, const Setup& setup,
-                             const ProtocolInfo& protocol);
-// Requires: the scenario is a playground with a remedy. Errors: the remedy's changes do not fit.
-Result<Scenario> with_remedy(Scenario scenario);
 
 // A remedy is `untested` if the faults missed its run, or if that run could not be judged.
 enum class TrialVerdict : std::uint8_t { pending, held, failed, untested };
@@ -71,7 +63,8 @@ class RemedyTrial {
   Run without_;
   Run with_;
   Time since_us_;
-  Time judged_us_;  // both runs have been simulated and assessed up to here
+  Time judged_us_;                  // both runs have been simulated and assessed up to here
+  std::uint64_t judged_steps_ = 0;  // of the run without the remedy
   std::optional<TrialCase> found_;
   bool has_remedy_acted_ = false;
 };

@@ -109,6 +109,7 @@ matrix_wasm() {
 matrix_sweeps() {
   build dev --target slow_tests
   run_ctest dev -R "$long_sweeps"
+  NETSPLIT_VISITS=10 run_ctest dev -R '^ui/random_visitor_test.slow$'
 }
 
 matrix_fixes() {

@@ -164,7 +164,7 @@ std::set<std::size_t> goals_met_without_faults(const Scenario& stage) {
                            timeline.cursor_us()};
     const LiveReport report = assess(moment);
     for (std::size_t i = 0; i < goals.size(); ++i) {
-      if (meets_goal(goals[i], moment, report, false)) met.insert(i);
+      if (meets_goal(goals[i], moment, report)) met.insert(i);
     }
   }
   return met;

@@ -6,11 +6,14 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/ui/harness.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::story_test {
 namespace {
@@ -72,56 +75,41 @@ void press(Harness& window, const std::string& name) {
   REQUIRE(window.press(name));
 }
 
-// Follows the main button of the status card, as a visitor would.
-void follow_status(Harness& window, int duration_s) {
-  for (int second = 0; second < duration_s; ++second) {
-    const json seen = window.seen();
-    const std::string trial = seen["playground"]["trial"];
-    if (seen["playground"]["can_replay"] == true && trial.empty())
-      press(window, "status.replay");
-    else if (!Harness::named(seen["controls"], "status.continue").is_null())
-      press(window, "status.continue");
-    play_for(window, 1);
-  }
+std::string main_button(const Harness& window) { return story_of(window)["next_move"]["name"]; }
+
+// Waits for the main button, and returns its label.
+std::string next_label(Harness& window) {
+  within(window, 45, [](const json& story) { return story["next_move"]["name"] != ""; });
+  return story_of(window)["next_move"]["label"];
 }
 
-// Injects the first suggestion's fault and waits for the replay's verdict. The replay rewinds, so
-// an earlier action could start a branch without the fault.
-void break_and_replay(Harness& window) {
-  press(window, "suggestion.0");
-  REQUIRE(has_status_within(window, 45, "violated"));
+void replay_until_verdict(Harness& window) {
   press(window, "status.replay");
-  REQUIRE(within(window, 45, [](const json& story) { return story["trial"] == "held"; }));
+  REQUIRE(within(window, 45, [](const json& story) {
+    return story["trial"] != "" && story["trial"] != "pending";
+  }));
 }
 
-void reach_every_goal(Harness& window, const Scenario& scenario) {
-  const Playground& playground = *scenario.playground;
-  const auto try_suggestions = [&](const netsplit::Settings& switches) {
-    for (std::size_t i = 0; i < playground.suggestions.size() && !unmet_goals(window).empty();
-         ++i) {
-      // A repair needs the fault of the first suggestion.
-      const std::vector<Input>& inputs = playground.suggestions[i].then;
-      const bool is_repair = !inputs.empty() && inputs.front().action == Action::clock_ntp;
-      open(window, scenario.id);
-      for (const auto& setting : switches) press(window, "set." + setting.first);
-      if (is_repair) break_and_replay(window);
-      press(window, "suggestion." + std::to_string(i));
-      follow_status(window, 45);
-    }
-  };
-  open(window, scenario.id);
-  try_suggestions({});
-  for (const Goal& goal : playground.goals) {
-    if (!goal.with.empty()) try_suggestions(goal.with);
-  }
-  CHECK_MESSAGE(unmet_goals(window).empty(), scenario.id, ": ", unmet_goals(window));
+void break_with_first_suggestion(Harness& window, std::string_view id) {
+  open(window, id);
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 20, "violated"));
 }
 
 void reach_all_goals(Harness& window) {
   for (const Scenario& scenario : playgrounds()) {
     CAPTURE(scenario.id);
     CHECK(scenario.playground->goals.size() >= 2);
-    reach_every_goal(window, scenario);
+    open(window, scenario.id);
+    for (int presses = 0; presses < 8 && !unmet_goals(window).empty(); ++presses) {
+      within(window, 60, [&](const json& story) {
+        return story["next_move"]["name"] != "" || unmet_goals(window).empty();
+      });
+      if (!unmet_goals(window).empty()) press(window, main_button(window));
+    }
+    CHECK_MESSAGE(unmet_goals(window).empty(), unmet_goals(window));
+    CHECK(story_of(window)["note"] == scenario.playground->conclusion);
+    CHECK_FALSE(Harness::named(window.seen()["controls"], "status.lesson").is_null());
   }
 }
 
@@ -186,7 +174,7 @@ TEST_CASE("story: a replay keeps both outcomes on the screen, names the price, a
   REQUIRE(within(window, 10, [](const json& story) { return story["trial"] == "pending"; }));
   CHECK(met_count(window) == 1);
   REQUIRE(has_status_within(window, 14, "prevented"));
-  CHECK(story_of(window)["price"] == "The price: 1 request did not succeed.");
+  CHECK(story_of(window)["price"] == "The cost: 1 request did not succeed.");
   CHECK(window.seen()["playing"] == false);
   CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
 
@@ -210,6 +198,10 @@ TEST_CASE("story: a remedy that does not help is not green") {
   REQUIRE(within(window, 14, [](const json& story) { return story["trial"] == "failed"; }));
   CHECK(story_of(window)["headline"] == "Not stopped by cooperative termination");
   CHECK(story_of(window)["goals"][2]["met"] == false);
+  CHECK(story_of(window)["note"] == find_scenario("play-2pc")->playground->goals[2].hint);
+  press(window, "status.continue");
+  REQUIRE(within(window, 30, [](const json& story) { return story["goals"][1]["met"] == true; }));
+  CHECK(next_label(window) == "Cut one shard off after its vote");
 }
 
 TEST_CASE("story: in a user's own playground, a remedy that only postpones the harm is not green") {
@@ -334,6 +326,7 @@ TEST_CASE("story: the status reports an outage, and then the recovery") {
     play_for(window, 1);
     CHECK(story_of(window)["headline"] != "Working");
     CHECK(within(window, 8, [](const json& story) { return story["headline"] == "Unavailable"; }));
+    window.app->command("heal_everything");
     CHECK(has_status_within(window, 25, "recovered"));
   }
 }
@@ -404,6 +397,244 @@ TEST_CASE("story: a goal that was met is remembered at the next visit") {
   open(window, "play-fencing");
   CHECK(story_of(window)["status"] == "working");
   CHECK(met_count(window) == 1);
+}
+
+TEST_CASE(
+    "story: a remedy that is another design stays on, in a link too, and can be switched off") {
+  for (const char* id : {"play-ap", "play-clocks"}) {
+    CAPTURE(std::string(id));
+    Harness window(1366, 768);
+    break_with_first_suggestion(window, id);
+    replay_until_verdict(window);
+    window.app->command("play");
+    CHECK_FALSE(has_status_within(window, 30, "violated"));
+    const std::string link = window.app->workspace().screen->address(window.app->workspace());
+    open(window, "play-raft");
+    REQUIRE(window.app->workspace().open_address(link).ok());
+    window.frames(10);
+    CHECK(story_of(window)["can_replay"] == false);
+    press(window, "set.remedy");
+    CHECK(within(window, 5, [](const json& story) { return story["can_replay"] == true; }));
+    CHECK(window.app->workspace().scenario.playground->knobs ==
+          find_scenario(id)->playground->knobs);
+  }
+}
+
+TEST_CASE("story: any overlapping quorums meet the goal, through any other values") {
+  for (const auto& values : {std::vector{"read_quorum=2", "write_quorum=2"},
+                             std::vector{"write_quorum=2", "write_quorum=3"},
+                             std::vector{"read_quorum=2", "read_quorum=3"}}) {
+    Harness window(1366, 768);
+    break_with_first_suggestion(window, "play-quorums");
+    for (const char* value : values) {
+      window.app->command("parameter", value);
+      play_for(window, 6);
+    }
+    CHECK_MESSAGE(within(window, 10, [&](const json&) { return met_count(window) == 2; }),
+                  std::string(values.back()));
+  }
+}
+
+TEST_CASE("story: a setting that merely survived is not green, and the main button breaks it") {
+  for (const auto& [id, setting] : {std::pair{"play-fencing", "lease=20s"},
+                                    {"play-fencing", "check_lease=on"},
+                                    {"play-log", "commit=on_delivery"}}) {
+    CAPTURE(std::string(setting));
+    Harness window(1366, 768);
+    break_with_first_suggestion(window, id);
+    window.app->command("parameter", setting);
+    REQUIRE(within(window, 30,
+                   [](const json& story) { return story["headline"] == "Survived these faults"; }));
+    CHECK(story_of(window)["tone"] == "plain");
+    next_label(window);
+    const std::string name = main_button(window);
+    CHECK_MESSAGE((name == "status.fault" || name.starts_with("suggestion.")), name);
+    press(window, name);
+    CHECK(has_status_within(window, 60, "violated"));
+  }
+}
+
+TEST_CASE("story: links that were cut by hand are named, and the main button heals them") {
+  Harness window(1366, 768);
+  open(window, "play-cp");
+  window.app->command("cut:ada,s1");
+  window.app->command("cut:ada,s2");
+  REQUIRE(has_status_within(window, 15, "unavailable"));
+  window.app->command("heal:ada,s1");
+  REQUIRE(has_status_within(window, 15, "disturbed"));
+  CHECK(story_of(window)["sentence"] == "1 link is cut.");
+  CHECK(story_of(window)["tone"] == "plain");
+  CHECK(next_label(window) == "Heal everything");
+  press(window, "status.heal");
+  CHECK(within(window, 5, [&](const json&) { return met_count(window) == 2; }));
+  CHECK(next_label(window) == "Next: Idempotency keys");
+}
+
+TEST_CASE("story: a move without effect is explained, and a confirmation ends with its state") {
+  Harness window(1366, 768);
+  open(window, "play-fencing");
+  const std::vector<Goal>& goals = find_scenario("play-fencing")->playground->goals;
+  press(window, "suggestion.2");
+  CHECK(within(window, 8, [&](const json& story) {
+    return story["note"].get<std::string>().ends_with(goals[0].hint);
+  }));
+  break_with_first_suggestion(window, "play-fencing");
+  replay_until_verdict(window);
+  CHECK(story_of(window)["note"] == goals[1].confirmation);
+  press(window, "set.fencing");
+  window.frames(5);
+  CHECK(story_of(window)["note"] != goals[1].confirmation);
+}
+
+TEST_CASE("story: a move during a replay keeps the faults and the comparison") {
+  Harness window(1366, 768);
+  break_with_first_suggestion(window, "play-fencing");
+  press(window, "status.replay");
+  const Workspace& workspace = window.app->workspace();
+  const auto has_rewound = [&] {
+    return workspace.session().script_applied() == 1 && !workspace.pending_seek;
+  };
+  for (int frame = 0; frame < 600 && !has_rewound(); ++frame) window.frames();
+  REQUIRE(has_rewound());
+  window.app->command("cut:alice,bob");
+  CHECK(window.seen()["toast"] == "Your move was added to both runs of the replay.");
+  window.frames(2);
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
+  CHECK(has_status_within(window, 20, "prevented"));
+}
+
+TEST_CASE("story: a move in the past says what it leaves behind, and one Undo restores that") {
+  Harness window(1366, 768);
+  break_with_first_suggestion(window, "play-ap");
+  const Setup before = window.app->workspace().timeline->setup();
+  window.app->command("seek:15000000");
+  window.frames(3);
+  press(window, "suggestion.0");
+  CHECK(window.seen()["toast"].get<std::string>().find("without your later moves") !=
+        std::string::npos);
+  window.app->command("undo");
+  CHECK(window.app->workspace().timeline->setup().script == before.script);
+}
+
+TEST_CASE(
+    "story: two clicks in the diagram compare two events, and vector clocks detect the pair") {
+  Harness window(1366, 768);
+  open(window, "play-logical-clocks");
+  const json picture = Harness::named(window.seen()["controls"], "picture");
+  const auto click_at = [&](double across, double down) {
+    window.click(picture["x"].get<double>() + across * picture["w"].get<double>(),
+                 picture["y"].get<double>() + down * picture["h"].get<double>());
+  };
+  for (double across = 0.2; across < 0.9 && story_of(window)["goals"][1]["met"] == false;
+       across += 0.1) {
+    click_at(across, 0.15);
+    CHECK(story_of(window)["headline"] == "Working");
+    click_at(across, 0.85);
+  }
+  REQUIRE(story_of(window)["goals"][1]["met"] == true);
+  CHECK(story_of(window)["headline"] == "Concurrent events");
+  CHECK(story_of(window)["goals"][2]["met"] == false);
+  press(window, "set.remedy");
+  window.frames(3);
+  CHECK(story_of(window)["goals"][2]["met"] == true);
+  CHECK(story_of(window)["sentence"].get<std::string>().find("are concurrent") !=
+        std::string::npos);
+}
+
+TEST_CASE("story: whenever the first suggestion is pressed, the main button then replays it") {
+  for (const char* id : {"play-ap", "play-quorums", "play-fencing"}) {
+    for (const int idle_frames : {0, 3, 17, 38}) {
+      CAPTURE(std::string(id));
+      CAPTURE(idle_frames);
+      Harness window(1366, 768);
+      open(window, id);
+      window.frames(idle_frames, 0.1);
+      press(window, "suggestion.0");
+      REQUIRE(has_status_within(window, 20, "violated"));
+      next_label(window);
+      CHECK_MESSAGE(main_button(window) == "status.replay", story_of(window).dump());
+    }
+  }
+}
+
+TEST_CASE("story: trouble with another cause than the goal's does not meet it") {
+  struct Case {
+    const char* id;
+    const char* fault;
+    const char* repair;
+  };
+  for (const Case& wrong : {Case{"play-raft", "isolate:ada", "heal_all"},
+                            Case{"play-cp", "crash_node:ada", "restart_node:ada"}}) {
+    CAPTURE(std::string(wrong.id));
+    Harness window(1366, 768);
+    open(window, wrong.id);
+    window.app->command(wrong.fault);
+    play_for(window, 20);
+    CHECK(story_of(window)["note"].get<std::string>().starts_with("So far"));
+    window.app->command(wrong.repair);
+    play_for(window, 20);
+    CHECK(met_count(window) == 0);
+  }
+}
+
+TEST_CASE("story: trouble in the skipped start-up meets no goal") {
+  Harness window(1366, 768);
+  open(window, "play-gossip");
+  window.app->command("parameter:network.loss=500000");
+  window.frames(5);
+  CHECK(met_count(window) == 0);
+}
+
+TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
+  for (const auto& commands :
+       {std::vector{"parameter:style=choreographed", "request:shipping,refuse_next"},
+        std::vector{"crash_node:shipping"}, std::vector{"suggestion:1"}}) {
+    Harness window(1366, 768);
+    open(window, "play-saga");
+    for (const char* command : commands) {
+      window.app->command(command);
+      window.frames(3);
+    }
+    CHECK_MESSAGE(
+        within(window, 25, [](const json& story) { return story["goals"][0]["met"] == true; }),
+        std::string(commands.front()));
+  }
+}
+
+TEST_CASE("story: no single suggestion meets all of Raft's goals") {
+  for (const char* suggestion : {"suggestion.0", "suggestion.1", "suggestion.2"}) {
+    Harness window(1366, 768);
+    open(window, "play-raft");
+    press(window, suggestion);
+    play_for(window, 50);
+    CHECK(met_count(window) >= 1);
+    CHECK(met_count(window) <= 2);
+  }
+}
+
+TEST_CASE("story: an edited playground does not inherit the goals that the library's one has met") {
+  Harness window(1366, 768);
+  break_with_first_suggestion(window, "play-fencing");
+  json file = json::parse(write_scenario(*find_scenario("play-fencing")));
+  file["playground"]["goals"][0]["status"] = "blocked";
+  REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
+  window.frames(3);
+  CHECK(met_count(window) == 0);
+}
+
+TEST_CASE("story: the whole knob of the timeline can be dragged, and playback can be slowed") {
+  Harness window(1366, 768);
+  open(window, "play-cp");
+  const auto now_us = [&] { return window.seen()["time_us"].get<Time>(); };
+  press(window, "guide.slow");
+  const Time before_us = now_us();
+  play_for(window, 4);
+  CHECK(now_us() - before_us == doctest::Approx(seconds(1)).epsilon(0.01));
+  const json track = Harness::named(window.seen()["controls"], "guide.time");
+  const double knob_edge = track["x"].get<double>() + track["w"].get<double>() - 3;
+  const double y = track["y"].get<double>() + track["h"].get<double>() / 2;
+  window.drag(knob_edge, y, knob_edge - 300, y);
+  CHECK(now_us() < seconds(15));
 }
 
 TEST_CASE("story: a playground shows at most 20 controls beside its network") {

@@ -80,7 +80,13 @@ std::set<std::string> lesson_keys(const Scenario& scenario) {
   for (std::size_t i = 0; i < playground.goals.size(); ++i) {
     add("goal." + std::to_string(i + 1), playground.goals[i].title);
     add("goal." + std::to_string(i + 1) + ".confirmation", playground.goals[i].confirmation);
+    add("goal." + std::to_string(i + 1) + ".hint", playground.goals[i].hint);
+    const GoalSolution solution = playground.goals[i].solution.value_or(GoalSolution{});
+    const bool is_own_move = !solution.moves.empty() && !solution.moves.front().listed;
+    add("goal." + std::to_string(i + 1) + ".solution",
+        is_own_move ? solution.moves.front().suggestion.title : solution.title);
   }
+  add("conclusion", playground.conclusion);
   if (playground.remedy) add("remedy", playground.remedy->name);
   if (playground.exercise) {
     add("prompt.title", playground.exercise->prompt.title);

@@ -89,34 +89,20 @@ async function five_tasks(at, touch) {
 lab.test('five things to break take at most five clicks each', (at) => five_tasks(at, false), laptop);
 lab.test('five things to break take at most five taps each', (at) => five_tasks(at, true), phone);
 
-// Takes each suggestion and follows the status card's main button, until every goal is met.
+// Presses only the main button, until every goal is met.
 async function reach_all_goals(at, touch) {
   const visitor = await visit(at, touch, Infinity);
   const ids = (await at.mirror()).outline.map(({ name }) => name).filter((name) => name.startsWith('start.play-'));
   assert.equal(ids.length, 13);
   const is_complete = ({ playground }) => playground.goals.every(({ met }) => met);
-  async function follow_status() {
-    const until_us = (await at.mirror()).time_us + 35e6;
-    await at.until(async () => {
-      const state = await at.mirror();
-      const has = (name) => state.controls.some((control) => control.name === name);
-      if (is_complete(state) || state.time_us > until_us) return true;
-      if (has('status.replay') && state.playground.trial === '') await visitor.press('status.replay');
-      else if (has('status.continue')) await visitor.press('status.continue');
-      return false;
-    }, 'the fault has run its course');
-  }
-  const more_moves = { 'play-fencing': [['set.check_lease', 'suggestion.1']], 'play-clocks': [['suggestion.0', 'suggestion.2']] };
   for (const id of ids.map((name) => name.replace('start.', ''))) {
-    for (const moves of [['suggestion.0'], ...more_moves[id] ?? [['suggestion.1'], ['suggestion.2']]]) {
-      await at.command('open', id);
-      const state = await at.shows(({ scenario, playing }) => scenario.id === id && playing, `${id} plays`);
-      if (is_complete(state) || !state.controls.some(({ name }) => name === moves[0])) continue;
-      await at.command('speed', 8_000_000);
-      for (const move of moves) {
-        await visitor.press(move);
-        if (move.startsWith('suggestion')) await follow_status();
-      }
+    await at.command('open', id);
+    await at.shows(({ scenario, playing }) => scenario.id === id && playing, `${id} plays`);
+    await at.command('speed', 8_000_000);
+    for (let presses = 0; presses < 12; ++presses) {
+      const state = await at.shows((one) => is_complete(one) || one.playground.next_move.name, 'the next move', 120_000);
+      if (is_complete(state)) break;
+      await visitor.press(state.playground.next_move.name);
     }
     assert.deepEqual((await at.mirror()).playground.goals.filter(({ met }) => !met), [], id);
   }

@@ -172,8 +172,7 @@ CatalogueTile playground_tile(const SavedSession& saved, const Scenario& playgro
   tile.about = tile.hint.substr(0, tile.hint.find(". "));
   tile.playground = &playground;
   const std::size_t goals = playground.playground->goals.size();
-  std::size_t met = 0;
-  for (std::size_t i = 0; i < goals; ++i) met += saved.has_read(goal_key(playground.id, i)) ? 1 : 0;
+  const std::size_t met = saved_goal_count(saved, playground);
   if (met > 0) tile.about += " · " + t("{} of {} goals met", {met, goals});
   tile.is_done = met == goals;
   return tile;

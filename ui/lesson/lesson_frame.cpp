@@ -109,8 +109,10 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   draw::text_in(list, {track.right() + px(12), rect.y, clock, rect.h}, Type::mono, p.muted,
                 clock_text(scene.timeline->cursor_us(), decimals), draw::Align::right);
   std::optional<Time> pointed_us;
-  if (touch_area(controls, "guide.time", track).held) {
-    const double part = (ImGui::GetIO().MousePos.x - track.x) / track.w;
+  const float knob_reach = px(8);  // the knob overhangs both ends of the track
+  const Rect grip{track.x - knob_reach / 2, track.y, track.w + 1.5f * knob_reach, track.h};
+  if (touch_area(controls, "guide.time", grip).held) {
+    const double part = std::clamp((ImGui::GetIO().MousePos.x - track.x) / track.w, 0.f, 1.f);
     pointed_us = static_cast<Time>(part * static_cast<double>(length_us));
   }
   controls.describe("guide.time", t("Time"));

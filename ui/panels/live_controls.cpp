@@ -75,7 +75,7 @@ void chaos_switch(RunDocument& document, Column& column) {
 
 bool suggestion_button(const OpenRun& run, Controls& controls, std::size_t index, const Rect& rect,
                        bool is_loud) {
-  const bool waits = run.live.waiting == index;
+  const bool waits = run.live.plan.awaits(index);
   const std::string label = suggestion_label(run, index);
   ButtonLook look{.label = label, .loud = is_loud && !waits, .on = waits};
   if (button_width(look) > rect.w) look.type = Type::small;

@@ -25,6 +25,7 @@ class ClosingControls {
   std::string draw(const ClosingStagePage& page, bool compact) {
     const StageAction& reveal = page.reveal;
     const Zoom zoom(large_type);
+    main_ = page.main.value_or(StageAction{});
     if (page.has_slider) {
       slider(page);
     } else if (!page.values.empty()) {
@@ -36,6 +37,11 @@ class ClosingControls {
       column_.paragraph(Type::caption, palette().vermilion, page.violations);
       column_.advance(gap_);
     }
+    if (!page.missed.empty()) {
+      column_.paragraph(Type::caption, palette().text, page.missed);
+      column_.advance(gap_);
+    }
+    if (main_.name.starts_with("status.")) wrapped_buttons({main_}, palette().sky);
     // A repair can be urgent, so it must not be the button that a phone scrolls away.
     const bool repairs_first = compact && page.confirmed == nullptr;
     if (repairs_first) wrapped_buttons(page.repairs, palette().green);
@@ -74,8 +80,11 @@ class ClosingControls {
       command_ = values[position + 1].command;
   }
 
-  static ButtonLook look_of(const StageAction& action) {
-    return {.label = action.label, .loud = action.on, .on = true};
+  // A chosen value is filled too, but it stands under the setting's own heading.
+  ButtonLook look_of(const StageAction& action) const {
+    const bool is_chosen_value = action.on && action.name.starts_with("value.");
+    return {
+        .label = action.label, .loud = is_chosen_value || action.name == main_.name, .on = true};
   }
 
   // Each row holds as many buttons as fit, and they share its spare width.
@@ -98,8 +107,9 @@ class ClosingControls {
       for (std::size_t i = first; i < end; ++i) {
         const Rect rect{std::round(x), row.y, std::round(width_of(actions[i]) + spare), row.h};
         if (button(controls_, actions[i].name, rect, i == first ? wide : look_of(actions[i])))
-          command_ = actions[i].command;
-        if (!actions[i].on) draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.2f));
+          command_ = actions[i].name == main_.name ? main_.command : actions[i].command;
+        if (!look_of(actions[i]).loud)
+          draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.2f));
         x += rect.w + gap_;
       }
       column_.advance(gap_);
@@ -109,6 +119,7 @@ class ClosingControls {
   Controls& controls_;
   Column& column_;
   float row_height_, gap_;
+  StageAction main_;
   std::string command_;
 };
 

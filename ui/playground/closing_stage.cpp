@@ -94,8 +94,8 @@ void add_stage_setting(const Scene& scene, ClosingStagePage& page) {
 }
 
 std::string violations_text(const Scene& scene) {
-  for (const PropertyState& property : scene.session().properties()) {
-    if (property.standing == PropertyStatus::violated && is_watched(scene.scenario, property))
+  for (const auto& [index, property] : scene.violations()) {
+    if (is_watched(scene.scenario, property))
       return t("Violation: {}", {property.witness.why_phrase()});
   }
   return {};
@@ -114,39 +114,32 @@ Status restart_closing_stage(RunDocument& document, Setup setup) {
   const bool removes_faults = is_changed && cuts.empty() &&
                               std::any_of(setup.script.begin(), setup.script.end(),
                                           [](const Input& input) { return input.by_hand; });
-  setup.script = document.scenario.setup.script;
+  setup.script = original_playground(document).setup.script;
   std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
   setup.script.insert(setup.script.end(), cuts.begin(), cuts.end());
   std::stable_sort(setup.script.begin(), setup.script.end(),
                    [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
-  setup.until_us = document.scenario.setup.until_us;
-  document.seek_time(0);  // or the new run is simulated up to the old cursor, and a fault forks it
-  if (Status varied = document.vary(setup); !varied) return varied;
-  document.live = {};
-  begin_playground(document);
+  if (Status restarted = restart_playground(document, std::move(setup)); !restarted)
+    return restarted;
   if (removes_faults) document.say_toast(phrase("This is a new run. Inject your fault again."));
   return Done{};
 }
 
-bool follow_closing_stage(Workspace& workspace, ExerciseState& state) {
-  const Timeline& timeline = *workspace.timeline;
-  const Time now_us = timeline.cursor_us();
+bool follow_closing_stage(Workspace& workspace, Story& story, ExerciseState& state) {
+  const Time now_us = workspace.timeline->cursor_us();
   workspace.withheld.clear();
   workspace.withheld.hide_after(now_us);
   if (state.confirmed_us != now_us) state.confirmed_us.reset();
-  const Time quarter_second_us = std::max<Time>(1, playback_second_us(workspace.scenario) / 4);
-  const std::tuple now{workspace.generation(), timeline.cursor_step(), now_us / quarter_second_us};
-  if (workspace.pending_seek || std::exchange(state.checked, now) == now) return false;
-  const RunMoment moment{workspace.scenario, workspace.session(), timeline.trace(),
-                         workspace.views.shown(), now_us};
-  if (!state.goals.check(workspace, moment, assess(moment), false)) return false;
+  if (!story.follow(workspace)) return false;
   state.confirmed_us = now_us;
   state.shows_answer = false;
   workspace.play(false);
   return true;
 }
 
-ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& state) {
+ClosingStagePage closing_stage_page(const Workspace& workspace, const Story& story,
+                                    const ExerciseState& state) {
+  const Scene& scene = workspace;
   const Playground& playground = *scene.scenario.playground;
   ClosingStagePage page;
   for (const Action tool : playground.exercise->tools) {
@@ -156,14 +149,21 @@ ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& sta
   for (std::size_t i = 0; i < playground.suggestions.size(); ++i) {
     const std::string index = std::to_string(i);
     page.suggestions.push_back({"suggestion." + index, suggestion_label(scene, i),
-                                "suggestion:" + index, scene.live.waiting == i});
+                                "suggestion:" + index, scene.live.plan.awaits(i)});
   }
   add_stage_setting(scene, page);
   const std::string_view reveal = state.shows_answer ? t("Hide the answer") : t("Show the answer");
   page.reveal = {"guide.reveal", std::string(reveal), "lesson_show", state.shows_answer};
   page.repairs = stage_repairs(scene);
   page.violations = violations_text(scene);
-  if (state.confirmed_us) page.confirmed = state.goals.latest(scene);
+  if (state.confirmed_us) page.confirmed = story.goals.confirmed(scene);
+  page.missed = missed_goal_text(scene, story);
+  page.main = next_move(workspace, story);
+  if (!page.main) return page;
+  // A button that is already on the page becomes the main one.
+  if (page.main->name == "status.continue") page.main->name = "guide.play";
+  if (page.main->name == "status.heal" && page.repairs.size() == 1)
+    page.main->name = page.repairs[0].name;
   return page;
 }
 

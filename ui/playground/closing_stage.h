@@ -2,29 +2,18 @@
 // The screen draws ClosingStagePage, and the page repeats it for screen readers.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "core/scenario/playground.h"
-#include "ui/playground/goals.h"
+#include "ui/playground/next_move.h"
 
 namespace netsplit::ui {
 
-struct StageAction {
-  std::string name;  // of its control
-  std::string label;
-  std::string command;  // "name:argument"
-  bool on = false;
-};
-
 struct ExerciseState {
   bool shows_answer = false;
-  GoalProgress goals;
   std::optional<Time> confirmed_us;  // while the run rests where it met a goal
-  std::tuple<std::uint64_t, std::uint64_t, Time> checked;  // generation, step and quarter second
 };
 
 struct ClosingStagePage {
@@ -36,6 +25,8 @@ struct ClosingStagePage {
   std::vector<StageAction> repairs;  // of the faults that are in effect
   std::string violations;            // why this run has violated a property
   const Goal* confirmed = nullptr;   // the goal at which the run has paused
+  std::optional<StageAction> main;   // the next move towards the open goal
+  std::string missed;                // why the last move has not met that goal
   StageAction reveal;                // shows or hides the answer
 };
 
@@ -46,9 +37,10 @@ struct ClosingStagePage {
 Status restart_closing_stage(RunDocument& document, Setup setup);
 // Call this once in each frame, after the run has moved. When a goal is met, it pauses the run, so
 // that the evidence stays on screen, and returns true.
-bool follow_closing_stage(Workspace& workspace, ExerciseState& state);
+bool follow_closing_stage(Workspace& workspace, Story& story, ExerciseState& state);
 
-ClosingStagePage closing_stage_page(const Scene& scene, const ExerciseState& state);
+ClosingStagePage closing_stage_page(const Workspace& workspace, const Story& story,
+                                    const ExerciseState& state);
 
 // Addresses for Workspace::open_lesson. They are empty if the stage is not part of the course.
 std::string address_before_closing_stage(const Scene& scene);

@@ -10,40 +10,59 @@
 
 namespace netsplit::ui {
 
+const Scenario& original_playground(const Scene& scene) {
+  const Scenario* listed = find_scenario(scene.scenario.id);
+  const bool has_same_goals = listed != nullptr && listed->playground &&
+                              listed->playground->goals == scene.scenario.playground->goals;
+  return has_same_goals ? *listed : scene.scenario;
+}
+
 bool GoalProgress::check(Workspace& workspace, const RunMoment& moment, const LiveReport& report,
-                         bool is_prevented) {
+                         const GoalEvidence& evidence) {
   const std::vector<Goal>& goals = workspace.scenario.playground->goals;
-  const std::optional<std::size_t> before = latest_;
   met_.resize(goals.size());
+  bool has_met_one = false;
   for (std::size_t i = 0; i < goals.size(); ++i) {
-    if (met_[i] || !meets_goal(goals[i], moment, report, is_prevented)) continue;
-    met_[i] = true;
-    latest_ = i;
-    const Scenario* listed = find_scenario(workspace.scenario.id);
-    const std::string key = goal_key(workspace.scenario.id, i);
-    if (listed == nullptr || listed->playground != workspace.scenario.playground ||
-        workspace.saved.has_read(key))
+    if (met_[i] || !meets_goal(goals[i], moment, report, evidence)) continue;
+    met_[i] = has_met_one = true;
+    latest_ = {i, workspace.run_key(), workspace.timeline->cursor_step(), moment.now_us,
+               workspace.compared_events.second};
+    const std::string key = goal_key(workspace.scenario, i);
+    if (&original_playground(workspace) == &workspace.scenario || workspace.saved.has_read(key))
       continue;
     workspace.saved.done.push_back(key);
     workspace.keep();
   }
-  return latest_ != before;
+  return has_met_one;
 }
 
 bool GoalProgress::is_met(const Workspace& workspace, std::size_t index) const {
-  return (index < met_.size() && met_[index]) ||
-         workspace.saved.has_read(goal_key(workspace.scenario.id, index));
+  if (index < met_.size() && met_[index]) return true;
+  return workspace.saved.has_read(goal_key(workspace.scenario, index)) &&
+         &original_playground(workspace) != &workspace.scenario;
 }
 
-std::size_t GoalProgress::next(const Workspace& workspace) const {
-  std::size_t index = 0;
-  while (index < workspace.scenario.playground->goals.size() && is_met(workspace, index)) ++index;
-  return index;
+const Goal* GoalProgress::open_goal(const Workspace& workspace) const {
+  const std::vector<Goal>& goals = workspace.scenario.playground->goals;
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    if (!is_met(workspace, i)) return &goals[i];
+  }
+  return nullptr;
 }
 
-const Goal* GoalProgress::latest(const Scene& scene) const {
-  const std::vector<Goal>& goals = scene.scenario.playground->goals;
-  return latest_ && *latest_ < goals.size() ? &goals[*latest_] : nullptr;
+// Any later fault or repair, by whomever, may have changed what the confirmation describes.
+const Goal* GoalProgress::confirmed(const Scene& scene) const {
+  constexpr Time shown_s = 12;
+  if (!latest_ || latest_->run != scene.run_key()) return nullptr;
+  const Time age_us = scene.timeline->cursor_us() - latest_->at_us;
+  if (age_us < 0 || age_us > shown_s * playback_second_us(scene.scenario)) return nullptr;
+  const std::vector<AppliedInput>& inputs = scene.timeline->journal().inputs();
+  const auto later = std::partition_point(inputs.begin(), inputs.end(), [&](const auto& applied) {
+    return applied.step <= latest_->step;
+  });
+  if (later != inputs.end() && later->step <= scene.timeline->cursor_step()) return nullptr;
+  const Goal& goal = scene.scenario.playground->goals[latest_->index];
+  return goal.pair && scene.compared_events.second != latest_->event ? nullptr : &goal;
 }
 
 namespace {
@@ -55,7 +74,7 @@ void draw_goal(Workspace& workspace, const GoalProgress& progress, Column& colum
   const Goal& goal = workspace.scenario.playground->goals[index];
   const std::string_view title = translated(workspace.scenario, goal.title);
   const bool is_met = progress.is_met(workspace, index);
-  const bool is_next = index == progress.next(workspace);
+  const bool is_next = &goal == progress.open_goal(workspace);
   const Rect row = column.take(px(25));
   const ImVec2 box{row.x + px(9), row.center().y};
   if (is_met) {
@@ -77,10 +96,13 @@ void draw_goal(Workspace& workspace, const GoalProgress& progress, Column& colum
 }  // namespace
 
 void draw_goals(Workspace& workspace, const GoalProgress& progress, Column& column, bool compact) {
-  const std::size_t count = workspace.scenario.playground->goals.size();
+  const std::vector<Goal>& goals = workspace.scenario.playground->goals;
+  const std::size_t count = goals.size();
   if (count == 0) return;
-  const std::size_t shown = std::min(progress.next(workspace), count - 1);
   if (compact) {
+    const Goal* goal = progress.confirmed(workspace);
+    if (goal == nullptr) goal = progress.open_goal(workspace);
+    const auto shown = goal != nullptr ? static_cast<std::size_t>(goal - goals.data()) : count - 1;
     draw_goal(workspace, progress, column, shown, t("{}/{}", {shown + 1, count}));
   } else {
     for (std::size_t i = 0; i < count; ++i) draw_goal(workspace, progress, column, i, {});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -10,26 +11,37 @@
 
 namespace netsplit::ui {
 
+// The library's version of the open playground, or the open one if its goals are not the library's.
+const Scenario& original_playground(const Scene& scene);
+
 // Every function requires that the open scenario is a playground.
 class GoalProgress {
  public:
   // Returns true if a goal is met for the first time in this visit. Saves the built-in goals.
   bool check(Workspace& workspace, const RunMoment& moment, const LiveReport& report,
-             bool is_prevented);
+             const GoalEvidence& evidence);
 
   // In this visit or an earlier one.
   bool is_met(const Workspace& workspace, std::size_t index) const;
-  // The first goal that is not met, or the number of goals.
-  std::size_t next(const Workspace& workspace) const;
-  // The goal that was met last in this visit, or null.
-  const Goal* latest(const Scene& scene) const;
+  // The first goal that is not met, or null.
+  const Goal* open_goal(const Workspace& workspace) const;
+  // The goal that was met last, while its confirmation still describes the run; otherwise null.
+  const Goal* confirmed(const Scene& scene) const;
 
  private:
+  struct Met {
+    std::size_t index = 0;
+    OpenRun::RunKey run;
+    std::uint64_t step = 0;
+    Time at_us = 0;
+    EventIndex event = no_event;  // the second of the selected pair
+  };
+
   std::vector<bool> met_;  // in this visit
-  std::optional<std::size_t> latest_;
+  std::optional<Met> latest_;
 };
 
-// A compact window has room only for the next goal.
+// A compact window has room only for one goal: the one just met, or else the open one.
 void draw_goals(Workspace& workspace, const GoalProgress& progress, Column& column, bool compact);
 void write_goals(JsonBuilder& out, const Workspace& workspace, const GoalProgress& progress);
 

@@ -20,22 +20,23 @@
 namespace netsplit::ui {
 namespace {
 
-NextAction action_after_exercise(const Workspace& workspace, const ExerciseState& state) {
+NextAction action_after_exercise(const Workspace& workspace, const Story& story,
+                                 const ExerciseState& state) {
   if (address_after_closing_stage(workspace).empty()) return {std::string(t("Next")), {}, false};
   const bool is_last = next_in_course(workspace.scenario.id) == nullptr;
-  const bool is_solved = state.goals.next(workspace) == workspace.scenario.playground->goals.size();
+  const bool is_solved = story.goals.open_goal(workspace) == nullptr;
   return {std::string(is_last ? t("Course recap") : t("Next lesson")), "lesson_next",
           state.shows_answer || is_solved};
 }
 
 // Enter leads into the exercise, so that a reader who keeps pressing it does not skip the stage.
-std::string exercise_keys(Scene& scene, Controls& controls, const ExerciseState& state,
+std::string exercise_keys(Scene& scene, Controls& controls, const ClosingStagePage& page,
                           const NextAction& next) {
   if (is_slider_focused(controls)) return {};
   if (controls.focus.empty() && scene.overlay == Overlay::none) {
     if (ImGui::IsKeyPressed(ImGuiKey_Space, false)) return "toggle_play";
     if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) && !next.loud)
-      controls.focus_on(first_closing_control(closing_stage_page(scene, state)));
+      controls.focus_on(first_closing_control(page));
   }
   return page_keys(scene, controls, next);
 }
@@ -69,7 +70,7 @@ void draw_confirmation(Column& column, std::string_view text, bool compact) {
 }
 
 // The answer or a confirmation replaces the instructions, so that the controls stay in sight.
-std::string draw_exercise(Workspace& workspace, const ExerciseState& state,
+std::string draw_exercise(Workspace& workspace, const Story& story, const ExerciseState& state,
                           const ClosingStagePage& page, Column& column, bool compact) {
   const Scenario& scenario = workspace.scenario;
   const LessonStep& prompt = *step_told(workspace);
@@ -90,20 +91,23 @@ std::string draw_exercise(Workspace& workspace, const ExerciseState& state,
   }
   {
     const Zoom zoom(1.15f);
-    draw_goals(workspace, state.goals, column, compact);
+    draw_goals(workspace, story.goals, column, compact);
   }
   return draw_closing_controls(workspace.controls, page, column, compact);
 }
 
-void write_exercise(JsonBuilder& out, const Workspace& workspace, const ExerciseState& state) {
-  const ClosingStagePage page = closing_stage_page(workspace, state);
+void write_exercise(JsonBuilder& out, const Workspace& workspace, const Story& story,
+                    const ExerciseState& state) {
+  const ClosingStagePage page = closing_stage_page(workspace, story, state);
   const std::string& answer = workspace.scenario.playground->exercise->answer;
   out.key("closing_stage").open('{').key("violations").text(page.violations);
   out.key("answer").text(state.shows_answer ? translated(workspace.scenario, answer) : "");
   out.key("confirmation");
   out.text(page.confirmed != nullptr ? translated(workspace.scenario, page.confirmed->confirmation)
                                      : "");
-  write_goals(out, workspace, state.goals);
+  write_goals(out, workspace, story.goals);
+  write_next_move(out, page.main);
+  out.key("missed").text(page.missed);
   out.key("buttons").open('[');
   const auto add = [&](const StageAction& action, const std::string& prefix) {
     out.open('{').key("name").text(action.name).key("label").text(prefix + action.label);
@@ -112,6 +116,7 @@ void write_exercise(JsonBuilder& out, const Workspace& workspace, const Exercise
   for (const StageAction& value : page.values) add(value, page.setting + ": ");
   for (const StageAction& suggestion : page.suggestions) add(suggestion, "");
   for (const StageAction& repair : page.repairs) add(repair, "");
+  if (page.main && page.main->name.starts_with("status.")) add(*page.main, "");
   add(page.reveal, "");
   out.close(']').close('}');
 }
@@ -129,19 +134,13 @@ Status restart_with_parameter(Workspace& workspace, std::string_view assignment)
 }
 
 // A property reports only its first violation, and the faults of one goal would spoil the next. A
-// suggestion therefore begins a new run after either. Returns nothing if the run can continue.
-std::optional<Status> restart_with_suggestion(Workspace& workspace, const ExerciseState& state,
-                                              std::string_view index) {
-  const ClosingStagePage page = closing_stage_page(workspace, state);
-  if (page.confirmed == nullptr && page.violations.empty()) return std::nullopt;
-  for (std::size_t i = 0; i < page.suggestions.size(); ++i) {
-    if (index != std::to_string(i)) continue;
-    Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
-    workspace.live.waiting = i;
-    workspace.resume_playback();
-    return restarted;
-  }
-  return std::nullopt;
+// suggestion therefore begins a new run after either.
+Status restart_if_spoiled(Workspace& workspace, const Story& story, const ExerciseState& state) {
+  const ClosingStagePage page = closing_stage_page(workspace, story, state);
+  if (page.confirmed == nullptr && page.violations.empty()) return Done{};
+  Status restarted = restart_closing_stage(workspace, workspace.timeline->setup());
+  workspace.finish_seek();
+  return restarted;
 }
 
 }  // namespace
@@ -165,32 +164,35 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   Controls& controls = workspace.controls;
   if (controls.focus.empty()) controls.note_typing({});
   if (controls.focus == "guide.next")
-    controls.focus_on(first_closing_control(closing_stage_page(workspace, *exercise_)));
+    controls.focus_on(first_closing_control(closing_stage_page(workspace, story_, *exercise_)));
 }
 
 void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
   Screen::advance(workspace, dt_s);
   if (exercise_) {
-    if (follow_closing_stage(workspace, *exercise_)) scrolls_to_top_ = true;
+    if (follow_closing_stage(workspace, story_, *exercise_)) scrolls_to_top_ = true;
     return;
   }
   story_.follow(workspace);
   // On a phone the outcomes take the network's place, so they last only until the run continues.
-  const Outcomes* outcomes = story_.outcomes(workspace);
-  if (outcomes != nullptr && workspace.places.form == Form::narrow && workspace.is_playing() &&
+  const Outcomes* outcomes = story_.comparison.outcomes(workspace);
+  if (outcomes != nullptr && outcomes->revealed_us != never_us &&
+      workspace.places.form == Form::narrow && workspace.is_playing() &&
       workspace.timeline->cursor_us() >
-          outcomes->trial.to_us + playback_second_us(workspace.scenario))
-    story_.close_outcomes();
+          outcomes->revealed_us + playback_second_us(workspace.scenario))
+    story_.comparison.close_outcomes();
 }
 
 std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::string_view name,
                                                 std::string_view argument) {
   if (name == "lesson_restart")
     return restart_closing_stage(workspace, workspace.timeline->setup());
-  if (name == "replay" && !exercise_) return story_.replay(workspace);
+  if (exercise_ && (name == "suggestion" || (name == "next_move" && argument == "fault"))) {
+    if (Status fresh = restart_if_spoiled(workspace, story_, *exercise_); !fresh) return fresh;
+  }
+  if (std::optional<Status> done = story_command(workspace, story_, name, argument)) return done;
   if (!exercise_) return std::nullopt;
   if (name == "parameter") return restart_with_parameter(workspace, argument);
-  if (name == "suggestion") return restart_with_suggestion(workspace, *exercise_, argument);
   if (name == "lesson_next" || name == "lesson_previous") {
     const std::string neighbour = name == "lesson_next" ? address_after_closing_stage(workspace)
                                                         : address_before_closing_stage(workspace);
@@ -225,8 +227,8 @@ void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   if (!exercise_) return write_story(out, workspace, story_);
   out.key("page").number(0).key("last_page").number(0).key("moving").flag(false);
   write_lesson(out, workspace, [&] {
-    write_lesson_page(out, workspace, action_after_exercise(workspace, *exercise_));
-    write_exercise(out, workspace, *exercise_);
+    write_lesson_page(out, workspace, action_after_exercise(workspace, story_, *exercise_));
+    write_exercise(out, workspace, story_, *exercise_);
   });
 }
 
@@ -238,8 +240,8 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, 
                 rect.w - 2 * margin);
   std::string command;
   if (exercise_) {
-    const ClosingStagePage page = closing_stage_page(workspace, *exercise_);
-    command = draw_exercise(workspace, *exercise_, page, column, compact);
+    const ClosingStagePage page = closing_stage_page(workspace, story_, *exercise_);
+    command = draw_exercise(workspace, story_, *exercise_, page, column, compact);
     // A repair or a violation adds a row. The prompt then scrolls away instead of the buttons.
     const bool has_grown = !page.repairs.empty() || !page.violations.empty();
     float hidden = 0;
@@ -269,15 +271,20 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
     if (button(workspace.controls, name, place, look)) command = pressed;
     place.x += place.w + px(6);
   };
+  std::optional<ClosingStagePage> page;
+  if (exercise_) page = closing_stage_page(workspace, story_, *exercise_);
   const bool is_stopped =
       exercise_ && (exercise_->confirmed_us || is_paused_at_violation(workspace));
   const std::string_view resume = is_stopped ? t("Continue") : t("Play");
+  const bool has_label = !workspace.is_playing() && (exercise_ || !compact);
   // The label "Pause" belongs to the fault, so stopping playback has only an icon.
   add(exercise_ ? "guide.play" : "play",
       {.icon = workspace.is_playing() ? Icon::pause : Icon::play,
-       .label = workspace.is_playing() ? "" : resume,
-       .tip = workspace.is_playing() ? t("Stop playback") : "",
-       .loud = !workspace.is_playing() && exercise_ && !exercise_->confirmed_us},
+       .label = has_label ? resume : "",
+       .tip = has_label                ? ""
+              : workspace.is_playing() ? t("Stop playback")
+                                       : resume,
+       .loud = page && page->main && page->main->name == "guide.play"},
       "toggle_play");
   add("guide.restart",
       {.icon = Icon::restart,
@@ -285,9 +292,21 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
        .tip = compact ? t("Start again") : "",
        .plain = true},
       "lesson_restart");
+  if (!exercise_ || !compact) {
+    constexpr double slowdown = 4;
+    const auto own_speed_ppm = static_cast<double>(workspace.scenario.speed_ppm);
+    const bool is_slow = workspace.speed * 1e6 < own_speed_ppm * 0.75;
+    const double other_speed = is_slow ? workspace.speed * slowdown : workspace.speed / slowdown;
+    add("guide.slow",
+        {.label = compact ? "\u00BC\u00D7" : t("Slow"),
+         .tip = t("Play at a quarter of the speed"),
+         .plain = !is_slow,
+         .on = is_slow},
+        "speed:" + std::to_string(std::llround(other_speed * 1e6)));
+  }
   const Rect rest = Rect::between({place.x + px(8), place.y}, {rect.right(), place.bottom()});
   if (exercise_ && compact) {
-    const StageAction reveal = closing_stage_page(workspace, *exercise_).reveal;
+    const StageAction& reveal = page->reveal;
     const ButtonLook look{.icon = Icon::question, .label = reveal.label, .plain = true};
     place.x = rect.right() - px(4) - button_width(look) * large_type;
     add(reveal.name, look, reveal.command);
@@ -320,7 +339,7 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   if (exercise_ && exercise_->confirmed_us) {
     // The evidence needs the room, and after the last goal it matters more than the buttons.
     const Goal& last = workspace.scenario.playground->goals.back();
-    text_share = exercise_->goals.latest(workspace) == &last ? 0.29f : 0.35f;
+    text_share = story_.goals.confirmed(workspace) == &last ? 0.29f : 0.35f;
   }
   LessonPlaces at = lesson_places(window, window.h * text_share, false);
   workspace.places = {};
@@ -333,8 +352,9 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   if (!exercise_) at.text.h += at.buttons.h;
   take(draw_side(workspace, at.text, at.compact));
   if (exercise_) {
-    const NextAction next = action_after_exercise(workspace, *exercise_);
-    take(exercise_keys(workspace, workspace.controls, *exercise_, next));
+    const NextAction next = action_after_exercise(workspace, story_, *exercise_);
+    take(exercise_keys(workspace, workspace.controls,
+                       closing_stage_page(workspace, story_, *exercise_), next));
     take(draw_page_buttons(workspace.controls, at, !address_before_closing_stage(workspace).empty(),
                            next));
   }

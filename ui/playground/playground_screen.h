@@ -19,7 +19,7 @@ class PlaygroundScreen : public Screen {
   PlaygroundScreen() : Screen(ScreenKind::playground) {}
 
   void enter(Workspace& workspace) override;
-  void leave(Workspace& workspace) override { story_.end_replay(workspace); }
+  void leave(Workspace& workspace) override { story_.comparison.end_replay(workspace); }
   void advance(Workspace& workspace, double dt_s) override;
   void draw(Workspace& workspace, const Rect& window) override;
   std::optional<Status> command(Workspace& workspace, std::string_view name,

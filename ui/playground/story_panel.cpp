@@ -1,14 +1,19 @@
 #include "ui/playground/story_panel.h"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/base/names.h"
+#include "core/library/library.h"
+#include "core/scenario/remedy.h"
 #include "ui/panels/panels.h"
 #include "ui/playground/story_status.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/toolkit/cells.h"
+#include "ui/toolkit/sliders.h"
 #include "ui/workspace/knobs.h"
 #include "ui/workspace/live.h"
 
@@ -17,51 +22,87 @@ namespace {
 
 constexpr float status_padding_css = 11;
 
-struct StatusButton {
-  std::string name;
-  std::string label;
-  std::string command;
+// Everything that the panel says, derived from the present run and its first open goal.
+struct PanelText {
+  StoryStatus status;
+  std::string note;
+  std::optional<StageAction> main;
+  std::vector<StageAction> others;
+  bool is_finished = false;  // the note is the conclusion
 };
 
-// The introduction, until a goal's confirmation takes its place.
-std::string_view note_of(const Scene& scene, const Story& story) {
-  const Scenario& scenario = scene.scenario;
-  if (const Goal* goal = story.goals().latest(scene))
-    return translated(scenario, goal->confirmation);
+// The first sentence of a summary is the challenge on the playground's card.
+std::string_view introduction_of(const Scenario& scenario) {
   const std::string_view summary = translated(scenario, scenario.summary);
-  // The first sentence of a summary is the challenge on the playground's card.
   const std::size_t rest = summary.find(". ");
   const bool has_goals = !scenario.playground->goals.empty();
   return has_goals && rest != std::string_view::npos ? summary.substr(rest + 2) : summary;
 }
 
-void draw_note(Workspace& workspace, const Story& story, Column& column, float lines_min) {
+// A node that is blocked despite the remedy shows no reason, so the remedy's goal must supply one.
+const Goal* goal_of_failed_unblocking(const Scene& scene, const Story& story) {
+  const Outcomes* outcomes = story.comparison.outcomes(scene);
+  if (outcomes == nullptr || outcomes->trial.verdict != TrialVerdict::failed ||
+      story.report().status != LiveStatus::blocked)
+    return nullptr;
+  for (const Goal& goal : scene.scenario.playground->goals) {
+    if (goal.status == LiveStatus::prevented) return &goal;
+  }
+  return nullptr;
+}
+
+PanelText panel_text(const Workspace& workspace, const Story& story) {
+  const Scenario& scenario = workspace.scenario;
+  PanelText text{story_status(workspace, story), {}, next_move(workspace, story), {}};
+  text.others = other_moves(workspace, story, text.main);
+  const std::string& conclusion = scenario.playground->conclusion;
+  const bool has_open_goal = story.goals.open_goal(workspace) != nullptr;
+  text.is_finished = !has_open_goal && !conclusion.empty();
+  if (text.is_finished) {
+    text.note = translated(scenario, conclusion);
+  } else if (const Goal* unblocking = goal_of_failed_unblocking(workspace, story)) {
+    text.note = translated(scenario, unblocking->hint);
+  } else if (const Goal* goal = story.goals.confirmed(workspace)) {
+    text.note = translated(scenario, goal->confirmation);
+  } else if (has_open_goal) {
+    text.note = missed_goal_text(workspace, story);
+  }
+  if (text.note.empty()) text.note = introduction_of(scenario);
+  return text;
+}
+
+bool is_suggestion(const std::optional<StageAction>& action) {
+  return action && action->name.starts_with("suggestion.");
+}
+
+void draw_note(Workspace& workspace, std::string_view note, Column& column, float lines_min) {
   const float top = column.y();
-  const std::string_view note = note_of(workspace, story);
   column.paragraph(Type::body, palette().text, note);
   workspace.controls.add_text(OutlineRole::text, note);
   column.advance(std::max(0.f, top + lines_min * face(Type::body).line - column.y()) + px(8));
 }
 
-// The first one is the main button.
-std::vector<StatusButton> status_buttons(const Scene& scene, const Story& story) {
-  std::vector<StatusButton> buttons;
-  if (story.replayable_harm(scene) != nullptr)
-    buttons.push_back({"status.replay", t("Replay with {}", {remedy_name(scene)}), "replay"});
-  const bool is_stopped = is_paused_at_violation(scene) || story.outcomes(scene) != nullptr;
-  if (is_stopped && !scene.is_playing() && !story.is_replaying())
-    buttons.push_back({"status.continue", std::string(t("Continue")), "play"});
-  return buttons;
+std::string draw_lesson_link(Workspace& workspace, Column& column) {
+  const Scenario* lesson = find_listed(workspace.scenario.playground->lesson);
+  if (lesson == nullptr || workspace.embedded) return {};
+  const std::string label = t("Lesson: {}", {translated(*lesson, lesson->title)});
+  const ButtonLook look{.icon = Icon::chevron_right, .label = label, .on = true, .left = true};
+  const Rect row = column.take(button_height(look, column.width(), control_row_height(workspace)));
+  column.skip(8);
+  return button(workspace.controls, "status.lesson", row, look) ? "learn:" + lesson->id : "";
 }
 
 // The second button shrinks to its icon if the main button needs the room.
-std::string draw_status_buttons(Controls& controls, const std::vector<StatusButton>& buttons,
+std::string draw_status_buttons(Controls& controls, const std::vector<StageAction>& buttons,
                                 const Rect& row) {
   if (buttons.empty()) return {};
-  ButtonLook first{.label = buttons.front().label, .loud = true};
+  ButtonLook first{.label = buttons.front().label, .loud = buttons.front().on};
   ButtonLook second{.label = buttons.back().label};
-  if (button_width(first) + px(6) + button_width(second) > row.w)
-    second = {.icon = Icon::play, .tip = buttons.back().label};
+  if (button_width(first) + px(6) + button_width(second) > row.w) {
+    const std::string& name = buttons.back().name;
+    const Icon icon = name == "status.heal" ? Icon::link : Icon::compare;
+    second = {.icon = name == "status.continue" ? Icon::play : icon, .tip = buttons.back().label};
+  }
   const float aside = std::max(row.h, button_width(second));
   const Rect main{row.x, row.y, buttons.size() > 1 ? row.w - aside - px(6) : row.w, row.h};
   if (button_width(first) > main.w) first.type = Type::small;
@@ -73,12 +114,17 @@ std::string draw_status_buttons(Controls& controls, const std::vector<StatusButt
   return command;
 }
 
-// On a large screen the card has a fixed height, so that the controls below it stay in place.
-std::string draw_status(Workspace& workspace, const Story& story, Column& column,
-                        float height_min) {
+// On a large screen the card has a fixed height, so that the controls below it stay in place. A
+// suggestion then stays in its list as the main button.
+std::string draw_status(Workspace& workspace, const PanelText& text, Column& column, bool compact) {
   const Palette& p = palette();
-  const StoryStatus status = story_status(workspace, story);
-  const std::vector<StatusButton> buttons = status_buttons(workspace, story);
+  const StoryStatus& status = text.status;
+  const float height_min = compact ? 0 : px(146);
+  std::vector<StageAction> buttons;
+  if (text.main && (compact || !is_suggestion(text.main)))
+    buttons.emplace_back(*text.main).on = true;
+  buttons.insert(buttons.end(), text.others.begin(), text.others.end());
+  if (buttons.size() > 2) buttons.resize(2);
   const float padding = px(status_padding_css);
   const float width = column.width() - 2 * padding;
   const float button_height = control_row_height(workspace);
@@ -115,17 +161,52 @@ std::string draw_status(Workspace& workspace, const Story& story, Column& column
       {card.x + padding, card.bottom() - padding - button_height, width, button_height});
 }
 
+std::string draw_suggestions(Workspace& workspace, const PanelText& text, Column& column,
+                             bool compact) {
+  std::string command;
+  for (std::size_t i = 0; i < workspace.scenario.playground->suggestions.size(); ++i) {
+    const std::string index = std::to_string(i);
+    const bool is_main = text.main && text.main->name == "suggestion." + index;
+    if (is_main && compact) continue;
+    const Rect row = column.take(control_row_height(workspace));
+    if (suggestion_button(workspace, workspace.controls, i, row, is_main))
+      command = is_main ? text.main->command : "suggestion:" + index;
+    column.skip(5);
+  }
+  return command;
+}
+
+// The controls already hold a remedy that consists of parameters.
+std::string draw_remedy_switch(Workspace& workspace, Column& column) {
+  const Remedy* remedy = remedy_of(workspace.scenario);
+  if (remedy == nullptr || remedy->changes.empty()) return {};
+  const Rect row = column.take(control_row_height(workspace));
+  const std::string label = capitalized(remedy_name(workspace));
+  if (!switch_control(workspace.controls, "set.remedy", row, remedy->is_applied, label)) return {};
+  return remedy->is_applied ? "remedy:off" : "remedy:on";
+}
+
 }  // namespace
 
 std::string draw_story_panel(Workspace& workspace, const Story& story, Column& column,
                              bool compact) {
   const Zoom zoom(compact ? 1 : 1.15f);
-  draw_goals(workspace, story.goals(), column, compact);
-  if (!compact) draw_note(workspace, story, column, 3);
-  std::string command = draw_status(workspace, story, column, compact ? 0 : px(146));
-  if (compact) draw_note(workspace, story, column, 0);
-  suggestion_rows(workspace, column, status_buttons(workspace, story).empty());
+  const PanelText text = panel_text(workspace, story);
+  std::string command;
+  const auto take = [&](std::string wanted) {
+    if (!wanted.empty()) command = std::move(wanted);
+  };
+  const auto draw_note_and_link = [&] {
+    draw_note(workspace, text.note, column, compact ? 0 : 3);
+    if (text.is_finished) take(draw_lesson_link(workspace, column));
+  };
+  draw_goals(workspace, story.goals, column, compact);
+  if (!compact) draw_note_and_link();
+  take(draw_status(workspace, text, column, compact));
+  if (compact) draw_note_and_link();
+  take(draw_suggestions(workspace, text, column, compact));
   knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
+  take(draw_remedy_switch(workspace, column));
   chaos_switch(workspace, column);
   if (const std::string notice = story.notice(workspace); !notice.empty()) {
     column.paragraph(Type::caption, palette().orange, notice);
@@ -135,16 +216,26 @@ std::string draw_story_panel(Workspace& workspace, const Story& story, Column& c
   return command;
 }
 
+void write_next_move(JsonBuilder& out, const std::optional<StageAction>& move) {
+  const StageAction shown = move.value_or(StageAction{});
+  out.key("next_move").open('{').key("name").text(shown.name).key("label").text(shown.label);
+  out.key("command").text(shown.command).close('}');
+}
+
 void write_story(JsonBuilder& out, Workspace& workspace, const Story& story) {
-  const StoryStatus status = story_status(workspace, story);
-  out.key("playground").open('{').key("status").text(enumerator_name_of(status.status));
+  const PanelText text = panel_text(workspace, story);
+  const StoryStatus& status = text.status;
+  out.key("playground").open('{').key("status").text(status.name);
+  out.key("tone").text(enumerator_name_of(status.tone));
+  out.key("is_finished").flag(text.is_finished);
+  write_next_move(out, text.main);
   out.key("headline").text(status.headline).key("sentence").text(status.sentence);
-  out.key("price").text(status.price).key("note").text(note_of(workspace, story));
+  out.key("price").text(status.price).key("note").text(text.note);
   out.key("notice").text(story.notice(workspace));
   out.key("can_replay").flag(story.replayable_harm(workspace) != nullptr);
-  const Outcomes* outcomes = story.outcomes(workspace);
+  const Outcomes* outcomes = story.comparison.outcomes(workspace);
   out.key("trial").text(outcomes != nullptr ? enumerator_name_of(outcomes->trial.verdict) : "");
-  write_goals(out, workspace, story.goals());
+  write_goals(out, workspace, story.goals);
   out.close('}');
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "ui/panels/playground_picture.h"
+#include "ui/playground/event_pair.h"
 #include "ui/playground/story_status.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/cells.h"
@@ -98,20 +99,11 @@ bool has_vector_clocks(const Scene& scene) {
   return !stamps.empty() && !stamps.front().cell.counts.empty();
 }
 
-// Compares the selected event with the nearest event that is concurrent with it.
-std::string concurrency_text(const Scene& scene) {
-  const viz::Cell* selected = scene.views.stamp_of(scene.selected_event);
-  if (selected == nullptr) return {};
-  const viz::Stamp* nearest = nullptr;
-  const auto distance = [&](const viz::Stamp& stamp) {
-    return std::abs(stamp.event - scene.selected_event);
-  };
-  for (const viz::Stamp& stamp : scene.views.shown().stamps) {
-    if (scene.cone.tense(stamp.event) == Tense::concurrent &&
-        (nearest == nullptr || distance(stamp) < distance(*nearest)))
-      nearest = &stamp;
-  }
-  return nearest == nullptr ? std::string() : vector_order_text(*selected, nearest->cell);
+bool selects_events(const Scene& scene) {
+  const std::vector<Goal>& goals = scene.scenario.playground->goals;
+  const auto needs_pair = [](const Goal& goal) { return goal.pair.has_value(); };
+  return pictures_diagram(scene) &&
+         (has_vector_clocks(scene) || std::any_of(goals.begin(), goals.end(), needs_pair));
 }
 
 void draw_cone_legend(Rect row) {
@@ -130,56 +122,43 @@ void draw_cone_legend(Rect row) {
 
 }  // namespace
 
-// Until the user picks an event, the stage selects one near the middle of the picture. It selects
-// none while a violation needs the attention.
+// A selection ends when its first event leaves the picture.
 void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
-  const Period period = recent_period(workspace, area.w);
-  const Trace& trace = workspace.timeline->trace();
   const Touch touch = touch_area(workspace.controls, "picture", area);
   workspace.controls.describe("picture", t("Select an event"));
-  const bool is_pointed_at = area.contains(ImGui::GetIO().MousePos);
-  EventIndex& selected = workspace.selected_event;
+  const ImVec2 pointer = ImGui::GetIO().MousePos;
   if (touch.pressed) {
-    selected = diagram_.stamped_event_near(
-        workspace, is_pointed_at ? ImGui::GetIO().MousePos : area.center(), area.w);
-    has_chosen_event_ = true;
-    workspace.play(false);
+    select_event_of_pair(workspace,
+                         diagram_.stamped_event_near(
+                             workspace, area.contains(pointer) ? pointer : area.center(), area.w));
   }
-  const Time span_us = period.to_us - period.from_us;
-  const auto is_after = [&](EventIndex event, Time time_us) {
-    return event >= trace.first() && event < workspace.session().events() &&
-           trace[event].at_us > time_us;
-  };
-  if (has_chosen_event_ && is_after(selected, period.from_us)) return;
-  has_chosen_event_ = false;
-  const std::vector<viz::Mark>& marks = workspace.views.shown().marks;
-  if (std::any_of(marks.begin(), marks.end(), [&](const viz::Mark& mark) {
-        return mark.status == viz::Status::bad && is_after(mark.event, period.from_us);
-      })) {
-    selected = no_event;
-  } else if (!is_after(selected, period.from_us + span_us / 4)) {
-    selected =
-        diagram_.stamped_event_near(workspace, {area.x + area.w * 0.6f, area.center().y}, area.w);
-  }
+  const EventIndex first_shown =
+      workspace.timeline->trace().first_after(recent_period(workspace, area.w).from_us);
+  if (workspace.selected_event >= first_shown &&
+      workspace.selected_event < workspace.session().events())
+    return;
+  workspace.selected_event = no_event;
+  workspace.compared_events = {};
 }
 
 void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
-  const bool selects_events = pictures_diagram(workspace) && has_vector_clocks(workspace);
-  const std::string title =
-      selects_events ? std::string(t("Vector clocks: select an event")) : picture_title(workspace);
-  Rect area = draw_picture_card(workspace.controls, card, title, viz::Status::plain);
-  const Surface surface = ImGui::GetWindowDrawList();
-  if (selects_events && area.w >= px(620)) {
-    const Zoom zoom(1.15f);
-    area.h -= px(22);
-    draw::text_in(surface, {area.x + px(10), area.bottom(), area.w - px(20), px(20)}, Type::body,
-                  palette().text, concurrency_text(workspace));
-    if (workspace.selected_event != no_event)
-      draw_cone_legend({card.x, card.y + px(7), card.w - px(16), px(24)});
+  const bool is_selectable = selects_events(workspace);
+  std::string title = picture_title(workspace);
+  if (is_selectable) {
+    const bool awaits_second =
+        workspace.selected_event != no_event && workspace.compared_events.second == no_event;
+    title = t(awaits_second ? "{}: select a second event" : "{}: select two events",
+              {has_vector_clocks(workspace) ? t("Vector clocks") : t("Lamport timestamps")});
   }
-  diagram_.has_axis = !selects_events;
-  draw_playground_picture(workspace, diagram_, surface, area, recent_period(workspace, area.w));
-  if (selects_events)
+  const Rect area = draw_picture_card(workspace.controls, card, title, viz::Status::plain);
+  if (is_selectable && area.w >= px(820) && workspace.selected_event != no_event) {
+    const Zoom zoom(1.15f);
+    draw_cone_legend({card.x, card.y + px(7), card.w - px(16), px(24)});
+  }
+  diagram_.has_axis = !is_selectable;
+  draw_playground_picture(workspace, diagram_, ImGui::GetWindowDrawList(), area,
+                          recent_period(workspace, area.w));
+  if (is_selectable)
     choose_event(workspace, area);
   else
     workspace.controls.add("picture", area);
@@ -188,7 +167,7 @@ void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
 std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, const Rect& rect) {
   static constexpr std::array clock_faults{Action::clock_step, Action::pause, Action::crash,
                                            Action::cut,        Action::drop,  Action::delay};
-  Outcomes* outcomes = story.outcomes(workspace);
+  Outcomes* outcomes = story.comparison.outcomes(workspace);
   const StoryPlaces at = story_places(workspace, rect, outcomes != nullptr);
   workspace.places.views = at.cards[0];
   std::vector<Input> chosen;
@@ -201,11 +180,6 @@ std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, co
     const Offers offers =
         fault_offers(workspace, shows_clock_faces(workspace) ? clock_faults : common_faults());
     chosen = picker_.frame(workspace, workspace.controls, network_, at.network, offers);
-    if (outcomes != nullptr && !workspace.scenario.playground->remedy->changes.empty()) {
-      const Rect corner{at.network.x, at.network.bottom() - px(24), at.network.w - px(16), px(20)};
-      draw::text_in(ImGui::GetWindowDrawList(), corner, Type::body, palette().muted,
-                    t("This network runs without the remedy."), Align::right);
-    }
     end_region();
   }
   const Rect& last = at.cards[outcomes != nullptr ? 1 : 0];

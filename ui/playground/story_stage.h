@@ -21,7 +21,6 @@ class StoryStage {
   NetworkDrawing network_;
   NetworkPicker picker_;
   SpaceTimeDrawing diagram_;
-  bool has_chosen_event_ = false;  // the user has, rather than the stage
 };
 
 }  // namespace netsplit::ui

@@ -2,159 +2,171 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "core/base/names.h"
+#include "core/run/generator_switch.h"
+#include "core/scenario/remedy.h"
 #include "ui/panels/panels.h"
 #include "ui/panels/playground_picture.h"
+#include "ui/playground/event_pair.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {
 namespace {
 
-// In seconds of playback.
-constexpr Time verdict_shown_s = 6;
-constexpr Time fault_shown_s = 4;
+constexpr std::string_view disturbed_status = "disturbed";
 
 std::string price_text(const TrialCase& trial) {
   if (trial.failed_requests > 0) {
     return translated(plural(static_cast<std::uint64_t>(trial.failed_requests),
-                             "The price: {} request did not succeed.",
-                             "The price: {} requests did not succeed."));
+                             "The cost: {} request did not succeed.",
+                             "The cost: {} requests did not succeed."));
   }
   const bool is_slower =
       trial.latency_without_us > 0 && trial.latency_with_us > trial.latency_without_us / 10 * 11;
   if (!is_slower) return {};
-  return t("The price: a request takes {} instead of {}.",
+  return t("The cost: a request takes {} instead of {}.",
            {clock_text(trial.latency_with_us, 2), clock_text(trial.latency_without_us, 2)});
 }
 
 // The verdict gives way to later trouble, and to the status of a run that plays on.
 std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) {
-  const Outcomes* outcomes = story.outcomes(scene);
-  const bool is_pending = outcomes == nullptr || outcomes->trial.verdict == TrialVerdict::pending;
-  if (is_pending && story.is_replaying()) {
-    return StoryStatus{story.report().status, viz::Status::plain, std::string(t("Replaying")),
+  constexpr Time verdict_shown_s = 6;
+  const Outcomes* outcomes = story.comparison.outcomes(scene);
+  if (outcomes == nullptr || outcomes->trial.verdict == TrialVerdict::pending) {
+    if (!scene.live.is_replaying) return std::nullopt;
+    return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Replaying")),
                        t("Your faults strike again, this time with {}.", {remedy_name(scene)})};
   }
-  if (is_pending) return std::nullopt;
   const TrialCase& trial = outcomes->trial;
-  const bool is_switched_on = scene.scenario.playground->remedy->changes.empty();
   const Time second_us = playback_second_us(scene.scenario);
-  const Time shown_us = is_switched_on ? verdict_shown_s * second_us : second_us;
+  const Time shown_us = scene.timeline->cursor_us() - outcomes->revealed_us;
   const std::optional<Incident>& cause = story.report().cause;
-  const Time since_us = scene.timeline->cursor_us() - trial.to_us;
-  if (since_us > shown_us || (since_us > second_us / 2 && cause && cause->from_us > trial.to_us))
+  if (shown_us > verdict_shown_s * second_us ||
+      (shown_us > second_us / 2 && cause && cause->from_us > trial.to_us))
     return std::nullopt;
-  if (trial.verdict == TrialVerdict::untested) {
-    return StoryStatus{story.report().status, viz::Status::plain, std::string(t("Not tested")),
-                       translated(trial.sentence)};
-  }
   if (trial.verdict == TrialVerdict::failed) {
-    return StoryStatus{trial.harm.kind, viz::Status::bad,
+    return StoryStatus{enumerator_name_of(trial.harm.kind), viz::Status::bad,
                        t("Not stopped by {}", {remedy_name(scene)}), translated(trial.sentence)};
   }
-  return StoryStatus{LiveStatus::prevented, viz::Status::good,
+  if (story.report().latest(LiveStatus::violated) != nullptr) return std::nullopt;
+  if (trial.verdict == TrialVerdict::untested) {
+    return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Not tested")),
+                       translated(trial.sentence)};
+  }
+  return StoryStatus{enumerator_name_of(LiveStatus::prevented), viz::Status::good,
                      t("Stopped by {}", {remedy_name(scene)}),
                      trial.sentence.empty() ? std::string(t("The same faults did no harm."))
                                             : translated(trial.sentence),
                      price_text(trial)};
 }
 
-// The faults up to the cursor.
-struct FaultHistory {
-  std::optional<Time> lasting_since_us;  // of the latest fault that is still in effect
-  Time disturbed_until_us = -1;
-  std::string sentence;  // about the latest fault
-};
-
-FaultHistory fault_history(Scene& scene) {
-  const Time now_us = scene.timeline->cursor_us();
-  FaultHistory faults;
-  for (const FaultSpan& span : scene.views.faults()) {
-    if (span.from_us > now_us || span.kind == FaultSpan::Kind::link_change) continue;
-    if (span.to_us > now_us) faults.lasting_since_us = span.from_us;
-    faults.disturbed_until_us = std::max(faults.disturbed_until_us, std::min(span.to_us, now_us));
-    faults.sentence = t("Fault: {}.", {fault_span_label(scene.session(), span)});
-  }
-  Time latest_us = 0;
-  for (const FeedEntry& entry : scene.feed.latest(*scene.timeline, 24)) {
-    if (entry.kind != FeedEntry::Kind::fault) continue;
-    faults.sentence = feed_text(scene, entry);
-    latest_us = entry.at_us;
-    faults.disturbed_until_us = std::max(faults.disturbed_until_us, latest_us);
-    if (now_us - latest_us < fault_shown_s * playback_second_us(scene.scenario))
-      faults.lasting_since_us = latest_us;
-  }
-  const auto has_wrong_clock = [](const NodeShown& node) { return node.has_wrong_clock(); };
-  if (!faults.lasting_since_us &&
-      std::any_of(scene.moment.nodes.begin(), scene.moment.nodes.end(), has_wrong_clock))
-    faults.lasting_since_us = latest_us;
-  return faults;
+std::string standing_faults_text(const Session& session, const StandingFaults& faults) {
+  const auto names = [&](const std::vector<NodeId>& nodes) {
+    std::vector<Phrase> each;
+    each.reserve(nodes.size());
+    for (const NodeId node : nodes) each.emplace_back(session.node_name(node));
+    return joined(each, ", ");
+  };
+  std::vector<Phrase> parts;
+  if (!faults.down.empty()) parts.push_back(phrase("Down: {}.", {names(faults.down)}));
+  if (!faults.paused.empty()) parts.push_back(phrase("Paused: {}.", {names(faults.paused)}));
+  if (!faults.wrong_clocks.empty())
+    parts.push_back(phrase("Wrong clock: {}.", {names(faults.wrong_clocks)}));
+  if (faults.cut_links > 0)
+    parts.push_back(plural(faults.cut_links, "{} link is cut.", "{} links are cut."));
+  return translated(joined(parts, " "));
 }
 
-// Green needs more than the absence of trouble: the picture must have no warning either, and one
-// quiet run says little about a user's own design.
-StoryStatus calm_status(const Scene& scene, StoryStatus status) {
+// When a fault last began or ended up to the cursor. Empty if there was none.
+std::optional<Time> last_disturbance_us(const Scene& scene) {
+  const std::vector<AppliedInput>& inputs = scene.timeline->journal().inputs();
+  const auto last = std::find_if(inputs.rbegin(), inputs.rend(), [&](const AppliedInput& applied) {
+    return applied.step <= scene.timeline->cursor_step() && !is_switch(applied.input) &&
+           applied.input.action != Action::request;
+  });
+  return last == inputs.rend() ? std::nullopt : std::optional(last->input.at_us);
+}
+
+// A system counts as working only on evidence: no fault stands, every request that a fault may have
+// disturbed has ended, and a later request has succeeded. Returns nothing if all that is true.
+std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFaults& faults) {
+  constexpr Time settling_s = 4;
+  constexpr Time searched_s = 60;
+  const std::optional<Time> disturbed_us = last_disturbance_us(scene);
+  if (!disturbed_us && !faults.any()) return std::nullopt;
+  const Time now_us = scene.timeline->cursor_us();
+  const Time second_us = playback_second_us(scene.scenario);
+  const std::vector<OperationRecord> recent =
+      scene.session().history_since(now_us - searched_s * second_us);
+  bool is_served = false;
+  bool is_waiting = false;
+  for (const OperationRecord& operation : recent) {
+    const bool is_later = operation.invoked_us > disturbed_us.value_or(0);
+    is_served = is_served || (is_later && operation.outcome == Outcome::ok);
+    is_waiting = is_waiting || (!is_later && operation.outcome == Outcome::pending);
+  }
+  if (faults.any()) {
+    return StoryStatus{disturbed_status, viz::Status::plain,
+                       std::string(is_served && !is_waiting ? t("Still serving requests")
+                                                            : t("A fault is in effect")),
+                       standing_faults_text(scene.session(), faults)};
+  }
+  const bool has_settled = now_us - *disturbed_us >= settling_s * second_us;
+  if (has_settled && !is_waiting && (is_served || recent.empty())) return std::nullopt;
+  return StoryStatus{
+      disturbed_status, viz::Status::plain, std::string(t("Settling")),
+      std::string(recent.empty() ? ""
+                                 : t("The next requests will show whether the system works."))};
+}
+
+// Green needs more than the absence of trouble. The run must have had no violation, the picture
+// must have no warning, and the remedy must be on. One quiet run says little about a user's code.
+StoryStatus calm_status(const Scene& scene, const Story& story) {
+  const LiveReport& report = story.report();
+  StoryStatus status{
+      enumerator_name_of(report.status), viz::Status::plain, std::string(t("Working")), {}};
+  if (const Incident* violation = report.latest(LiveStatus::violated)) {
+    status.headline =
+        t("No violation for {}", {clock_text(scene.timeline->cursor_us() - violation->to_us, 0)});
+    status.sentence =
+        t("The violation at {} remains part of this run.", {clock_text(violation->from_us, 1)});
+    return status;
+  }
+  if (story.has_survived_by_luck(scene)) {
+    status.headline = t("Survived these faults");
+    status.sentence = t("That does not make these settings safe.");
+    return status;
+  }
   const viz::DataView* view = pictured_view(scene);
   const bool has_warning = view != nullptr && view->note_status >= viz::Status::warning;
-  if (has_warning && status.status == LiveStatus::working) status.sentence = view->note;
-  if (has_warning || code_of(scene) != nullptr) status.tone = viz::Status::plain;
+  const Remedy* remedy = remedy_of(scene.scenario);
+  const bool is_exposed =
+      remedy != nullptr && remedy->is_replayed && !is_remedy_on(scene.scenario, scene.session());
+  if (!has_warning && !is_exposed && code_of(scene) == nullptr) status.tone = viz::Status::good;
+  if (report.cause) {
+    const std::string name = scene.session().node_name(report.cause->node);
+    status.headline = t("Recovered");
+    status.sentence = report.cause->kind == LiveStatus::blocked
+                          ? t("{} is no longer blocked.", {name})
+                          : t("The requests of {} succeed again.", {name});
+  } else if (has_warning) {
+    status.sentence = view->note;
+  } else if (const Goal* goal = story.guide.goal(); goal != nullptr && goal->pair) {
+    status.sentence = translated(scene.scenario, goal->hint);
+  } else if (scene.places.form != Form::narrow) {
+    status.sentence = t("Click a node, a link or a message to inject a fault.");
+  }
   return status;
 }
 
-StoryStatus recovered_status(Scene& scene, const Incident& cause) {
-  if (cause.kind == LiveStatus::violated) {
-    const std::string quiet = clock_text(scene.timeline->cursor_us() - cause.to_us, 0);
-    return {LiveStatus::recovered, viz::Status::plain, t("No violation for {}", {quiet}),
-            t("At {}: {}", {clock_text(cause.from_us, 1), translated(cause.sentence)})};
-  }
-  const std::string name = scene.session().node_name(cause.node);
-  const bool has_newer_fault = fault_history(scene).lasting_since_us > cause.from_us;
-  return calm_status(
-      scene, {LiveStatus::recovered, has_newer_fault ? viz::Status::plain : viz::Status::good,
-              std::string(t("Recovered")),
-              cause.kind == LiveStatus::blocked ? t("{} is no longer blocked.", {name})
-                                                : t("The requests of {} succeed again.", {name})});
-}
-
-// The status stays open while a fault lasts, or a request that it may have disturbed is pending.
-StoryStatus working_status(Scene& scene) {
-  constexpr Time pending_searched_s = 60;
-  const FaultHistory faults = fault_history(scene);
-  const std::vector<OperationRecord> recent = scene.session().history_since(
-      scene.timeline->cursor_us() - pending_searched_s * playback_second_us(scene.scenario));
-  const bool is_waiting =
-      std::any_of(recent.begin(), recent.end(), [&](const OperationRecord& one) {
-        return one.outcome == Outcome::pending && one.invoked_us <= faults.disturbed_until_us;
-      });
-  if (!faults.lasting_since_us && !is_waiting) {
-    const bool is_brief = scene.places.form == Form::narrow;
-    return calm_status(scene, {LiveStatus::working, viz::Status::good, std::string(t("Working")),
-                               std::string(is_brief ? "" : t("No safety property is violated."))});
-  }
-  const bool is_served = std::any_of(recent.begin(), recent.end(), [&](const OperationRecord& one) {
-    return one.outcome == Outcome::ok && faults.lasting_since_us &&
-           one.invoked_us > *faults.lasting_since_us;
-  });
-  return {LiveStatus::working, viz::Status::plain,
-          std::string(is_served ? t("Still serving requests") : t("A fault has struck")),
-          faults.sentence};
-}
-
-}  // namespace
-
-std::string remedy_name(const Scene& scene) {
-  return std::string(translated(scene.scenario, scene.scenario.playground->remedy->name));
-}
-
-StoryStatus story_status(Scene& scene, const Story& story) {
-  if (std::optional<StoryStatus> status = trial_status(scene, story)) return *status;
-  const LiveReport& report = story.report();
-  if (!report.cause) return working_status(scene);
+StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
   const Incident& cause = *report.cause;
-  if (report.status == LiveStatus::recovered) return recovered_status(scene, cause);
-  StoryStatus status{report.status, viz::Status::warning, {}, translated(cause.sentence)};
+  StoryStatus status{
+      enumerator_name_of(report.status), viz::Status::warning, {}, translated(cause.sentence)};
   if (report.status == LiveStatus::violated) {
     status.tone = viz::Status::bad;
     status.headline = report.count(LiveStatus::violated) > 1 ? t("Violated again") : t("Violated");
@@ -166,6 +178,23 @@ StoryStatus story_status(Scene& scene, const Story& story) {
     status.headline = t("Unavailable for {}", {scene.session().node_name(cause.node)});
   }
   return status;
+}
+
+}  // namespace
+
+std::string remedy_name(const Scene& scene) {
+  return std::string(translated(scene.scenario, scene.scenario.playground->remedy->name));
+}
+
+StoryStatus story_status(const Scene& scene, const Story& story) {
+  if (std::optional<StoryStatus> status = trial_status(scene, story)) return *status;
+  const LiveReport& report = story.report();
+  if (report.cause && report.status != LiveStatus::recovered) return troubled_status(scene, report);
+  std::optional<StoryStatus> status = unproven_status(scene, report.faults);
+  if (!status) status = calm_status(scene, story);
+  if (std::optional<PairVerdict> pair = judge_selected_pair(scene))
+    return {status->name, viz::Status::plain, std::move(pair->headline), std::move(pair->sentence)};
+  return *status;
 }
 
 }  // namespace netsplit::ui

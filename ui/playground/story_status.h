@@ -1,14 +1,16 @@
-// A playground's status in words.
+// A playground's status in words. It describes the run at the cursor, and nothing else.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "ui/playground/story.h"
 
 namespace netsplit::ui {
 
 struct StoryStatus {
-  LiveStatus status = LiveStatus::working;
+  // A name of LiveStatus, or "disturbed" while it is unknown whether the system can serve requests.
+  std::string_view name;
   viz::Status tone = viz::Status::plain;
   std::string headline;
   std::string sentence;
@@ -16,7 +18,7 @@ struct StoryStatus {
 };
 
 // Requires: the open scenario is a playground, and the story has followed it.
-StoryStatus story_status(Scene& scene, const Story& story);
+StoryStatus story_status(const Scene& scene, const Story& story);
 // The name of the remedy, to complete "Replay with". Requires: the playground has a remedy.
 std::string remedy_name(const Scene& scene);
 

@@ -88,8 +88,7 @@ void follow_sequence(Workspace& workspace) {
   SequenceState& sequence = workspace.sequence;
   if (workspace.is_playing() || workspace.stage.is_simplified) sequence.is_open = false;
   if (!sequence.is_open || sequence.is_frozen || workspace.pending_seek) return;
-  const SequenceState::RunKey run{workspace.generation(), workspace.timeline->branch(),
-                                  workspace.timeline->head().setup().script.size()};
+  const SequenceState::RunKey run = workspace.run_key();
   if (run != sequence.run && sequence.explanation) {
     sequence.explanation.reset();
     // Editing the code discards a finding. The user's own run would then look like its repair.

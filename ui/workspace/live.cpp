@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/run/fault_end.h"
+#include "core/run/standing_faults.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/text/translation.h"
 
@@ -57,49 +58,9 @@ Rate central_rate(const OpenRun& run, Action generator) {
   });
 }
 
-const Suggestion* waiting_suggestion(const OpenRun& run) {
-  const std::optional<Playground>& playground = run.scenario.playground;
-  if (!run.live.waiting || !playground || *run.live.waiting >= playground->suggestions.size())
-    return nullptr;
-  return &playground->suggestions[*run.live.waiting];
-}
-
-// The node that a waiting suggestion has waited for, or nobody. A suggestion that strikes that node
-// takes any node in the state. Otherwise the state marks a moment, so a node must just have entered
-// it.
-NodeId awaited_node(const OpenRun& run, const Suggestion& suggestion) {
-  const Session& session = run.session();
-  const std::vector<StateChange>& changes = run.timeline->journal().state_changes();
-  const auto has_entered = [&](NodeId node) {
-    if (run.timeline->cursor_us() > session.now_us()) return false;  // the moment has passed
-    auto change = std::partition_point(changes.begin(), changes.end(), [&](const StateChange& one) {
-      return one.step < session.steps();
-    });
-    for (; change != changes.end() && change->step == session.steps(); ++change) {
-      if (change->node == node) return true;
-    }
-    return false;
-  };
-  for (NodeId node{0}; node.value < session.node_count(); ++node.value) {
-    const std::string state = session.node_state_name(node);
-    const bool has_state =
-        session.node_condition(node) == Condition::up &&
-        (suggestion.when == state || suggestion.when == session.node_name(node) + "." + state);
-    if (has_state && (suggestion.strike || has_entered(node))) return node;
-  }
-  return nobody;
-}
-
-void inject_suggestion_if_due(RunDocument& document) {
-  const Suggestion* suggestion = waiting_suggestion(document);
-  if (suggestion == nullptr) return;
-  const NodeId node = awaited_node(document, *suggestion);
-  if (!suggestion->when.empty() && node == nobody) return;
-  document.live.waiting.reset();
-  std::vector<Input> faults = suggestion->then;
-  if (suggestion->strike) faults.push_back(on_nodes(*suggestion->strike, 0, {node}));
-  const Time for_us = suggestion->for_us;
-  for (Input& fault : faults) document.apply(std::move(fault), for_us);
+void make_due_moves(RunDocument& document) {
+  while (std::optional<MovePlan::Due> due = document.live.plan.take_due(*document.timeline))
+    document.apply_all(std::move(due->inputs), due->for_us);
 }
 
 bool has_violation_after(const OpenRun& run, std::uint64_t step) {
@@ -167,27 +128,49 @@ void set_rate(RunDocument& document, Action generator, Rate rate) {
 }
 
 std::string suggestion_label(const OpenRun& run, std::size_t index) {
-  if (run.live.waiting == index) return std::string(t("Waiting for the right moment"));
+  if (run.live.plan.awaits(index)) return std::string(t("Waiting for the right moment"));
   return std::string(translated(run.scenario, run.scenario.playground->suggestions[index].title));
 }
 
 void take_suggestion(RunDocument& document, std::size_t index) {
-  if (document.live.waiting == index) return document.live.waiting.reset();
-  document.live.waiting = index;
+  if (document.live.plan.awaits(index)) {
+    document.live.plan = {};
+    return;
+  }
+  make_moves(document, {listed_move(*document.scenario.playground, index)});
+}
+
+void make_moves(RunDocument& document, std::vector<PlannedMove> moves) {
+  document.live.plan = MovePlan(std::move(moves), document.timeline->cursor_us());
   const std::uint64_t from_step = document.timeline->cursor_step();
-  inject_suggestion_if_due(document);
+  make_due_moves(document);
   document.play(true);
-  follow_live(document, from_step);  // the suggestion's own steps can violate a property
+  follow_live(document, from_step);  // the moves' own steps can violate a property
+}
+
+void heal_everything(RunDocument& document) {
+  std::vector<Input> repairs = repairs_of_standing_faults(document.session());
+  if (rate_at_cursor(document, Action::chaos).is_on())
+    repairs.insert(repairs.begin(), switch_input(Action::chaos, {}));
+  document.live.plan = {};
+  if (document.apply_all(std::move(repairs))) document.play(true);
+}
+
+const AppliedInput* latest_user_input(const OpenRun& run) {
+  const std::vector<AppliedInput>& inputs = run.timeline->journal().inputs();
+  const auto found = std::find_if(inputs.rbegin(), inputs.rend(), [&](const AppliedInput& applied) {
+    return applied.input.by_hand && applied.step <= run.timeline->cursor_step();
+  });
+  return found == inputs.rend() ? nullptr : &*found;
 }
 
 bool stops_live_run(const OpenRun& run) {
-  const Suggestion* suggestion = waiting_suggestion(run);
-  if (suggestion != nullptr && awaited_node(run, *suggestion) != nobody) return true;
+  if (run.live.plan.is_due(*run.timeline)) return true;
   return stops_for_violation_after(run, run.timeline->cursor_step() - 1);
 }
 
 void follow_live(RunDocument& document, std::uint64_t from_step) {
-  inject_suggestion_if_due(document);
+  make_due_moves(document);
   if (stops_for_violation_after(document, from_step)) pause_at_violation(document);
 }
 
@@ -209,7 +192,7 @@ void rewind_before_fault(RunDocument& document) {
         !is_switch(applied.input))
       fault_us = applied.input.at_us;
   }
-  document.live.waiting.reset();
+  document.live.plan = {};
   document.stop_at(fault_us - second_us);
   document.changed();
 }

@@ -30,6 +30,12 @@ std::string suggestion_label(const OpenRun& run, std::size_t index);
 // Injects the suggestion's faults now, or as soon as a node has the state that it waits for. A
 // second call while it waits cancels it. Requires: the playground has this suggestion.
 void take_suggestion(RunDocument& document, std::size_t index);
+// Makes each move as soon as it is due, in place of those that were waiting, and plays.
+void make_moves(RunDocument& document, std::vector<PlannedMove> moves);
+// Switches Chaos off, ends every standing fault, and plays.
+void heal_everything(RunDocument& document);
+// Up to the cursor; null if there is none.
+const AppliedInput* latest_user_input(const OpenRun& run);
 
 // For playback: whether the last step needs the attention of follow_live().
 bool stops_live_run(const OpenRun& run);

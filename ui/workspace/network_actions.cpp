@@ -21,20 +21,37 @@ std::vector<NodeId> all_but(const Session& session, const std::vector<NodeId>& i
   return others;
 }
 
+// What has become of the later part of the run after a move in its past.
+Phrase branch_notice(const OpenRun& run, BranchId left) {
+  if (!run.scenario.playground)
+    return phrase("Created a new branch. The previous run is still available.");
+  if (run.live.is_replaying) return phrase("Your move was added to both runs of the replay.");
+  const std::vector<Input>& script = run.timeline->head(left).setup().script;
+  const bool loses_moves = std::any_of(script.begin(), script.end(), [&](const Input& input) {
+    return input.by_hand && input.at_us > run.timeline->cursor_us();
+  });
+  return loses_moves
+             ? phrase("The run continues from here without your later moves. Undo restores them.")
+             : phrase("The run continues from here. Undo restores its later part.");
+}
+
 }  // namespace
 
-bool RunDocument::apply(Input input, Time for_us) {
-  const auto before = timeline->branches().size();
+bool RunDocument::apply(Input input, Time for_us) { return apply_all({std::move(input)}, for_us); }
+
+bool RunDocument::apply_all(std::vector<Input> inputs, Time for_us) {
+  const BranchId before = timeline->branch();
   UndoState was = work();
   const std::uint64_t from = timeline->cursor_step();
-  const Status pushed = add_input(std::move(input), for_us);
-  if (!pushed) {
-    say_toast(pushed.error_phrase(), Tone::bad);
-    return false;
+  bool is_applied = false;
+  for (Input& input : inputs) {
+    const Status pushed = add_input(std::move(input), for_us);
+    if (!pushed) say_toast(pushed.error_phrase(), Tone::bad);
+    is_applied = is_applied || pushed.ok();
   }
+  if (!is_applied) return false;
   undo_stack.push(std::move(was));
-  if (timeline->branches().size() != before && !scenario.playground)
-    say_toast(phrase("Created a new branch. The previous run is still available."));
+  if (timeline->branch() != before) say_toast(branch_notice(*this, before));
   note_effects(from);
   refresh();
   changed();

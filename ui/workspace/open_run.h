@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/library/share_link.h"
@@ -74,6 +75,11 @@ struct OpenRun : RunState {
 
   // Changes whenever the results that were derived from the run become invalid.
   std::uint64_t generation() const { return generation_; }
+  // Also changes with each input, and with the branch.
+  using RunKey = SequenceState::RunKey;
+  RunKey run_key() const {
+    return {generation_, timeline->branch(), timeline->head().setup().script.size()};
+  }
   bool is_playing() const { return is_playing_; }
   // Stops playback at once. Playback::play() also informs the lesson and the host.
   void stop() { is_playing_ = false; }

@@ -153,6 +153,10 @@ void Playback::continue_seek() {
   refresh();
 }
 
+void Playback::finish_seek() {
+  while (pending_seek) continue_seek();
+}
+
 void Playback::stop_seek() {
   pending_seek.reset();
   refresh();
@@ -244,6 +248,7 @@ void Playback::play_on(double dt_s) {
   const auto whole = static_cast<Time>(carry_us);
   carry_us -= static_cast<double>(whole);
   Time target_us = lesson_stop_us(*this, timeline->cursor_us() + whole);
+  target_us = std::min(target_us, live.plan.next_stop_us(*timeline));
   // The next step of the lesson is told when this one can have been read.
   if (const Time next_us = next_step_us(*this);
       reads && next_us > timeline->cursor_us() && target_us >= next_us) {

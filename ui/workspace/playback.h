@@ -34,6 +34,8 @@ struct Playback : Scene {
   void seek_time(Time time_us);
   // Gives up a seek that takes long: the cursor stays where it is.
   void stop_seek();
+  // Completes a pending seek within this call.
+  void finish_seek();
   // What is over sooner is not worth a button.
   bool seeks_long() const { return pending_seek && now_s - pending_seek->begun_s > 0.5; }
   void seek_step(std::uint64_t step);

@@ -38,6 +38,8 @@ struct RunDocument : Playback {
   // add_input() as a step that can be undone; the functions below only build inputs. A fault ends
   // after `for_us`, unless that is 0. Returns false if the input is refused; a toast says why.
   bool apply(Input input, Time for_us = 0);
+  // Several inputs as one step. Returns false if all are refused.
+  bool apply_all(std::vector<Input> inputs, Time for_us = 0);
   void cut_link(NodeId a, NodeId b, bool cut);
   void heal_all();
   void toggle_pause(NodeId id);

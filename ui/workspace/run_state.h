@@ -13,6 +13,7 @@
 #include "core/explain/explanation.h"
 #include "core/library/share_link.h"
 #include "core/run/timeline.h"
+#include "core/scenario/move_plan.h"
 #include "ui/analysis/branch_comparison.h"
 #include "ui/analysis/causal_cone.h"
 #include "ui/analysis/feed.h"
@@ -45,8 +46,9 @@ struct PendingSeek {
 
 // What the window is waiting for in a run without an end; see live.h.
 struct LiveState {
-  std::optional<std::size_t> waiting;         // the suggestion whose moment has not come
+  MovePlan plan;                              // the moves whose moment has not come
   std::optional<std::uint64_t> stopped_step;  // playback paused here for a violation
+  bool is_replaying = false;                  // a move in the past then keeps the moves after it
 };
 
 // A receiver's flash, which fades.

@@ -93,6 +93,13 @@ void SavedSession::merge_progress(const SavedSession& other) {
   penalized.insert(other.penalized.begin(), other.penalized.end());
 }
 
+std::size_t saved_goal_count(const SavedSession& saved, const Scenario& playground) {
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < playground.playground->goals.size(); ++i)
+    count += saved.has_read(goal_key(playground, i)) ? 1 : 0;
+  return count;
+}
+
 std::string write_saved_session(const SavedSession& saved) {
   std::string done;
   for (const std::string& id : saved.done) done += (done.empty() ? "" : " ") + id;

@@ -13,6 +13,7 @@
 
 #include "core/base/result.h"
 #include "core/run/meter.h"
+#include "core/scenario/scenario.h"
 
 namespace netsplit::ui {
 
@@ -51,9 +52,13 @@ struct SavedSession {
 };
 
 // What `done` lists for a playground's goal that was met.
-inline std::string goal_key(const std::string& id, std::size_t index) {
-  return id + "/goal" + std::to_string(index + 1);
+inline std::string goal_key(const Scenario& playground, std::size_t index) {
+  const std::string& id = playground.playground->goals[index].id;
+  return playground.id + "/goal" + (id.empty() ? std::to_string(index + 1) : id);
 }
+
+// Requires: the scenario is a playground of the library.
+std::size_t saved_goal_count(const SavedSession& saved, const Scenario& playground);
 
 std::string write_saved_session(const SavedSession& saved);
 // Errors: one sentence, in the window's language; damaged, or of a newer version.

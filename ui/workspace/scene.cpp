@@ -41,7 +41,8 @@ bool Scene::shows_clients_chart() const {
 Status Scene::add_input(Input input, Time for_us) {
   pending_seek.reset();
   const BranchId before = timeline->branch();
-  Status pushed = owned_timeline().push(std::move(input), for_us);
+  Status pushed = owned_timeline().push(
+      std::move(input), for_us, live.is_replaying ? LaterInputs::kept : LaterInputs::left_behind);
   if (timeline->branch() != before) selected_event = no_event;
   return pushed;
 }

@@ -60,6 +60,32 @@ std::vector<Redelivery> mark_redeliveries(const View<P>& world, PerEvent& applie
   return all;
 }
 
+// The loss of the batch or the crash of its consumer, or else the batch's own send.
+inline EventIndex end_of_batch(const netsplit::Event& sent, const viz::Views& views) {
+  for (EventIndex i = sent.index; i < std::min(views.events, views.trace->size()); ++i) {
+    const netsplit::Event& event = (*views.trace)[i];
+    if (event.kind == EventKind::crash && event.node == sent.peer) return i;
+    if (event.kind == EventKind::lost && event.message == sent.message) return i;
+  }
+  return sent.index;
+}
+
+// Marks each batch that has handed out an event that will never be applied.
+template <class P, class IsLost>
+void mark_lost_events(const View<P>& world, IsLost is_lost, viz::Views& views) {
+  if (world.params().commit != Commit::on_delivery) return;
+  viz::for_each_event<Batch>(
+      world, views, EventKind::send, [&](const netsplit::Event& sent, const Batch& batch) {
+        const auto lost = std::find_if(batch.events.begin(), batch.events.end(), is_lost);
+        if (lost == batch.events.end()) return;
+        const Phrase sentence =
+            phrase("The offset of event #{} is committed, but the event was never applied.",
+                   {lost->parcel});
+        views.marks.push_back({end_of_batch(sent, views), viz::Status::bad,
+                               views.text(phrase("lost")), views.text(sentence)});
+      });
+}
+
 // Adds a bad bar for each period in which no consumer fetched or delivered a partition's events.
 template <class P>
 void add_idle_bars(const View<P>& world, viz::Views& views) {
@@ -144,6 +170,7 @@ void add_cursors_picture(const View<P>& world, IsLost is_lost, viz::Views& views
   PerEvent applied;
   for (const Event& event : viz::recent_items(effects(world))) ++applied[key_of(event)];
   const std::vector<Redelivery> redeliveries = mark_redeliveries(world, applied, views);
+  mark_lost_events(world, is_lost, views);
   std::vector<NotableCase> cases;
   cases.reserve(redeliveries.size());
   for (const Redelivery& one : redeliveries) cases.push_back({one.at_us, 1, std::ssize(cases)});

@@ -1,0 +1,219 @@
+#include "ui/playground/goal_guide.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/scenario/registry.h"
+#include "core/scenario/remedy.h"
+#include "ui/analysis/frame_budget.h"
+#include "ui/playground/goals.h"
+#include "ui/playground/remedy_comparison.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+// The remedy can stop only harm that would happen without it.
+Scenario rehearsed_run(const Scene& scene, const Goal& goal) {
+  if (goal.status == LiveStatus::prevented) {
+    if (Result<Scenario> without = run_with_remedy(scene, false)) return std::move(without).value();
+  }
+  Scenario present = scene.scenario;
+  present.setup = scene.timeline->setup();
+  return present;
+}
+
+// Returns false if the fault has no duration to stretch.
+bool stretch_fault(GuidedFault& fault, std::int64_t factor) {
+  const std::vector<PlannedMove> before = fault.moves;
+  for (PlannedMove& move : fault.moves) {
+    move.suggestion.for_us *= factor;
+    for (Input& input : move.suggestion.then) input.duration_us *= factor;
+  }
+  fault.stretch = factor;
+  return fault.moves != before;
+}
+
+// The goal's solution comes first, then the suggestions and the other solutions, and then longer
+// faults.
+std::vector<GuidedFault> candidate_faults(const Playground& playground, const Goal& goal) {
+  std::vector<GuidedFault> faults;
+  if (goal.solution && goal.solution->moves.empty()) return faults;
+  const auto add = [&](const std::vector<PlannedMove>& moves, const std::string& title) {
+    const auto is_known = [&](const GuidedFault& fault) { return fault.moves == moves; };
+    if (moves.empty() || std::any_of(faults.begin(), faults.end(), is_known)) return;
+    faults.push_back({title.empty() ? moves.front().suggestion.title : title, 1, moves});
+  };
+  if (goal.solution) add(goal.solution->moves, goal.solution->title);
+  for (std::size_t i = 0; i < playground.suggestions.size(); ++i)
+    add({listed_move(playground, i)}, {});
+  for (const Goal& other : playground.goals) {
+    if (other.solution) add(other.solution->moves, other.solution->title);
+  }
+  const std::size_t plain_count = faults.size();
+  for (const std::int64_t factor : {2, 4}) {
+    for (std::size_t i = 0; i < plain_count; ++i) {
+      GuidedFault longer = faults[i];
+      if (stretch_fault(longer, factor)) faults.push_back(std::move(longer));
+    }
+  }
+  return faults;
+}
+
+std::vector<std::string_view> names_in(const netsplit::Settings& settings) {
+  std::vector<std::string_view> names;
+  names.reserve(settings.size());
+  for (const auto& [name, value] : settings) names.emplace_back(name);
+  return names;
+}
+
+std::optional<SettingChange> first_difference(const Session& session, const Setup& wanted,
+                                              const std::vector<std::string_view>& names) {
+  for (const std::string_view name : names) {
+    const ParameterInfo* info = find_setting(session.protocol(), name);
+    if (info != nullptr && setting_value(session.setup(), *info) != setting_value(wanted, *info))
+      return SettingChange{info, setting_value(wanted, *info)};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+bool has_other_settings(const Setup& setup, const Setup& other) {
+  return setup.network != other.network ||
+         !std::is_permutation(setup.parameters.begin(), setup.parameters.end(),
+                              other.parameters.begin(), other.parameters.end());
+}
+
+Scenario solution_start(const Scene& scene, const Goal& goal) {
+  Scenario start = original_playground(scene);
+  std::erase_if(start.setup.script, [](const Input& input) { return input.by_hand; });
+  if (remedy_of(start) != nullptr) {
+    if (auto switched = with_remedy_switched(start, goal.remedy.value_or(false), start.setup))
+      start = std::move(switched).value();
+  }
+  const Result<std::unique_ptr<Session>> made = make_session(start.setup);
+  if (!made) return start;
+  const ProtocolInfo& protocol = made.value()->protocol();
+  if (!has_settings(start.setup, protocol, goal.with))
+    apply_settings(start.setup, protocol, goal.with);
+  if (goal.solution) apply_settings(start.setup, protocol, goal.solution->with);
+  return start;
+}
+
+void GoalGuide::follow(const Scene& scene, const Goal* goal, const GoalEvidence& evidence) {
+  constexpr int budget_ms = 4;
+  if (goal == nullptr) {
+    if (goal_) *this = {};
+    return;
+  }
+  evidence_ = evidence;
+  if (!goal_ || *goal_ != *goal || generation_ != scene.generation()) {
+    goal_ = *goal;
+    generation_ = scene.generation();
+    tried_us_ = never_us;
+    forecast_from_us_ = never_us;
+    begin_search(scene);
+  }
+  const std::tuple run{scene.run_key(), scene.live.plan.size()};
+  if (std::exchange(forecast_of_, run) != run || scene.timeline->cursor_us() < forecast_from_us_)
+    begin_forecast(scene);
+  const FrameBudget budget(budget_ms);
+  while (is_busy() && budget.has_time_after(Rehearsal::slice_steps)) {
+    if (is_forecasting()) {
+      forecast_->advance();
+    } else if (search_->advance()) {
+      const bool has_succeeded = search_->met_us().has_value();
+      search_.reset();
+      if (has_succeeded) continue;
+      candidates_.erase(candidates_.begin());
+      rehearse_candidate();
+    }
+  }
+}
+
+// A solution needs no rehearsal with its own settings.
+void GoalGuide::begin_search(const Scene& scene) {
+  search_.reset();
+  candidates_.clear();
+  solution_setup_ = solution_start(scene, *goal_).setup;
+  if (goal_->pair || required_change(scene)) return;
+  candidates_ = candidate_faults(*scene.scenario.playground, *goal_);
+  fresh_ = rehearsed_run(scene, *goal_);
+  fresh_.setup.script = solution_setup_.script;
+  if (!goal_->solution || has_other_settings(fresh_.setup, solution_setup_)) rehearse_candidate();
+}
+
+void GoalGuide::rehearse_candidate() {
+  if (candidates_.empty()) return;
+  const Time start_us = fresh_.playground->start_us;
+  search_.emplace(fresh_, *goal_, start_us, MovePlan(candidates_.front().moves, start_us),
+                  evidence_);
+}
+
+void GoalGuide::begin_forecast(const Scene& scene) {
+  forecast_.reset();
+  forecast_from_us_ = scene.timeline->cursor_us();
+  const Setup& setup = scene.timeline->head().setup();
+  const Setup& original = original_playground(scene).setup;
+  const bool is_untouched = setup.script == original.script && scene.live.plan.size() == 0 &&
+                            !has_other_settings(setup, original) &&
+                            &original != &scene.scenario.setup;
+  if (is_untouched || goal_->pair || rate_at_cursor(scene, Action::chaos).is_on() ||
+      required_change(scene))
+    return;
+  forecast_.emplace(rehearsed_run(scene, *goal_), *goal_, forecast_from_us_, scene.live.plan,
+                    evidence_);
+}
+
+// The window checks its goals at other instants than a rehearsal, so it gets a little longer.
+bool GoalGuide::is_on_course(const Scene& scene) const {
+  if (!forecast_ || !forecast_->met_us()) return false;
+  return scene.timeline->cursor_us() <= *forecast_->met_us() + playback_second_us(scene.scenario);
+}
+
+const GuidedFault* GoalGuide::fault() const {
+  return search_ || candidates_.empty() ? nullptr : &candidates_.front();
+}
+
+// A fault that was cancelled, or that lies beyond the cursor, has not been tried.
+bool GoalGuide::has_tried(const Scene& scene) const {
+  if (scene.timeline->cursor_us() < tried_us_) return false;
+  const AppliedInput* latest = latest_user_input(scene);
+  return scene.live.plan.size() > 0 || (latest != nullptr && latest->input.at_us >= tried_us_);
+}
+
+void GoalGuide::note_tried(const Scene& scene) {
+  tried_us_ = scene.timeline->cursor_us();
+  generation_ = scene.generation();  // a closing stage may have restarted for the fault
+}
+
+std::optional<SettingChange> GoalGuide::required_change(const Scene& scene) const {
+  const Session& session = scene.session();
+  if (const Remedy* remedy = remedy_of(scene.scenario)) {
+    const bool is_on = is_remedy_on(scene.scenario, session);
+    const bool is_wanted = goal_->remedy.value_or(is_on && goal_->status != remedy->against);
+    // A remedy with alternatives has no one switch, so the button names the user's own setting.
+    if (is_on && !is_wanted && remedy->settings.size() > 1) {
+      for (const netsplit::Settings& settings : remedy->settings) {
+        if (!has_settings(session.setup(), session.protocol(), settings)) continue;
+        if (const auto change = first_difference(session, solution_setup_, names_in(settings)))
+          return change;
+      }
+    }
+    if (is_on != is_wanted) return SettingChange{nullptr, is_wanted ? 1 : 0};
+  }
+  if (has_settings(session.setup(), session.protocol(), goal_->with)) return std::nullopt;
+  return first_difference(session, solution_setup_, names_in(goal_->with));
+}
+
+std::optional<SettingChange> GoalGuide::change_towards_solution(const Scene& scene) const {
+  const Session& session = scene.session();
+  if (solution_setup_.protocol != session.setup().protocol) return std::nullopt;
+  std::vector<std::string_view> names{"network.latency", "network.loss"};
+  for (const ParameterInfo& info : session.protocol().parameters) names.emplace_back(info.name);
+  return first_difference(session, solution_setup_, names);
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,78 @@
+// Finds the way from the present run to a goal. It rehearses whether waiting is enough, and which
+// fault meets the goal with the user's settings; otherwise it names the setting to change.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "core/scenario/rehearsal.h"
+#include "ui/workspace/scene.h"
+
+namespace netsplit::ui {
+
+struct GuidedFault {
+  std::string title;         // in the scenario's English
+  std::int64_t stretch = 1;  // the suggestion's durations are multiplied by this
+  std::vector<PlannedMove> moves;
+};
+
+// The remedy's switch if `info` is null.
+struct SettingChange {
+  const ParameterInfo* info = nullptr;
+  std::int64_t value = 0;
+};
+
+// Whether a parameter or the network differs between the two.
+bool has_other_settings(const Setup& setup, const Setup& other);
+// The open playground without the user's inputs, and with the settings of the goal's solution.
+Scenario solution_start(const Scene& scene, const Goal& goal);
+
+// Every function requires that the open scenario is a playground.
+class GoalGuide {
+ public:
+  // Call once a frame. Without a goal the guide rests.
+  void follow(const Scene& scene, const Goal* goal, const GoalEvidence& evidence);
+  const Goal* goal() const { return goal_ ? &*goal_ : nullptr; }
+  bool is_busy() const { return is_forecasting() || is_searching(); }
+
+  // These require a goal.
+  // A setting without which the goal cannot be met.
+  std::optional<SettingChange> required_change(const Scene& scene) const;
+  // A setting in which the run differs from the goal's solution.
+  std::optional<SettingChange> change_towards_solution(const Scene& scene) const;
+
+  bool is_forecasting() const { return forecast_ && !forecast_->is_finished(); }
+  // The run will meet the goal without a further move.
+  bool is_on_course(const Scene& scene) const;
+  bool is_searching() const { return search_.has_value(); }
+  // The fault that meets the goal with the present settings; null if none was found.
+  const GuidedFault* fault() const;
+  // The guide's fault has been injected in this run, so offering it again would not help.
+  bool has_tried(const Scene& scene) const;
+  void note_tried(const Scene& scene);
+
+ private:
+  void begin_search(const Scene& scene);
+  void rehearse_candidate();
+  void begin_forecast(const Scene& scene);
+
+  std::optional<Goal> goal_;
+  GoalEvidence evidence_;
+  std::uint64_t generation_ = 0;
+  Time tried_us_ = never_us;
+
+  std::tuple<OpenRun::RunKey, std::size_t> forecast_of_;  // the run, and the size of its plan
+  Time forecast_from_us_ = never_us;
+  std::optional<Rehearsal> forecast_;
+
+  Setup solution_setup_;
+  Scenario fresh_;                       // with the present settings, and no input of the user's
+  std::vector<GuidedFault> candidates_;  // the first is being rehearsed, or has succeeded
+  std::optional<Rehearsal> search_;
+};
+
+}  // namespace netsplit::ui
