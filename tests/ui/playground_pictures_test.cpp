@@ -10,6 +10,7 @@
 
 #include "core/library/library.h"
 #include "core/run/generator_switch.h"
+#include "core/scenario/remedy.h"
 #include "core/scenario/remedy_trial.h"
 #include "ui/run_picture.h"
 #include "ui/text/strings.h"
@@ -22,12 +23,16 @@ namespace {
 constexpr std::array pictured{"play-network", "play-idempotency", "play-saga", "play-cp",
                               "play-ap",      "play-quorums",     "play-log",  "play-gossip"};
 
+Result<Scenario> with_remedy(const Scenario& scenario) {
+  return with_remedy_switched(scenario, true, scenario.setup);
+}
+
 struct Played {
   Scene scene;
 
   explicit Played(const Scenario& scenario) {
     scene.scenario = scenario;
-    scene.timeline = open_timeline(scenario).value();
+    scene.replace_timeline(open_timeline(scenario).value());
     seek(scenario.playground->start_us);
   }
   explicit Played(const char* id) : Played(*find_scenario(id)) {}
@@ -92,7 +97,7 @@ constexpr std::array<Story, 14> stories{{
     {"play-cp", 0, "ada reaches 1 of 3 (warning): ada, s1\nben reaches 2 of 3 (ok)", nullptr},
     {"play-ap", 0, "because a partition kept the write", "ada cannot reach a quorum"},
     {"play-ap", 1, "ben cannot reach s2 and does not fail over", nullptr},
-    {"play-quorums", 0, "read a stale value", "ada reached only 1"},
+    {"play-quorums", 0, "read a stale value", "ada needs 2, but reached 1"},
     {"play-log", 0, "applied again (wrong)", "duplicate skipped (ok)"},
     {"play-log", 1, "no consumer (warning)", nullptr},
     {"play-log", 1, "Rebalance: c2", nullptr},
@@ -192,6 +197,71 @@ TEST_CASE("playground pictures: overlapping quorums save a read that meets an ou
   CHECK(played.shows("s2 (ok): "));
   CHECK(played.shows(", out of date\n"));
   CHECK(played.bad_marks() == 0);
+}
+
+TEST_CASE("playground pictures: overlapping quorums overlap also for a request that is stuck") {
+  Played played(with_remedy(*find_scenario("play-quorums")).value());
+  played.press(0);
+  REQUIRE(played.comes_to_show("times out instead"));
+  const std::vector<viz::Group>& groups = played.views().all[0].groups;
+  REQUIRE(groups.size() == 2);
+  CHECK(std::find_first_of(groups[0].rows.begin(), groups[0].rows.end(), groups[1].rows.begin(),
+                           groups[1].rows.end()) != groups[0].rows.end());
+  CHECK(played.shows("no response"));
+}
+
+TEST_CASE("playground pictures: the two runs of a replay show no numbers that would disagree") {
+  const auto has_number = [](const Played& played) {
+    const auto& rows = played.views().all[0].rows;
+    return std::any_of(rows.begin(), rows.end(), [](const viz::Row& row) {
+      return !row.cells.empty() &&
+             cell_text(row.cells[0], 0).find_first_of("0123456789") != std::string::npos;
+    });
+  };
+  for (const char* id : {"play-ap", "play-quorums"}) {
+    INFO(std::string(id));
+    Played played(id);
+    played.press(0);
+    REQUIRE(played.comes_to_show("read a stale value"));
+    played.seek(played.now_us() + seconds(4));
+    CHECK_FALSE((has_number(played) && has_number(played.remedied())));
+  }
+}
+
+TEST_CASE("playground pictures: gossip that has caught up says so, also while more news spreads") {
+  Played played("play-gossip");
+  played.press(0);
+  played.seek(played.now_us() + seconds(30));
+  bool was_spreading = false;
+  for (int second = 0; second < 60; ++second) {
+    played.seek(played.now_us() + seconds(1));
+    was_spreading = was_spreading || played.shows("is spreading");
+    CHECK_MESSAGE((played.shows("reached all 9") || played.shows("All 9 nodes")), played.text());
+  }
+  CHECK(was_spreading);
+}
+
+TEST_CASE("playground pictures: a log in a tall card has large type") {
+  const PictureContext context(Theme::dark);
+  Played played("play-raft");
+  played.scene.views.refresh(*played.scene.timeline, 2, played.scene.scenario.views);
+  const picture::Picture drawn = picture_of(played, {0, 0, 449, 290});
+  const auto name = std::find_if(drawn.items.begin(), drawn.items.end(),
+                                 [](const picture::Item& item) { return item.text == "s1"; });
+  REQUIRE(name != drawn.items.end());
+  CHECK(name->size >= 15);
+}
+
+TEST_CASE(
+    "playground pictures: a delayed write is said to have arrived late, not to be sent late") {
+  Played played("play-fencing");
+  played.press(1);
+  for (int i = 0; i < 30 && played.bad_marks() == 0; ++i) played.seek(played.now_us() + seconds(1));
+  REQUIRE(played.bad_marks() > 0);
+  for (const viz::Mark& mark : played.views().marks) {
+    if (mark.status == viz::Status::bad)
+      CHECK(mark.sentence.find("write arrived after its lease") != std::string::npos);
+  }
 }
 
 TEST_CASE("playground pictures: left alone for ten minutes, none has a bad mark or bar") {

@@ -33,10 +33,10 @@ StoryPlaces story_places(const Scene& scene, const Rect& rect, bool has_outcomes
   if (has_outcomes && is_small) {
     at.network = {};
   } else if (!is_upright && (is_small || is_large_network)) {
-    at.network.w = std::round(rect.w * 0.53f);
+    at.network.w = std::round(rect.w * 0.5f);
     at.network.h = std::min(rect.h, at.network.w);
     at.network.y = std::round(rect.center().y - at.network.h / 2);
-    const float height = std::min(rect.h, px(360));
+    const float height = std::min(rect.h, px(350));
     rest = {at.network.right(), rect.center().y - height / 2, rect.w - at.network.w, height};
   } else {
     const bool is_simple = scene.session().node_count() <= 3 && !shows_clock_faces(scene);

@@ -211,9 +211,10 @@ float ViewStack::draw(const Scene& scene, std::span<const viz::DataView* const> 
 
 void draw_view_picture(const Scene& scene, const viz::DataView& view, Surface surface,
                        const Rect& rect) {
-  // Sets can trade width for height, by wrapping.
+  // Sets can trade width for height by wrapping, and a log by showing fewer entries.
   const bool wraps = view.kind == viz::Kind::sets && rect.h > rect.w * 0.75f;
-  const float width_css = picture_width_css * (wraps ? 0.8f : 1);
+  const bool shortens = view.kind == viz::Kind::log && rect.h > rect.w * 0.6f;
+  const float width_css = picture_width_css * (wraps || shortens ? 0.8f : 1);
   const float fitting = std::min(rect.w / px(width_css), rect.h / px(picture_height_css));
   const Zoom zoom(std::clamp(std::round(fitting * 20) / 20, 0.9f, 1.8f));
   surface.clip(rect);

@@ -52,14 +52,15 @@ void add_present_sides(const View<P>& world, const std::vector<ReplicaValue>& re
 }
 
 // The moment of a stale read: the reader with its replica, and the writer with the replicas that
-// had received the write.
+// had received the write. The values are only "old" and "new", because this picture is shown beside
+// a run with the remedy, whose clients have written other numbers by then.
 template <class P>
 void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& replicas,
                     const OperationRecord& read, viz::Views& views, viz::DataView& view) {
   const OperationRecord& write = *write_before(world, read.operation.key, read.invoked_us);
   const NodeId asked = replica_of(read.client, replicas);
   const std::int64_t written = write.operation.argument;
-  NodeSet writer{views.text(phrase("{} wrote {}", {world.name(write.client), written})),
+  NodeSet writer{views.text(phrase("{} wrote a new value", {world.name(write.client)})),
                  viz::Status::plain,
                  {write.client, replica_of(write.client, replicas)}};
   const auto carries_write = [&](const Event& event, const Store& m) {
@@ -80,7 +81,8 @@ void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& repli
       world, views, EventKind::lost, [&](const Event& event, const Store& m) {
         was_cut |= carries_write(event, m) && event.peer == asked && event.loss == LossReason::cut;
       });
-  const std::vector<Phrase> values{world.name(read.client), written, world.name(asked)};
+  const std::vector<Phrase> values{world.name(read.client), world.name(write.client),
+                                   world.name(asked)};
   view.say(
       views.text(
           writer.has(asked)
@@ -94,13 +96,14 @@ void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& repli
                        values)),
       viz::Status::bad);
   std::erase_if(writer.nodes, [&](NodeId node) { return node == asked || node == read.client; });
-  const std::string result = value_text(read.result);
-  const NodeSet reader{views.text(phrase("{} then read {}", {world.name(read.client), result})),
+  const std::string old_value = views.text(phrase("old"));
+  const std::string new_value = views.text(phrase("new"));
+  const NodeSet reader{views.text(phrase("{} read the old value", {world.name(read.client)})),
                        viz::Status::bad,
                        {read.client, asked}};
   const auto add_client = [&](NodeId client) {
     const bool reads = client == read.client;
-    viz::Row& row = view.row(client, {reads ? result : value_text(written)});
+    viz::Row& row = view.row(client, {reads ? old_value : new_value});
     row.note = views.text(reads ? phrase("stale read") : phrase("last write"));
     if (reads) row.status = viz::Status::bad;
   };
@@ -109,8 +112,8 @@ void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& repli
     views.states.push_back({replica.id, value_text(replica.cell.value.value_or(nothing))});
     viz::Row& row = view.row(replica.id);
     row.note = views.text(replica.id == asked ? phrase("out of date") : phrase("replica"));
-    if (replica.id == asked) row.add(result);
-    if (writer.has(replica.id)) row.add(value_text(written));
+    if (replica.id == asked) row.add(old_value);
+    if (writer.has(replica.id)) row.add(new_value);
   }
   if (read.client != write.client) add_client(std::max(read.client, write.client));
   group_rows(

@@ -97,11 +97,13 @@ void add_spread_picture(const View<P>& world, viz::Views& views) {
   std::int64_t informed = 0;
   std::int64_t overdue = 0;
   std::int64_t last_round = 0;
+  std::int64_t oldest = wanted.version.value;
   world.template for_each<Peer>([&](NodeId id, const Peer& peer) {
     if (world.condition(id) == Condition::absent) return;
     const std::int64_t version = peer.disk.known.version.value;
     viz::Row& row = view.row(id, {version == 0 ? "–" : "v" + std::to_string(version)});
     row.status = viz::Status::muted;
+    oldest = std::min(oldest, version);
     if (version > 0 && !wanted.is_newer_than(peer.disk.known)) {
       row.status = viz::Status::good;
       row.note = views.text(phrase("round {}", {peer.disk.heard_in_round}));
@@ -117,6 +119,7 @@ void add_spread_picture(const View<P>& world, viz::Views& views) {
     views.states.push_back({id, viz::with_status(row.status, row.cells[0])});
   });
   if (informed == 0) return view.say(views.text(phrase("No update has been published yet.")));
+  group_cut_off(world, wanted.source, views, view);
   const std::int64_t version = wanted.version.value;
   if (informed == std::ssize(view.rows)) {
     view.say(views.text(phrase("Version {} reached all {} nodes, the last of them in round {}.",
@@ -127,11 +130,14 @@ void add_spread_picture(const View<P>& world, viz::Views& views) {
         views.text(phrase("Gossip has not reached {} of the {} nodes for far longer than usual.",
                           {overdue, view.rows.size()})),
         viz::Status::bad);
+  } else if (oldest > 0 && oldest < version && view.groups.empty()) {
+    view.say(views.text(
+        phrase("All {} nodes have caught up to version {}. The newer version {} is spreading.",
+               {view.rows.size(), oldest, version})));
   } else {
     view.say(views.text(phrase("Version {} has reached {} of {} nodes so far.",
                                {version, informed, view.rows.size()})));
   }
-  group_cut_off(world, wanted.source, views, view);
 }
 
 }  // namespace netsplit::gossip

@@ -51,12 +51,11 @@ void add_write_marks(const View<P>& world, viz::Views& views) {
       newest_writer = event.peer;
     } else if (!checks_tokens) {
       const std::string overwritten = world.name(newest_writer);
-      views.marks.push_back(
-          {event.index, viz::Status::bad,
-           views.text(phrase("{}'s write is overwritten", {overwritten})),
-           views.text(
-               phrase("{} wrote after its lease had ended, and overwrote the newer write of {}.",
-                      {world.name(event.peer), overwritten}))});
+      views.marks.push_back({event.index, viz::Status::bad,
+                             views.text(phrase("{}'s write is overwritten", {overwritten})),
+                             views.text(phrase("{}'s write arrived after its lease had expired, "
+                                               "and overwrote the newer write of {}.",
+                                               {world.name(event.peer), overwritten}))});
     }
   });
   viz::for_each_event<Rejected>(world, views, EventKind::send, [&](const Event& event, Rejected m) {

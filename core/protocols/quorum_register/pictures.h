@@ -159,10 +159,11 @@ inline void explain_quorums(const Params& params, viz::Views& views, viz::DataVi
   }
 }
 
-// The replicas that responded in the phase in which a request got stuck.
+// The quorum that a stuck request needs: the replicas that have responded in its present phase,
+// and as many others as it lacks. Those others are also added to `silent`.
 template <class P>
 NodeSet stuck_set(const View<P>& world, const OperationRecord& stuck, NodeSet asked,
-                  viz::Views& views, viz::DataView& view) {
+                  NodeSet& silent, viz::Views& views, viz::DataView& view) {
   const Params& params = world.params();
   std::int64_t needed = params.read_quorum;
   if (stuck.operation.name == "write" &&
@@ -173,7 +174,13 @@ NodeSet stuck_set(const View<P>& world, const OperationRecord& stuck, NodeSet as
       asked.nodes.push_back(id);
   }
   const std::string client = world.name(stuck.client);
-  asked.label = views.text(phrase("{} reached only {}", {client, asked.nodes.size()}));
+  asked.label =
+      views.text(phrase("{} needs {}, but reached {}", {client, needed, asked.nodes.size()}));
+  for (const ReplicaValue& replica : preference_list(world, stuck.operation.key)) {
+    if (std::ssize(asked.nodes) >= needed || asked.has(replica.id)) continue;
+    asked.nodes.push_back(replica.id);
+    silent.nodes.push_back(replica.id);
+  }
   asked.status = viz::Status::warning;
   if (quorums_overlap(params)) {
     view.say(views.text(phrase("{}'s request needs {} replicas, so it times out instead of "
@@ -195,10 +202,13 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
   // A stuck request is compared with the writes that the other replicas accepted meanwhile.
   const bool is_ok = shown.outcome == Outcome::ok;
   const Time before_us = is_ok ? shown.invoked_us : shown.completed_us;
-  if (const OperationRecord* write = write_before(world, shown.operation.key, before_us)) {
-    stored.label = views.text(
-        phrase("{} wrote {} (W = {})",
-               {world.name(write->client), write->operation.argument, params.write_quorum}));
+  const OperationRecord* write = write_before(world, shown.operation.key, before_us);
+  if (write != nullptr) {
+    const std::string writer = world.name(write->client);
+    stored.label =
+        views.text(is_ok ? phrase("{} wrote {} (W = {})",
+                                  {writer, write->operation.argument, params.write_quorum})
+                         : phrase("{} wrote (W = {})", {writer, params.write_quorum}));
     for (const auto& [id, m] : responses_to<Stored>(world, views, *write, params.write_quorum)) {
       stored.nodes.push_back(id);
       values[id] = write->operation.argument;
@@ -213,8 +223,9 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
     asked.nodes.push_back(id);
     values[id] = m.cell.value.value_or(nothing);
   }
+  NodeSet silent;
   if (!is_ok) {
-    asked = stuck_set(world, shown, asked, views, view);
+    asked = stuck_set(world, shown, asked, silent, views, view);
   } else if (verdict == viz::Status::good) {
     view.say(views.text(saved_by_overlap(world, shown)), verdict);
   } else if (verdict == viz::Status::bad) {
@@ -228,9 +239,18 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
   for (const ReplicaValue& replica : preference_list(world, shown.operation.key)) {
     const NodeId id = replica.id;
     viz::Row& row = view.row(id);
-    if (values.contains(id)) row.add(value_text(values[id]));
+    // A stuck request returns no number, and the run without the remedy has written other numbers.
+    if (values.contains(id) && is_ok) {
+      row.add(value_text(values[id]));
+    } else if (values.contains(id) && write != nullptr) {
+      const bool is_new = stored.has(id) || values[id] == write->operation.argument;
+      row.add(views.text(is_new ? phrase("new") : phrase("old")));
+    }
     const bool is_stale = verdict == viz::Status::bad;
-    if (asked.has(id) && is_ok && (is_stale || values[id] != shown.result)) {
+    if (silent.has(id)) {
+      row.status = viz::Status::warning;
+      row.note = views.text(phrase("no response"));
+    } else if (asked.has(id) && is_ok && (is_stale || values[id] != shown.result)) {
       row.status = is_stale ? viz::Status::bad : viz::Status::plain;
       row.note = views.text(phrase("out of date"));
     } else if (asked.has(id) && stored.has(id) && is_ok) {
