@@ -16,6 +16,10 @@ nlohmann::json after(Harness& window, std::initializer_list<const char*> command
   return window.seen();
 }
 
+bool has(const std::string& text, std::string_view part) {
+  return text.find(part) != std::string::npos;
+}
+
 }  // namespace
 
 TEST_CASE("lab: its panels are closed on other screens, and open again on return") {
@@ -46,6 +50,35 @@ TEST_CASE("lab: the steps after an open question are not listed") {
   CHECK(Harness::named(asked, "lesson.5").is_null());
   const nlohmann::json answered = after(window, {"lesson:4", "answer:0"})["controls"];
   CHECK_FALSE(Harness::named(answered, "lesson.5").is_null());
+}
+
+TEST_CASE("lab: the sequence diagram does not reveal the answer to an open question") {
+  Harness window;
+  after(window, {"learn:lock-gc-pause/3"});
+  window.frames(60, 0.1);
+  after(window, {"lab"});
+  const auto explanation = [&] {
+    window.key(ImGuiKey_Q);
+    window.frames(20);
+    const nlohmann::json seen = window.seen();
+    REQUIRE(seen.contains("sequence"));
+    window.key(ImGuiKey_Q);
+    return seen["sequence"];
+  };
+  const nlohmann::json asked = explanation();
+  CHECK(asked["property"] == "one_believer");
+  CHECK_FALSE(has(asked["rows"].dump(), "storage"));
+  after(window, {"lesson:4", "answer:0", "end"});
+  CHECK(explanation()["property"] == "no_stale_write");
+}
+
+TEST_CASE("lab: the sequence diagram of a run without a violation ends at an open question") {
+  Harness window;
+  after(window, {"open:raft-election", "home", "sequence"});
+  window.frames(20);
+  const nlohmann::json seen = window.seen();
+  CHECK_FALSE(seen["sequence"]["rows"].empty());
+  CHECK(seen["time_us"] <= 4'900'000);  // which server becomes the next leader?
 }
 
 }  // namespace netsplit::ui::lab_screen_test

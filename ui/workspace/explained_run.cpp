@@ -49,13 +49,18 @@ const PropertyState* explained_violation(const Scene& scene) {
 
 Explanation explanation_of(const Scene& scene) {
   const Timeline& timeline = *scene.timeline;
-  // A run without a violation is explained as a whole while the cursor is still at its start.
-  const bool is_whole = !scene.is_live() && timeline.cursor_us() == 0;
+  // While the cursor is at its start, a run without a violation is explained as a whole, or up to
+  // the lesson's open question.
+  std::uint64_t last_step = timeline.cursor_step();
+  if (!scene.is_live() && timeline.cursor_us() == 0) {
+    const Time hidden_us = scene.withheld.hidden_after_us();
+    const Session& head = timeline.head();
+    last_step = hidden_us < head.now_us() ? timeline.at(hidden_us)->steps() : head.steps();
+  }
   ExplainOptions options;
   if (scene.sequence.shows_every_message) options.detail = ExplainOptions::Detail::every_message;
   return explain_run(
-      timeline.head(), timeline.trace(), explained_violation(scene),
-      is_whole ? timeline.head().steps() : timeline.cursor_step(),
+      timeline.head(), timeline.trace(), explained_violation(scene), last_step,
       [&](Time time_us) {
         return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
       },
