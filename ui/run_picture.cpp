@@ -11,6 +11,7 @@
 #include "core/search/found_scenario.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
+#include "ui/panels/playground_picture.h"
 #include "ui/sequence/sequence_captions.h"
 #include "ui/sequence/sequence_drawing.h"
 #include "ui/space_time/drawing.h"
@@ -139,8 +140,15 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   }
   if (part != PicturePart::network) {
     SpaceTimeDrawing drawing;
-    drawing.arrange(scene, rest);
-    drawing.draw(scene, surface);
+    // The lab shows the playground's own diagram only if that is by wall clocks.
+    if (scene.scenario.playground && pictures_diagram(scene) &&
+        (scene.stage.is_simplified || shows_clock_faces(scene))) {
+      draw_playground_picture(scene, drawing, surface, rest.grown(-px(8)),
+                              recent_period(scene, rest.w));
+    } else {
+      drawing.arrange(scene, rest);
+      drawing.draw(scene, surface);
+    }
     picture.description += std::string(t("Space-time")) + ", ";
   }
   picture.description += "t = " + clock_text(scene.timeline->cursor_us()) + ".";

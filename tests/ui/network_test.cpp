@@ -121,6 +121,35 @@ TEST_CASE("lasso: the menu of a partition of several nodes isolates each of them
   CHECK(state_of(window, "s1", "s2") == "cut");
 }
 
+TEST_CASE("lasso: a straight line separates the nodes on its two sides, in either direction") {
+  for (const double reach : {60.0, -60.0}) {
+    Harness window;
+    window.key(ImGuiKey_L);
+    const auto alice = window.node("alice");
+    const double x = (alice["x"].get<double>() + window.node("lock")["x"].get<double>()) / 2;
+    const double y = alice["y"];
+    window.drag(x, y - reach, x, y + reach);
+    CHECK(window.seen()["islands"] == nlohmann::json{"alice cannot reach bob, lock and storage"});
+  }
+}
+
+TEST_CASE("partition: the select tool heals it, from one of its nodes or from its region") {
+  for (const bool is_on_node : {true, false}) {
+    CAPTURE(is_on_node);
+    Harness window;
+    window.app->command("partition:alice,lock");
+    window.frames(2);
+    REQUIRE(window.seen()["islands"].size() == 1);
+    const bool is_alice_apart = window.seen()["islands"][0].get<std::string>().starts_with("alice");
+    const auto node = window.node(is_alice_apart ? "alice" : "bob");
+    const double aside = is_on_node ? 0 : is_alice_apart ? -58 : 58;
+    window.click(node["x"].get<double>() + aside, node["y"]);
+    window.frames(2);
+    REQUIRE(window.press(is_on_node ? "action.heal_island" : "menu.heal_island"));
+    CHECK(window.seen()["islands"].empty());
+  }
+}
+
 TEST_CASE("lasso: a loop around no node says so") {
   Harness window;
   window.key(ImGuiKey_L);

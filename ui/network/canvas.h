@@ -33,7 +33,7 @@ class Canvas : private NetworkDrawing {
   bool moving() const { return dragging_ != Drag::none; }
 
  private:
-  enum class Drag : std::uint8_t { none, pan, node, knife, lasso, clock };
+  enum class Drag : std::uint8_t { none, pan, node, knife, lasso, clock, hand };
   enum class Menu : std::uint8_t { none, node, link, message, requests, island, clock, inbox };
   struct ViewButton {
     std::string_view name;

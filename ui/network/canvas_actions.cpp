@@ -22,6 +22,17 @@ void add_node_of_role(RunDocument& document, const std::string& role) {
   if (!done) document.say_toast(done.error_phrase(), Tone::bad);
 }
 
+// The partition that the target shares with other nodes, or no nodes. A node that is cut off alone
+// has its own offer to reconnect.
+std::vector<NodeId> partition_around(const Scene& scene, const NetworkTarget& target) {
+  if (target.kind != ToolTarget::node || scene.is_recording()) return {};
+  for (const Island& island : scene.moment.islands) {
+    const std::vector<NodeId>& nodes = island.nodes;
+    if (nodes.size() > 1 && std::count(nodes.begin(), nodes.end(), target.node()) > 0) return nodes;
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<std::string> Canvas::requests_of(const Scene& scene, NodeId node) {
@@ -42,7 +53,7 @@ void Canvas::inject(RunDocument& document, const Input& input) {
   document.selected_message = 0;
 }
 
-// The common faults, then the node's requests, then a button for the full menu.
+// The common faults and repairs, then the node's requests, then a button for the full menu.
 void Canvas::draw_offer_row(RunDocument& document) {
   const std::optional<NetworkTarget> target = row_.follow(document, document.controls);
   if (!target) return;
@@ -54,6 +65,9 @@ void Canvas::draw_offer_row(RunDocument& document) {
     return open_menu(document, hit_of(target), anchor, by_key);
   }
   std::vector<OfferButton> buttons = offer_buttons(document, *target, faults);
+  const std::vector<NodeId> apart = partition_around(document, *target);
+  if (!apart.empty())
+    buttons.push_back({"action.heal_island", std::string(t("Heal this partition"))});
   std::vector<std::string> requests;
   if (target->kind == ToolTarget::node) requests = requests_of(document, target->node());
   if (requests.size() > 1) {
@@ -67,6 +81,7 @@ void Canvas::draw_offer_row(RunDocument& document) {
   const auto pressed = row_.draw(document, document.controls, *this, *target, buttons, open_);
   if (!pressed) return;
   if (*pressed < faults.size()) return inject(document, faults[*pressed]);
+  if (*pressed == faults.size() && !apart.empty()) return document.heal_around(apart);
   const bool is_more = *pressed + 1 == buttons.size();
   if (!is_more && requests.size() == 1) return document.ask(target->node(), requests[0]);
   const bool by_key = !document.controls.focus.empty();

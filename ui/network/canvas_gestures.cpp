@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ui/network/canvas.h"
+#include "ui/network/picker.h"
 #include "ui/network/targets.h"
 #include "ui/text/strings.h"
 
@@ -24,6 +25,13 @@ bool inside(const std::vector<ImVec2>& polygon, ImVec2 p) {
     if ((a.y > p.y) != (b.y > p.y) && p.x < (b.x - a.x) * (p.y - a.y) / (b.y - a.y) + a.x) in = !in;
   }
   return in;
+}
+
+// A nearly straight stroke is a dividing line, and any other stroke is a loop.
+bool is_dividing_line(const std::vector<ImVec2>& stroke) {
+  float drawn = 0;
+  for (std::size_t i = 1; i < stroke.size(); ++i) drawn += length(stroke[i] - stroke[i - 1]);
+  return drawn > px(40) && length(stroke.back() - stroke.front()) > drawn * 0.8f;
 }
 
 }  // namespace
@@ -93,7 +101,9 @@ void Canvas::begin_drag(Scene& scene) {
     lasso_.assign(1, pressed_at_);
   }
   if (dragged_ == nobody) return;
-  if (scene.stage.tool == Tool::select) dragging_ = Drag::node;
+  if (scene.stage.tool == Tool::select)
+    dragging_ = shows_clock_faces(scene) ? Drag::hand : Drag::node;
+  if (dragging_ == Drag::hand) turned_clock = {dragged_, 0};
   if (scene.stage.tool == Tool::clock) dragging_ = Drag::clock;
 }
 
@@ -112,12 +122,15 @@ void Canvas::go_on_dragging(RunDocument& document) {
   if (dragging_ == Drag::lasso && length(io.MousePos - lasso_.back()) > px(3))
     lasso_.push_back(io.MousePos);
   if (dragging_ == Drag::knife) document.marked.clear();
+  if (dragging_ == Drag::hand) turn_clock(document, turned_clock, pressed_at_);
 }
 
 void Canvas::end_drag(RunDocument& document) {
   const Drag was = dragging_;
   dragging_ = Drag::none;
+  const TurnedClock turned = std::exchange(turned_clock, {});
   if (was == Drag::none) return;
+  if (was == Drag::hand) document.is_held = false;
   // The host withdraws the pointer when a touch turns out to be a scroll or a pinch.
   if (!ImGui::IsMousePosValid() && was != Drag::node) return;
   if (!moved_) return press(document, pressed_on_);
@@ -125,6 +138,7 @@ void Canvas::end_drag(RunDocument& document) {
     for (const Input& input : stroke_inputs(document, *this, offers_of(document), pressed_at_))
       inject(document, input);
   }
+  if (was == Drag::hand) document.apply_all(clock_step_of(turned));
   if (was == Drag::lasso) finish_lasso(document);
   if (was == Drag::node) {
     step_aside(document);
@@ -190,6 +204,7 @@ void Canvas::press(RunDocument& document, const Hit& at) {
   switch (document.stage.tool) {
     case Tool::select:
       row_.open(document);
+      if (!row_.is_open() && island_at(mouse) >= 0) open_menu(document, {}, mouse);
       if (at.node != nobody) wants_inspector_ = true;
       if (at.node != nobody) document.lesson.panel_due = false;  // the reader looks elsewhere
       break;
@@ -244,21 +259,29 @@ void Canvas::press_waiting_message(RunDocument& document, std::size_t index, ImV
   open_menu(document, {.node = nobody, .message = static_cast<std::int64_t>(index)}, anchor);
 }
 
+// The nodes inside a loop, or on the side of a dividing line that has fewer nodes.
 std::vector<NodeId> Canvas::nodes_in_lasso(const Scene& scene) const {
+  if (lasso_.size() < 2) return {};
+  const bool is_line = is_dividing_line(lasso_);
+  const ImVec2 chord = lasso_.back() - lasso_.front();
   std::vector<NodeId> found;
-  if (lasso_.size() < 3) return found;
+  std::vector<NodeId> others;
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
-    if (inside(lasso_, scene.network.nodes[i]))
-      found.push_back(NodeId{static_cast<std::int32_t>(i)});
+    const ImVec2 from_start = scene.network.nodes[i] - lasso_.front();
+    const bool is_beyond_chord = is_line && chord.x * from_start.y > chord.y * from_start.x;
+    // A node between a curved line and its chord belongs to the chord's other side.
+    const bool is_found = is_beyond_chord != inside(lasso_, scene.network.nodes[i]);
+    (is_found ? found : others).push_back(NodeId{static_cast<std::int32_t>(i)});
   }
-  return found;
+  return is_line && others.size() < found.size() ? others : found;
 }
 
 void Canvas::finish_lasso(RunDocument& document) {
   const std::vector<NodeId> caught = nodes_in_lasso(document);
   lasso_.clear();
   if (caught.empty())
-    return document.say_toast(phrase("No node was selected. Draw around the centre of a node."));
+    return document.say_toast(
+        phrase("No node was selected. Draw a line between nodes, or a loop around some."));
   document.partition(caught, Apart::both_ways);
 }
 
@@ -335,13 +358,17 @@ void Canvas::mark(RunDocument& document, NodeId id) {
              {document.session().node_name(other), document.session().node_name(id)}));
 }
 
-// The line as it is drawn, closed by a straight one, and how many nodes are inside.
+// The dividing line or the closed loop, and how many nodes it will partition from the rest.
 void Canvas::draw_lasso(const Scene& scene) const {
   if (dragging_ != Drag::lasso || lasso_.size() < 3) return;
   const Palette& p = palette();
-  ImGui::GetWindowDrawList()->AddConcavePolyFilled(lasso_.data(), static_cast<int>(lasso_.size()),
-                                                   with_alpha(p.vermilion, 0.09f));
-  draw::dashed(surface_, draw::Path::closed, lasso_, p.vermilion, px(1.8f), px(6), px(4));
+  const bool is_loop = !is_dividing_line(lasso_);
+  if (is_loop) {
+    ImGui::GetWindowDrawList()->AddConcavePolyFilled(lasso_.data(), static_cast<int>(lasso_.size()),
+                                                     with_alpha(p.vermilion, 0.09f));
+  }
+  draw::dashed(surface_, is_loop ? draw::Path::closed : draw::Path::open, lasso_, p.vermilion,
+               px(1.8f), px(6), px(4));
   const std::vector<NodeId> caught = nodes_in_lasso(scene);
   for (const NodeId id : caught) {
     const ImVec2 c = scene.network.nodes[static_cast<std::size_t>(id.value)];

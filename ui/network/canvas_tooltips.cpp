@@ -8,12 +8,19 @@
 namespace netsplit::ui {
 namespace {
 
+// The last name in a field's path: "version" for "cells.0.version", and "used" for "used.0".
+std::string innermost_name(std::string_view path) {
+  const std::size_t end = path.find('.', path.find_last_not_of("-.0123456789"));
+  path = path.substr(0, end);
+  return field_name(path.substr(path.rfind('.') + 1));
+}
+
 std::string badge_text(const Badge& badge) {
-  return field_name(badge.name) + " " + std::to_string(badge.number);
+  return innermost_name(badge.name) + ": " + std::to_string(badge.number);
 }
 
 std::string log_text(const LogShown& log) {
-  std::string text = field_name(log.name) + ": " + t("{} entries", {log.last});
+  std::string text = innermost_name(log.name) + ": " + t("{} entries", {log.last});
   if (log.committed >= 0) text += " \xC2\xB7 " + t("{} committed", {log.committed});
   return text;
 }
@@ -49,18 +56,20 @@ void Canvas::node_tip(RunDocument& document, NodeId id) {
   if (node.epoch) lines.push_back({Type::caption, p.text, badge_text(*node.epoch)});
   if (node.lock && node.lock->count == 1)
     lines.push_back(
-        {Type::caption, p.muted, field_name(node.lock->name) + ": " + node.lock->owner});
+        {Type::caption, p.muted, innermost_name(node.lock->name) + ": " + node.lock->owner});
   if (node.log) {
     lines.push_back({Type::caption, p.muted, log_text(*node.log)});
-    for (const auto& [name, index] : node.log->marks)
-      lines.push_back({Type::caption, p.muted, name + " " + std::to_string(index)});
+    for (const auto& [name, index] : node.log->marks) {
+      if (name.find('.') != std::string::npos) continue;  // the inspector has the nested fields
+      lines.push_back({Type::caption, p.muted, name + ": " + std::to_string(index)});
+    }
   }
   for (const TimerView& timer : document.moment.timers) {
-    if (timer.node != id || timer.due_us == never_us) continue;
+    if (timer.node != id || !shows_timer(document, timer)) continue;
     const Time left_us = std::max<Time>(0, timer.due_us - document.timeline->cursor_us());
-    lines.push_back({Type::caption, p.muted,
-                     translated_name(session.protocol().timers[timer.kind].name) + " in " +
-                         duration_text(left_us)});
+    const std::string name = translated_name(session.protocol().timers[timer.kind].name);
+    lines.push_back(
+        {Type::caption, p.muted, t("timer “{}” fires in {}", {name, duration_text(left_us)})});
   }
   if (node.waiting > 0) {
     lines.push_back({Type::caption, p.orange,

@@ -43,7 +43,7 @@ class NetworkDrawing {
   bool bare = false;       // a window's stage without tools, hints or a narration line
   bool dims_rest = false;  // dims whatever the lesson's step does not highlight
   bool large = false;      // text of 16 px or more and larger nodes, as far as there is room
-  // For playgrounds: uses all of a wide region, and labels one message of each type.
+  // For playgrounds: uses all of a wide region, and labels a message with only its type.
   bool is_calm = false;
   // The clock whose hand the user is dragging.
   struct TurnedClock {
@@ -155,6 +155,7 @@ class NetworkDrawing {
   void avoid_links(const Scene& scene, std::size_t index, float above);
   float caption_opacity(const Scene& scene, const Rect& caption) const;
   void draw_rings(const Scene& scene);
+  static bool shows_timer(const Scene& scene, const TimerView& timer);
   bool has_ring(const Scene& scene, const TimerView& timer) const;
   std::vector<float> reaches(const Scene& scene) const;
   void find_spoken(const Scene& scene);
@@ -196,7 +197,8 @@ class NetworkDrawing {
   // drawing_labels.cpp: what messages carry, and which were lost
   std::optional<Rect> place_label(const Scene& scene, ImVec2 at, ImVec2 size, bool near_only,
                                   std::int8_t& side) const;
-  void draw_message_label(const Scene& scene, std::size_t index, bool chosen, std::size_t copies);
+  void draw_message_label(const Scene& scene, std::size_t index, bool chosen, std::size_t copies,
+                          std::vector<std::string>& drawn);
   void draw_node_stamp(const Scene& scene, std::size_t index);
   void draw_message_labels(const Scene& scene);
   void draw_loss_labels(const Scene& scene);

@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 
+#include "ui/analysis/lesson_detail.h"
 #include "ui/network/drawing.h"
 #include "ui/network/layout.h"
 #include "ui/text/strings.h"
@@ -44,9 +45,17 @@ bool is_nearest_node(const Scene& scene, std::size_t index, ImVec2 point) {
 
 }  // namespace
 
+// A playground names the timers that belong to its idea. Only the selected node shows its others.
+bool NetworkDrawing::shows_timer(const Scene& scene, const TimerView& timer) {
+  const std::string& name = scene.session().protocol().timers[timer.kind].name;
+  return timer.due_us != never_us &&
+         (!scene.scenario.playground || timer.node == scene.selected_node ||
+          is_drawn(scene.scenario.lesson_view.timers, name));
+}
+
 bool NetworkDrawing::has_ring(const Scene& scene, const TimerView& timer) const {
   // By hand no time passes: what could run out is in the inbox. In a crowd only leases show.
-  if (scene.manual() || timer.due_us == never_us || timer.due_us <= scene.timeline->cursor_us())
+  if (scene.manual() || !shows_timer(scene, timer) || timer.due_us <= scene.timeline->cursor_us())
     return false;
   if (scene.session().protocol().timers[timer.kind].lease) return true;
   // Timers are sorted by node. More arcs than this round one node would hide its neighbours.

@@ -42,7 +42,7 @@ std::string error_text(Time error_us) {
 
 bool shows_clock_faces(const Scene& scene) {
   return scene.scenario.playground && scene.moment.detailed() &&
-         scene.moment.detail().diagram.axis == DiagramAxis::wall_clock;
+         scene.scenario.lesson_view.diagram.axis == DiagramAxis::wall_clock;
 }
 
 void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
@@ -60,6 +60,9 @@ void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
                         (is_turned ? turned_clock.by_us : 0);
   const bool is_wrong = std::abs(error_us) >= visible_error_us;
 
+  const NodeId id{static_cast<std::int32_t>(index)};
+  if (scene.selected_node == id || std::count(scene.marked.begin(), scene.marked.end(), id) > 0)
+    surface_.disc(center, radius + px(7), with_alpha(p.sky, 0.2f));
   surface_.disc(center, radius, p.node);
   surface_.ring(center, radius, color, px(2.4f));
   for (int tick = 0; tick < ticks; ++tick) {
@@ -94,6 +97,7 @@ void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
   write(center.y + radius + px(4), Type::mono, p.text, with_decimal_sign(time));
   if (is_wrong) write(center.y + radius + px(21), Type::body, p.orange, error_text(error_us));
   taken_.push_back(Rect{center.x, center.y, 0, 0}.grown(radius));
+  if (scene.stage.tool == Tool::clock) draw_clock(scene, index);  // shows the drift being set
 }
 
 }  // namespace netsplit::ui

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <string>
 
+#include "ui/analysis/lesson_detail.h"
 #include "ui/network/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -119,9 +120,10 @@ std::optional<Rect> NetworkDrawing::place_label(const Scene& scene, ImVec2 at, I
 }
 
 // With as many fields as there is room for. A timestamp takes the place of the fields, which would
-// repeat it. Without room for even the type, the tooltip describes the message.
+// repeat it. Without room for even the type, the tooltip describes the message. Only a lesson or a
+// challenge repeats a label that is already in `drawn`.
 void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, bool chosen,
-                                        std::size_t copies) {
+                                        std::size_t copies, std::vector<std::string>& drawn) {
   const MessageView& message = scene.moment.messages[index];
   const MessageLabel& label = scene.moment.labels[index];
   const ImVec2 at = scene.network.messages[index].at;
@@ -129,16 +131,24 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
   const float stamp_room = stamp != nullptr ? stamp_width(*stamp) + px(4) : 0;
   // Fields cannot be read on a message that moves; they appear when the run is paused.
   const bool is_brief =
-      stamp != nullptr || (scene.is_live() && (scene.is_playing() || is_calm) && !chosen);
+      stamp != nullptr ||
+      (scene.is_live() && (scene.is_playing() || is_calm || shows_clock_faces(scene)) && !chosen);
   const std::size_t most =
       is_brief ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
   const bool may_stand_off = chosen || scene.moment.nodes.size() <= few_nodes_max;
   std::optional<Rect> rect;
+  const std::string times = copies > 1 ? std::to_string(copies) + " × " : "";
   std::string text;
+  const bool may_repeat = chosen || stamp != nullptr || (scene.stage.is_simplified && !is_calm);
+  bool is_repeated = false;
   const auto try_with = [&](std::size_t parts, bool near_only) {
-    if (rect || (!near_only && !may_stand_off)) return;
-    text = (copies > 1 ? std::to_string(copies) + " × " : "") + label.text(parts);
-    rect = place_label(scene, at, label_size(text) + ImVec2(stamp_room, 0), near_only,
+    if (rect || is_repeated || (!near_only && !may_stand_off)) return;
+    text = label.text(parts);
+    is_repeated = !may_repeat && std::any_of(drawn.begin(), drawn.end(), [&](const auto& other) {
+      return other == text || other.starts_with(text + "(");
+    });
+    if (is_repeated) return;
+    rect = place_label(scene, at, label_size(times + text) + ImVec2(stamp_room, 0), near_only,
                        label_side_[message.id]);
   };
   for (const bool near_only : {true, false}) {
@@ -150,7 +160,8 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
       surface_.dimmed(!chosen && focus_.dims(message.from, message.to, message.kind));
   const ImU32 color = symbols::message_color(message.kind);
   const bool late = message.status != MessageStatus::in_flight;
-  draw_label(surface, at, *rect, text, color, late ? palette().orange : color);
+  draw_label(surface, at, *rect, times + text, color, late ? palette().orange : color);
+  drawn.push_back(text);
   if (stamp != nullptr) {
     const Rect cell{rect->right() - stamp_room - px(4), rect->y + px(3), stamp_room - px(4),
                     rect->h - px(6)};
@@ -168,8 +179,7 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
   const std::size_t labels_max = nodes > labelled_nodes_max ? 0
                                  : nodes > few_nodes_max    ? 10
                                                             : labelled_messages_max;
-  std::size_t labels = 0;
-  std::vector<std::uint16_t> labelled_kinds;
+  std::vector<std::string> drawn;
   // Dimmed messages get the room that the others leave.
   for (const bool dimmed : {false, true}) {
     for (std::size_t i = 0; i < moment.messages.size(); ++i) {
@@ -181,16 +191,12 @@ void NetworkDrawing::draw_message_labels(const Scene& scene) {
                           gesture_.over.message == static_cast<std::int64_t>(i);
       const std::size_t copies = chosen ? 1 : labelled_copies(moment, i);
       if (copies == 0 || (dimmed && scene.stage.follows_lesson() && !scene.is_playing())) continue;
-      const bool is_repeated = std::find(labelled_kinds.begin(), labelled_kinds.end(),
-                                         message.kind) != labelled_kinds.end();
-      if (is_calm && is_repeated && !chosen && stamp_on(scene, message) == nullptr) continue;
-      labelled_kinds.push_back(message.kind);
-      if (chosen || labels++ < labels_max) draw_message_label(scene, i, chosen, copies);
+      if (chosen || drawn.size() < labels_max) draw_message_label(scene, i, chosen, copies, drawn);
     }
   }
 }
 
-// Losses of one type from one sender, such as a leader's heartbeats, share one label.
+// Losses of one type share one label. A lesson or a challenge has one for each sender.
 void NetworkDrawing::draw_loss_labels(const Scene& scene) {
   if (scene.moment.nodes.size() > labelled_nodes_max) return;
   std::vector<const LostMessage*> labelled;
@@ -198,12 +204,13 @@ void NetworkDrawing::draw_loss_labels(const Scene& scene) {
     const LostMessage& loss = mark.first;
     if (labelled.size() == loss_labels_max) return;
     const auto alike = [&](const LostMessage* other) {
-      return (is_calm || other->from == loss.from) && other->kind == loss.kind;
+      return (is_calm || !scene.stage.is_simplified || other->from == loss.from) &&
+             other->kind == loss.kind;
     };
     if (std::any_of(labelled.begin(), labelled.end(), alike)) continue;
     if (scene.stage.follows_lesson() && focus_.dims(loss.from, loss.to, loss.kind)) continue;
-    const std::string text =
-        t("lost: {}", {message_name(scene.session().protocol().messages[loss.kind].name)});
+    const std::string& type = scene.session().protocol().messages[loss.kind].name;
+    const std::string text = t("lost: {}", {drawn_label(scene.moment.detail(), type, {}).name});
     const ImVec2 at = mark.second;
     std::int8_t side = 0;
     const auto rect = place_label(scene, at, label_size(text), false, side);

@@ -136,15 +136,15 @@ Rect NetworkDrawing::area_within(const Scene& scene, const Rect& rect) const {
       top = px(44);
       bottom = 54;
     }
-    if (shows_clock_faces(scene)) {
-      top = clock_face_radius(rect) + px(26);
-      bottom = clock_face_radius(rect) / px(1) + 42;
-    }
   } else if (magnification_ > 1) {
     // Tools and hints keep their size; only the room for a node and its caption grows.
     const float node_css = 60;
     top = px(node_css) + (top - px(node_css)) / magnification_;
     bottom = node_css + (bottom - node_css) / magnification_;
+  }
+  if (shows_clock_faces(scene)) {  // a face has its name above it, and two lines below
+    top = open_.y - rect.y + clock_face_radius(open_) + px(22);
+    bottom = (rect.bottom() - open_.bottom() + clock_face_radius(open_)) / px(1) + 38;
   }
   Rect area{rect.x + side, rect.y + top, std::max(px(60), rect.w - 2 * side),
             std::max(px(60), rect.h - top - px(bottom))};
@@ -271,7 +271,10 @@ bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces
     if (corner.w > 0 || head > 0) make_room_at_top(scene);
     keep_apart();
   }
-  if (shows_clock_faces(scene)) places.node_radius = clock_face_radius(rect);
+  if (shows_clock_faces(scene)) {
+    const float apart = std::max(px(worded_radius_css), shortest_distance(places_, area_) / 3);
+    places.node_radius = std::min(clock_face_radius(open_), apart) * std::sqrt(zoom_);
+  }
   // Where one name has no room inside, those of its shape all stand below; of small nodes, on whose
   // names a lock would lie too, all do.
   const bool small = places.node_radius < px(worded_radius_css);

@@ -49,6 +49,8 @@ NodeId clock_at(const Scene& scene, const Offers& offers, ImVec2 point) {
   return nobody;
 }
 
+}  // namespace
+
 std::vector<Input> clock_step_of(const NetworkDrawing::TurnedClock& turned) {
   constexpr Time notch_us = milliseconds(100);
   Input step = on_nodes(Action::clock_step, 0, {turned.node});
@@ -56,15 +58,15 @@ std::vector<Input> clock_step_of(const NetworkDrawing::TurnedClock& turned) {
   return step.duration_us == 0 ? std::vector<Input>() : std::vector{step};
 }
 
-}  // namespace
-
-void NetworkPicker::turn_clock(Scene& scene) {
+void turn_clock(Scene& scene, NetworkDrawing::TurnedClock& turned, ImVec2 pressed_at) {
   scene.is_held = true;
   if (!ImGui::IsMousePosValid()) return;
-  const ImVec2 center = scene.network.nodes[static_cast<std::size_t>(turned_.node.value)];
-  const float angle = angle_around(center, ImGui::GetIO().MousePos);
-  const float change = std::remainder(angle - std::exchange(turned_angle_, angle), 2 * pi);
-  turned_.by_us += static_cast<Time>(change / (2 * pi) * static_cast<float>(clock_turn_us));
+  const ImVec2 center = scene.network.nodes[static_cast<std::size_t>(turned.node.value)];
+  const float angle =
+      angle_around(center, ImGui::GetIO().MousePos) - angle_around(center, pressed_at);
+  const auto angle_us = static_cast<Time>(angle / (2 * pi) * static_cast<float>(clock_turn_us));
+  // The hand takes the shorter way to the pointer, so that full turns add up.
+  turned.by_us += std::llround(std::remainder(angle_us - turned.by_us, clock_turn_us));
 }
 
 std::vector<Input> NetworkPicker::follow_pointer(Scene& scene, const NetworkDrawing& network,
@@ -81,14 +83,10 @@ std::vector<Input> NetworkPicker::follow_pointer(Scene& scene, const NetworkDraw
   if (press_ == Press::click && is_dragged_from(scene, pressed_at_)) {
     turned_ = {clock_at(scene, offers, pressed_at_), 0};
     press_ = turned_.node == nobody ? Press::stroke : Press::turn;
-    if (press_ == Press::turn) {
-      const auto node = static_cast<std::size_t>(turned_.node.value);
-      turned_angle_ = angle_around(scene.network.nodes[node], pressed_at_);
-    }
     row_.close(scene);
   }
   if (ImGui::IsItemActive()) {
-    if (press_ == Press::turn) turn_clock(scene);
+    if (press_ == Press::turn) turn_clock(scene, turned_, pressed_at_);
     if (press_ == Press::stroke) draw_stroke(scene, network, offers, pressed_at_);
     return {};
   }

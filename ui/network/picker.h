@@ -12,6 +12,11 @@
 
 namespace netsplit::ui {
 
+// Turns the hand by the pointer's angle around its face since `pressed_at`, and holds playback.
+void turn_clock(Scene& scene, NetworkDrawing::TurnedClock& turned, ImVec2 pressed_at);
+// The input that sets the clock to its turned hand, or none if the hand has hardly moved.
+std::vector<Input> clock_step_of(const NetworkDrawing::TurnedClock& turned);
+
 class NetworkPicker {
  public:
   // Returns the inputs that the user has chosen in this frame; a drag can choose several.
@@ -27,11 +32,8 @@ class NetworkPicker {
   std::vector<Input> follow_pointer(Scene& scene, const NetworkDrawing& network, const Rect& rect,
                                     const Offers& offers);
 
-  void turn_clock(Scene& scene);
-
   OfferRow row_;
   NetworkDrawing::TurnedClock turned_;
-  float turned_angle_ = 0;  // of the pointer, in the last frame
   Press press_ = Press::none;
   ImVec2 pressed_at_{0, 0};
 };

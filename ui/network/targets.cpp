@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "ui/analysis/lesson_detail.h"
 #include "ui/text/translation.h"
 #include "ui/toolkit/symbols.h"
 
@@ -172,8 +173,10 @@ std::string target_control(const Scene& scene, const NetworkTarget& target) {
 std::string target_title(const Scene& scene, const NetworkTarget& target) {
   const Session& session = scene.session();
   if (target.kind == ToolTarget::node) return session.node_name(target.node());
-  if (target.kind == ToolTarget::message)
-    return message_name(session.protocol().messages[scene.moment.messages[target.index].kind].name);
+  if (target.kind == ToolTarget::message) {
+    const MessageInfo& info = session.protocol().messages[scene.moment.messages[target.index].kind];
+    return drawn_label(scene.moment.detail(), info.name, {}).name;
+  }
   const LinkShown& link = scene.moment.links[target.index];
   return t("Link between {} and {}", {session.node_name(link.a), session.node_name(link.b)});
 }

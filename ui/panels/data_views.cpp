@@ -1,6 +1,7 @@
 // Where the window shows the data views: beside the network, or else in a column or a phone's
 // sheet. Also the buttons that add and remove the reader's own plots.
 #include "ui/panels/panels.h"
+#include "ui/panels/playground_picture.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -15,6 +16,25 @@ void plot_close_buttons(Scene& scene, Controls& controls, const ViewStack& stack
                {.icon = Icon::close, .tip = t("Remove the plot"), .plain = true}))
       scene.views.close_plot(i);
   }
+}
+
+// The lab's timeline is in true time, so a playground's diagram by wall clocks gets a card above
+// the views. Returns the height used, as ViewStack::draw does.
+float draw_lab_views(Scene& scene, Panels& panels, const Rect& room,
+                     std::span<const views::Overlaid> overlaid = {}) {
+  const Surface surface = ImGui::GetWindowDrawList();
+  if (!shows_clock_faces(scene) || !pictures_diagram(scene))
+    return panels.views.draw(scene, surface, room, overlaid);
+  const Rect card{room.x, room.y, room.w, px(180)};
+  const Rect title{card.x + px(10), card.y + px(4), card.w - px(20), px(24)};
+  draw::card(surface, card, palette().line, palette().panel, px(9));
+  draw::text_in(surface, title, Type::strong, palette().text, picture_title(scene));
+  draw_playground_picture(scene, panels.by_wall_clocks, surface,
+                          Rect::between({card.x, title.bottom()}, card.max()),
+                          recent_period(scene, card.w));
+  const float used = card.h + px(8);
+  return used + panels.views.draw(scene, surface, {room.x, room.y + used, room.w, room.h - used},
+                                  overlaid);
 }
 
 }  // namespace
@@ -45,7 +65,7 @@ void views_region(Scene& scene, Controls& controls, Panels& panels) {
   begin_region("views", below, palette().ground, Region::scrolls);
   const Rect room{below.x + px(2), below.y + px(1) - ImGui::GetScrollY(), below.w - px(16),
                   below.h - px(12)};
-  const float height = panels.views.draw(scene, ImGui::GetWindowDrawList(), room);
+  const float height = draw_lab_views(scene, panels, room);
   controls.add("views", {room.x, room.y, room.w, height});
   plot_close_buttons(scene, controls, panels.views);
   ImGui::SetCursorScreenPos({room.x, room.y + height + px(4)});
@@ -56,8 +76,7 @@ void views_region(Scene& scene, Controls& controls, Panels& panels) {
 void views_panel(Scene& scene, Controls& controls, Panels& panels, Column& column, float height) {
   if (scene.views.empty()) return;
   const Rect room{column.x(), column.y(), column.width(), height};
-  const float used =
-      panels.views.draw(scene, ImGui::GetWindowDrawList(), room, panels.compare.overlaid(scene));
+  const float used = draw_lab_views(scene, panels, room, panels.compare.overlaid(scene));
   controls.add("views", column.take(used));
   plot_close_buttons(scene, controls, panels.views);
   column.skip(12);

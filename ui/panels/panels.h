@@ -57,6 +57,7 @@ struct Panels {
   ClientsState clients;
   CostsState price;
   ViewStack views;
+  SpaceTimeDrawing by_wall_clocks;
   Inputs seed_field;
   NodeId inspected;          // that the column was last scrolled up for
   std::uint64_t opened = 0;  // likewise, the run

@@ -126,7 +126,7 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const Timeline& timeline = *scene.timeline;
   const Trace& trace = timeline.trace();
   view_ = is_bare_ ? &bare_view_ : &scene.time_view;
-  const DiagramAxis axis = scene.moment.detail().diagram.axis;
+  const DiagramAxis axis = scene.scenario.lesson_view.diagram.axis;
   is_by_wall_clock_ = is_bare_ && axis == DiagramAxis::wall_clock;
   if (is_bare_) view_->axis = axis == DiagramAxis::logical ? Axis::logical : Axis::real;
   shows_clients_ = may_show_clients && scene.shows_clients_chart();

@@ -21,7 +21,7 @@ bool SpaceTimeDrawing::has_bars(const Scene& scene, NodeId node) const {
 void SpaceTimeDrawing::draw_bars(const Scene& scene) {
   if (view_->axis != Axis::real || pitch_ < px(8)) return;
   const Palette& p = palette();
-  const float height = std::clamp(pitch_ * 0.55f, px(4), px(20));
+  const float height = std::clamp(pitch_ * 0.6f, px(4), px(20));
   std::vector<viz::Bar> bars = scene.views.shown().bars;
   if (is_excerpt_ && !scene.is_live()) {
     for (const HeldLock& lock : locks_.held) {

@@ -215,6 +215,10 @@ void SpaceTimeDrawing::draw_message_names(const Scene& scene) {
       return other->kind == span.kind && std::abs(other->a.x - span.a.x) < px(30);
     };
     if (is_excerpt_ && std::any_of(named.begin(), named.end(), is_same_broadcast)) continue;
+    // A live run repeats itself, and the colour of one named message identifies the others.
+    const auto is_same_type = [&](const Span* other) { return other->kind == span.kind; };
+    if (!is_bare_ && scene.is_live() && std::any_of(named.begin(), named.end(), is_same_type))
+      continue;
     // A lesson that picks out fields also needs them here, to tell messages of one type apart.
     const LessonDetail& detail = scene.moment.detail();
     const Trace& trace = scene.timeline->trace();

@@ -8,7 +8,7 @@
 namespace netsplit::ui {
 
 std::string plain_name(std::string_view identifier) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 23> labels{{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 24> labels{{
       {"adopt", "adopt accepted values"},
       {"answers_true", "truthful responses"},
       {"cheap", "cost limit"},
@@ -31,6 +31,7 @@ std::string plain_name(std::string_view identifier) {
       {"silence_high", "maximum timeout"},
       {"silence_low", "minimum timeout"},
       {"ttl", "TTL"},
+      {"used", "last version written"},
       {"wishes", "pending requests"},
   }};
   for (const auto& [name, label] : labels) {

@@ -261,6 +261,11 @@ bool text_link(Controls& controls, std::string_view name, float x, float baselin
 
 void tip(std::string_view text) {
   if (!ImGui::IsItemHovered(ImGuiHoveredFlags_DelayShort | ImGuiHoveredFlags_NoSharedDelay)) return;
+  // A click on another control has put this one under the pointer, as a change of screen does.
+  const ImGuiLastItemData& item = GImGui->LastItemData;
+  if (item.ID != 0 && item.ID != GImGui->LastActiveId &&
+      item.Rect.Contains(ImGui::GetIO().MouseClickedPos[ImGuiMouseButton_Left]))
+    return;
   const std::size_t cut = text.find('\n');
   const std::string_view key = cut == std::string_view::npos ? "" : text.substr(cut + 1);
   const std::string_view body = text.substr(0, cut);

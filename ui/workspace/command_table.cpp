@@ -227,7 +227,7 @@ const Command network_commands[] = {
     tool_command(
         "partition", ImGuiKey_L, Icon::lasso, translatable("Partition"),
         translatable(
-            "Draw around nodes to partition them from the rest. Click a partition to heal it")),
+            "Draw a line between nodes, or a loop around some. Click a partition to heal it")),
     tool_command(
         "pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
         translatable("Pause a node, as a long garbage collection would. Click again to resume it")),

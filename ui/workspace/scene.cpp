@@ -35,7 +35,7 @@ void Scene::read_run() {
 
 bool Scene::shows_clients_chart() const {
   if (chart != LowerChart::automatic) return chart == LowerChart::clients;
-  return is_live() && scenario.lesson.empty() && feed.has_clients();
+  return is_live() && scenario.lesson.empty() && !scenario.playground && feed.has_clients();
 }
 
 Status Scene::add_input(Input input, Time for_us) {
