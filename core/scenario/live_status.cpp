@@ -68,10 +68,8 @@ Time patience_us(const RunMoment& run, const std::vector<OperationRecord>& opera
 // A client that was paused or down has only itself to blame for a late response.
 bool was_client_stopped(const RunMoment& run, const OperationRecord& operation) {
   EventIndex end = std::min<EventIndex>(run.session.events(), run.trace.size());
-  // A crash ends its node's operations in the same step, but before its own event.
-  const EventIndex completed = operation.completed_event;
-  if (operation.outcome != Outcome::pending && completed < end)
-    end = completed < run.trace.first() ? 0 : run.trace.first_after_step(run.trace[completed].step);
+  // An operation that a crash has ended has no such event.
+  if (operation.completed_event != no_event) end = std::min(end, operation.completed_event + 1);
   for (EventIndex i = std::max(operation.invoked_event, run.trace.first()); i < end; ++i) {
     const Event& event = run.trace[i];
     const bool stops = event.kind == EventKind::pause || event.kind == EventKind::crash;

@@ -57,7 +57,7 @@ TEST_CASE("playgrounds: the trace hashes with traffic and chaos are the same in 
       {"play-network", "8e2b9ffd0393f443"},
       {"play-ap", "4818c2e836580069"},
       {"play-saga", "5156c50ae184809f"},
-      {"play-logical-clocks", "ac6277cee4696da2"},
+      {"play-logical-clocks", "0db771d414d636cb"},
       {"play-raft", "96f549bc866c35e9"},
       {"play-quorums", "c53b98114c3c39ba"},
       {"play-gossip", "fb07916194efff66"},

@@ -216,10 +216,10 @@ TEST_CASE("playgrounds: a timed fault ends in a link and in a branch, and is und
     while (window.app->seeking());
     return window.node("s3")["condition"];
   };
-  open(window, "play-raft");
+  open(window, "play-cp");
   window.app->command("pause");
   condition_at(60'000'000);
-  window.app->command("suggestion:2");  // s2, s3 and s4 crash for 10 s
+  window.app->command("suggestion:2");  // s2 and s3 crash for 10 s
   window.app->command("pause");
   const std::string link = window.app->share_link().value();
   CHECK(condition_at(69'000'000) == "down");

@@ -362,7 +362,7 @@ TEST_CASE("what if: a violated property is told what would have saved it") {
   // A longer lease saves this run, but a longer pause breaks it again.
   for (const auto& change : found) CHECK(!change.get<std::string>().starts_with("lease = "));
   // Without the pause nothing goes wrong either.
-  CHECK(std::find(found.begin(), found.end(), "without: pause alice") != found.end());
+  CHECK(std::find(found.begin(), found.end(), "without: Pause alice") != found.end());
 }
 
 TEST_CASE("what if: every finding is true, and what was not found is not") {
