@@ -37,17 +37,17 @@ class ClosingControls {
       column_.paragraph(Type::caption, palette().vermilion, page.violations);
       column_.advance(gap_);
     }
-    if (!page.missed.empty()) {
-      column_.paragraph(Type::caption, palette().text, page.missed);
-      column_.advance(gap_);
-    }
-    if (main_.name.starts_with("status.")) wrapped_buttons({main_}, palette().sky);
     // A repair can be urgent, so it must not be the button that a phone scrolls away.
     const bool repairs_first = compact && page.confirmed == nullptr;
     if (repairs_first) wrapped_buttons(page.repairs, palette().green);
     wrapped_buttons(page.suggestions, palette().orange);
     if (!repairs_first) wrapped_buttons(page.repairs, palette().green);
-    if (!page.tools_hint.empty()) {
+    // These come and go by themselves, so they must not push the other buttons around.
+    if (main_.name.starts_with("status.")) wrapped_buttons({main_}, palette().sky);
+    if (!page.missed.empty()) {
+      column_.paragraph(Type::caption, palette().text, page.missed);
+      column_.advance(gap_);
+    } else if (!page.tools_hint.empty()) {
       column_.paragraph(Type::caption, palette().muted, page.tools_hint);
       column_.advance(gap_);
     }

@@ -118,12 +118,13 @@ OptionalAction move_towards_goal(const Scene& scene, const Story& story, const G
   if (rate_at_cursor(scene, Action::chaos).is_on()) return heal_action(scene, story);
   if (const auto change = guide.required_change(scene)) return setting_action(scene, *change);
   const bool has_tried = guide.has_tried(scene);
-  if (guide.is_forecasting()) return has_tried ? std::nullopt : heal_action(scene, story);
-  if (guide.is_on_course(scene)) return continue_action(scene);
   // A closing stage that rests at a goal starts a new run for the next move, which ends all faults.
   const bool will_restart =
       scene.has_exercise() && !scene.is_playing() && story.goals.confirmed(scene) != nullptr;
-  if (OptionalAction heal = heal_action(scene, story); heal && !will_restart) {
+  OptionalAction heal = will_restart ? std::nullopt : heal_action(scene, story);
+  if (guide.is_forecasting()) return has_tried ? std::nullopt : heal;
+  if (guide.is_on_course(scene)) return continue_action(scene);
+  if (heal) {
     const std::optional<std::size_t> repair = suggested_repair(goal);
     return repair && !has_tried ? suggestion_action(scene, *repair) : heal;
   }

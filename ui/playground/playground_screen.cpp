@@ -243,7 +243,8 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, 
     const ClosingStagePage page = closing_stage_page(workspace, story_, *exercise_);
     command = draw_exercise(workspace, story_, *exercise_, page, column, compact);
     // A repair or a violation adds a row. The prompt then scrolls away instead of the buttons.
-    const bool has_grown = !page.repairs.empty() || !page.violations.empty();
+    const bool has_grown =
+        !page.repairs.empty() || !page.violations.empty() || !page.missed.empty();
     float hidden = 0;
     if (compact && has_grown && page.confirmed == nullptr && !exercise_->shows_answer)
       hidden = std::max(0.f, std::round(column.y() + ImGui::GetScrollY() - rect.bottom()));

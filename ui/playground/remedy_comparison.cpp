@@ -57,10 +57,12 @@ Status switch_remedy(RunDocument& document, bool on) {
 void RemedyComparison::follow(RunDocument& document, const Incident* harm) {
   is_busy_ = false;
   if (run_ != document.run_key()) note_changed_run(document);
-  // A trial simulates the whole run, so playback does not begin one for each further harm.
-  if (harm != nullptr && since_us_ != harm->from_us && !document.is_playing() &&
-      verdict() != TrialVerdict::held)
-    trial_.reset();
+  // A trial simulates the whole run, so playback begins only one for each move of the user's.
+  if (harm != nullptr && since_us_ != harm->from_us) {
+    const AppliedInput* latest = latest_user_input(document);
+    const bool follows_move = latest != nullptr && since_us_ < latest->input.at_us;
+    if (follows_move || !document.is_playing()) trial_.reset();
+  }
   if (harm != nullptr && !trial_) {
     since_us_ = harm->from_us;
     open_trial(document);
