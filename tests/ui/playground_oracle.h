@@ -114,7 +114,7 @@ inline std::string panel_untruth(const Workspace& workspace, const json& state) 
 // A closing stage has no status. It lists the repairs of standing faults, and names a violation.
 inline std::string closing_stage_untruth(const Workspace& workspace, const json& state) {
   const json& stage = state["lesson"]["closing_stage"];
-  if ((stage["violations"] != "") != has_violation(workspace))
+  if (stage["violations"].get<std::string>().empty() == has_violation(workspace))
     return "the violation is misreported";
   for (const json& node : state["nodes"]) {
     const std::string repair = "repair." + node["name"].get<std::string>();

@@ -151,8 +151,10 @@ bool Story::assess_run(Workspace& workspace) {
   const RunMoment moment{workspace.scenario, workspace.session(), timeline.trace(),
                          workspace.views.shown(), now_us};
   report_ = assess(moment);
+  const bool has_met_goal = goals.check(workspace, moment, report_, known);
+  // Pausing reads the run again, and may replace the session that `moment` refers to.
   pause_at_new_violation(workspace, std::exchange(assessed_us_, now_us));
-  return goals.check(workspace, moment, report_, known);
+  return has_met_goal;
 }
 
 // The run pauses once for each thing that the user does, however many violations follow.
