@@ -143,6 +143,8 @@ Phrase describe_input_briefly(const Input& input, const Session& session) {
     case Action::clock_drift:
       return phrase("Clock {} ppm",
                     {(input.ppm < 0 ? "\u2212" : "+") + std::to_string(std::abs(input.ppm))});
+    case Action::clock_ntp:
+      return input.ppm != 0 ? phrase("Start NTP") : phrase("Stop NTP");
     case Action::request:
       return supplied(words(input.name));
     default:

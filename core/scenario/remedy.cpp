@@ -88,10 +88,17 @@ Result<Scenario> with_remedy_switched(Scenario scenario, bool on, const Setup& o
     apply_settings(scenario.setup, protocol, remedy->settings.front());
     return scenario;
   }
+  const auto is_in_original = [&](const Settings& settings) {
+    return has_settings(original, protocol, settings);
+  };
+  const bool began_on =
+      std::any_of(remedy->settings.begin(), remedy->settings.end(), is_in_original);
   for (const Settings& settings : remedy->settings) {
     for (const auto& [name, value] : settings) {
-      if (const ParameterInfo* info = find_setting(protocol, name))
-        set_setting(scenario.setup, *info, setting_value(original, *info));
+      const ParameterInfo* info = find_setting(protocol, name);
+      if (info == nullptr) continue;
+      const std::int64_t other = info->usual != value ? info->usual : info->low;
+      set_setting(scenario.setup, *info, began_on ? other : setting_value(original, *info));
     }
   }
   return scenario;

@@ -601,6 +601,44 @@ TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
   }
 }
 
+TEST_CASE("story: a request that merely waits has not timed out") {
+  Harness window(1366, 768);
+  open(window, "play-cp");
+  window.app->command("parameter:give_up=20s");
+  window.frames(3);
+  window.app->command("isolate:ada");
+  REQUIRE(has_status_within(window, 10, "unavailable"));
+  CHECK(met_count(window) == 0);
+  CHECK(within(window, 20, [&](const json&) { return met_count(window) == 1; }));
+}
+
+TEST_CASE("story: a file that begins with its remedy on can still meet its goals") {
+  json file = json::parse(write_scenario(*find_scenario("play-idempotency")));
+  file["id"] = "mine";
+  file["parameters"]["key"] = "intent";
+  Harness window(1366, 768);
+  REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
+  for (int presses = 0; presses < 5 && met_count(window) < 2; ++presses) {
+    next_label(window);
+    if (met_count(window) < 2) press(window, main_button(window));
+  }
+  CHECK_MESSAGE(met_count(window) == 2, story_of(window).dump());
+}
+
+TEST_CASE("story: with Lamport clocks on, a clock can still be turned, and repaired by a click") {
+  Harness window(1366, 768);
+  open(window, "play-clocks");
+  press(window, "set.remedy");
+  window.frames(3);
+  const double x = window.node("tokyo")["x"];
+  const double y = window.node("tokyo")["y"];
+  window.drag(x, y - 40, x - 40, y);
+  REQUIRE(has_status_within(window, 25, "prevented"));
+  press(window, "node.tokyo");
+  press(window, "action.clock_ntp");
+  CHECK(within(window, 30, [](const json& story) { return story["goals"][2]["met"] == true; }));
+}
+
 TEST_CASE("story: no single suggestion meets all of Raft's goals") {
   for (const char* suggestion : {"suggestion.0", "suggestion.1", "suggestion.2"}) {
     Harness window(1366, 768);

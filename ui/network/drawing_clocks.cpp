@@ -41,8 +41,11 @@ std::string error_text(Time error_us) {
 }  // namespace
 
 bool shows_clock_faces(const Scene& scene) {
-  return scene.scenario.playground && scene.moment.detailed() &&
-         scene.scenario.lesson_view.diagram.axis == DiagramAxis::wall_clock;
+  const Scenario& scenario = scene.scenario;
+  if (!scenario.playground || !scene.moment.detailed()) return false;
+  if (scenario.lesson_view.diagram.axis == DiagramAxis::wall_clock) return true;
+  return !scene.has_exercise() && std::find(scenario.views.begin(), scenario.views.end(),
+                                            "wall_clocks") != scenario.views.end();
 }
 
 void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {

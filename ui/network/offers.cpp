@@ -29,6 +29,10 @@ std::vector<Input> faults_of_node(const Session& session, NodeId node,
     add(Action::clock_step);
     inputs.back().duration_us = -seconds(2);
   }
+  if (allows_fault(allowed, Action::clock_ntp) && !session.node_excerpt(node, 0).ntp) {
+    add(Action::clock_ntp);
+    inputs.back().ppm = 1;
+  }
   if (condition == Condition::up && allows_fault(allowed, Action::pause)) add(Action::pause);
   if (condition == Condition::paused) add(Action::resume);
   if (!is_down && allows_fault(allowed, Action::crash)) add(Action::crash);

@@ -63,9 +63,10 @@ void RemedyComparison::follow(RunDocument& document, const Incident* harm) {
     const bool follows_move = latest != nullptr && since_us_ < latest->input.at_us;
     if (follows_move || !document.is_playing()) trial_.reset();
   }
-  if (harm != nullptr && !trial_) {
+  if (harm != nullptr && !trial_ && !is_trial_refused_) {
     since_us_ = harm->from_us;
     open_trial(document);
+    is_trial_refused_ = !trial_;
   }
   follow_trial(document);
   follow_sides(document);
@@ -87,6 +88,7 @@ void RemedyComparison::note_changed_run(RunDocument& document) {
     since_us_ = is_pending ? std::min(since_us_, now_us) : now_us;
   }
   trial_.reset();
+  is_trial_refused_ = false;
   if (!is_replaying_) outcomes_.reset();
   if (is_remedy_on(document.scenario, document.session())) open_trial(document);
 }

@@ -61,7 +61,8 @@ class RemedyComparison {
   Time since_us_ = 0;  // the trial ignores earlier harm
   std::optional<RemedyTrial> trial_;
   std::unique_ptr<Outcomes> outcomes_;
-  bool is_case_shown_ = false;  // `outcomes_` are those of `trial_`
+  bool is_case_shown_ = false;     // `outcomes_` are those of `trial_`
+  bool is_trial_refused_ = false;  // the remedy does not fit this run
   bool is_closed_ = false;
   bool has_prevented_harm_ = false;
   bool is_replaying_ = false;

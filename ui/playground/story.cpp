@@ -128,6 +128,7 @@ bool Story::has_survived_by_luck(const Scene& scene) const {
 bool Story::has_missed_goal(const Scene& scene) const {
   constexpr Time watched_s = 2;
   if (!fruitless_move_us_ || guide.goal() == nullptr || scene.live.is_replaying) return false;
+  if (rate_at_cursor(scene, Action::chaos).is_on()) return false;
   const Time age_us = scene.timeline->cursor_us() - *fruitless_move_us_;
   const std::optional<TrialVerdict> verdict = comparison.verdict();
   return age_us >= watched_s * playback_second_us(scene.scenario) && !guide.is_forecasting() &&

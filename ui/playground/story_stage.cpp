@@ -165,8 +165,9 @@ void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
 }
 
 std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, const Rect& rect) {
-  static constexpr std::array clock_faults{Action::clock_step, Action::pause, Action::crash,
-                                           Action::cut,        Action::drop,  Action::delay};
+  static constexpr std::array clock_faults{Action::clock_step, Action::clock_ntp, Action::pause,
+                                           Action::crash,      Action::cut,       Action::drop,
+                                           Action::delay};
   Outcomes* outcomes = story.comparison.outcomes(workspace);
   const StoryPlaces at = story_places(workspace, rect, outcomes != nullptr);
   workspace.places.views = at.cards[0];

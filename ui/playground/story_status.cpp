@@ -46,7 +46,7 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
   const Time shown_us = scene.timeline->cursor_us() - outcomes->revealed_us;
   const std::optional<Incident>& cause = story.report().cause;
   if (shown_us > verdict_shown_s * second_us ||
-      (shown_us > second_us / 2 && cause && cause->from_us > trial.to_us))
+      ((scene.is_playing() || shown_us > 0) && cause && cause->from_us > trial.to_us))
     return std::nullopt;
   if (trial.verdict == TrialVerdict::failed) {
     return StoryStatus{enumerator_name_of(trial.harm.kind), viz::Status::bad,
@@ -189,8 +189,9 @@ std::string remedy_name(const Scene& scene) {
 StoryStatus story_status(const Scene& scene, const Story& story) {
   if (std::optional<StoryStatus> status = trial_status(scene, story)) return *status;
   const LiveReport& report = story.report();
-  if (report.cause && report.status != LiveStatus::recovered) return troubled_status(scene, report);
-  std::optional<StoryStatus> status = unproven_status(scene, report.faults);
+  const bool is_troubled = report.cause && report.status != LiveStatus::recovered;
+  std::optional<StoryStatus> status =
+      is_troubled ? troubled_status(scene, report) : unproven_status(scene, report.faults);
   if (!status) status = calm_status(scene, story);
   if (std::optional<PairVerdict> pair = judge_selected_pair(scene))
     return {status->name, viz::Status::plain, std::move(pair->headline), std::move(pair->sentence)};
