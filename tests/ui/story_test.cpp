@@ -79,14 +79,15 @@ std::string main_button(const Harness& window) { return story_of(window)["next_m
 
 // Waits for the main button, and returns its label.
 std::string next_label(Harness& window) {
-  within(window, 45, [](const json& story) { return story["next_move"]["name"] != ""; });
+  within(window, 45, [&](const json&) { return !main_button(window).empty(); });
   return story_of(window)["next_move"]["label"];
 }
 
 void replay_until_verdict(Harness& window) {
   press(window, "status.replay");
   REQUIRE(within(window, 45, [](const json& story) {
-    return story["trial"] != "" && story["trial"] != "pending";
+    const std::string verdict = story["trial"];
+    return !verdict.empty() && verdict != "pending";
   }));
 }
 
@@ -102,8 +103,8 @@ void reach_all_goals(Harness& window) {
     CHECK(scenario.playground->goals.size() >= 2);
     open(window, scenario.id);
     for (int presses = 0; presses < 8 && !unmet_goals(window).empty(); ++presses) {
-      within(window, 60, [&](const json& story) {
-        return story["next_move"]["name"] != "" || unmet_goals(window).empty();
+      within(window, 60, [&](const json&) {
+        return !main_button(window).empty() || unmet_goals(window).empty();
       });
       if (!unmet_goals(window).empty()) press(window, main_button(window));
     }
@@ -439,7 +440,8 @@ TEST_CASE("story: a setting that merely survived is not green, and the main butt
   for (const auto& [id, setting] : {std::pair{"play-fencing", "lease=20s"},
                                     {"play-fencing", "check_lease=on"},
                                     {"play-log", "commit=on_delivery"}}) {
-    CAPTURE(std::string(setting));
+    const std::string changed = setting;
+    CAPTURE(changed);
     Harness window(1366, 768);
     break_with_first_suggestion(window, id);
     window.app->command("parameter", setting);
