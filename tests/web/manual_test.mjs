@@ -44,7 +44,9 @@ lab.test('the search finds nothing for an unknown word, but accepts partly typed
 lab.test('the search lists a guide before a page for contributors', async ({ page, url }) => {
   await page.goto(`${url}docs/`);
   await page.getByLabel('Search the manual').fill('unique constraint');
-  assert.match(await page.locator('#manual-search').getByRole('link').first().getAttribute('href'), /parts\.html/);
+  // The results load independently, so a later one may show its link before the first does.
+  const first_result = page.locator('#manual-search').getByRole('listitem').first();
+  assert.match(await first_result.getByRole('link').first().getAttribute('href'), /parts\.html/);
 }, { closed: true });
 
 lab.test('quotes restrict the search to a phrase', async ({ page, url }) => {
