@@ -172,10 +172,15 @@ EMSCRIPTEN_KEEPALIVE void page_paste(const char* text) {
   page_text(text);
 }
 
-// Keys that are held while the reader leaves would otherwise stay down for ever.
-EMSCRIPTEN_KEEPALIVE void page_focus(int focused) {
+// The canvas does not see a key's release once it has lost the focus. It does see the pointer's
+// release, so a click must survive; ImGui's own focus event would discard it.
+EMSCRIPTEN_KEEPALIVE void page_release_keys() {
   if (!ready()) return;
-  ImGui::GetIO().AddFocusEvent(focused != 0);
+  ImGuiIO& io = ImGui::GetIO();
+  for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt, ImGuiMod_Super})
+    io.AddKeyEvent(modifier, false);
+  for (int key = ImGuiKey_Keyboard_BEGIN; key < ImGuiKey_Keyboard_END; ++key)
+    io.AddKeyEvent(static_cast<ImGuiKey>(key), false);
   wake();
 }
 

@@ -206,12 +206,11 @@
   function listen_to_keys() {
     addEventListener('keydown', key_down);
     addEventListener('keyup', (event) => { if (event.key !== 'Tab') send_key(event, 0); });
-    canvas.addEventListener('focus', () => Module._page_focus(1));
-    canvas.addEventListener('blur', (event) => { if (event.relatedTarget !== typing) Module._page_focus(0); });
+    canvas.addEventListener('blur', (event) => { if (event.relatedTarget !== typing) Module._page_release_keys(); });
     // The field holds one letter, so that even Backspace is an event.
     const refill = () => { typing.value = 'x'; };
     typing.addEventListener('focus', refill);
-    typing.addEventListener('blur', () => Module._page_focus(0));
+    typing.addEventListener('blur', () => Module._page_release_keys());
     typing.addEventListener('input', (event) => {
       if (event.isComposing) return;
       if (event.inputType === 'deleteContentBackward') {

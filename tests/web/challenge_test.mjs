@@ -37,6 +37,21 @@ lab.test('a script is fixed in the editor, and its link verifies itself', async 
   assert.match(state.challenge.result, /^Solved\. The cost of this solution is /);
 }, options);
 
+lab.test('a click counts even if the editor finishes loading while the button is down', async (at) => {
+  let deliver_editor;
+  const delivery = new Promise((resolve) => { deliver_editor = resolve; });
+  await at.page.route(/editor\.js/, (route) => delivery.then(() => route.continue()));
+  await at.command('learn', 'fix-double-charge');
+  const { x, y } = await at.control('challenge.test');
+  await at.page.mouse.move(x, y);
+  await at.page.mouse.down();
+  deliver_editor();
+  await at.page.locator('.cm-content:focus').waitFor();
+  await at.mirror();
+  await at.page.mouse.up();
+  await at.shows((state) => state.challenge.shown === 'counterexample', 'the test has run');
+}, options);
+
 lab.test('a draft survives a visit to another challenge, even if its last edit has an error', async (at) => {
   const edit = async (id) => {
     await at.command('learn', id);
