@@ -186,9 +186,19 @@ TEST_CASE("lab: the button that appears under the pointer on entry shows no tool
   CHECK(drawn_in("Tooltip") == "");
 }
 
-TEST_CASE("playground: a message that the scenario renames has that name also when it is lost") {
+TEST_CASE("lab: the feed names the identical requests of one moment only once") {
+  Harness window(1366, 768);
+  const nlohmann::json feed =
+      after(window, {"open:play-quorums", "suggestion:0", "lab"})["live"]["feed"];
+  REQUIRE(feed.size() > 1);
+  CHECK(std::adjacent_find(feed.begin(), feed.end()) == feed.end());
+}
+
+TEST_CASE("playground: a renamed message keeps its name when it is lost, and in the lab") {
   Harness window(1366, 768);
   after(window, {"open:play-network", "suggestion:0"});
+  SUBCASE("in the playground") {}
+  SUBCASE("in the lab") { after(window, {"lab", "play"}); }
   std::string shown;
   for (int frame = 0; frame < 80; ++frame) {
     window.frames(1, 0.1);

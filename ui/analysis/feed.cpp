@@ -87,9 +87,9 @@ Phrase short_sentence_of(const Session& session, const Input& input) {
 
 // Messages are named without their fields, which would fill several lines.
 Phrase feed_sentence_of(const Session& session, const Trace& trace, const Event& event,
-                        const AppliedInput* cause) {
+                        const AppliedInput* cause, const LessonDetail& detail) {
   const auto type_of = [&](const Event& one) {
-    return supplied(session.protocol().messages[one.label].name);
+    return supplied(drawn_label(detail, session.protocol().messages[one.label].name, {}).name);
   };
   if (event.kind == EventKind::lost) {
     return phrase("The message “{}” from {} to {} is lost",
@@ -215,7 +215,8 @@ bool Feed::is_routine(const Session& session, NodeId node, const std::string& st
   return routine_.contains({session.node_role(node), state});
 }
 
-std::vector<FeedEntry> Feed::latest(const Timeline& timeline, std::size_t count) {
+std::vector<FeedEntry> Feed::latest(const Timeline& timeline, std::size_t count,
+                                    const LessonDetail& detail) {
   const Trace& trace = timeline.trace();
   auto item = std::partition_point(items_.begin(), items_.end(), [&](const Item& one) {
     return one.entry.step <= timeline.cursor_step();
@@ -232,11 +233,13 @@ std::vector<FeedEntry> Feed::latest(const Timeline& timeline, std::size_t count)
       if (item->event < trace.first()) break;
       const AppliedInput* cause = input_of_step(timeline.journal(), item->entry.step);
       const Phrase sentence =
-          feed_sentence_of(timeline.session(), trace, trace[item->event], cause);
+          feed_sentence_of(timeline.session(), trace, trace[item->event], cause, detail);
       const bool by_chaos = cause != nullptr && cause->origin == InputOrigin::chaos;
       item->entry.sentence = by_chaos ? phrase("Chaos: {}", {sentence}) : sentence;
     }
-    entries.push_back(item->entry);
+    const bool is_repeated = !entries.empty() && entries.back().at_us == item->entry.at_us &&
+                             entries.back().sentence == item->entry.sentence;
+    if (!is_repeated) entries.push_back(item->entry);
   }
   std::reverse(entries.begin(), entries.end());
   return entries;

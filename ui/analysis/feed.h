@@ -13,6 +13,7 @@
 #include "core/base/phrase.h"
 #include "core/run/timeline.h"
 #include "ui/analysis/fault_spans.h"
+#include "ui/analysis/lesson_detail.h"
 
 namespace netsplit::ui {
 
@@ -38,8 +39,10 @@ class Feed {
   // Cost: proportional to the events since the last call, unless the branch changed.
   void follow(const Timeline& timeline, std::uint64_t generation, Time second_us);
 
-  // The last entries up to the cursor, oldest first. Violations are left to the caller.
-  std::vector<FeedEntry> latest(const Timeline& timeline, std::size_t count);
+  // The last entries up to the cursor, oldest first. Violations are left to the caller. Messages
+  // have the names that `detail` gives them.
+  std::vector<FeedEntry> latest(const Timeline& timeline, std::size_t count,
+                                const LessonDetail& detail = {});
 
   // Whether any node has invoked an operation.
   bool has_clients() const { return !clients_.empty(); }

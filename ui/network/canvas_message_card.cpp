@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "ui/analysis/lesson_detail.h"
 #include "ui/analysis/message_label.h"
 #include "ui/network/canvas.h"
 #include "ui/network/canvas_menu.h"
@@ -21,8 +22,10 @@ float name_width(const std::vector<FieldShown>& fields) {
   return std::min(width, px(menu_width_css / 2));
 }
 
-std::string message_title(const Session& session, const MessageView& message) {
-  return t("{} from {} to {}", {message_name(session.protocol().messages[message.kind].name),
+std::string message_title(const Scene& scene, const MessageView& message) {
+  const Session& session = scene.session();
+  const std::string& type = session.protocol().messages[message.kind].name;
+  return t("{} from {} to {}", {drawn_label(scene.moment.detail(), type, {}).name,
                                 session.node_name(message.from), session.node_name(message.to)});
 }
 
@@ -51,7 +54,7 @@ void Canvas::message_tip(RunDocument& document, std::size_t index) {
   const Palette& p = palette();
   const MessageView& message = document.moment.messages[index];
   const Session& session = document.session();
-  std::vector<TipLine> lines{{Type::caption_strong, p.text, message_title(session, message)}};
+  std::vector<TipLine> lines{{Type::caption_strong, p.text, message_title(document, message)}};
   const std::string content = field_value(session.message_content(message.id));
   if (!content.empty()) lines.push_back({Type::mono_small, p.text, content});
   lines.push_back({Type::small, p.muted, when(message)});
@@ -71,8 +74,7 @@ void Canvas::message_menu(RunDocument& document) {
     return;
   }
   const MessageView message = *found;
-  const Session& session = document.session();
-  menu_title(message_title(session, message));
+  menu_title(message_title(document, message));
   const ImVec2 at = ImGui::GetCursorScreenPos();
   float y = at.y - px(6);
   for (const std::string& line : {when(message), stamp(document, message)}) {

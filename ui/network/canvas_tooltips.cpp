@@ -33,7 +33,8 @@ void Canvas::explain(RunDocument& document) {
   if (row_.is_open()) return;  // a tooltip would hide its buttons
   if (hot_.row >= 0 && hot_.message < 0) return;
   if (hot_.message >= 0) return message_tip(document, static_cast<std::size_t>(hot_.message));
-  if (hot_.node != nobody) return node_tip(document, hot_.node);
+  // A tooltip would cover the hand that the user is about to drag.
+  if (hot_.node != nobody && !shows_clock_faces(document)) return node_tip(document, hot_.node);
 }
 
 void Canvas::node_tip(RunDocument& document, NodeId id) {

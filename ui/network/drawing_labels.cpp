@@ -129,10 +129,11 @@ void NetworkDrawing::draw_message_label(const Scene& scene, std::size_t index, b
   const ImVec2 at = scene.network.messages[index].at;
   const viz::Cell* stamp = shows_clock_faces(scene) ? nullptr : stamp_on(scene, message);
   const float stamp_room = stamp != nullptr ? stamp_width(*stamp) + px(4) : 0;
-  // Fields cannot be read on a message that moves; they appear when the run is paused.
+  // Fields cannot be read on a message that moves; they appear when the run is paused. A playground
+  // shows only those of the chosen message.
   const bool is_brief =
       stamp != nullptr ||
-      (scene.is_live() && (scene.is_playing() || is_calm || shows_clock_faces(scene)) && !chosen);
+      (scene.is_live() && (scene.is_playing() || is_calm || scene.scenario.playground) && !chosen);
   const std::size_t most =
       is_brief ? 0 : std::min(label.parts.size(), copies > 1 ? 1 : MessageLabel::parts_max);
   const bool may_stand_off = chosen || scene.moment.nodes.size() <= few_nodes_max;

@@ -28,7 +28,7 @@ std::string feed_text(const Scene& scene, const FeedEntry& entry) {
 }
 
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
-  std::vector<FeedEntry> entries = scene.feed.latest(*scene.timeline, count);
+  std::vector<FeedEntry> entries = scene.feed.latest(*scene.timeline, count, scene.moment.detail());
   // Nobody has seen the start-up that a playground skips.
   const Time start_us = scene.scenario.playground ? scene.scenario.playground->start_us : 0;
   if (scene.timeline->cursor_us() >= start_us) {

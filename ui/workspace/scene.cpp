@@ -23,7 +23,8 @@ void Scene::read_run() {
                 [&](const Effect& effect) { return now_s - effect.born_s > flash_life_s; });
   judge_final_properties();
   if (selected_node.value >= session().node_count()) selected_node = nobody;
-  static const LessonDetail everything;
+  LessonDetail everything;
+  if (scenario.playground) everything.names = scenario.lesson_view.names;
   moment.set_detail(stage.is_simplified ? scenario.lesson_view : everything);
   moment.observes_links = views.makes_state_tables =
       scenario.id.empty() && !stage.is_simplified && session().setup().code.text != nullptr;
