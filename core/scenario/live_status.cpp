@@ -263,6 +263,24 @@ bool has_node_count(const NodeCount& wanted, const Session& session) {
   return count >= wanted.min;
 }
 
+// A system may recover while faults stand, but only a request made after the last of them shows it.
+bool has_served_since_last_fault(const RunMoment& run) {
+  const std::vector<OperationRecord> recent =
+      run.session.history_since(run.now_us - recovery_shown_s * playback_second_us(run.scenario));
+  const auto served = std::find_if(recent.rbegin(), recent.rend(), [](const OperationRecord& one) {
+    return one.outcome == Outcome::ok;
+  });
+  if (served == recent.rend()) return recent.empty();
+  const EventIndex end = std::min<EventIndex>(run.session.events(), run.trace.size());
+  for (EventIndex i = run.trace.first_after(served->invoked_us - 1); i < end; ++i) {
+    const Event& event = run.trace[i];
+    const bool cuts =
+        event.kind == EventKind::network && static_cast<Action>(event.label) != Action::heal;
+    if (cuts || event.kind == EventKind::pause || event.kind == EventKind::crash) return false;
+  }
+  return true;
+}
+
 bool has_goal_status(const Goal& goal, const RunMoment& run, const LiveReport& report,
                      const GoalEvidence& evidence) {
   const LiveStatus wanted = *goal.status;
@@ -275,7 +293,10 @@ bool has_goal_status(const Goal& goal, const RunMoment& run, const LiveReport& r
   };
   const std::vector<Incident>& incidents = report.incidents;
   const bool had_trouble = std::any_of(incidents.begin(), incidents.end(), has_lasted);
-  if (wanted == LiveStatus::recovered) return report.status == wanted && had_trouble;
+  if (wanted == LiveStatus::recovered) {
+    return report.status == wanted && had_trouble &&
+           (!report.faults.any() || has_served_since_last_fault(run));
+  }
   if (wanted == LiveStatus::working) {
     const bool is_calm = report.status == wanted || report.status == LiveStatus::recovered;
     return is_calm && (had_trouble || evidence.is_prevented) && !report.faults.any();

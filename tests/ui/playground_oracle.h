@@ -111,11 +111,23 @@ inline std::string panel_untruth(const Workspace& workspace, const json& state) 
   return is_green && needs_remedy ? "luck is green" : "";
 }
 
-// A closing stage has no status. It lists the repairs of standing faults, and names a violation.
+// A closing stage has no status. It lists the repairs of standing faults, names a violation, and
+// confirms the goal that it has just met.
 inline std::string closing_stage_untruth(const Workspace& workspace, const json& state) {
   const json& stage = state["lesson"]["closing_stage"];
   if (stage["violations"].get<std::string>().empty() == has_violation(workspace))
     return "the violation is misreported";
+  for (const Goal& goal : find_scenario(workspace.scenario.id)->playground->goals) {
+    if (stage["confirmation"] != goal.confirmation) continue;
+    const Session& session = workspace.session();
+    if (!has_settings(session.setup(), session.protocol(), goal.with))
+      return "the confirmed goal is about other settings";
+    const bool claims_service =
+        goal.status == LiveStatus::working || goal.status == LiveStatus::recovered;
+    if (claims_service && !can_serve_requests(workspace)) return "no request can succeed";
+    if (goal.status == LiveStatus::violated && !has_violation(workspace))
+      return "the confirmed violation has not happened";
+  }
   for (const json& node : state["nodes"]) {
     const std::string repair = "repair." + node["name"].get<std::string>();
     const bool is_offered =

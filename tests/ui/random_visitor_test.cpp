@@ -259,6 +259,11 @@ TEST_CASE("random visitor: the same in the first closing stages") {
   visit_all(closing_stages().first(4), 1, 1);
 }
 
+TEST_CASE("random visitor: Raft has not recovered if three servers crash just after an outage") {
+  const std::string failure = Visitor(*find_scenario("play-raft"), 17).visit();
+  CHECK_MESSAGE(failure.empty(), failure);
+}
+
 TEST_CASE("random visitor: a campaign without stray moves never has to start again") {
   follow_all_solutions(playgrounds());
   follow_all_solutions(closing_stages());
