@@ -123,7 +123,7 @@ Status find_answers(OpenRun& run, LessonStep& step) {
     other.reveal.node = run.session().node(NodeId{i}).name;
     for (const Time at_us : {step.reveal.at_us, step.at_us}) {
       other.reveal.at_us = at_us;
-      offer(reveal_answer(*run.timeline, other).text);
+      if (const Result<std::string> answer = ask_run(run, other)) offer(answer.value());
     }
   }
   if (step.answers.size() == 1) step.answers.push_back(somewhere_else(step.answers.front()));
