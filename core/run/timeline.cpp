@@ -403,8 +403,7 @@ Status Timeline::push(Input input, Time for_us, LaterInputs later) {
   return Done{};
 }
 
-// A branch that shares everything up to the cursor.
-void Timeline::fork() {
+Timeline::Branch Timeline::branch_up_to_cursor() const {
   const Branch& from = current();
   Branch branch;
   for (const Keyframe& keyframe : from.keyframes) {
@@ -418,6 +417,26 @@ void Timeline::fork() {
   branch.journal = from.journal;
   branch.journal.rewind_to(*cursor_);
   branch.spacing = from.spacing;
+  return branch;
+}
+
+Timeline Timeline::copy_up_to_cursor() const {
+  Timeline copy;
+  copy.make_ = make_;
+  copy.limits_ = limits_;
+  Branch& branch = copy.branches_.emplace_back(branch_up_to_cursor());
+  adopt_end(*branch.head);
+  branch.open_ended = is_open_ended();
+  copy.infos_.emplace_back().end_us = cursor_->now_us();
+  copy.next_id_ = 1;
+  copy.cursor_ = branch.head->clone();
+  copy.cursor_us_ = cursor_us_;
+  return copy;
+}
+
+// A branch that shares everything up to the cursor.
+void Timeline::fork() {
+  Branch branch = branch_up_to_cursor();
   BranchInfo info;
   info.id = next_id_++;
   info.parent = branch_;

@@ -65,6 +65,9 @@ class Timeline {
   // Requires: it has been simulated as far as that.
   std::unique_ptr<Session> at(Time time_us) const;
 
+  // An independent timeline with one branch, which ends at the cursor. It keeps the schedule.
+  Timeline copy_up_to_cursor() const;
+
   // Gives a copy of the run the present end of this branch, which may have moved since.
   void adopt_end(Session& session) const;
 
@@ -152,6 +155,7 @@ class Timeline {
   bool thin_out();
   void give_up(Branch& owner, const Keyframe& keyframe);
   void add_branch(std::unique_ptr<Session> head, BranchId parent, std::string name);
+  Branch branch_up_to_cursor() const;
   void fork();
   template <class NotAfter>
   const Keyframe& nearest(NotAfter not_after) const;

@@ -1,9 +1,10 @@
-// Simulates a playground ahead of the user, to learn whether some moves, or mere waiting, would
-// meet a goal.
+// Simulates a playground ahead of the user, to learn which of several plans would meet a goal.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "core/scenario/live_status.h"
 #include "core/scenario/move_plan.h"
@@ -12,32 +13,50 @@ namespace netsplit {
 
 class Rehearsal {
  public:
-  // The plan begins at `from_us`. A goal with the status `prevented` needs harm for the remedy to
-  // stop, so its rehearsal looks for new harm; pass the scenario without the remedy.
-  // Requires: the scenario is a playground. A setup that does not fit meets no goal.
-  Rehearsal(Scenario scenario, Goal goal, Time from_us, MovePlan plan, GoalEvidence evidence);
+  struct Success {
+    std::size_t plan = 0;  // its index
+    Time at_us = 0;
+  };
 
-  // Simulates a slice of about `slice_steps` steps. Returns true when the result is known.
-  bool advance();
+  // Tries the plans in order, each on a copy of `run` at `from_us`. A goal with the status
+  // `prevented` needs harm for the remedy to stop, so its rehearsal looks for new harm; pass a run
+  // without the remedy.
+  // Requires: `run` is a run of the scenario, which is a playground, and its cursor is not after
+  // `from_us`.
+  Rehearsal(Scenario scenario, Timeline run, Time from_us, std::vector<MovePlan> plans, Goal goal,
+            GoalEvidence evidence);
+
+  // Simulates a slice of about `slice_steps` steps.
+  void advance();
   static constexpr std::uint64_t slice_steps = 32;
 
-  bool is_finished() const { return !timeline_; }
-  // When the goal is met. Empty if that does not happen within 45 s after the last move.
-  std::optional<Time> met_us() const { return met_us_; }
+  bool is_finished() const { return !start_; }
+  // The first plan that meets the goal within 45 s after its last move.
+  const std::optional<Success>& success() const { return success_; }
 
  private:
-  void make_due_moves();
-  bool is_met() const;
+  struct Attempt {
+    Timeline timeline;
+    MovePlan plan;
+    Time checked_us = 0;
+    Time settled_us = 0;  // when the faults of the last move end
+
+    void make_due_moves();
+  };
+  enum class Progress : std::uint8_t { pending, met, missed };
+
+  Progress advance_attempt(Attempt& attempt) const;
+  bool is_met(const Timeline& timeline) const;
 
   Scenario scenario_;
-  Goal goal_;
+  std::optional<Timeline> start_;
   Time from_us_;
-  MovePlan plan_;
+  std::vector<MovePlan> plans_;
+  Goal goal_;
   GoalEvidence evidence_;
-  Time checked_us_;
-  Time settled_us_;  // when the faults of the last move end
-  std::optional<Timeline> timeline_;
-  std::optional<Time> met_us_;
+  std::size_t missed_count_ = 0;
+  std::optional<Attempt> attempt_;
+  std::optional<Success> success_;
 };
 
 }  // namespace netsplit

@@ -273,6 +273,24 @@ TEST_CASE("timeline: a gesture in the past makes a branch, and both are kept") {
   CHECK_FALSE(timeline.divergence().has_value());
 }
 
+TEST_CASE("timeline: a copy continues from the cursor like the original, and does not affect it") {
+  Timeline timeline = open(ticking(900));
+  timeline.seek_time(seconds(1));
+  const std::uint64_t end_hash = timeline.head().trace_hash();
+  timeline.seek_time(milliseconds(400));
+  Timeline copy = timeline.copy_up_to_cursor();
+  CHECK(copy.cursor_us() == milliseconds(400));
+  CHECK(copy.trace().size() == timeline.session().events());
+  Timeline changed = copy.copy_up_to_cursor();
+  REQUIRE(changed.push(remember(0, 'a', 22)).ok());
+  changed.seek_time(seconds(1));
+  copy.seek_time(seconds(1));
+  CHECK(copy.head().trace_hash() == end_hash);
+  CHECK(changed.head().trace_hash() != end_hash);
+  CHECK(timeline.head().trace_hash() == end_hash);
+  CHECK(timeline.branches().size() == 1);
+}
+
 TEST_CASE("timeline: two gestures at one moment come in their order, also between its events") {
   Setup setup = peers(2);
   setup.script = {tell(0, 'a', 'b', 1, 3)};

@@ -1,130 +1,20 @@
-// A playground's whole story: its goals, its status, and the replay with its remedy.
+// A playground's goals and status.
 #include <doctest/doctest.h>
 
-#include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "core/script/engine/script_protocols.h"
-#include "tests/ui/harness.h"
+#include "tests/ui/playground_play.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::story_test {
-namespace {
 
-using nlohmann::json;
-
-json story_of(const Harness& window) { return window.seen()["playground"]; }
-
-void play_for(Harness& window, int duration_s) { window.frames(duration_s * 10, 0.1); }
-
-template <class Condition>
-bool within(Harness& window, int duration_s, Condition condition) {
-  for (int second = 0; second <= duration_s; ++second) {
-    if (condition(story_of(window))) return true;
-    play_for(window, 1);
-  }
-  return false;
-}
-
-bool has_status_within(Harness& window, int duration_s, std::string_view status) {
-  return within(window, duration_s, [&](const json& story) { return story["status"] == status; });
-}
-
-void open(Harness& window, std::string_view id) {
-  REQUIRE(window.app->open_scenario(id).ok());
-  window.frames(3);
-}
-
-std::string unmet_goals(const Harness& window) {
-  std::string titles;
-  const json story = story_of(window);
-  for (const json& goal : story["goals"]) {
-    if (goal["met"] == false) titles += goal["title"].get<std::string>() + "; ";
-  }
-  return titles;
-}
-
-std::ptrdiff_t met_count(const Harness& window) {
-  const json goals = story_of(window)["goals"];
-  return std::count_if(goals.begin(), goals.end(),
-                       [](const json& goal) { return goal["met"] == true; });
-}
-
-// Scrolls the side panel until the control is in sight.
-void press(Harness& window, const std::string& name) {
-  const ImVec2 size = ImGui::GetIO().DisplaySize;
-  for (int turn = 0; turn < 40; ++turn) {
-    const json controls = window.seen()["controls"];
-    const json control = Harness::named(controls, name);
-    REQUIRE_MESSAGE(!control.is_null(), name);
-    const json track = Harness::named(controls, "guide.time");
-    const double top = size.x < size.y ? track["y"].get<double>() + track["h"].get<double>() : 0;
-    const double y = control["y"];
-    if (y >= top && y + control["h"].get<double>() <= size.y) break;
-    window.move(size.x - 30, size.y - 10);
-    ImGui::GetIO().AddMouseWheelEvent(0, y < top ? 1 : -1);
-    window.frames(2);
-  }
-  REQUIRE(window.press(name));
-}
-
-std::string main_button(const Harness& window) { return story_of(window)["next_move"]["name"]; }
-
-// Waits for the main button, and returns its label.
-std::string next_label(Harness& window) {
-  within(window, 45, [&](const json&) { return !main_button(window).empty(); });
-  return story_of(window)["next_move"]["label"];
-}
-
-void replay_until_verdict(Harness& window) {
-  press(window, "status.replay");
-  REQUIRE(within(window, 45, [](const json& story) {
-    const std::string verdict = story["trial"];
-    return !verdict.empty() && verdict != "pending";
-  }));
-}
-
-void break_with_first_suggestion(Harness& window, std::string_view id) {
-  open(window, id);
-  press(window, "suggestion.0");
-  REQUIRE(has_status_within(window, 20, "violated"));
-}
-
-void reach_all_goals(Harness& window) {
-  for (const Scenario& scenario : playgrounds()) {
-    CAPTURE(scenario.id);
-    CHECK(scenario.playground->goals.size() >= 2);
-    open(window, scenario.id);
-    for (int presses = 0; presses < 8 && !unmet_goals(window).empty(); ++presses) {
-      within(window, 60, [&](const json&) {
-        return !main_button(window).empty() || unmet_goals(window).empty();
-      });
-      if (!unmet_goals(window).empty()) press(window, main_button(window));
-    }
-    CHECK_MESSAGE(unmet_goals(window).empty(), unmet_goals(window));
-    CHECK(story_of(window)["note"] == scenario.playground->conclusion);
-    CHECK_FALSE(Harness::named(window.seen()["controls"], "status.lesson").is_null());
-  }
-}
-
-}  // namespace
-
-TEST_CASE("story: every goal is reached with the mouse on a laptop") {
-  Harness window(1366, 768);
-  reach_all_goals(window);
-}
-
-TEST_CASE("story: every goal is reached by touch on a phone") {
-  Harness window(390, 844, false, false, {}, true);
-  reach_all_goals(window);
-}
+using namespace playground_play;
 
 TEST_CASE("story: no goal is met by waiting, or by the remedy's switch alone") {
   Harness window(1366, 768);
@@ -146,155 +36,6 @@ TEST_CASE("story: no goal is met by waiting, or by the remedy's switch alone") {
     CHECK(window.seen()["time_us"].get<std::int64_t>() > seconds(120));
     CHECK(met_count(window) == 0);
   }
-}
-
-TEST_CASE("story: a harmless fault with the remedy on does not meet the remedy's goal") {
-  Harness window(1366, 768);
-  open(window, "play-fencing");
-  press(window, "set.fencing");
-  press(window, "suggestion.2");  // a crashed client writes nothing
-  CHECK_FALSE(has_status_within(window, 25, "prevented"));
-  CHECK(met_count(window) == 0);
-
-  press(window, "suggestion.1");
-  REQUIRE(has_status_within(window, 25, "prevented"));
-  CHECK(story_of(window)["goals"][1]["met"] == true);
-  CHECK(story_of(window)["goals"][0]["met"] == false);
-}
-
-TEST_CASE("story: a replay keeps both outcomes on the screen, names the price, and can be undone") {
-  Harness window(1366, 768);
-  open(window, "play-fencing");
-  const json suggestion = Harness::named(window.seen()["controls"], "suggestion.0");
-  press(window, "suggestion.0");
-  REQUIRE(has_status_within(window, 14, "violated"));
-  CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
-  press(window, "status.replay");
-  play_for(window, 1);
-  // The trial gets a fixed share of each frame, so a slow build needs more frames to open it.
-  REQUIRE(within(window, 10, [](const json& story) { return story["trial"] == "pending"; }));
-  CHECK(met_count(window) == 1);
-  REQUIRE(has_status_within(window, 14, "prevented"));
-  CHECK(story_of(window)["price"] == "The cost: 1 request did not succeed.");
-  CHECK(window.seen()["playing"] == false);
-  CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
-
-  press(window, "status.continue");
-  play_for(window, 20);
-  CHECK(story_of(window)["status"] == "working");
-  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.without").is_null());
-  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
-  window.app->command("undo");
-  window.frames(5);
-  CHECK(story_of(window)["status"] == "violated");
-  CHECK(story_of(window)["trial"] == "");
-}
-
-TEST_CASE("story: a remedy that does not help is not green") {
-  Harness window(1366, 768);
-  open(window, "play-2pc");
-  press(window, "suggestion.0");  // every shard has voted yes, so none knows the decision
-  REQUIRE(has_status_within(window, 16, "blocked"));
-  press(window, "status.replay");
-  REQUIRE(within(window, 14, [](const json& story) { return story["trial"] == "failed"; }));
-  CHECK(story_of(window)["headline"] == "Not stopped by cooperative termination");
-  CHECK(story_of(window)["goals"][2]["met"] == false);
-  CHECK(story_of(window)["note"] == find_scenario("play-2pc")->playground->goals[2].hint);
-  press(window, "status.continue");
-  REQUIRE(within(window, 30, [](const json& story) { return story["goals"][1]["met"] == true; }));
-  CHECK(next_label(window) == "Cut one shard off after its vote");
-}
-
-TEST_CASE("story: in a user's own playground, a remedy that only postpones the harm is not green") {
-  const auto verdict_with = [](const json& settings) {
-    json file = json::parse(write_scenario(*find_scenario("play-idempotency")));
-    file["id"] = "mine";
-    file["playground"]["remedy"] = {{"name", "my idea"}, {"with", settings}};
-    Harness window(1366, 768);
-    REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
-    window.frames(3);
-    press(window, "suggestion.0");
-    REQUIRE(has_status_within(window, 10, "violated"));
-    press(window, "status.replay");
-    REQUIRE(within(window, 30, [](const json& story) {
-      return story["trial"] == "held" || story["trial"] == "failed";
-    }));
-    CHECK(met_count(window) == (story_of(window)["trial"] == "held" ? 2 : 1));
-    return story_of(window)["headline"];
-  };
-  CHECK(verdict_with({{"key", "intent"}}) == "Stopped by my idea");
-  CHECK(verdict_with({{"retry_after", "8s"}}) == "Not stopped by my idea");
-  CHECK(verdict_with({{"retry_after", "5min"}}) == "Not stopped by my idea");
-}
-
-TEST_CASE("story: faults that do not affect the other design are no test of it") {
-  Harness window(1366, 768);
-  open(window, "play-ap");
-  window.app->command("cut:s1,s2");
-  window.app->command("cut:s1,s3");
-  REQUIRE(has_status_within(window, 60, "violated"));
-  press(window, "status.replay");
-  REQUIRE(within(window, 20, [](const json& story) { return story["trial"] == "untested"; }));
-  CHECK(met_count(window) == 1);
-}
-
-TEST_CASE("story: a script's remedy is not tested if its views fail, or if the fault misses it") {
-  script::run_scripts();
-  const auto verdict_with = [](int mode) {
-    const std::string code = R"(
-export const parameters = { mode: 0 };
-export class Client {
-  static requests = { pay: {} };
-  order = 0;
-  paid = 0;
-  pay(ctx) { if (this.paid === this.order) { this.order += 1; this.retry(ctx); } }
-  retry(ctx) {
-    if (this.paid === this.order) return;
-    ctx.send(ctx.first(Bank), "Pay", { order: this.order });
-    ctx.after("2s", "retry");
-  }
-  Paid(ctx, from, { order }) { this.paid = order; }
-}
-export class Bank {
-  mode = 0;
-  last = 0;
-  repeats = 0;
-  Pay(ctx, from, { order }) {
-    this.mode = ctx.parameters.mode;
-    if (this.mode === 2) return;
-    if (order === this.last && this.mode === 0) this.repeats += 1;
-    this.last = order;
-    ctx.send(from, "Paid", { order });
-  }
-}
-export const always = { once: (world) => world.first(Bank).repeats > 0 && "Charged twice." };
-export const views = (world) => {
-  if (world.first(Bank).mode === 3) throw new Error("broken");
-  return [];
-};
-)";
-    json file = json::parse(R"({"netsplit": 2, "until": "1min",
-      "nodes": [{"name": "ada", "role": "client"}, {"name": "bank", "role": "bank"}],
-      "network": {"latency": "300ms"},
-      "script": [{"at": "0", "traffic": "15/min", "requests": [{"request": "pay"}]}],
-      "playground": {
-        "suggestions": [{"title": "Lose", "then": [{"drop": {"label": "Paid"}}]}],
-        "goals": [{"title": "Stop it", "status": "prevented", "confirmation": "Done."}]}})");
-    file["code"] = code;
-    file["playground"]["remedy"] = {{"name", "my idea"}, {"with", {{"mode", mode}}}};
-    Harness window(1366, 768);
-    const Status opened = window.app->open_file(file.dump(), "mine.json");
-    REQUIRE_MESSAGE(opened.ok(), opened.error());
-    window.frames(3);
-    press(window, "suggestion.0");
-    REQUIRE(has_status_within(window, 20, "violated"));
-    press(window, "status.replay");
-    play_for(window, 20);
-    return story_of(window)["trial"];
-  };
-  CHECK(verdict_with(1) == "held");
-  CHECK(verdict_with(2) == "untested");
-  CHECK(verdict_with(3) == "untested");
 }
 
 TEST_CASE("story: N and Enter offer the actions of the next node") {
@@ -345,24 +86,6 @@ TEST_CASE("story: a second violation is reported, and pauses the run again") {
   CHECK(window.seen()["live"]["at_violation"] == true);
 }
 
-TEST_CASE("story: a dropped message is dropped again in the replay, whatever its number is") {
-  Harness window(1366, 768);
-  open(window, "play-idempotency");
-  json response;
-  for (int frame = 0; frame < 200 && response.is_null(); ++frame) {
-    window.frames(1, 0.1);
-    const json messages = window.seen()["messages"];
-    for (const json& message : messages) {
-      if (message["from"] == "shop" && message["to"] != "bank") response = message;
-    }
-  }
-  REQUIRE_FALSE(response.is_null());
-  window.app->command("drop", response["id"].dump());
-  REQUIRE(has_status_within(window, 10, "violated"));
-  press(window, "status.replay");
-  CHECK(has_status_within(window, 12, "prevented"));
-}
-
 TEST_CASE("story: dragging a hand sets that clock, and a message then arrives before it was sent") {
   Harness window(1366, 768);
   open(window, "play-clocks");
@@ -398,111 +121,6 @@ TEST_CASE("story: a goal that was met is remembered at the next visit") {
   open(window, "play-fencing");
   CHECK(story_of(window)["status"] == "working");
   CHECK(met_count(window) == 1);
-}
-
-TEST_CASE(
-    "story: a remedy that is another design stays on, in a link too, and can be switched off") {
-  for (const char* id : {"play-ap", "play-clocks"}) {
-    CAPTURE(std::string(id));
-    Harness window(1366, 768);
-    break_with_first_suggestion(window, id);
-    replay_until_verdict(window);
-    window.app->command("play");
-    CHECK_FALSE(has_status_within(window, 30, "violated"));
-    const std::string link = window.app->workspace().screen->address(window.app->workspace());
-    open(window, "play-raft");
-    REQUIRE(window.app->workspace().open_address(link).ok());
-    window.frames(10);
-    CHECK(story_of(window)["can_replay"] == false);
-    press(window, "set.remedy");
-    CHECK(within(window, 5, [](const json& story) { return story["can_replay"] == true; }));
-    CHECK(window.app->workspace().scenario.playground->knobs ==
-          find_scenario(id)->playground->knobs);
-  }
-}
-
-TEST_CASE("story: any overlapping quorums meet the goal, through any other values") {
-  for (const auto& values : {std::vector{"read_quorum=2", "write_quorum=2"},
-                             std::vector{"write_quorum=2", "write_quorum=3"},
-                             std::vector{"read_quorum=2", "read_quorum=3"}}) {
-    Harness window(1366, 768);
-    break_with_first_suggestion(window, "play-quorums");
-    for (const char* value : values) {
-      window.app->command("parameter", value);
-      play_for(window, 6);
-    }
-    CHECK_MESSAGE(within(window, 10, [&](const json&) { return met_count(window) == 2; }),
-                  std::string(values.back()));
-  }
-}
-
-TEST_CASE("story: a setting that merely survived is not green, and the main button breaks it") {
-  for (const auto& [id, setting] : {std::pair{"play-fencing", "lease=20s"},
-                                    {"play-fencing", "check_lease=on"},
-                                    {"play-log", "commit=on_delivery"}}) {
-    const std::string changed = setting;
-    CAPTURE(changed);
-    Harness window(1366, 768);
-    break_with_first_suggestion(window, id);
-    window.app->command("parameter", setting);
-    REQUIRE(within(window, 30,
-                   [](const json& story) { return story["headline"] == "Survived these faults"; }));
-    CHECK(story_of(window)["tone"] == "plain");
-    next_label(window);
-    const std::string name = main_button(window);
-    CHECK_MESSAGE((name == "status.fault" || name.starts_with("suggestion.")), name);
-    press(window, name);
-    CHECK(has_status_within(window, 60, "violated"));
-  }
-}
-
-TEST_CASE("story: links that were cut by hand are named, and the main button heals them") {
-  Harness window(1366, 768);
-  open(window, "play-cp");
-  window.app->command("cut:ada,s1");
-  window.app->command("cut:ada,s2");
-  REQUIRE(has_status_within(window, 15, "unavailable"));
-  window.app->command("heal:ada,s1");
-  REQUIRE(has_status_within(window, 15, "disturbed"));
-  CHECK(story_of(window)["sentence"] == "1 link is cut.");
-  CHECK(story_of(window)["tone"] == "plain");
-  CHECK(next_label(window) == "Heal everything");
-  press(window, "status.heal");
-  CHECK(within(window, 5, [&](const json&) { return met_count(window) == 2; }));
-  CHECK(next_label(window) == "Next: Idempotency keys");
-}
-
-TEST_CASE("story: a move without effect is explained, and a confirmation ends with its state") {
-  Harness window(1366, 768);
-  open(window, "play-fencing");
-  const std::vector<Goal>& goals = find_scenario("play-fencing")->playground->goals;
-  press(window, "suggestion.2");
-  CHECK(within(window, 8, [&](const json& story) {
-    return story["note"].get<std::string>().ends_with(goals[0].hint);
-  }));
-  break_with_first_suggestion(window, "play-fencing");
-  replay_until_verdict(window);
-  CHECK(story_of(window)["note"] == goals[1].confirmation);
-  press(window, "set.fencing");
-  window.frames(5);
-  CHECK(story_of(window)["note"] != goals[1].confirmation);
-}
-
-TEST_CASE("story: a move during a replay keeps the faults and the comparison") {
-  Harness window(1366, 768);
-  break_with_first_suggestion(window, "play-fencing");
-  press(window, "status.replay");
-  const Workspace& workspace = window.app->workspace();
-  const auto has_rewound = [&] {
-    return workspace.session().script_applied() == 1 && !workspace.pending_seek;
-  };
-  for (int frame = 0; frame < 600 && !has_rewound(); ++frame) window.frames();
-  REQUIRE(has_rewound());
-  window.app->command("cut:alice,bob");
-  CHECK(window.seen()["toast"] == "Your move was added to both runs of the replay.");
-  window.frames(2);
-  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
-  CHECK(has_status_within(window, 20, "prevented"));
 }
 
 TEST_CASE("story: a move in the past says what it leaves behind, and one Undo restores that") {
@@ -541,22 +159,6 @@ TEST_CASE(
   CHECK(story_of(window)["goals"][2]["met"] == true);
   CHECK(story_of(window)["sentence"].get<std::string>().find("are concurrent") !=
         std::string::npos);
-}
-
-TEST_CASE("story: whenever the first suggestion is pressed, the main button then replays it") {
-  for (const char* id : {"play-ap", "play-quorums", "play-fencing"}) {
-    for (const int idle_frames : {0, 3, 17, 38}) {
-      CAPTURE(std::string(id));
-      CAPTURE(idle_frames);
-      Harness window(1366, 768);
-      open(window, id);
-      window.frames(idle_frames, 0.1);
-      press(window, "suggestion.0");
-      REQUIRE(has_status_within(window, 20, "violated"));
-      next_label(window);
-      CHECK_MESSAGE(main_button(window) == "status.replay", story_of(window).dump());
-    }
-  }
 }
 
 TEST_CASE("story: trouble with another cause than the goal's does not meet it") {
@@ -612,19 +214,6 @@ TEST_CASE("story: a request that merely waits has not timed out") {
   REQUIRE(has_status_within(window, 10, "unavailable"));
   CHECK(met_count(window) == 0);
   CHECK(within(window, 20, [&](const json&) { return met_count(window) == 1; }));
-}
-
-TEST_CASE("story: a file that begins with its remedy on can still meet its goals") {
-  json file = json::parse(write_scenario(*find_scenario("play-idempotency")));
-  file["id"] = "mine";
-  file["parameters"]["key"] = "intent";
-  Harness window(1366, 768);
-  REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
-  for (int presses = 0; presses < 5 && met_count(window) < 2; ++presses) {
-    next_label(window);
-    if (met_count(window) < 2) press(window, main_button(window));
-  }
-  CHECK_MESSAGE(met_count(window) == 2, story_of(window).dump());
 }
 
 TEST_CASE("story: with Lamport clocks on, a clock can still be turned, and repaired by a click") {
@@ -693,6 +282,16 @@ TEST_CASE("story: a playground shows at most 20 controls beside its network") {
     }
     CHECK_MESSAGE(names.size() >= 10, scenario.id);
     CHECK_MESSAGE(names.size() <= 20, scenario.id);
+  }
+}
+
+TEST_CASE("story: a fault that is injected before the first frame follows the start-up") {
+  for (const Scenario& scenario : playgrounds()) {
+    Harness window(1366, 768);
+    REQUIRE(window.app->open_scenario(scenario.id).ok());
+    const Workspace& workspace = window.app->workspace();
+    window.app->command("crash_node", workspace.session().node_name(NodeId{0}));
+    CHECK_MESSAGE(workspace.timeline->cursor_us() == scenario.playground->start_us, scenario.id);
   }
 }
 

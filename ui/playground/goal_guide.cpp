@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/run/fault_end.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/remedy.h"
 #include "ui/analysis/frame_budget.h"
@@ -15,13 +16,37 @@ namespace netsplit::ui {
 namespace {
 
 // The remedy can stop only harm that would happen without it.
-Scenario rehearsed_run(const Scene& scene, const Goal& goal) {
-  if (goal.status == LiveStatus::prevented) {
+bool needs_run_without_remedy(const Scene& scene, const Goal& goal) {
+  return goal.status == LiveStatus::prevented && is_remedy_on(scene.scenario, scene.session());
+}
+
+Scenario rehearsed_scenario(const Scene& scene, const Goal& goal) {
+  if (needs_run_without_remedy(scene, goal)) {
     if (Result<Scenario> without = run_with_remedy(scene, false)) return std::move(without).value();
   }
   Scenario present = scene.scenario;
   present.setup = scene.timeline->setup();
   return present;
+}
+
+// The playground's own repairs come first. Some faults do harm only if they last, and then end.
+std::vector<GuidedRepair> candidate_repairs(const Scene& scene) {
+  std::vector<GuidedRepair> repairs;
+  if (scene.live.plan.size() > 0 || !standing_faults(scene.session()).needs_repair) return repairs;
+  const Time now_us = scene.timeline->cursor_us();
+  const auto is_repair = [](const Input& input) {
+    return ends_a_fault(input.action) || input.action == Action::clock_ntp;
+  };
+  const std::vector<Suggestion>& suggestions = scene.scenario.playground->suggestions;
+  for (std::size_t i = 0; i < suggestions.size(); ++i) {
+    const std::vector<Input>& inputs = suggestions[i].then;
+    if (!inputs.empty() && std::all_of(inputs.begin(), inputs.end(), is_repair))
+      repairs.push_back({i, inputs, now_us});
+  }
+  const std::vector<Input> all = repairs_of_standing_faults(scene.session());
+  for (const Time wait_s : {0, 4, 8, 16})
+    repairs.push_back({std::nullopt, all, now_us + wait_s * playback_second_us(scene.scenario)});
+  return repairs;
 }
 
 // Returns false if the fault has no duration to stretch.
@@ -86,6 +111,21 @@ bool has_other_settings(const Setup& setup, const Setup& other) {
                               other.parameters.begin(), other.parameters.end());
 }
 
+bool is_untouched(const Scene& scene) {
+  const Setup& setup = scene.timeline->head().setup();
+  const Setup& original = original_playground(scene).setup;
+  const auto is_users = [](const Input& input) { return input.by_hand; };
+  return scene.live.plan.size() == 0 && !has_other_settings(setup, original) &&
+         std::none_of(setup.script.begin(), setup.script.end(), is_users);
+}
+
+PlannedMove repair_move(const GuidedRepair& repair, Time now_us) {
+  PlannedMove move;
+  move.wait_us = std::max<Time>(0, repair.from_us - now_us);
+  move.suggestion.then = repair.inputs;
+  return move;
+}
+
 Scenario solution_start(const Scene& scene, const Goal& goal) {
   Scenario start = original_playground(scene);
   std::erase_if(start.setup.script, [](const Input& input) { return input.by_hand; });
@@ -120,61 +160,66 @@ void GoalGuide::follow(const Scene& scene, const Goal* goal, const GoalEvidence&
   if (std::exchange(forecast_of_, run) != run || scene.timeline->cursor_us() < forecast_from_us_)
     begin_forecast(scene);
   const FrameBudget budget(budget_ms);
-  while (is_busy() && budget.has_time_after(Rehearsal::slice_steps)) {
-    if (is_forecasting()) {
-      forecast_->advance();
-    } else if (search_->advance()) {
-      const bool has_succeeded = search_->met_us().has_value();
-      search_.reset();
-      if (has_succeeded) continue;
-      candidates_.erase(candidates_.begin());
-      rehearse_candidate();
-    }
-  }
+  while (is_busy() && budget.has_time_after(Rehearsal::slice_steps))
+    (is_forecasting() ? forecast_ : search_)->advance();
 }
 
 // A solution needs no rehearsal with its own settings.
 void GoalGuide::begin_search(const Scene& scene) {
   search_.reset();
-  candidates_.clear();
+  faults_.clear();
   solution_setup_ = solution_start(scene, *goal_).setup;
   if (goal_->pair || required_change(scene)) return;
-  candidates_ = candidate_faults(*scene.scenario.playground, *goal_);
-  fresh_ = rehearsed_run(scene, *goal_);
-  fresh_.setup.script = solution_setup_.script;
-  if (!goal_->solution || has_other_settings(fresh_.setup, solution_setup_)) rehearse_candidate();
-}
-
-void GoalGuide::rehearse_candidate() {
-  if (candidates_.empty()) return;
-  const Time start_us = fresh_.playground->start_us;
-  search_.emplace(fresh_, *goal_, start_us, MovePlan(candidates_.front().moves, start_us),
+  faults_ = candidate_faults(*scene.scenario.playground, *goal_);
+  Scenario fresh = rehearsed_scenario(scene, *goal_);
+  fresh.setup.script = solution_setup_.script;
+  if (goal_->solution && !has_other_settings(fresh.setup, solution_setup_)) return;
+  Result<Timeline> run = open_timeline(fresh);
+  if (!run) return faults_.clear();
+  const Time start_us = fresh.playground->start_us;
+  std::vector<MovePlan> plans;
+  plans.reserve(faults_.size());
+  for (const GuidedFault& fault : faults_) plans.emplace_back(fault.moves, start_us);
+  search_.emplace(std::move(fresh), std::move(run).value(), start_us, std::move(plans), *goal_,
                   evidence_);
 }
 
+// No goal of the library is met by waiting alone, so its untouched runs need no forecast.
 void GoalGuide::begin_forecast(const Scene& scene) {
   forecast_.reset();
-  forecast_from_us_ = scene.timeline->cursor_us();
-  const Setup& setup = scene.timeline->head().setup();
-  const Setup& original = original_playground(scene).setup;
-  const bool is_untouched = setup.script == original.script && scene.live.plan.size() == 0 &&
-                            !has_other_settings(setup, original) &&
-                            &original != &scene.scenario.setup;
-  if (is_untouched || goal_->pair || rate_at_cursor(scene, Action::chaos).is_on() ||
-      required_change(scene))
+  const Time now_us = forecast_from_us_ = scene.timeline->cursor_us();
+  const bool is_listed = &original_playground(scene) != &scene.scenario;
+  if ((is_listed && is_untouched(scene)) || goal_->pair ||
+      rate_at_cursor(scene, Action::chaos).is_on() || required_change(scene))
     return;
-  forecast_.emplace(rehearsed_run(scene, *goal_), *goal_, forecast_from_us_, scene.live.plan,
+  Scenario scenario = rehearsed_scenario(scene, *goal_);
+  Result<Timeline> run = needs_run_without_remedy(scene, *goal_)
+                             ? open_timeline(scenario)
+                             : Result<Timeline>(scene.timeline->copy_up_to_cursor());
+  if (!run) return;
+  repairs_ = candidate_repairs(scene);
+  std::vector<MovePlan> plans{scene.live.plan};
+  for (const GuidedRepair& repair : repairs_)
+    plans.emplace_back(std::vector{repair_move(repair, now_us)}, now_us);
+  forecast_.emplace(std::move(scenario), std::move(run).value(), now_us, std::move(plans), *goal_,
                     evidence_);
 }
 
 // The window checks its goals at other instants than a rehearsal, so it gets a little longer.
 bool GoalGuide::is_on_course(const Scene& scene) const {
-  if (!forecast_ || !forecast_->met_us()) return false;
-  return scene.timeline->cursor_us() <= *forecast_->met_us() + playback_second_us(scene.scenario);
+  if (!forecast_ || !forecast_->success()) return false;
+  const auto [plan, met_us] = *forecast_->success();
+  return plan == 0 && scene.timeline->cursor_us() <= met_us + playback_second_us(scene.scenario);
+}
+
+const GuidedRepair* GoalGuide::repair() const {
+  if (!forecast_ || !forecast_->success() || forecast_->success()->plan == 0) return nullptr;
+  return &repairs_[forecast_->success()->plan - 1];
 }
 
 const GuidedFault* GoalGuide::fault() const {
-  return search_ || candidates_.empty() ? nullptr : &candidates_.front();
+  if (!search_) return faults_.empty() ? nullptr : &faults_.front();
+  return search_->success() ? &faults_[search_->success()->plan] : nullptr;
 }
 
 // A fault that was cancelled, or that lies beyond the cursor, has not been tried.

@@ -1,5 +1,6 @@
-// Finds the way from the present run to a goal. It rehearses whether waiting is enough, and which
-// fault meets the goal with the user's settings; otherwise it names the setting to change.
+// Finds the way from the present run to a goal. It rehearses whether waiting or a repair is enough,
+// and which fault meets the goal with the user's settings; otherwise it names the setting to
+// change.
 #pragma once
 
 #include <cstddef>
@@ -20,6 +21,13 @@ struct GuidedFault {
   std::vector<PlannedMove> moves;
 };
 
+// Ends the user's faults, or some of them.
+struct GuidedRepair {
+  std::optional<std::size_t> suggestion;  // otherwise the repair heals everything
+  std::vector<Input> inputs;
+  Time from_us = 0;  // an earlier repair would miss the goal
+};
+
 // The remedy's switch if `info` is null.
 struct SettingChange {
   const ParameterInfo* info = nullptr;
@@ -28,6 +36,9 @@ struct SettingChange {
 
 // Whether a parameter or the network differs between the two.
 bool has_other_settings(const Setup& setup, const Setup& other);
+// The user has changed no setting, and has made or planned no move.
+bool is_untouched(const Scene& scene);
+PlannedMove repair_move(const GuidedRepair& repair, Time now_us);
 // The open playground without the user's inputs, and with the settings of the goal's solution.
 Scenario solution_start(const Scene& scene, const Goal& goal);
 
@@ -48,7 +59,9 @@ class GoalGuide {
   bool is_forecasting() const { return forecast_ && !forecast_->is_finished(); }
   // The run will meet the goal without a further move.
   bool is_on_course(const Scene& scene) const;
-  bool is_searching() const { return search_.has_value(); }
+  // The repair that meets the goal where waiting does not; null if none was found.
+  const GuidedRepair* repair() const;
+  bool is_searching() const { return search_ && !search_->is_finished(); }
   // The fault that meets the goal with the present settings; null if none was found.
   const GuidedFault* fault() const;
   // The guide's fault has been injected in this run, so offering it again would not help.
@@ -57,7 +70,6 @@ class GoalGuide {
 
  private:
   void begin_search(const Scene& scene);
-  void rehearse_candidate();
   void begin_forecast(const Scene& scene);
 
   std::optional<Goal> goal_;
@@ -67,12 +79,12 @@ class GoalGuide {
 
   std::tuple<OpenRun::RunKey, std::size_t> forecast_of_;  // the run, and the size of its plan
   Time forecast_from_us_ = never_us;
-  std::optional<Rehearsal> forecast_;
+  std::vector<GuidedRepair> repairs_;
+  std::optional<Rehearsal> forecast_;  // of waiting, and then of each repair
 
   Setup solution_setup_;
-  Scenario fresh_;                       // with the present settings, and no input of the user's
-  std::vector<GuidedFault> candidates_;  // the first is being rehearsed, or has succeeded
-  std::optional<Rehearsal> search_;
+  std::vector<GuidedFault> faults_;
+  std::optional<Rehearsal> search_;  // of each fault; without a search, the first one is right
 };
 
 }  // namespace netsplit::ui

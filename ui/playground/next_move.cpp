@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/library/library.h"
-#include "core/run/fault_end.h"
 #include "core/scenario/remedy.h"
 #include "ui/playground/event_pair.h"
 #include "ui/playground/story_status.h"
@@ -77,24 +76,21 @@ StageAction fault_action(const Scene& scene, const GuidedFault& fault) {
           "next_move:fault"};
 }
 
-// The suggestion with which the goal's solution ends its own fault, if there is one.
-std::optional<std::size_t> suggested_repair(const Goal& goal) {
-  if (!goal.solution || goal.solution->moves.empty()) return std::nullopt;
-  const PlannedMove& last = goal.solution->moves.back();
-  const std::vector<Input>& inputs = last.suggestion.then;
-  const auto repairs = [](const Input& input) {
-    return ends_a_fault(input.action) || input.action == Action::clock_ntp;
-  };
-  const bool is_repair = !inputs.empty() && std::all_of(inputs.begin(), inputs.end(), repairs);
-  return is_repair ? last.listed : std::nullopt;
+OptionalAction repair_action(const Scene& scene, const Story& story, const GuidedRepair& repair) {
+  if (repair.suggestion) {
+    StageAction action = suggestion_action(scene, *repair.suggestion);
+    action.command = "next_move:repair";
+    return action;
+  }
+  if (scene.timeline->cursor_us() >= repair.from_us) return heal_action(scene, story);
+  return StageAction{"status.heal_later", std::string(t("Wait, then heal everything")),
+                     "next_move:repair"};
 }
 
 // A closing stage asks the reader to find a setting, so the fault comes before any advice on that.
 std::optional<std::size_t> opening_suggestion(const Scene& scene, const Goal& goal) {
-  const bool is_untouched =
-      latest_user_input(scene) == nullptr &&
-      !has_other_settings(scene.session().setup(), original_playground(scene).setup);
-  if (!scene.has_exercise() || !is_untouched || !goal.solution || goal.solution->moves.size() != 1)
+  if (!scene.has_exercise() || !is_untouched(scene) || !goal.solution ||
+      goal.solution->moves.size() != 1)
     return std::nullopt;
   return goal.solution->moves.front().listed;
 }
@@ -117,21 +113,19 @@ OptionalAction move_towards_goal(const Scene& scene, const Story& story, const G
   }
   if (rate_at_cursor(scene, Action::chaos).is_on()) return heal_action(scene, story);
   if (const auto change = guide.required_change(scene)) return setting_action(scene, *change);
-  const bool has_tried = guide.has_tried(scene);
+  if (guide.is_forecasting()) return std::nullopt;
+  if (guide.is_on_course(scene)) return continue_action(scene);
+  if (const GuidedRepair* repair = guide.repair()) {
+    if (OptionalAction action = repair_action(scene, story, *repair)) return action;
+  }
   // A closing stage that rests at a goal starts a new run for the next move, which ends all faults.
   const bool will_restart =
       scene.has_exercise() && !scene.is_playing() && story.goals.confirmed(scene) != nullptr;
-  OptionalAction heal = will_restart ? std::nullopt : heal_action(scene, story);
-  if (guide.is_forecasting()) return has_tried ? std::nullopt : heal;
-  if (guide.is_on_course(scene)) return continue_action(scene);
-  if (heal) {
-    const std::optional<std::size_t> repair = suggested_repair(goal);
-    return repair && !has_tried ? suggestion_action(scene, *repair) : heal;
-  }
+  if (OptionalAction heal = heal_action(scene, story); heal && !will_restart) return heal;
   if (goal.pair)
     return StageAction{"status.pair", std::string(t("Show me a pair for this goal")),
                        "next_move:pair"};
-  if (has_tried) return start_again;
+  if (guide.has_tried(scene)) return start_again;
   if (const std::optional<std::size_t> index = opening_suggestion(scene, goal))
     return suggestion_action(scene, *index);
   if (guide.is_searching()) return std::nullopt;
@@ -164,6 +158,10 @@ Status make_guided_move(Workspace& workspace, Story& story, std::string_view wha
   if (what == "solution" && goal.solution) {
     if (Status started = start_at_solution(workspace, goal); !started) return started;
     make_moves(workspace, goal.solution->moves);
+    return Done{};
+  }
+  if (const GuidedRepair* repair = story.guide.repair(); what == "repair" && repair != nullptr) {
+    make_moves(workspace, {repair_move(*repair, workspace.timeline->cursor_us())});
     return Done{};
   }
   const GuidedFault* fault = story.guide.fault();
@@ -216,7 +214,13 @@ std::string missed_goal_text(const Scene& scene, const Story& story) {
   const std::string_view hint = translated(scene.scenario, goal->hint);
   if (goal->pair) return std::string(judge_selected_pair(scene) ? hint : "");
   if (!story.has_missed_goal(scene)) return {};
-  // The repair of a fault may still meet the goal, as when a paused lock holder resumes.
+  if (const GuidedRepair* repair = story.guide.repair()) {
+    return std::string(
+        scene.timeline->cursor_us() < repair->from_us
+            ? t("To meet the goal, this fault must last a little longer, and then end.")
+            : t("To meet the goal, this fault must now end."));
+  }
+  // A further fault may still meet the goal.
   if (story.report().faults.needs_repair)
     return t("So far, that move has not met the goal. {}", {hint});
   if (!hint.empty()) return t("That move does not meet the goal. {}", {hint});

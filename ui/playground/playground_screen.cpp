@@ -232,7 +232,8 @@ void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   });
 }
 
-std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, bool compact) {
+std::string PlaygroundScreen::draw_side(Workspace& workspace, const ClosingStagePage& page,
+                                        const Rect& rect, bool compact) {
   begin_region("lesson text", rect, palette().panel, Region::scrolls);
   if (std::exchange(scrolls_to_top_, false)) ImGui::SetScrollY(0);
   const float margin = px(compact ? 16 : 24);
@@ -240,7 +241,6 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, 
                 rect.w - 2 * margin);
   std::string command;
   if (exercise_) {
-    const ClosingStagePage page = closing_stage_page(workspace, story_, *exercise_);
     command = draw_exercise(workspace, story_, *exercise_, page, column, compact);
     // A repair or a violation adds a row. The prompt then scrolls away instead of the buttons.
     const bool has_grown =
@@ -261,7 +261,8 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const Rect& rect, 
   return command;
 }
 
-std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& rect) const {
+std::string PlaygroundScreen::draw_transport(Workspace& workspace, const ClosingStagePage& page,
+                                             const Rect& rect) const {
   begin_region("playground transport", rect, palette().ground);
   const bool compact = workspace.places.form == Form::narrow;
   Rect place{rect.x + px(8), rect.y, 0, rect.h - px(workspace.touch || compact ? 0 : 8)};
@@ -272,8 +273,6 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
     if (button(workspace.controls, name, place, look)) command = pressed;
     place.x += place.w + px(6);
   };
-  std::optional<ClosingStagePage> page;
-  if (exercise_) page = closing_stage_page(workspace, story_, *exercise_);
   const bool is_stopped =
       exercise_ && (exercise_->confirmed_us || is_paused_at_violation(workspace));
   const std::string_view resume = is_stopped ? t("Continue") : t("Play");
@@ -285,7 +284,7 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
        .tip = has_label                ? ""
               : workspace.is_playing() ? t("Stop playback")
                                        : resume,
-       .loud = page && page->main && page->main->name == "guide.play"},
+       .loud = page.main && page.main->name == "guide.play"},
       "toggle_play");
   add("guide.restart",
       {.icon = Icon::restart,
@@ -307,7 +306,7 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
   }
   const Rect rest = Rect::between({place.x + px(8), place.y}, {rect.right(), place.bottom()});
   if (exercise_ && compact) {
-    const StageAction& reveal = page->reveal;
+    const StageAction& reveal = page.reveal;
     const ButtonLook look{.icon = Icon::question, .label = reveal.label, .plain = true};
     place.x = rect.right() - px(4) - button_width(look) * large_type;
     add(reveal.name, look, reveal.command);
@@ -321,7 +320,8 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Rect& r
   return command;
 }
 
-std::string PlaygroundScreen::draw_stage(Workspace& workspace, Rect rect) {
+std::string PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStagePage& page,
+                                         Rect rect) {
   LessonStage::Drawn drawn;
   if (exercise_) {
     const Offers offers = fault_offers(workspace, workspace.scenario.playground->exercise->tools);
@@ -331,7 +331,7 @@ std::string PlaygroundScreen::draw_stage(Workspace& workspace, Rect rect) {
     drawn = {{rect.x, rect.bottom(), rect.w, px(44)}, story_stage_.draw(workspace, story_, rect)};
   }
   for (Input& input : drawn.chosen) workspace.apply(std::move(input));
-  return draw_transport(workspace, drawn.time_line);
+  return draw_transport(workspace, page, drawn.time_line);
 }
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
@@ -351,15 +351,16 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
     if (!wanted.empty()) command = std::move(wanted);
   };
   if (!exercise_) at.text.h += at.buttons.h;
-  take(draw_side(workspace, at.text, at.compact));
+  const ClosingStagePage page =
+      exercise_ ? closing_stage_page(workspace, story_, *exercise_) : ClosingStagePage{};
+  take(draw_side(workspace, page, at.text, at.compact));
   if (exercise_) {
     const NextAction next = action_after_exercise(workspace, story_, *exercise_);
-    take(exercise_keys(workspace, workspace.controls,
-                       closing_stage_page(workspace, story_, *exercise_), next));
+    take(exercise_keys(workspace, workspace.controls, page, next));
     take(draw_page_buttons(workspace.controls, at, !address_before_closing_stage(workspace).empty(),
                            next));
   }
-  take(draw_stage(workspace, at.stage));
+  take(draw_stage(workspace, page, at.stage));
   take(draw_lesson_top_bar(workspace, at));
   if (!command.empty()) workspace.command(command, {});
 }

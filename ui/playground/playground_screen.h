@@ -31,9 +31,11 @@ class PlaygroundScreen : public Screen {
   bool has_own_keys() const override { return exercise_.has_value(); }
 
  private:
-  std::string draw_side(Workspace& workspace, const Rect& rect, bool compact);
-  std::string draw_stage(Workspace& workspace, Rect rect);
-  std::string draw_transport(Workspace& workspace, const Rect& rect) const;
+  std::string draw_side(Workspace& workspace, const ClosingStagePage& page, const Rect& rect,
+                        bool compact);
+  std::string draw_stage(Workspace& workspace, const ClosingStagePage& page, Rect rect);
+  std::string draw_transport(Workspace& workspace, const ClosingStagePage& page,
+                             const Rect& rect) const;
 
   Story story_;
   StoryStage story_stage_;

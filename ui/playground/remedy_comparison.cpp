@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/run/fault_end.h"
 #include "core/scenario/remedy.h"
 #include "ui/analysis/frame_budget.h"
 #include "ui/playground/goals.h"
@@ -21,9 +20,7 @@ Time latest_faults_start_us(const Scene& scene) {
   const std::vector<Input>& script = scene.timeline->head().setup().script;
   std::optional<Time> start_us;
   for (auto input = script.rbegin(); input != script.rend(); ++input) {
-    if (!input->by_hand || input->at_us > now_us || is_switch(*input) ||
-        ends_a_fault(input->action))
-      continue;
+    if (!is_users_fault(*input) || input->at_us > now_us) continue;
     if (start_us && input->at_us < *start_us - gap_us) break;
     start_us = input->at_us;
   }
@@ -31,6 +28,13 @@ Time latest_faults_start_us(const Scene& scene) {
 }
 
 }  // namespace
+
+const Remedy* unused_remedy(const Scene& scene) {
+  const Remedy* remedy = remedy_of(scene.scenario);
+  const bool is_unused = remedy != nullptr && remedy->is_replayed && !scene.has_exercise() &&
+                         !is_remedy_on(scene.scenario, scene.session());
+  return is_unused ? remedy : nullptr;
+}
 
 // A run that the remedy leaves unchanged keeps its exact inputs.
 Result<Scenario> run_with_remedy(const Scene& scene, bool on) {

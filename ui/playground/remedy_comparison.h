@@ -24,6 +24,8 @@ struct Outcomes {
   std::array<Side, 2> sides;
 };
 
+// Null unless the playground has a remedy to replay, and that remedy is off.
+const Remedy* unused_remedy(const Scene& scene);
 // The open playground with the user's faults, and with its remedy on or off.
 // Requires: it has a remedy. Errors: the remedy's changes do not fit.
 Result<Scenario> run_with_remedy(const Scene& scene, bool on);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/run/fault_end.h"
 #include "core/scenario/remedy.h"
 #include "ui/playground/event_pair.h"
 #include "ui/text/strings.h"
@@ -12,18 +11,6 @@
 
 namespace netsplit::ui {
 namespace {
-
-// Null unless the playground has a remedy to replay, and that remedy is off.
-const Remedy* unused_remedy(const Scene& scene) {
-  const Remedy* remedy = remedy_of(scene.scenario);
-  const bool is_unused = remedy != nullptr && remedy->is_replayed && !scene.has_exercise() &&
-                         !is_remedy_on(scene.scenario, scene.session());
-  return is_unused ? remedy : nullptr;
-}
-
-bool is_users_fault(const Input& input) {
-  return input.by_hand && !ends_a_fault(input.action) && !is_switch(input);
-}
 
 // The first incident of this kind since the user's latest input, or null.
 const Incident* first_incident_since_move(const Scene& scene, const LiveReport& report,

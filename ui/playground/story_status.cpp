@@ -7,7 +7,6 @@
 
 #include "core/base/names.h"
 #include "core/run/generator_switch.h"
-#include "core/scenario/remedy.h"
 #include "ui/panels/panels.h"
 #include "ui/panels/playground_picture.h"
 #include "ui/playground/event_pair.h"
@@ -143,10 +142,8 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
   }
   const viz::DataView* view = pictured_view(scene);
   const bool has_warning = view != nullptr && view->note_status >= viz::Status::warning;
-  const Remedy* remedy = remedy_of(scene.scenario);
-  const bool is_exposed =
-      remedy != nullptr && remedy->is_replayed && !is_remedy_on(scene.scenario, scene.session());
-  if (!has_warning && !is_exposed && code_of(scene) == nullptr) status.tone = viz::Status::good;
+  if (!has_warning && unused_remedy(scene) == nullptr && code_of(scene) == nullptr)
+    status.tone = viz::Status::good;
   if (report.cause) {
     const std::string name = scene.session().node_name(report.cause->node);
     status.headline = t("Recovered");

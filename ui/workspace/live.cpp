@@ -76,9 +76,13 @@ bool stops_for_violation_after(const OpenRun& run, std::uint64_t step) {
 
 }  // namespace
 
+// An ordinary start-up is skipped at once, because a command would interrupt a seek.
 void begin_playground(RunDocument& document) {
+  constexpr std::uint64_t skipped_steps_max = 5'000;
   if (!document.scenario.playground) return;
-  document.seek_time(document.scenario.playground->start_us);
+  const Time start_us = document.scenario.playground->start_us;
+  if (document.simulate_to(start_us, skipped_steps_max)) document.jump_to_time(start_us);
+  document.seek_time(start_us);
   document.autoplay();
 }
 
@@ -154,6 +158,10 @@ void heal_everything(RunDocument& document) {
     repairs.insert(repairs.begin(), switch_input(Action::chaos, {}));
   document.live.plan = {};
   if (document.apply_all(std::move(repairs))) document.play(true);
+}
+
+bool is_users_fault(const Input& input) {
+  return input.by_hand && !ends_a_fault(input.action) && !is_switch(input);
 }
 
 const AppliedInput* latest_user_input(const OpenRun& run) {

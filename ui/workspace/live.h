@@ -34,6 +34,7 @@ void take_suggestion(RunDocument& document, std::size_t index);
 void make_moves(RunDocument& document, std::vector<PlannedMove> moves);
 // Switches Chaos off, ends every standing fault, and plays.
 void heal_everything(RunDocument& document);
+bool is_users_fault(const Input& input);
 // Up to the cursor; null if there is none.
 const AppliedInput* latest_user_input(const OpenRun& run);
 
