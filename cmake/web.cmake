@@ -38,8 +38,6 @@ target_link_options(netsplit-web PRIVATE ${page_link_options} -sENVIRONMENT=web
 netsplit_wasm_opt(netsplit-web -Os ${compressible})
 target_link_options(netsplit-web PRIVATE -sMALLOC=emmalloc -sJS_MATH=1)  # the browser's mathematics: only drawing has floating point
 
-set_source_files_properties(ui/toolkit/damage.cpp PROPERTIES COMPILE_OPTIONS -Os)  # goes through every triangle of a frame
-
 # What works on long jobs, in a Worker: no window, loaded when the first job begins. It has its own scenarios, for links
 # and commands that name one.
 add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp web/interpreter_calls.cpp)

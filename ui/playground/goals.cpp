@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/library/library.h"
 #include "ui/panels/panels.h"
@@ -21,9 +22,16 @@ bool GoalProgress::check(Workspace& workspace, const RunMoment& moment, const Li
                          const GoalEvidence& evidence) {
   const std::vector<Goal>& goals = workspace.scenario.playground->goals;
   met_.resize(goals.size());
+  // A goal with a sequence reads up to half an hour of events, so a long run checks it less often.
+  constexpr EventIndex long_run_events = 10'000;
+  const Time second = moment.now_us / playback_second_us(moment.scenario);
+  const bool checks_sequences = std::exchange(checked_second_, second) != second ||
+                                !workspace.is_playing() ||
+                                moment.session.events() < long_run_events;
   bool has_met_one = false;
   for (std::size_t i = 0; i < goals.size(); ++i) {
-    if (met_[i] || !meets_goal(goals[i], moment, report, evidence)) continue;
+    if (met_[i] || (!checks_sequences && !goals[i].after.empty())) continue;
+    if (!meets_goal(goals[i], moment, report, evidence)) continue;
     met_[i] = has_met_one = true;
     latest_ = {i, workspace.run_key(), workspace.timeline->cursor_step(), moment.now_us,
                workspace.compared_events.second};

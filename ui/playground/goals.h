@@ -39,6 +39,7 @@ class GoalProgress {
 
   std::vector<bool> met_;  // in this visit
   std::optional<Met> latest_;
+  Time checked_second_ = 0;  // of playback
 };
 
 // A compact window has room only for one goal: the one just met, or else the open one.
