@@ -285,11 +285,15 @@ bool has_goal_status(const Goal& goal, const RunMoment& run, const LiveReport& r
                      const GoalEvidence& evidence) {
   const LiveStatus wanted = *goal.status;
   if (wanted == LiveStatus::prevented) return evidence.is_prevented;
-  // The user has not seen the start-up. Only a violation in it leaves a trace.
+  // The user has not seen the start-up. Its trouble counts only if it is a violation, or lasts well
+  // beyond the start-up.
   const auto has_lasted = [&](const Incident& incident) {
-    const bool is_unseen =
-        incident.kind != LiveStatus::violated && incident.from_us <= startup_end_us(run.scenario);
-    return !is_unseen && std::min(incident.to_us, run.now_us) - incident.from_us >= goal.for_us;
+    const Time seen_us = startup_end_us(run.scenario);
+    const Time end_us = std::min(incident.to_us, run.now_us);
+    if (incident.kind == LiveStatus::violated || incident.from_us > seen_us)
+      return end_us - incident.from_us >= goal.for_us;
+    return end_us - seen_us >=
+           std::max(goal.for_us, patience_min_s * playback_second_us(run.scenario));
   };
   const std::vector<Incident>& incidents = report.incidents;
   const bool had_trouble = std::any_of(incidents.begin(), incidents.end(), has_lasted);

@@ -1,6 +1,7 @@
 #include "core/scenario/remedy_trial.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "core/run/fault_end.h"
@@ -161,10 +162,12 @@ void RemedyTrial::watch_remedy() {
     return;
   }
   for (const viz::Mark& mark : views.marks) {
-    if (has_remedy_acted_ || mark.status != viz::Status::good || mark.event < trace.first() ||
+    if (mark.status != viz::Status::good || mark.event < trace.first() ||
         mark.event >= trace.size() || trace[mark.event].at_us < found.from_us)
       continue;
-    has_remedy_acted_ = true;
+    const Time distance_us = std::abs(trace[mark.event].at_us - found.harm.from_us);
+    if (distance_us >= defence_distance_us_) continue;
+    defence_distance_us_ = distance_us;
     found.sentence = source_of(views, mark.sentence);
   }
 }
@@ -185,7 +188,7 @@ void RemedyTrial::judge() {
   const bool has_missed =
       has_struck_message(without_.timeline.trace(), found.from_us, found.to_us) &&
       !has_struck_message(with_.timeline.trace(), found.from_us, judged_us_);
-  if (has_missed || (is_other_design && is_harm_marked && !has_remedy_acted_)) {
+  if (has_missed || (is_other_design && is_harm_marked && defence_distance_us_ == never_us)) {
     found.verdict = TrialVerdict::untested;
     found.sentence =
         phrase("These faults do not affect the run with the remedy. Try a fault that does.");

@@ -66,7 +66,7 @@ class RemedyTrial {
   Time judged_us_;                  // both runs have been simulated and assessed up to here
   std::uint64_t judged_steps_ = 0;  // of the run without the remedy
   std::optional<TrialCase> found_;
-  bool has_remedy_acted_ = false;
+  Time defence_distance_us_ = never_us;  // from the harm to the nearest good mark of the remedy
 };
 
 }  // namespace netsplit

@@ -140,15 +140,34 @@ TEST_CASE("main button: a pause by hand is not healed before it can do its harm"
   };
   for (int frame = 0; frame < 600 && holder().empty(); ++frame) window.frames();
   window.app->command("pause_node", holder());
-  REQUIRE(next_label(window) == "Wait, then heal everything");
-
-  SUBCASE("the button waits by itself") { press(window, "status.heal_later"); }
-  SUBCASE("the user waits, and the button then heals at once") {
-    REQUIRE(within(window, 16, [&](const json&) { return main_button(window) == "status.heal"; }));
-    press(window, "status.heal");
-  }
+  REQUIRE(next_label(window) == "Heal at the right moment");
+  press(window, "status.heal_later");
   CHECK(has_status_within(window, 20, "violated"));
   CHECK(met_count(window) == 1);
+}
+
+TEST_CASE("main button: a timed repair meets the goal, however long the user hesitates") {
+  for (const int hesitation_s : {0, 1, 5, 10}) {
+    CAPTURE(hesitation_s);
+    Harness window(1366, 768);
+    open(window, "play-quorums");
+    play_for(window, 4);
+    window.app->command("isolate:s1");
+    REQUIRE(next_label(window) == "Heal at the right moment");
+    play_for(window, hesitation_s);
+    press(window, "status.heal_later");
+    CHECK(has_status_within(window, 40, "violated"));
+  }
+}
+
+TEST_CASE("main button: a sentence says why a harm is not replayed") {
+  Harness window(1366, 768);
+  open(window, "play-ap");
+  window.app->command("cut:s1,s2");
+  window.app->command("cut:s1,s3");
+  REQUIRE(has_status_within(window, 60, "violated"));
+  CHECK(next_label(window) != "Replay with majority quorums (CP)");
+  CHECK(story_of(window)["note"].get<std::string>().starts_with("This run does not test"));
 }
 
 TEST_CASE("main button: it offers NTP for a wrong clock, and no other repair before that") {

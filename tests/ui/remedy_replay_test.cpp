@@ -240,4 +240,18 @@ TEST_CASE("remedy replay: a move during a replay keeps the faults and the compar
   CHECK(has_status_within(window, 20, "prevented"));
 }
 
+TEST_CASE("remedy replay: the verdict explains the harm, and not an earlier fault") {
+  Harness window(1366, 768);
+  open(window, "play-clocks");
+  window.app->command("crash_node:paris");
+  play_for(window, 3);
+  window.app->command("restart_node:paris");
+  play_for(window, 3);
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 20, "violated"));
+  replay_until_verdict(window);
+  REQUIRE(story_of(window)["status"] == "prevented");
+  CHECK(story_of(window)["sentence"].get<std::string>().find("crash") == std::string::npos);
+}
+
 }  // namespace netsplit::ui::remedy_replay_test

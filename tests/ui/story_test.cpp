@@ -189,6 +189,14 @@ TEST_CASE("story: trouble in the skipped start-up meets no goal") {
   CHECK(met_count(window) == 0);
 }
 
+TEST_CASE(
+    "story: an outage that a setting causes meets the goal, although it begins in the start-up") {
+  Harness window(1366, 768);
+  open(window, "play-cp");
+  window.app->command("parameter:network.latency=1.5s");
+  CHECK(within(window, 15, [&](const json&) { return met_count(window) == 1; }));
+}
+
 TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
   for (const auto& commands :
        {std::vector{"parameter:style=choreographed", "request:shipping,refuse_next"},

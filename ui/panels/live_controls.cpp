@@ -86,7 +86,9 @@ void suggestion_rows(RunDocument& document, Column& column, bool is_first_loud) 
   const std::optional<Playground>& playground = document.scenario.playground;
   for (std::size_t i = 0; playground && i < playground->suggestions.size(); ++i) {
     const Rect row = column.take(control_row_height(document));
-    if (suggestion_button(document, document.controls, i, row, is_first_loud && i == 0))
+    // After a move of the user's, the first suggestion may no longer be possible.
+    const bool is_loud = is_first_loud && i == 0 && latest_user_input(document) == nullptr;
+    if (suggestion_button(document, document.controls, i, row, is_loud))
       take_suggestion(document, i);
     column.skip(5);
   }

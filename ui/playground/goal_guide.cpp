@@ -29,23 +29,31 @@ Scenario rehearsed_scenario(const Scene& scene, const Goal& goal) {
   return present;
 }
 
-// The playground's own repairs come first. Some faults do harm only if they last, and then end.
-std::vector<GuidedRepair> candidate_repairs(const Scene& scene) {
-  std::vector<GuidedRepair> repairs;
+// Some faults do harm only if they last and then end, and others only after earlier ones have
+// ended.
+std::vector<std::vector<PlannedMove>> with_delays(const Scene& scene,
+                                                  const std::vector<PlannedMove>& moves) {
+  std::vector<std::vector<PlannedMove>> delayed;
+  for (const Time delay_s : {0, 4, 8, 16})
+    delayed.emplace_back(moves).front().wait_us += delay_s * playback_second_us(scene.scenario);
+  return delayed;
+}
+
+// The playground's own repairs come first.
+std::vector<PlannedMove> candidate_repairs(const Scene& scene) {
+  std::vector<PlannedMove> repairs;
   if (scene.live.plan.size() > 0 || !standing_faults(scene.session()).needs_repair) return repairs;
-  const Time now_us = scene.timeline->cursor_us();
   const auto is_repair = [](const Input& input) {
     return ends_a_fault(input.action) || input.action == Action::clock_ntp;
   };
-  const std::vector<Suggestion>& suggestions = scene.scenario.playground->suggestions;
-  for (std::size_t i = 0; i < suggestions.size(); ++i) {
-    const std::vector<Input>& inputs = suggestions[i].then;
+  const Playground& playground = *scene.scenario.playground;
+  for (std::size_t i = 0; i < playground.suggestions.size(); ++i) {
+    const std::vector<Input>& inputs = playground.suggestions[i].then;
     if (!inputs.empty() && std::all_of(inputs.begin(), inputs.end(), is_repair))
-      repairs.push_back({i, inputs, now_us});
+      repairs.push_back(listed_move(playground, i));
   }
-  const std::vector<Input> all = repairs_of_standing_faults(scene.session());
-  for (const Time wait_s : {0, 4, 8, 16})
-    repairs.push_back({std::nullopt, all, now_us + wait_s * playback_second_us(scene.scenario)});
+  for (const std::vector<PlannedMove>& moves : with_delays(scene, {healing_move(scene)}))
+    repairs.push_back(moves.front());
   return repairs;
 }
 
@@ -119,10 +127,9 @@ bool is_untouched(const Scene& scene) {
          std::none_of(setup.script.begin(), setup.script.end(), is_users);
 }
 
-PlannedMove repair_move(const GuidedRepair& repair, Time now_us) {
+PlannedMove healing_move(const Scene& scene) {
   PlannedMove move;
-  move.wait_us = std::max<Time>(0, repair.from_us - now_us);
-  move.suggestion.then = repair.inputs;
+  move.suggestion.then = repairs_of_standing_faults(scene.session());
   return move;
 }
 
@@ -161,7 +168,7 @@ void GoalGuide::follow(const Scene& scene, const Goal* goal, const GoalEvidence&
     begin_forecast(scene);
   const FrameBudget budget(budget_ms);
   while (is_busy() && budget.has_time_after(Rehearsal::slice_steps))
-    (is_forecasting() ? forecast_ : search_)->advance();
+    (is_timing() ? timing_ : is_forecasting() ? forecast_ : search_)->advance();
 }
 
 // A solution needs no rehearsal with its own settings.
@@ -187,22 +194,44 @@ void GoalGuide::begin_search(const Scene& scene) {
 // No goal of the library is met by waiting alone, so its untouched runs need no forecast.
 void GoalGuide::begin_forecast(const Scene& scene) {
   forecast_.reset();
+  timing_.reset();
+  delayed_.clear();
   const Time now_us = forecast_from_us_ = scene.timeline->cursor_us();
   const bool is_listed = &original_playground(scene) != &scene.scenario;
   if ((is_listed && is_untouched(scene)) || goal_->pair ||
       rate_at_cursor(scene, Action::chaos).is_on() || required_change(scene))
     return;
+  repairs_ = candidate_repairs(scene);
+  std::vector<MovePlan> plans{scene.live.plan};
+  for (const PlannedMove& repair : repairs_) plans.emplace_back(std::vector{repair}, now_us);
+  forecast_ = rehearse_from_cursor(scene, std::move(plans));
+}
+
+std::optional<Rehearsal> GoalGuide::rehearse_from_cursor(const Scene& scene,
+                                                         std::vector<MovePlan> plans) const {
   Scenario scenario = rehearsed_scenario(scene, *goal_);
   Result<Timeline> run = needs_run_without_remedy(scene, *goal_)
                              ? open_timeline(scenario)
                              : Result<Timeline>(scene.timeline->copy_up_to_cursor());
-  if (!run) return;
-  repairs_ = candidate_repairs(scene);
-  std::vector<MovePlan> plans{scene.live.plan};
-  for (const GuidedRepair& repair : repairs_)
-    plans.emplace_back(std::vector{repair_move(repair, now_us)}, now_us);
-  forecast_.emplace(std::move(scenario), std::move(run).value(), now_us, std::move(plans), *goal_,
-                    evidence_);
+  if (!run) return std::nullopt;
+  return Rehearsal(std::move(scenario), std::move(run).value(), scene.timeline->cursor_us(),
+                   std::move(plans), *goal_, evidence_);
+}
+
+void GoalGuide::begin_timing(const Scene& scene, const std::vector<PlannedMove>& moves) {
+  delayed_ = with_delays(scene, moves);
+  std::vector<MovePlan> plans;
+  plans.reserve(delayed_.size());
+  for (const std::vector<PlannedMove>& one : delayed_)
+    plans.emplace_back(one, scene.timeline->cursor_us());
+  timing_ = rehearse_from_cursor(scene, std::move(plans));
+}
+
+std::optional<std::vector<PlannedMove>> GoalGuide::take_timed_moves() {
+  if (delayed_.empty() || is_timing()) return std::nullopt;
+  const std::size_t chosen = timing_ && timing_->success() ? timing_->success()->plan : 0;
+  timing_.reset();
+  return std::exchange(delayed_, {})[chosen];
 }
 
 // The window checks its goals at other instants than a rehearsal, so it gets a little longer.
@@ -212,7 +241,7 @@ bool GoalGuide::is_on_course(const Scene& scene) const {
   return plan == 0 && scene.timeline->cursor_us() <= met_us + playback_second_us(scene.scenario);
 }
 
-const GuidedRepair* GoalGuide::repair() const {
+const PlannedMove* GoalGuide::repair() const {
   if (!forecast_ || !forecast_->success() || forecast_->success()->plan == 0) return nullptr;
   return &repairs_[forecast_->success()->plan - 1];
 }

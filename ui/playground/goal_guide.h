@@ -21,13 +21,6 @@ struct GuidedFault {
   std::vector<PlannedMove> moves;
 };
 
-// Ends the user's faults, or some of them.
-struct GuidedRepair {
-  std::optional<std::size_t> suggestion;  // otherwise the repair heals everything
-  std::vector<Input> inputs;
-  Time from_us = 0;  // an earlier repair would miss the goal
-};
-
 // The remedy's switch if `info` is null.
 struct SettingChange {
   const ParameterInfo* info = nullptr;
@@ -38,7 +31,8 @@ struct SettingChange {
 bool has_other_settings(const Setup& setup, const Setup& other);
 // The user has changed no setting, and has made or planned no move.
 bool is_untouched(const Scene& scene);
-PlannedMove repair_move(const GuidedRepair& repair, Time now_us);
+// Ends all standing faults.
+PlannedMove healing_move(const Scene& scene);
 // The open playground without the user's inputs, and with the settings of the goal's solution.
 Scenario solution_start(const Scene& scene, const Goal& goal);
 
@@ -48,7 +42,7 @@ class GoalGuide {
   // Call once a frame. Without a goal the guide rests.
   void follow(const Scene& scene, const Goal* goal, const GoalEvidence& evidence);
   const Goal* goal() const { return goal_ ? &*goal_ : nullptr; }
-  bool is_busy() const { return is_forecasting() || is_searching(); }
+  bool is_busy() const { return is_forecasting() || is_searching() || is_timing(); }
 
   // These require a goal.
   // A setting without which the goal cannot be met.
@@ -59,8 +53,9 @@ class GoalGuide {
   bool is_forecasting() const { return forecast_ && !forecast_->is_finished(); }
   // The run will meet the goal without a further move.
   bool is_on_course(const Scene& scene) const;
-  // The repair that meets the goal where waiting does not; null if none was found.
-  const GuidedRepair* repair() const;
+  // The repair that meets the goal where waiting does not; null if none was found. It is a
+  // suggestion, or else it heals everything.
+  const PlannedMove* repair() const;
   bool is_searching() const { return search_ && !search_->is_finished(); }
   // The fault that meets the goal with the present settings; null if none was found.
   const GuidedFault* fault() const;
@@ -68,9 +63,17 @@ class GoalGuide {
   bool has_tried(const Scene& scene) const;
   void note_tried(const Scene& scene);
 
+  // Looks for a delay after which these moves meet the goal. The run must stand still meanwhile.
+  void begin_timing(const Scene& scene, const std::vector<PlannedMove>& moves);
+  bool is_timing() const { return timing_ && !timing_->is_finished(); }
+  // Once the timing is over, returns the moves with that delay, or with none if no delay helps.
+  std::optional<std::vector<PlannedMove>> take_timed_moves();
+
  private:
   void begin_search(const Scene& scene);
   void begin_forecast(const Scene& scene);
+  std::optional<Rehearsal> rehearse_from_cursor(const Scene& scene,
+                                                std::vector<MovePlan> plans) const;
 
   std::optional<Goal> goal_;
   GoalEvidence evidence_;
@@ -79,8 +82,11 @@ class GoalGuide {
 
   std::tuple<OpenRun::RunKey, std::size_t> forecast_of_;  // the run, and the size of its plan
   Time forecast_from_us_ = never_us;
-  std::vector<GuidedRepair> repairs_;
+  std::vector<PlannedMove> repairs_;
   std::optional<Rehearsal> forecast_;  // of waiting, and then of each repair
+
+  std::vector<std::vector<PlannedMove>> delayed_;
+  std::optional<Rehearsal> timing_;  // of each of these
 
   Setup solution_setup_;
   std::vector<GuidedFault> faults_;

@@ -76,15 +76,21 @@ StageAction fault_action(const Scene& scene, const GuidedFault& fault) {
           "next_move:fault"};
 }
 
-OptionalAction repair_action(const Scene& scene, const Story& story, const GuidedRepair& repair) {
-  if (repair.suggestion) {
-    StageAction action = suggestion_action(scene, *repair.suggestion);
-    action.command = "next_move:repair";
-    return action;
-  }
-  if (scene.timeline->cursor_us() >= repair.from_us) return heal_action(scene, story);
-  return StageAction{"status.heal_later", std::string(t("Wait, then heal everything")),
-                     "next_move:repair"};
+// A recovery follows a repair at any time. For other goals, the moment of the repair matters.
+bool needs_timing(const PlannedMove& repair, const Goal& goal) {
+  const bool is_recovery =
+      goal.status == LiveStatus::working || goal.status == LiveStatus::recovered;
+  return !repair.listed && (repair.wait_us > 0 || !is_recovery);
+}
+
+OptionalAction repair_action(const Scene& scene, const Story& story, const PlannedMove& repair) {
+  if (needs_timing(repair, *story.guide.goal()))
+    return StageAction{"status.heal_later", std::string(t("Heal at the right moment")),
+                       "next_move:heal"};
+  if (!repair.listed) return heal_action(scene, story);
+  StageAction action = suggestion_action(scene, *repair.listed);
+  action.command = "suggestion:" + std::to_string(*repair.listed);
+  return action;
 }
 
 // A closing stage asks the reader to find a setting, so the fault comes before any advice on that.
@@ -113,9 +119,9 @@ OptionalAction move_towards_goal(const Scene& scene, const Story& story, const G
   }
   if (rate_at_cursor(scene, Action::chaos).is_on()) return heal_action(scene, story);
   if (const auto change = guide.required_change(scene)) return setting_action(scene, *change);
-  if (guide.is_forecasting()) return std::nullopt;
+  if (guide.is_forecasting() || guide.is_timing()) return std::nullopt;
   if (guide.is_on_course(scene)) return continue_action(scene);
-  if (const GuidedRepair* repair = guide.repair()) {
+  if (const PlannedMove* repair = guide.repair()) {
     if (OptionalAction action = repair_action(scene, story, *repair)) return action;
   }
   // A closing stage that rests at a goal starts a new run for the next move, which ends all faults.
@@ -160,12 +166,21 @@ Status make_guided_move(Workspace& workspace, Story& story, std::string_view wha
     make_moves(workspace, goal.solution->moves);
     return Done{};
   }
-  if (const GuidedRepair* repair = story.guide.repair(); what == "repair" && repair != nullptr) {
-    make_moves(workspace, {repair_move(*repair, workspace.timeline->cursor_us())});
+  const auto make_timed_moves = [&](const std::vector<PlannedMove>& moves) {
+    workspace.play(false);
+    story.guide.begin_timing(workspace, moves);
+  };
+  if (what == "heal") {
+    make_timed_moves({healing_move(workspace)});
     return Done{};
   }
   const GuidedFault* fault = story.guide.fault();
-  if (what == "fault" && fault != nullptr) {
+  const bool is_guides_fault = fault != nullptr && fault_action(workspace, *fault).command ==
+                                                       "next_move:" + std::string(what);
+  // The guide has rehearsed its fault only in a system without other faults.
+  if (is_guides_fault && !workspace.has_exercise() && standing_faults(workspace.session()).any()) {
+    make_timed_moves(fault->moves);
+  } else if (what == "fault" && fault != nullptr) {
     make_moves(workspace, fault->moves);
   } else {
     workspace.command("suggestion", what);
@@ -208,17 +223,30 @@ std::vector<StageAction> other_moves(const Workspace& workspace, const Story& st
   return moves;
 }
 
+std::string useless_replay_text(const Scene& scene, const Story& story) {
+  const Goal* goal = story.guide.goal();
+  if (goal == nullptr || goal->status != LiveStatus::prevented ||
+      story.replayable_harm(scene) == nullptr)
+    return {};
+  const std::optional<TrialVerdict> verdict = story.comparison.verdict();
+  if (verdict == TrialVerdict::failed)
+    return std::string(t("The remedy does not stop this harm, so the goal needs another fault."));
+  if (verdict == TrialVerdict::untested)
+    return std::string(t("This run does not test the remedy, so the goal needs another fault."));
+  return {};
+}
+
 std::string missed_goal_text(const Scene& scene, const Story& story) {
   const Goal* goal = story.guide.goal();
   if (goal == nullptr) return {};
   const std::string_view hint = translated(scene.scenario, goal->hint);
   if (goal->pair) return std::string(judge_selected_pair(scene) ? hint : "");
+  if (std::string reason = useless_replay_text(scene, story); !reason.empty()) return reason;
   if (!story.has_missed_goal(scene)) return {};
-  if (const GuidedRepair* repair = story.guide.repair()) {
-    return std::string(
-        scene.timeline->cursor_us() < repair->from_us
-            ? t("To meet the goal, this fault must last a little longer, and then end.")
-            : t("To meet the goal, this fault must now end."));
+  if (const PlannedMove* repair = story.guide.repair()) {
+    return std::string(needs_timing(*repair, *goal)
+                           ? t("This fault can meet the goal if it ends at the right moment.")
+                           : t("To meet the goal, this fault must end."));
   }
   // A further fault may still meet the goal.
   if (story.report().faults.needs_repair)

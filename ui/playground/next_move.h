@@ -22,6 +22,8 @@ std::optional<StageAction> next_move(const Workspace& workspace, const Story& st
 // The other moves that suit the moment, to offer beside the main one.
 std::vector<StageAction> other_moves(const Workspace& workspace, const Story& story,
                                      const std::optional<StageAction>& main);
+// Why the main button does not offer to replay the present harm. Empty if it does, or if it may.
+std::string useless_replay_text(const Scene& scene, const Story& story);
 // Why the user's last move has not met the open goal. Empty if it has, or if it still may.
 std::string missed_goal_text(const Scene& scene, const Story& story);
 

@@ -52,6 +52,8 @@ bool Story::follow(Workspace& workspace) {
     goal = &harm;
   }
   if (!workspace.live.is_replaying) guide.follow(workspace, goal, evidence(workspace));
+  if (std::optional<std::vector<PlannedMove>> moves = guide.take_timed_moves())
+    make_moves(workspace, std::move(*moves));
   return has_met_goal;
 }
 

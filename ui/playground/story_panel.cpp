@@ -63,7 +63,8 @@ PanelText panel_text(const Workspace& workspace, const Story& story) {
   } else if (const Goal* unblocking = goal_of_failed_unblocking(workspace, story)) {
     text.note = translated(scenario, unblocking->hint);
   } else if (const Goal* goal = story.goals.confirmed(workspace)) {
-    text.note = translated(scenario, goal->confirmation);
+    text.note = useless_replay_text(workspace, story);
+    if (text.note.empty()) text.note = translated(scenario, goal->confirmation);
   } else if (has_open_goal) {
     text.note = missed_goal_text(workspace, story);
   }
