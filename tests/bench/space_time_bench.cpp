@@ -64,11 +64,11 @@ void frame(benchmark::State& state, View view) {
   scenario.id = "phold";
   scenario.setup = setup;
   workspace.show_run(scenario, phold::run_of(setup));
-  Timeline& timeline = *workspace.timeline;
-  while (timeline.trace().size() < events_wanted && timeline.run_ahead(1'000)) {
+  const Timeline& timeline = *workspace.timeline;
+  while (timeline.trace().size() < events_wanted && workspace.simulate_ahead(1'000)) {
   }
   const Time end_us = timeline.head().now_us();
-  timeline.seek_time(end_us / 2);
+  workspace.jump_to_time(end_us / 2);
   workspace.refresh();
   workspace.places.form = ui::Form::wide;
   ui::SpaceTime diagram;
@@ -90,7 +90,7 @@ void frame(benchmark::State& state, View view) {
   std::vector<double> each_ms;
   for (auto _ : state) {
     // As while scrubbing: the cursor moves on, and all that hangs on it.
-    timeline.step_forward();
+    workspace.jump_to_step(timeline.cursor_step() + 1);
     workspace.refresh();
     const double start_ms = processor_ms();
     draw();
