@@ -323,16 +323,11 @@ const Incident* LiveReport::latest(LiveStatus kind) const {
   return found == incidents.rend() ? nullptr : &*found;
 }
 
-std::size_t LiveReport::count(LiveStatus kind) const {
-  return static_cast<std::size_t>(std::count_if(
-      incidents.begin(), incidents.end(), [&](const Incident& one) { return one.kind == kind; }));
-}
-
 LiveReport assess(const RunMoment& run) {
   LiveReport report;
   add_violations(run, report.incidents);
   for (const viz::Bar& bar : run.views.bars) {
-    if (bar.status != viz::Status::bad) continue;
+    if (bar.status != viz::Status::bad || bar.to_us < startup_end_us(run.scenario)) continue;
     const std::string& sentence = bar.sentence.empty() ? bar.label : bar.sentence;
     report.incidents.push_back(
         {LiveStatus::blocked, bar.from_us, bar.to_us, bar.node, sentence, {}});

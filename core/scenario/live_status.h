@@ -34,7 +34,6 @@ struct LiveReport {
   StandingFaults faults;
 
   const Incident* latest(LiveStatus kind) const;
-  std::size_t count(LiveStatus kind) const;
 };
 
 // A run at the time `now_us`, which may lie between the session's last step and its next one. The

@@ -142,8 +142,19 @@ TEST_CASE("main button: a pause by hand is not healed before it can do its harm"
   window.app->command("pause_node", holder());
   REQUIRE(next_label(window) == "Heal at the right moment");
   press(window, "status.heal_later");
-  CHECK(has_status_within(window, 20, "violated"));
-  CHECK(met_count(window) == 1);
+  REQUIRE(within(window, 2, [](const json& story) {
+    return story["note"] == "Your move is waiting for the right moment.";
+  }));
+  SUBCASE("the repair follows by itself") {
+    CHECK(has_status_within(window, 20, "violated"));
+    CHECK(met_count(window) == 1);
+  }
+  SUBCASE("Undo cancels the repair") {
+    window.app->command("undo");
+    window.app->command("play");
+    window.frames(3);
+    CHECK_FALSE(has_status_within(window, 20, "disturbed"));
+  }
 }
 
 TEST_CASE("main button: a timed repair meets the goal, however long the user hesitates") {

@@ -6,6 +6,7 @@
 #include <array>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/library/library.h"
@@ -174,7 +175,9 @@ TEST_CASE("playground pictures: a second double charge is marked and shown, with
     played.press(0);
     played.seek(played.now_us() + seconds(10));
     REQUIRE(played.bad_marks() == charges);
-    CHECK(played.report().count(LiveStatus::violated) == charges);
+    const std::vector<Incident> incidents = played.report().incidents;
+    const auto is_violation = [](const Incident& one) { return one.kind == LiveStatus::violated; };
+    CHECK(std::cmp_equal(std::count_if(incidents.begin(), incidents.end(), is_violation), charges));
     CHECK(played.views().all[0].note == played.views().marks.back().sentence);
     notes.insert(played.views().all[0].note);
   }

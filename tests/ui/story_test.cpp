@@ -187,6 +187,7 @@ TEST_CASE("story: trouble in the skipped start-up meets no goal") {
   window.app->command("parameter:network.loss=500000");
   window.frames(5);
   CHECK(met_count(window) == 0);
+  CHECK(story_of(window)["status"] != "recovered");
 }
 
 TEST_CASE(

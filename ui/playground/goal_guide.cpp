@@ -32,9 +32,11 @@ Scenario rehearsed_scenario(const Scene& scene, const Goal& goal) {
 // Some faults do harm only if they last and then end, and others only after earlier ones have
 // ended.
 std::vector<std::vector<PlannedMove>> with_delays(const Scene& scene,
-                                                  const std::vector<PlannedMove>& moves) {
+                                                  const std::vector<PlannedMove>& moves,
+                                                  Time interval_s) {
+  constexpr Time delay_max_s = 16;
   std::vector<std::vector<PlannedMove>> delayed;
-  for (const Time delay_s : {0, 4, 8, 16})
+  for (Time delay_s = 0; delay_s <= delay_max_s; delay_s += interval_s)
     delayed.emplace_back(moves).front().wait_us += delay_s * playback_second_us(scene.scenario);
   return delayed;
 }
@@ -52,7 +54,7 @@ std::vector<PlannedMove> candidate_repairs(const Scene& scene) {
     if (!inputs.empty() && std::all_of(inputs.begin(), inputs.end(), is_repair))
       repairs.push_back(listed_move(playground, i));
   }
-  for (const std::vector<PlannedMove>& moves : with_delays(scene, {healing_move(scene)}))
+  for (const std::vector<PlannedMove>& moves : with_delays(scene, {healing_move(scene)}, 4))
     repairs.push_back(moves.front());
   return repairs;
 }
@@ -219,7 +221,7 @@ std::optional<Rehearsal> GoalGuide::rehearse_from_cursor(const Scene& scene,
 }
 
 void GoalGuide::begin_timing(const Scene& scene, const std::vector<PlannedMove>& moves) {
-  delayed_ = with_delays(scene, moves);
+  delayed_ = with_delays(scene, moves, 2);
   std::vector<MovePlan> plans;
   plans.reserve(delayed_.size());
   for (const std::vector<PlannedMove>& one : delayed_)
@@ -227,11 +229,12 @@ void GoalGuide::begin_timing(const Scene& scene, const std::vector<PlannedMove>&
   timing_ = rehearse_from_cursor(scene, std::move(plans));
 }
 
-std::optional<std::vector<PlannedMove>> GoalGuide::take_timed_moves() {
+std::optional<TimedMoves> GoalGuide::take_timed_moves() {
   if (delayed_.empty() || is_timing()) return std::nullopt;
-  const std::size_t chosen = timing_ && timing_->success() ? timing_->success()->plan : 0;
+  const bool has_succeeded = timing_ && timing_->success();
+  const std::size_t chosen = has_succeeded ? timing_->success()->plan : 0;
   timing_.reset();
-  return std::exchange(delayed_, {})[chosen];
+  return TimedMoves{std::exchange(delayed_, {})[chosen], has_succeeded};
 }
 
 // The window checks its goals at other instants than a rehearsal, so it gets a little longer.

@@ -21,6 +21,11 @@ struct GuidedFault {
   std::vector<PlannedMove> moves;
 };
 
+struct TimedMoves {
+  std::vector<PlannedMove> moves;
+  bool will_meet_goal = false;  // otherwise no delay helps, and the moves have none
+};
+
 // The remedy's switch if `info` is null.
 struct SettingChange {
   const ParameterInfo* info = nullptr;
@@ -66,8 +71,8 @@ class GoalGuide {
   // Looks for a delay after which these moves meet the goal. The run must stand still meanwhile.
   void begin_timing(const Scene& scene, const std::vector<PlannedMove>& moves);
   bool is_timing() const { return timing_ && !timing_->is_finished(); }
-  // Once the timing is over, returns the moves with that delay, or with none if no delay helps.
-  std::optional<std::vector<PlannedMove>> take_timed_moves();
+  // Returns the result once, when the timing is over.
+  std::optional<TimedMoves> take_timed_moves();
 
  private:
   void begin_search(const Scene& scene);

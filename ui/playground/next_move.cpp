@@ -22,6 +22,12 @@ OptionalAction continue_action(const Scene& scene) {
   return StageAction{"status.continue", std::string(t("Continue")), "play"};
 }
 
+// The status is that of a harm on which the remedy could be tried.
+bool is_harmed(const Scene& scene, const Story& story) {
+  const Incident* harm = story.replayable_harm(scene);
+  return harm != nullptr && story.report().status == harm->kind;
+}
+
 StageAction replay_action(const Scene& scene) {
   return {"status.replay", t("Replay with {}", {remedy_name(scene)}), "replay"};
 }
@@ -211,12 +217,10 @@ std::vector<StageAction> other_moves(const Workspace& workspace, const Story& st
                                      const std::optional<StageAction>& main) {
   std::vector<StageAction> moves;
   if (workspace.live.is_replaying) return moves;
-  const Incident* harm = story.replayable_harm(workspace);
-  const bool is_harmed = harm != nullptr && story.report().status == harm->kind;
   const bool has_stopped =
       is_paused_at_violation(workspace) || story.comparison.outcomes(workspace) != nullptr;
   for (const OptionalAction& action :
-       {is_harmed ? OptionalAction(replay_action(workspace)) : std::nullopt,
+       {is_harmed(workspace, story) ? OptionalAction(replay_action(workspace)) : std::nullopt,
         has_stopped ? continue_action(workspace) : std::nullopt, heal_action(workspace, story)}) {
     if (action && (!main || action->name != main->name)) moves.push_back(*action);
   }
@@ -225,8 +229,7 @@ std::vector<StageAction> other_moves(const Workspace& workspace, const Story& st
 
 std::string useless_replay_text(const Scene& scene, const Story& story) {
   const Goal* goal = story.guide.goal();
-  if (goal == nullptr || goal->status != LiveStatus::prevented ||
-      story.replayable_harm(scene) == nullptr)
+  if (goal == nullptr || goal->status != LiveStatus::prevented || !is_harmed(scene, story))
     return {};
   const std::optional<TrialVerdict> verdict = story.comparison.verdict();
   if (verdict == TrialVerdict::failed)
@@ -241,6 +244,8 @@ std::string missed_goal_text(const Scene& scene, const Story& story) {
   if (goal == nullptr) return {};
   const std::string_view hint = translated(scene.scenario, goal->hint);
   if (goal->pair) return std::string(judge_selected_pair(scene) ? hint : "");
+  if (story.awaits_timed_move(scene))
+    return std::string(t("Your move is waiting for the right moment."));
   if (std::string reason = useless_replay_text(scene, story); !reason.empty()) return reason;
   if (!story.has_missed_goal(scene)) return {};
   if (const PlannedMove* repair = story.guide.repair()) {

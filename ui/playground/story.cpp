@@ -32,7 +32,12 @@ bool Story::follow(Workspace& workspace) {
     *this = {};
     opened_ = workspace.opened;
   }
-  if (run_ != workspace.run_key()) note_changed_run(workspace);
+  if (run_ != workspace.run_key()) {
+    // A move was timed for the run as it was.
+    if (awaits_timed_move(workspace)) workspace.live.plan = {};
+    timed_move_count_ = 0;
+    note_changed_run(workspace);
+  }
   bool has_met_goal = assess_run(workspace);
   if (!workspace.has_exercise()) {
     const Goal* open = goals.open_goal(workspace);
@@ -52,9 +57,18 @@ bool Story::follow(Workspace& workspace) {
     goal = &harm;
   }
   if (!workspace.live.is_replaying) guide.follow(workspace, goal, evidence(workspace));
-  if (std::optional<std::vector<PlannedMove>> moves = guide.take_timed_moves())
-    make_moves(workspace, std::move(*moves));
+  if (std::optional<TimedMoves> timed = guide.take_timed_moves()) {
+    timed_move_count_ = timed->moves.size();
+    make_moves(workspace, std::move(timed->moves));
+    if (!timed->will_meet_goal)
+      workspace.say_toast(
+          phrase("Waiting would not help now, so the move was made without a delay."));
+  }
   return has_met_goal;
+}
+
+bool Story::awaits_timed_move(const Scene& scene) const {
+  return timed_move_count_ > 0 && scene.live.plan.size() == timed_move_count_;
 }
 
 void Story::note_changed_run(const Scene& scene) {

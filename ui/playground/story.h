@@ -2,6 +2,7 @@
 // goals are met, whether the remedy holds, and the way to the open goal.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -30,6 +31,8 @@ class Story {
   bool has_survived_by_luck(const Scene& scene) const;
   // The user's latest fault has not met a goal, and waiting will not meet the open one.
   bool has_missed_goal(const Scene& scene) const;
+  // The main button has been pressed, and its move waits for the moment that the guide chose.
+  bool awaits_timed_move(const Scene& scene) const;
   // Says which setting has changed the past, for a few seconds. Otherwise it is empty.
   std::string notice(const Scene& scene) const;
 
@@ -53,6 +56,7 @@ class Story {
   Time assessed_us_ = 0;
 
   std::optional<Time> fruitless_move_us_;  // the user's latest fault, if no goal was met since
+  std::size_t timed_move_count_ = 0;
   std::string changed_setting_;
   double changed_s_ = 0;
 };

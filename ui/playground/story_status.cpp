@@ -166,7 +166,13 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
       enumerator_name_of(report.status), viz::Status::warning, {}, translated(cause.sentence)};
   if (report.status == LiveStatus::violated) {
     status.tone = viz::Status::bad;
-    status.headline = report.count(LiveStatus::violated) > 1 ? t("Violated again") : t("Violated");
+    const auto is_earlier = [&](const Incident& one) {
+      return one.kind == cause.kind &&
+             one.from_us < cause.from_us - playback_second_us(scene.scenario);
+    };
+    status.headline = std::any_of(report.incidents.begin(), report.incidents.end(), is_earlier)
+                          ? t("Violated again")
+                          : t("Violated");
   } else if (report.status == LiveStatus::blocked) {
     status.headline = t("Blocked");
   } else if (report.is_total_outage) {
