@@ -106,6 +106,10 @@ bool RemedyTrial::follow(Time now_us, std::uint64_t steps_max) {
     return found_ ? found_->verdict != TrialVerdict::pending : judged_us_ >= now_us;
   };
   if (is_done()) return true;
+  if (longer_) {
+    follow_longer_run(steps_max);
+    return is_done();
+  }
   const Time second_us = playback_second_us(without_.scenario);
   const Time next_us = found_ ? judged_us_ + second_us : std::min(now_us, judged_us_ + second_us);
   const bool is_first_there = without_.timeline.run_ahead_to(next_us, steps_max);
@@ -194,10 +198,49 @@ void RemedyTrial::judge() {
         phrase("These faults do not affect the run with the remedy. Try a fault that does.");
     return;
   }
-  found.verdict = TrialVerdict::held;
   found.failed_requests = std::max<std::int64_t>(0, with.failed - without.failed);
   found.latency_without_us = without.mean_latency_us;
   found.latency_with_us = with.mean_latency_us;
+  begin_longer_run();
+  if (!longer_) found.verdict = TrialVerdict::held;
+}
+
+// A longer timeout survives a short fault without curing anything. No run begins if the faults of
+// the case have no duration.
+void RemedyTrial::begin_longer_run() {
+  constexpr Time stretch = 4;
+  const Time from_us = found_->from_us;
+  Scenario longer = with_.scenario;
+  std::vector<Input>& script = longer.setup.script;
+  for (Input& input : script) {
+    if (input.at_us <= from_us) continue;
+    input.after_step = -1;
+    const bool is_delay = input.action == Action::delay;
+    if (input.at_us > judged_us_ || !(is_delay || ends_a_fault(input.action))) continue;
+    if (is_delay)
+      input.duration_us = stretch * std::min(input.duration_us, judged_us_ - from_us);
+    else
+      input.at_us = from_us + stretch * (input.at_us - from_us);
+    longer_end_us_ = std::max(longer_end_us_, input.at_us + (is_delay ? input.duration_us : 0));
+  }
+  if (longer_end_us_ == 0) return;
+  longer_end_us_ += cause_age_max_s * playback_second_us(longer);
+  std::stable_sort(script.begin(), script.end(),
+                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+  if (Result<Timeline> opened = open_timeline(longer)) longer_ = std::move(opened).value();
+}
+
+void RemedyTrial::follow_longer_run(std::uint64_t steps_max) {
+  if (!longer_->run_ahead_to(longer_end_us_, 2 * steps_max)) return;
+  const viz::Views views = stage_views(with_.scenario, longer_->head(), longer_->trace());
+  const LiveReport report =
+      assess({with_.scenario, longer_->head(), longer_->trace(), views, longer_end_us_});
+  longer_.reset();
+  found_->verdict = TrialVerdict::held;
+  if (report.latest(LiveStatus::violated) == nullptr) return;
+  found_->verdict = TrialVerdict::untested;
+  found_->sentence =
+      phrase("The remedy merely survives these faults. It fails if they last longer.");
 }
 
 }  // namespace netsplit

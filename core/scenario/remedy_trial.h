@@ -1,5 +1,5 @@
 // Runs the same faults twice, without a playground's remedy and with it. The remedy has held only
-// if the first run comes to harm and the second does not.
+// if the first run comes to harm and the second does not, even when the faults last longer.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,8 @@ Result<Timeline> open_timeline(const Scenario& scenario);
 // The branch's setup, in a form that injects the same faults when a parameter differs.
 Setup portable_setup(const Timeline& timeline);
 
-// A remedy is `untested` if the faults missed its run, or if that run could not be judged.
+// A remedy is `untested` if the faults missed its run or were too short to break it, or if that run
+// could not be judged.
 enum class TrialVerdict : std::uint8_t { pending, held, failed, untested };
 
 // One harm in the run without the remedy, and what the run with the remedy does meanwhile.
@@ -59,6 +60,8 @@ class RemedyTrial {
   void find_harm();
   void watch_remedy();
   void judge();
+  void begin_longer_run();
+  void follow_longer_run(std::uint64_t steps_max);
 
   Run without_;
   Run with_;
@@ -66,6 +69,8 @@ class RemedyTrial {
   Time judged_us_;                  // both runs have been simulated and assessed up to here
   std::uint64_t judged_steps_ = 0;  // of the run without the remedy
   std::optional<TrialCase> found_;
+  std::optional<Timeline> longer_;  // with the remedy, and with longer faults
+  Time longer_end_us_ = 0;
   Time defence_distance_us_ = never_us;  // from the harm to the nearest good mark of the remedy
 };
 

@@ -254,4 +254,22 @@ TEST_CASE("remedy replay: the verdict explains the harm, and not an earlier faul
   CHECK(story_of(window)["sentence"].get<std::string>().find("crash") == std::string::npos);
 }
 
+TEST_CASE("remedy replay: a remedy that merely outlasts the fault is not green") {
+  for (const char* suggestion : {"suggestion.0", "suggestion.1"}) {
+    CAPTURE(std::string(suggestion));
+    json file = json::parse(write_scenario(*find_scenario("play-fencing")));
+    file["id"] = "mine";
+    file["playground"]["remedy"] = {{"name", "a longer lease"}, {"with", {{"lease", "12s"}}}};
+    Harness window(1366, 768);
+    REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
+    window.frames(3);
+    press(window, suggestion);
+    REQUIRE(has_status_within(window, 20, "violated"));
+    replay_until_verdict(window);
+    CHECK(story_of(window)["tone"] == "plain");
+    CHECK(story_of(window)["sentence"].get<std::string>().starts_with("The remedy merely"));
+    CHECK(met_count(window) == 1);
+  }
+}
+
 }  // namespace netsplit::ui::remedy_replay_test
