@@ -259,7 +259,7 @@ TEST_CASE("random visitor: the same in the first closing stages") {
   visit_all(closing_stages().first(4), 1, 1);
 }
 
-TEST_CASE("random visitor: Raft has not recovered if three servers crash just after an outage") {
+TEST_CASE("random visitor: a further visit to Raft") {
   const std::string failure = Visitor(*find_scenario("play-raft"), 17).visit();
   CHECK_MESSAGE(failure.empty(), failure);
 }

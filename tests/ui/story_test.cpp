@@ -198,6 +198,24 @@ TEST_CASE(
   CHECK(within(window, 15, [&](const json&) { return met_count(window) == 1; }));
 }
 
+TEST_CASE("story: after a new fault, only a later request shows a recovery") {
+  const auto is_met_after_crash_of = [](const std::vector<const char*>& replicas) {
+    json file = json::parse(write_scenario(*find_scenario("play-cp")));
+    file["id"] = "mine";
+    file["playground"]["goals"] = json::parse(R"([{"title": "Recover despite a crash",
+        "status": "recovered", "when": {"event": "crash"}, "confirmation": "Done."}])");
+    Harness window(1366, 768);
+    REQUIRE(window.app->open_file(file.dump(), "mine.json").ok());
+    window.frames(3);
+    press(window, "suggestion.0");
+    REQUIRE(has_status_within(window, 40, "recovered"));
+    for (const char* replica : replicas) window.app->command("crash_node", replica);
+    return within(window, 12, [&](const json&) { return met_count(window) == 1; });
+  };
+  CHECK(is_met_after_crash_of({"s3"}));
+  CHECK_FALSE(is_met_after_crash_of({"s1", "s2", "s3"}));
+}
+
 TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
   for (const auto& commands :
        {std::vector{"parameter:style=choreographed", "request:shipping,refuse_next"},
