@@ -45,6 +45,14 @@ bool has_struck_message(const Trace& trace, Time from_us, Time to_us) {
   return false;
 }
 
+// The views supply the marks by which harm is recognised, so a run whose views fail tests nothing.
+bool note_view_error(const viz::Views& views, TrialCase& found) {
+  if (views.all.empty() || views.all.front().title != error_view_title) return false;
+  found.verdict = TrialVerdict::untested;
+  found.sentence = views.all.front().note;
+  return true;
+}
+
 struct Service {
   std::int64_t failed = 0;
   std::int64_t pending = 0;
@@ -150,11 +158,7 @@ void RemedyTrial::watch_remedy() {
   const Timeline& timeline = with_.timeline;
   const Trace& trace = timeline.trace();
   const viz::Views views = stage_views(with_.scenario, timeline.head(), trace);
-  if (!views.all.empty() && views.all.front().title == error_view_title) {
-    found.verdict = TrialVerdict::untested;
-    found.sentence = views.all.front().note;
-    return;
-  }
+  if (note_view_error(views, found)) return;
   const LiveReport report = assess({with_.scenario, timeline.head(), trace, views, judged_us_});
   for (const Incident& incident : report.incidents) {
     const bool is_same_harm = incident.kind == found.harm.kind && incident.to_us >= found.from_us &&
@@ -202,7 +206,7 @@ void RemedyTrial::judge() {
   found.latency_without_us = without.mean_latency_us;
   found.latency_with_us = with.mean_latency_us;
   begin_longer_run();
-  if (!longer_) found.verdict = TrialVerdict::held;
+  if (!longer_ && found.verdict == TrialVerdict::pending) found.verdict = TrialVerdict::held;
 }
 
 // A longer timeout survives a short fault without curing anything. No run begins if the faults of
@@ -227,12 +231,19 @@ void RemedyTrial::begin_longer_run() {
   longer_end_us_ += cause_age_max_s * playback_second_us(longer);
   std::stable_sort(script.begin(), script.end(),
                    [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
-  if (Result<Timeline> opened = open_timeline(longer)) longer_ = std::move(opened).value();
+  Result<Timeline> opened = open_timeline(longer);
+  if (opened) {
+    longer_ = std::move(opened).value();
+    return;
+  }
+  found_->verdict = TrialVerdict::untested;
+  found_->sentence = opened.error_phrase();
 }
 
 void RemedyTrial::follow_longer_run(std::uint64_t steps_max) {
   if (!longer_->run_ahead_to(longer_end_us_, 2 * steps_max)) return;
   const viz::Views views = stage_views(with_.scenario, longer_->head(), longer_->trace());
+  if (note_view_error(views, *found_)) return longer_.reset();
   const LiveReport report =
       assess({with_.scenario, longer_->head(), longer_->trace(), views, longer_end_us_});
   longer_.reset();
