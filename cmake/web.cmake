@@ -2,6 +2,11 @@
 netsplit_sources(web_sources web)
 
 set(NETSPLIT_SITE ${CMAKE_BINARY_DIR}/site)
+set(NETSPLIT_SITE_URL "$ENV{NETSPLIT_SITE_URL}" CACHE STRING "The URL at which the site is published, for the images of link previews")
+string(REGEX REPLACE "([^/])$" "\\1/" site_url "${NETSPLIT_SITE_URL}")
+if(site_url AND NOT site_url MATCHES "^https?://[^\"<> ?#]+$")
+  message(FATAL_ERROR "NETSPLIT_SITE_URL is ${NETSPLIT_SITE_URL}; expected a URL such as https://example.org/netsplit/")
+endif()
 set(page_link_options
   -sFILESYSTEM=0 -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION}
   -sEXPORTED_RUNTIME_METHODS=ccall
@@ -83,20 +88,20 @@ netsplit_write_translations(page_translations ${NETSPLIT_SITE}/german.txt)
 list(APPEND copied ${NETSPLIT_SITE}/scenarios.txt ${NETSPLIT_SITE}/scripted.txt ${NETSPLIT_SITE}/german.txt)
 # shell.html becomes index.html, and service.js.in service.js, once everything they name is there.
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
-  COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE}
+  COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE} -D URL=${site_url}
     -P ${PROJECT_SOURCE_DIR}/web/index.cmake
   DEPENDS shell.html web/index.cmake web/service.js.in web/german.json netsplit-web netsplit-worker netsplit-interpreter
     ${copied} ${NETSPLIT_SITE}/editor.js VERBATIM)
 add_custom_target(app DEPENDS ${NETSPLIT_SITE}/index.html)  # `./dev run` serves it while the rest is built
-# The lessons as static pages, written by another program under Node. Linking with -O1 skips wasm-opt.
+# The lessons as static pages and the still pictures, written by another program under Node. Linking with -O1 skips wasm-opt.
 add_executable(netsplit-learn-pages web/tool/learn_main.cpp)
 target_link_libraries(netsplit-learn-pages PRIVATE netsplit_learn netsplit_script)
 target_compile_options(netsplit-learn-pages PRIVATE -O0)
 target_link_options(netsplit-learn-pages PRIVATE -O1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sASSERTIONS=0
   -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION})
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/learn/index.html
-  COMMAND ${CMAKE_COMMAND} -E rm -rf ${NETSPLIT_SITE}/learn
-  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE}
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${NETSPLIT_SITE}/learn ${NETSPLIT_SITE}/stills
+  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE} ${site_url}
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/ui/learn/learn.css ${PROJECT_SOURCE_DIR}/ui/learn/search.js
     ${NETSPLIT_SITE}/learn
   DEPENDS netsplit-learn-pages ui/learn/learn.css ui/learn/search.js COMMENT "Writing the lessons as static pages" VERBATIM)

@@ -18,7 +18,7 @@
 #include "ui/lesson/lesson_screen.h"
 #include "ui/panels/panels.h"
 #include "ui/playground/playground_screen.h"
-#include "ui/run_picture.h"
+#include "ui/screen_picture.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
@@ -94,15 +94,8 @@ App::App(Host host)
   workspace_->make_screen = [this](const Destination& where) {
     return std::visit(ScreenMaker{*memory_}, where);
   };
-  workspace_->draw_run = [this](Scene& scene) {
-    if (scene.sequence.is_open && scene.sequence.explanation)
-      return sequence_picture(scene, *scene.sequence.explanation, 1200);
-    const TimeView shown = scene.time_view;  // the picture fits the diagram to its own width
-    picture::Picture drawn =
-        run_picture(scene, PicturePart::both, 1200, 800, workspace_->screen->compared_scenes());
-    scene.time_view = shown;
-    return drawn;
-  };
+  workspace_->draw_picture = [this] { return saved_picture(*workspace_); };
+  workspace_->draw_figure = [this](float width) { return figure_picture(*workspace_, width); };
   workspace_->touch = workspace_->host.touch;
   workspace_->reduced_motion = workspace_->host.reduced_motion;
   // Nothing blinks; ImGui's own ways of remembering things are not wanted.
@@ -123,6 +116,7 @@ App::App(Host host)
   NETSPLIT_ASSERT(workspace_->open());
   workspace_->run_screen.reset();  // the user has not chosen this run
   workspace_->link_due_s = 1e18;
+  workspace_->keep_address();
   workspace_->touched_s = 0;
 }
 
@@ -216,6 +210,8 @@ void App::frame(double dt_seconds) {
       !io.InputQueueCharacters.empty()) {
     workspace.touched_s = workspace.now_s;
   }
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && !workspace.pending_seek)
+    workspace.cancel_arrival();
   if (workspace.embeds_lesson && workspace.screen->kind() == ScreenKind::lab &&
       (!workspace.scenario.lesson.empty() || workspace.has_exercise()))
     (void)workspace.show_run_on(ScreenKind::lesson);
@@ -225,12 +221,7 @@ void App::frame(double dt_seconds) {
   const float width = io.DisplaySize.x;
   const float height = io.DisplaySize.y;
   if (width < px(200) || height < px(200)) return;
-  workspace.screen->draw(workspace, {0, 0, width, height});
-  overlays(workspace, *overlays_, width, height);
-  // Over a sequence diagram, a toast stays clear of the names and the verdict.
-  Rect toast_place = workspace.places.canvas;
-  if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
-  if (toast_bubble(workspace, toast_place)) workspace.toast = {};
+  draw_window(workspace, {width, height}, [&] { overlays(workspace, *overlays_, width, height); });
   workspace.controls.end_frame();
 }
 
@@ -238,13 +229,13 @@ bool App::seeking() const {
   if (is_page(workspace_->screen->kind())) return false;
   return workspace_->pending_seek.has_value() || workspace_->screen->is_seeking(*workspace_) ||
          (workspace_->sequence.is_open && !workspace_->sequence.explanation) ||
-         workspace_->views.catching_up();
+         workspace_->views.catching_up() || (workspace_->arrival && !checking());
 }
 
 bool App::animating() const {
   const Workspace& workspace = *workspace_;
   if (workspace.is_playing() || seeking() || !workspace.effects.empty()) return true;
-  if (workspace.screen->is_moving(workspace)) return true;
+  if (workspace.screen->is_moving(workspace) || workspace.filming != Filming::off) return true;
   if (workspace.comparison.running() || workspace.what_if.running()) return true;
   if (workspace.what_if.to_verify() != nullptr && !workspace.what_if.job.is_running()) return true;
   if (workspace.now_s - workspace.touched_s < settle_s || workspace.link_due_s < 1e17) return true;
@@ -273,9 +264,13 @@ std::string App::mirror() const {
 std::string App::picture() {
   const Theme before = theme();
   apply_theme(Theme::light);
-  std::string svg = picture::to_svg(workspace_->draw_run(*workspace_));
+  std::string svg = picture::to_svg(saved_picture(*workspace_));
   apply_theme(before);
   return svg;
+}
+
+std::string App::snapshot() {
+  return picture::to_svg(window_picture(*workspace_, ImGui::GetIO().DisplaySize));
 }
 
 Result<std::string> App::share_link() { return workspace_->share_link(); }

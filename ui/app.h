@@ -74,6 +74,8 @@ class App {
 
   // The run as it is drawn, as SVG on a light ground: for a printer.
   std::string picture();
+  // The whole window as SVG, for a host that has no graphics context. Requires: between two frames.
+  std::string snapshot();
 
   // Errors: when the run does not fit into a link.
   Result<std::string> share_link();

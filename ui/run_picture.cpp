@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "core/report/explanation_text.h"
-#include "core/search/found_scenario.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/network/drawing.h"
 #include "ui/panels/playground_picture.h"
@@ -141,8 +140,7 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
   if (part != PicturePart::network) {
     SpaceTimeDrawing drawing;
     // The lab shows the playground's own diagram only if that is by wall clocks.
-    if (scene.scenario.playground && pictures_diagram(scene) &&
-        (scene.stage.is_simplified || shows_clock_faces(scene))) {
+    if (scene.scenario.playground && pictures_diagram(scene) && shows_clock_faces(scene)) {
       draw_playground_picture(scene, drawing, surface, rest.grown(-px(8)),
                               recent_period(scene, rest.w));
     } else {
@@ -182,8 +180,7 @@ picture::Picture sequence_picture(const Scene& scene, const Explanation& explana
                          translated(explanation.left_out));
   }
   y += draw_code_excerpt(surface, explanation, {px(16), y + px(2)}, room) + px(8);
-  if (!scene.scenario.title.starts_with(shrunk_title_prefix))
-    y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted, picture.title);
+  y += draw::paragraph(surface, px(16), y, room, Type::caption, palette().muted, picture.title);
   picture.width = std::ceil(drawing.width() / scale());
   picture.height = std::ceil(y / scale()) + 8;
   return picture;

@@ -38,15 +38,14 @@
     return done;
   }
 
-  const page_address = netsplit.page_address = () => location.origin + location.pathname;
+  netsplit.page_address = () => location.origin + location.pathname;
 
   netsplit.copy = async function (text) {
-    const whole = /^#v\d+\./.test(text) ? page_address() + text : text;
     try {
-      await navigator.clipboard.writeText(whole);
+      await navigator.clipboard.writeText(text);
     } catch {
-      if (copy_by_selection(whole)) return;
-      netsplit.say(words('The browser blocked access to the clipboard. Copy the link from here:'), whole);
+      if (copy_by_selection(text)) return;
+      netsplit.say(words('The browser blocked access to the clipboard. Copy the link from here:'), text);
     }
   };
 
@@ -62,6 +61,7 @@
   // --- The address ----------------------------------------------------------------------------------------------
   // The fragment names the screen and holds its run; browsers send it to no server. A change to the run replaces the
   // address, and another screen gets an entry of its own in the history.
+  const is_figure = netsplit.framing === 'figure';
   let shown_link = '';
   let another = false;
   let travelled = true;  // the next run is the first, or is opened by the address
@@ -90,6 +90,7 @@
   }
 
   function show_link(link) {
+    if (is_figure) return;  // its history entries would be those of the page around it
     if (leaving) return another || last_link(link);
     if (link === shown_link) another = false;
     shown_link = link;
@@ -103,13 +104,6 @@
   }
   netsplit.link_changed = show_link;
   netsplit.other_run = () => { another = !travelled; travelled = false; };
-
-  // In a frame of another page, or when the address asks for it: the network alone.
-  // With "?lesson", the lesson view instead.
-  const embeds_lesson = new URLSearchParams(location.search).has('lesson');
-  const embedded =
-      embeds_lesson || window.top !== window || new URLSearchParams(location.search).has('embed');
-  netsplit.open_in_full = () => window.open(location.pathname + shown_link, '_blank', 'noopener');
 
   // An address that cannot be opened changes nothing, and the window says why.
   function open_address(address) {
@@ -449,6 +443,7 @@
     set_text(by_id('mirror-play'), words(state.playing ? 'Pause' : 'Play'));
     netsplit.keep_text_size(state.text_size);
     if (!state.open) return;
+    netsplit.follow_as_guest(state);
     netsplit.editor?.follow(state);
     const view = state.overlay === 'start' ? 'start' : state.view;
     const start_title = view === 'start' && state.outline.find(({ role }) => role === 'title')?.label;
@@ -476,6 +471,7 @@
 
   let shown_text = '';
   let shown_ms = -1e9;
+  let lacked_context = false;
   let theme = '';
   let listed_in = '';  // the language in which the experiments are listed
 
@@ -488,7 +484,10 @@
       for (const meta of document.querySelectorAll('meta[name="theme-color"]')) meta.content = light ? '#ffffff' : '#131922';
     }
     const now = performance.now();
-    if (moving && now - shown_ms < update_every_ms) return;
+    const is_due = !moving || now - shown_ms >= update_every_ms;
+    if (is_due || lacked_context !== netsplit.lacks_context || !netsplit.lacks_context) netsplit.follow_with_still();
+    lacked_context = netsplit.lacks_context;
+    if (!is_due) return;
     shown_ms = now;
     const text = mirror_text();
     if (text === shown_text) return;
@@ -572,10 +571,13 @@
     listen();
     fill_library('');
     by_id('mirror').hidden = false;
-    if (embedded) netsplit.command('embed', embeds_lesson ? 'lesson' : '');
+    netsplit.is_ready = true;
+    const embedded = Boolean(netsplit.framing);
+    if (embedded) netsplit.command('embed', netsplit.framing === 'embed' ? '' : netsplit.framing);
     else netsplit.restore_text_size();
     travelled = true;  // the first screen takes the entry that the visitor came to
-    if (location.hash.length > 1) open_address(location.href);
+    if (is_figure) netsplit.open_figure();
+    else if (location.hash.length > 1) open_address(location.href);
     else if (!embedded) Module._page_restore();
     if (!embedded) netsplit.keep_when_left();
     if (!embedded) netsplit.keep_program();

@@ -24,7 +24,8 @@ var Module = {};
     by_id('mirror').hidden = true;
     by_id('cover').classList.remove('done');
     document.body.classList.add('failed');
-    by_id('again').focus();
+    netsplit.is_loading = false;
+    if (!netsplit.shares_keys) by_id('again').focus();
   };
 
   netsplit.no_webgl = () => netsplit.fail(words('Netsplit needs WebGL2, which this browser does not support.'),
@@ -59,13 +60,16 @@ var Module = {};
     if (!progress || !response.body) return response.arrayBuffer();
     const chunks = [];
     const reader = response.body.getReader();
-    for (let received = 0;;) {
+    let received = 0;
+    for (;;) {
       const { done, value } = await reader.read();
       if (done) break;
       chunks.push(value);
       progress(received += value.byteLength);
     }
-    return new Blob(chunks).arrayBuffer();
+    const whole = new Uint8Array(received);
+    chunks.reduce((offset, chunk) => { whole.set(chunk, offset); return offset + chunk.byteLength; }, 0);
+    return whole.buffer;
   };
 
   // Not compiled while it arrives: that needs the right type from every host, and is over in a blink anyway.
@@ -73,7 +77,9 @@ var Module = {};
     const [program, scenarios] =
       await Promise.all([netsplit.load('netsplit.wasm', show_progress), netsplit.load('scenarios.txt')]);
     netsplit.scenarios = new Uint8Array(scenarios);  // the program takes them
-    return WebAssembly.compile(program);
+    const compiled = await WebAssembly.compile(program);
+    program.transfer?.(0);  // frees the bytes at once, which counts on a page with many figures
+    return compiled;
   }
 
   function not_loaded(error) {
@@ -81,7 +87,13 @@ var Module = {};
       words('The problem is probably temporary.'));
   }
 
-  function start() {
+  const is_parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
+
+  async function start() {
+    if (netsplit.refusal) {
+      by_id('again').hidden = true;
+      return netsplit.fail(netsplit.refusal, '');
+    }
     if (netsplit.froze) {
       netsplit.fail(words('Netsplit stopped responding before this page was reloaded.'),
         words('Trying again reopens the run in the address bar.'));
@@ -96,9 +108,12 @@ var Module = {};
       return netsplit.fail(words('Netsplit needs WebAssembly, which this browser does not support.'),
         words('Use a current Firefox, Chrome, Edge or Safari. Some lockdown modes disable WebAssembly.'));
     }
+    await Promise.all([netsplit.has_still, netsplit.is_seen]);
+    netsplit.is_loading = true;
     // The program asks for the same context again and gets this one; asked here, nobody downloads in vain.
     const wanted = { alpha: false, depth: false, stencil: false, antialias: false, preserveDrawingBuffer: true };
-    if (!by_id('canvas').getContext('webgl2', wanted)) return netsplit.no_webgl();
+    netsplit.lacks_context = !by_id('canvas').getContext('webgl2', wanted);
+    if (netsplit.lacks_context && !netsplit.framing) return netsplit.no_webgl();
 
     const program = load_program();
     program.catch(not_loaded);
@@ -111,7 +126,7 @@ var Module = {};
       if (event.error instanceof WebAssembly.RuntimeError) stopped(event.error.message);
     });
     // After input.js and accessibility.js, which the program calls.
-    addEventListener('DOMContentLoaded', () => {
+    is_parsed.then(() => {
       const script = document.createElement('script');
       script.src = 'netsplit.js' + version;
       script.onerror = () => not_loaded(new Error(words('a file is missing on the server')));

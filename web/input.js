@@ -35,7 +35,7 @@
     netsplit.file = new Uint8Array(await file.arrayBuffer());
     // An address, also as desktops save one.
     const text = file.size < link_longest ? new TextDecoder().decode(netsplit.file) : '';
-    const [, link, id] = text.match(/^\s*(?:\[InternetShortcut\]\s+URL=)?https?:[^\s#]*(?:(#v\d+\.\S+)|#([a-z0-9-]+))/) ?? [];
+    const [, link, id] = text.match(/^\s*(?:\[InternetShortcut\]\s+URL=)?https?:[^\s#]*(?:(#(?:\/[a-z]+\/)?v\d+\.\S+)|#([a-z0-9-]+))/) ?? [];
     if (link || id) return link ? netsplit.open_link(link) : netsplit.open_scenario(id);
     string_call('open_file', file.name.slice(0, 200));
   };
@@ -179,6 +179,7 @@
     const leaving = escaped;
     escaped = event.key === 'Escape';
     if (!ours() || event.isComposing || event.keyCode === 229) return;
+    if (netsplit.leaves_key_to_page(event)) return;
     if (event.key === 'Tab') {
       if (leaving || event.ctrlKey || event.altKey || event.metaKey) return;
       if (Module._page_tab(event.shiftKey ? 1 : 0)) event.preventDefault();
@@ -225,12 +226,12 @@
       refill();
     });
     addEventListener('paste', (event) => {
-      if (!ours()) return;
+      if (!ours() || (netsplit.framing === 'figure' && !Module._page_wants_text())) return;
       const text = event.clipboardData.getData('text/plain').trim();
       event.preventDefault();
       if (Module._page_wants_text()) string_call('paste', text.slice(0, 10000));
-      else if (/^\S*#\/\S*$/.test(text)) location.hash = text.slice(text.indexOf('#/'));
-      else if (/(^|#)v\d+\./.test(text)) netsplit.open_link(text);
+      else if (/^\S*#(\/[a-z_/]*|(?!v\d)[a-z0-9-]+(\/\d+)?)$/.test(text)) location.hash = text.slice(text.indexOf('#'));
+      else if (/(^|#|#\/[a-z]+\/)v\d+\./.test(text)) netsplit.open_link(text);
       else if (text.startsWith('{') || /^export /m.test(text)) netsplit.open_file(new File([text], netsplit.words('pasted text')));
     });
   }
@@ -282,13 +283,16 @@
     let lost = 0;
     canvas.addEventListener('webglcontextlost', (event) => {
       event.preventDefault();  // or it would never come back
+      netsplit.lacks_context = true;
       Module._page_context(1);
+      if (netsplit.framing) return;  // still.js shows the window meanwhile
       lost = setTimeout(() => netsplit.say(netsplit.words('The graphics context was lost. The picture returns when the browser restores it.')),
         1500);
     });
     canvas.addEventListener('webglcontextrestored', () => {
       clearTimeout(lost);
       netsplit.say('');
+      netsplit.lacks_context = false;
       Module._page_context(0);
     });
   }
@@ -296,7 +300,7 @@
   netsplit.listen = function () {
     listen_to_pointers();
     listen_to_keys();
-    listen_to_files();
+    if (netsplit.framing !== 'figure') listen_to_files();
     listen_to_size();
     listen_to_context();
     // A ring shows who comes by keyboard where they are; a window full of picture needs none on arrival.
@@ -305,6 +309,6 @@
     addEventListener('pointerdown', () => { by_tab = false; }, true);
     canvas.addEventListener('focus', () => canvas.classList.toggle('reached', by_tab));
     canvas.addEventListener('blur', () => canvas.classList.remove('reached'));
-    if (ours()) canvas.focus({ preventScroll: true });
+    if (ours() && !netsplit.shares_keys) canvas.focus({ preventScroll: true });
   };
 })();

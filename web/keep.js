@@ -40,6 +40,7 @@
 
   // For use without a network; what is fetched when it is wanted is kept only then.
   netsplit.keep_files = async function (...names) {
+    if (netsplit.framing === 'figure') return;
     try {
       const kept = await navigator.serviceWorker.ready;
       for (const worker of [kept.installing, kept.waiting, kept.active]) {

@@ -47,7 +47,8 @@ EM_JS(void, js_designs, (),
       { Module.ccall("page_designs", null, ["string"], [netsplit.designs_text()]); });
 EM_JS(void, js_on_design, (const char* action, const char* id),
       { netsplit[UTF8ToString(action)](UTF8ToString(id)); });
-EM_JS(void, js_open_in_full, (), { netsplit.open_in_full(); });
+EM_JS(void, js_restart_figure, (), { netsplit.restart_figure(); });
+EM_JS(int, js_is_embedded, (), { return !!netsplit.framing; });
 EM_JS(void, js_open_url, (const char* url),
       { window.open(UTF8ToString(url), "_blank", "noopener"); });
 EM_JS(void, js_record, (int on), { netsplit.record(!!on); });
@@ -90,12 +91,14 @@ struct Page {
   float ratio = 0;
   ui::Damage damage;
   bool context_lost = false;
+  bool is_embedded = false;  // such a page continues without a context, and shows App::snapshot
+  bool is_in_view = true;
   bool frame_asked = false;
   bool resting = true;  // no frame was asked for after the last one
   double drawn_ms = 0;
   ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
   unsigned frames = 0;
-  std::string kept;               // by the last visit
+  std::string kept;  // by the last visit
   std::vector<ui::SavedDesign> designs;
   std::function<bool()> waiting;  // what is opened when the interpreter is there
 };
@@ -150,12 +153,12 @@ void draw() {
   ImGuiIO& io = ImGui::GetIO();
   io.DeltaTime = static_cast<float>(std::max(dt_s, 1e-5));
   io.DisplaySize = ImVec2(static_cast<float>(page.width), static_cast<float>(page.height));
-  ImGui_ImplOpenGL3_NewFrame();
+  if (!page.context_lost) ImGui_ImplOpenGL3_NewFrame();
   ImGui::NewFrame();
   scroll_by_touch();
   page.app->frame(dt_s);
   ImGui::Render();
-  paint(*ImGui::GetDrawData());
+  if (!page.context_lost) paint(*ImGui::GetDrawData());
   ++page.frames;
 
   if (const ImGuiMouseCursor cursor = ImGui::GetMouseCursor(); cursor != page.cursor) {
@@ -173,7 +176,7 @@ void draw() {
 
 EM_BOOL on_frame(double, void*) {
   page.frame_asked = false;
-  draw_now();
+  if (page.is_in_view) draw_now();
   return EM_FALSE;
 }
 
@@ -217,7 +220,7 @@ void start_imgui() {
   io.IniFilename = nullptr;
   io.LogFilename = nullptr;
   io.BackendPlatformName = "netsplit_page";
-  io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
+  io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors | ImGuiBackendFlags_RendererHasTextures;
   io.ConfigMacOSXBehaviors = js_is_mac() != 0;
   ImGuiPlatformIO& platform = ImGui::GetPlatformIO();
   platform.Platform_SetClipboardTextFn = [](ImGuiContext*, const char* text) { js_copy(text); };
@@ -244,7 +247,7 @@ ui::Host host() {
   host.open_design = [](const std::string& id) { js_on_design("open_design", id.c_str()); };
   host.download_design = [](const std::string& id) { js_on_design("download_design", id.c_str()); };
   host.delete_design = [](const std::string& id) { js_on_design("delete_design", id.c_str()); };
-  host.open_in_full = js_open_in_full;
+  host.restart_figure = js_restart_figure;
   host.open_url = [](const std::string& url) { js_open_url(url.c_str()); };
   host.page_address = [] {
     std::string text(2048, '\0');
@@ -316,7 +319,8 @@ void draw_now() {
 float pixel_ratio() { return page.ratio; }
 
 bool ready() {
-  return page.app != nullptr && !page.context_lost && page.width > 0 && page.height > 0;
+  return page.app != nullptr && (!page.context_lost || page.is_embedded) && page.width > 0 &&
+         page.height > 0;
 }
 
 }  // namespace netsplit::web
@@ -341,11 +345,26 @@ EMSCRIPTEN_KEEPALIVE void page_context(int lost) {
   page.context_lost = lost != 0;
   if (lost) {
     ImGui_ImplOpenGL3_Shutdown();
+    ImGui::GetIO().BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
   } else {
     ImGui_ImplOpenGL3_Init(glsl);
     page.damage.forget();
-    wake();
   }
+  draw_now();
+  wake();
+}
+
+// A frame that is scrolled out of view draws one last frame, and then waits.
+EMSCRIPTEN_KEEPALIVE void page_in_view(int is_in_view) {
+  page.is_in_view = is_in_view != 0;
+  page.resting = true;
+  draw_now();
+}
+
+EMSCRIPTEN_KEEPALIVE const char* page_snapshot() {
+  static std::string text;
+  text = page.app->snapshot();
+  return text.c_str();
 }
 
 EMSCRIPTEN_KEEPALIVE void page_command(const char* name, const char* argument) {
@@ -477,7 +496,9 @@ EMSCRIPTEN_KEEPALIVE unsigned page_frames() { return page.frames; }
 }  // extern "C"
 
 int main() {
-  if (!make_context()) {
+  page.is_embedded = js_is_embedded() != 0;
+  page.context_lost = !make_context();
+  if (page.context_lost && !page.is_embedded) {
     js_no_context();
     return 1;
   }
@@ -491,7 +512,7 @@ int main() {
   const double ratio = emscripten_get_device_pixel_ratio();
   resize(std::max(1, static_cast<int>(width * ratio)),
          std::max(1, static_cast<int>(height * ratio)), static_cast<float>(ratio));
-  ImGui_ImplOpenGL3_Init(glsl);
+  if (!page.context_lost) ImGui_ImplOpenGL3_Init(glsl);
   page.app = std::make_unique<netsplit::ui::App>(host());
   js_ready();
   wake();

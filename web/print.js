@@ -5,10 +5,8 @@
   const sheet = () => /** @type {HTMLElement} */ (document.getElementById('printed'));
 
   addEventListener('beforeprint', () => {
-    if (!netsplit.running) return;
-    const svg = netsplit.picture();
-    const drawn = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement;
-    sheet().replaceChildren(document.importNode(drawn, true));
+    if (!netsplit.running || netsplit.framing === 'figure') return;
+    sheet().replaceChildren(netsplit.svg_element(netsplit.picture()));
   });
   addEventListener('afterprint', () => sheet().replaceChildren());
 })();

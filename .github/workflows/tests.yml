@@ -21,6 +21,7 @@ jobs:
       - run: ./dev test --part ${{ matrix.part }}
         env:
           NETSPLIT_SINCE: ${{ github.event.pull_request.base.sha || (github.ref_type == 'branch' && github.event.before) || '' }}
+          NETSPLIT_SITE_URL: ${{ vars.NETSPLIT_SITE_URL }}
       - uses: actions/upload-pages-artifact@v5
         if: matrix.part == 'web' && github.ref == 'refs/heads/main'
         with: { path: build/web/site }

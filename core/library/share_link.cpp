@@ -242,6 +242,7 @@ Json link_json(const ShareLink& link) {
   if (!link.marks.empty()) json["marks"] = to_base64url(link.marks);
   if (link.unfinished) json["unfinished"] = true;
   if (!link.compared.empty()) json["compared"] = link.compared;
+  for (const auto& [key, value] : link.view) json["view"][key] = value;
   return json;
 }
 
@@ -302,7 +303,7 @@ Result<Scenario> read_link_scenario(const JsonCursor& root, std::string& dropped
 Result<ShareLink> read_link(const Json& json) {
   static const std::vector<std::string> keys = {"id",    "changes",    "scenario", "cursor",
                                                 "step",  "hash",       "steps",    "events",
-                                                "marks", "unfinished", "compared"};
+                                                "marks", "unfinished", "compared", "view"};
   Fault fault{"link", {}};
   const JsonCursor root(json, "", fault);
   root.only_keys(keys);
@@ -320,6 +321,10 @@ Result<ShareLink> read_link(const Json& json) {
   if (const auto at = root.find("compared")) {
     for (const JsonCursor& one : at->items(compared_runs_max))
       link.compared.push_back(one.text(200));
+  }
+  if (const auto at = root.find("view")) {
+    for (const auto& [key, value] : at->members())
+      link.view[key] = value.text(share_link_encoded_max);
   }
   if (root.failed()) return Error{fault.message};
   return link;

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +18,10 @@ inline constexpr std::int64_t share_link_encoded_max = 32 << 10;
 inline constexpr std::int64_t share_link_decoded_max = 64 << 10;
 inline constexpr std::size_t compared_runs_max = 3;
 
+// What the sender's screen showed besides the run and the moment, such as the selected node. Only
+// the window reads it, and it ignores any entry that it does not know or that does not fit.
+using LinkView = std::map<std::string, std::string, std::less<>>;
+
 struct ShareLink {
   // A scenario of the library is carried as its id and what was changed; any other one whole.
   Scenario scenario;
@@ -28,6 +34,7 @@ struct ShareLink {
   bool unfinished = false;            // that run went on after them
   // The runs shown beside this one: scenario ids, or changes such as "fencing=token".
   std::vector<std::string> compared = {};
+  LinkView view = {};
   // The keys of the library's scenario that were left out because they do not fit the link's
   // changes, such as "lesson, stagings". Only decoding sets it.
   std::string dropped = {};

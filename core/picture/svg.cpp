@@ -38,11 +38,6 @@ std::string style_of(const Style& style) {
   return text + paint_of("stroke", style.stroke) + attribute("stroke-width", number(style.width));
 }
 
-std::string family_of(Font font) {
-  return font == Font::mono ? "JetBrains Mono, monospace"
-                            : "Inter, Segoe UI, Helvetica, Arial, sans-serif";
-}
-
 std::string element(const Item& item) {
   if (item.kind == Item::Kind::circle) {
     return "<circle" + attribute("cx", number(item.points[0].x)) +
@@ -60,17 +55,16 @@ std::string element(const Item& item) {
     for (const Point p : item.points)
       points += (points.empty() ? "" : " ") + number(p.x) + "," + number(p.y);
     return (item.closed ? "<polygon" : "<polyline") + attribute("points", points) +
-           attribute("stroke-linejoin", "round") + attribute("stroke-linecap", "round") +
            style_of(item.style) + "/>\n";
   }
   std::string text = "<text" + attribute("x", number(item.points[0].x)) +
                      attribute("y", number(item.points[0].y)) +
-                     attribute("font-family", family_of(item.font)) +
                      attribute("font-size", number(item.size));
+  if (item.font == Font::mono) text += attribute("font-family", "JetBrains Mono, monospace");
   if (item.font == Font::strong) text += attribute("font-weight", "600");
   if (item.anchor != Anchor::start)
     text += attribute("text-anchor", item.anchor == Anchor::middle ? "middle" : "end");
-  text += paint_of("fill", item.style.fill) + attribute("xml:space", "preserve") + ">";
+  text += paint_of("fill", item.style.fill) + ">";
   for (std::string_view rest = item.text; !rest.empty();) {
     const Piece piece = take_piece(rest);
     text += xml_escaped(piece.text);
@@ -87,7 +81,10 @@ std::string to_svg(const Picture& picture) {
   const std::string h = number(picture.height);
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\"" + attribute("width", w) +
                     attribute("height", h) + attribute("viewBox", "0 0 " + w + " " + h) +
-                    attribute("role", "img") + ">\n";
+                    attribute("role", "img") + attribute("xml:space", "preserve") +
+                    attribute("font-family", "Inter, Segoe UI, Helvetica, Arial, sans-serif") +
+                    attribute("stroke-linejoin", "round") + attribute("stroke-linecap", "round") +
+                    ">\n";
   if (!picture.title.empty()) out += "<title>" + xml_escaped(picture.title) + "</title>\n";
   if (!picture.description.empty())
     out += "<desc>" + xml_escaped(picture.description) + "</desc>\n";

@@ -208,12 +208,12 @@ TEST_CASE("challenge screen: a visit to the lab keeps the moves, the cursor and 
   Player player;
   player.open("break-lock");
   const Workspace& workspace = player.app->workspace();
-  CHECK(workspace.screen->address(workspace) == "#break-lock");
+  CHECK(workspace.address() == "#break-lock");
   player.step_until(milliseconds(850));
   player.choose("Pause × 1");
   player.choose("Pause alice");
   player.act("hint");
-  CHECK(workspace.screen->address(workspace).starts_with("#v"));
+  CHECK(workspace.address().starts_with("#v"));
   const nlohmann::json before = player.state();
   const auto time_us = player.seen()["time_us"];
   player.app->command("lab", "");
@@ -552,6 +552,8 @@ TEST_CASE("challenge screen: the share dialog makes a challenge from the open ru
   REQUIRE(player.app->open_scenario("lock-gc-pause"));
   player.frames(2);
   REQUIRE(player.press("share"));
+  player.frames(3);
+  REQUIRE(player.press("share.part.2"));
   player.frames(3);
   REQUIRE(player.press("share.challenge.copy"));
   const Scenario made = decode_share_link(player.copied).value().scenario;

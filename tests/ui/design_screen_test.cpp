@@ -222,7 +222,7 @@ TEST_CASE("design: a pass marks the call that never ran, and an error makes it o
   CHECK(designer.draws("The code has an error"));
 }
 
-TEST_CASE("design: the address of a finding reopens it, and that of a passing replay does not") {
+TEST_CASE("design: an address reopens the finding, also after the edit that makes it pass") {
   Designer designer;
   const std::string own_address = designer.fragment;
   designer.clicks("check");
@@ -239,7 +239,8 @@ TEST_CASE("design: the address of a finding reopens it, and that of a passing re
     return designer.design("finding");
   };
   CHECK(reopen(own_address).empty());
-  CHECK(reopen(fixed_address).empty());
+  CHECK(reopen(fixed_address) == "charged_once");
+  CHECK(designer.design("replay") == "now_passes");
   CHECK(reopen(finding_address) == "charged_once");
   designer.types(fixed_checkout());
   CHECK(designer.design("replay") == "now_passes");

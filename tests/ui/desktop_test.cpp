@@ -243,7 +243,7 @@ TEST_CASE("desktop: Share copies a URL once the site's address is known, and rem
   }
   Window next("lamport");
   next.does("share");
-  CHECK(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/lab/#v1."));
+  CHECK(std::string(ImGui::GetClipboardText()) == "https://example.org/lab/#lamport");
 }
 
 TEST_CASE("desktop: a file is reloaded only while the window shows it") {

@@ -4,88 +4,17 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
 #include <memory>
 #include <random>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "core/script/embedded_texts.h"
-#include "core/script/engine/script_protocols.h"
-#include "tests/ui/harness.h"
-#include "tests/ui/jobs_at_once.h"
-#include "ui/workspace/address_history.h"
-#include "ui/workspace/workspace.h"
+#include "tests/ui/browser_tab.h"
 
 namespace netsplit::ui {
 namespace {
-
-// A browser tab: the window, its history, its storage, and an editor that hands over templates.
-class BrowserTab {
- public:
-  BrowserTab(float width, float height) : width_(width), height_(height) {
-    script::run_scripts();
-    load("#/");
-  }
-
-  Harness& window() { return *window_; }
-  Workspace& workspace() { return window_->app->workspace(); }
-  std::string screen() { return window_->seen()["screen"]; }
-  std::string address() {
-    window_->app->leave();
-    return workspace().last_link;
-  }
-
-  void command(const std::string& text) {
-    window_->app->command(text);
-    settle();
-  }
-  void back() {
-    history_->back();
-    settle();
-  }
-  void forward() {
-    history_->forward();
-    settle();
-  }
-  void reload() {
-    const std::string shown = address();
-    window_->app->keep();
-    load(shown);
-  }
-  void load(const std::string& address) {
-    history_.reset();
-    window_.reset();
-    window_ = std::make_unique<Harness>(width_, height_, [this](Host& host) {
-      host.kept = storage_;
-      host.keep = [this](const std::string& text) { storage_ = text; };
-      host.jobs = std::make_shared<JobsAtOnce>();
-      host.edit_code = [this](const std::string& what) { editor_request_ = what; };
-    });
-    history_ = std::make_unique<AddressHistory>(workspace());
-    REQUIRE(window_->app->open_address(address).ok());
-    workspace().last_link.clear();  // a browser knows its address, but this history has to be told
-    workspace().changed();
-    settle();
-  }
-  void settle() {
-    if (editor_request_.starts_with("begin:")) {
-      const std::string source = script::text_to_begin_with(editor_request_.substr(6), "mine.js");
-      REQUIRE(window_->app->change_code(source, CodeChange::begun).ok());
-    }
-    editor_request_.clear();
-    window_->frames(2);
-    while (window_->app->seeking()) window_->frames();
-  }
-
- private:
-  float width_;
-  float height_;
-  std::string storage_;
-  std::string editor_request_;
-  std::unique_ptr<Harness> window_;
-  std::unique_ptr<AddressHistory> history_;
-};
 
 // What the user would lose: the code, the faults, the parameters, and the lesson's page.
 std::string work_in(BrowserTab& tab) {
@@ -119,7 +48,25 @@ class RandomWalk {
     check_verdict();
   }
 
+  // Moves through the screen without leaving it, and then shares it.
+  void look_around_and_share() {
+    const std::string screen = tab_.screen();
+    if (screen == "history") return;  // no address holds its file
+    for (std::size_t count = below(4); count > 0; --count) look_around();
+    if (tab_.workspace().is_playing() && tab_.screen() != "lesson") tab_.command("pause");
+    tab_.rest();
+    // A link has the last code that ran, and carries no verdict about an earlier version.
+    const nlohmann::json design = tab_.window().seen()["design"];
+    if (!tab_.workspace().code_error.empty() ||
+        (!design.is_null() && design["shows"] == "verdict" && design["verdict"] != "current"))
+      return;
+    const bool is_phone = below(2) == 0;
+    check_shared(tab_, is_phone ? 390 : 1366, is_phone ? 844 : 768);
+    shared_screens.insert(tab_.screen());
+  }
+
   std::set<std::string> screens;
+  std::set<std::string> shared_screens;
   int stale_verdicts_seen = 0;
 
  private:
@@ -168,6 +115,31 @@ class RandomWalk {
     tab_.command(one_of(std::array{"crash_node:", "restart_node:", "isolate:"}) + node);
   }
 
+  void look_around() {
+    const std::string screen = tab_.screen();
+    const std::string time = std::to_string(below(9'000'000));
+    const std::string row = std::to_string(1 + below(5));
+    const auto choose = [&](std::vector<std::string> commands) { tab_.command(one_of(commands)); };
+    if (screen == "playground") {
+      choose({"next_move", "next_move", "suggestion:0", "replay", "remedy:on", "rewind", "play"});
+      tab_.window().frames(static_cast<int>(below(150)), 0.1);
+    } else if (screen == "lab") {
+      choose({"seek:" + time, "end", "step", "next_node", "select_event:" + row, "sequence",
+              "sequence_step:" + row, "every_message", "compare", "answer:0"});
+    } else if (screen == "design") {
+      tab_.workspace().checker.verify_ms_max = 20;
+      choose({"verify", "design:run", "design:result", "design:comparison", "design:verdict",
+              "sequence_step:" + row, "every_message"});
+    } else if (screen == "lesson" && below(2) == 0) {
+      tab_.rest();
+      tab_.window().press("guide.time");
+    } else if (screen == "challenge") {
+      choose({"challenge:seek=" + time + "us", "challenge:test", "challenge:solution",
+              "challenge:attempt", "challenge:show=messages", "challenge:row=" + row});
+    }
+    tab_.rest();
+  }
+
   void edit_design() {
     App& app = *tab_.window().app;
     if (below(3) == 0 && !verified_code_) {
@@ -176,7 +148,11 @@ class RandomWalk {
       verified_code_ = std::make_unique<std::string>(*app.code());
       return;
     }
-    const std::string changed = *app.code() + "// edit " + std::to_string(below(1000)) + "\n";
+    std::string code = *app.code();
+    if (const std::size_t call = code.find("payments.charge(order, 50)");
+        call != std::string::npos && below(2) == 0)
+      code.insert(code.find(')', call), ", { idempotencyKey: order }");
+    const std::string changed = code + "// edit " + std::to_string(below(1000)) + "\n";
     const bool is_broken = below(3) == 0;
     CHECK(app.change_code(changed + (is_broken ? "oops ( (" : ""), CodeChange::typed).ok() ==
           !is_broken);
@@ -329,7 +305,8 @@ TEST_CASE("navigation: every screen has the logo, the theme and the language") {
 TEST_CASE("navigation: sharing a playground leaves its chart as it was") {
   BrowserTab tab(1366, 768);
   tab.command("open:play-raft");
-  tab.command("seek:20000000");
+  tab.command("seek:25000000");
+  tab.command("pause");
   const nlohmann::json before = tab.window().seen()["diagram"];
   REQUIRE(tab.window().press("share"));
   CHECK(tab.window().copied.starts_with("#v1."));
@@ -351,6 +328,22 @@ TEST_CASE("navigation: a random walk loses no work and shows no stale verdict") 
   }
   CHECK(screens.size() == std::variant_size_v<Destination>);
   CHECK(stale_verdicts_seen > 0);
+}
+
+// NETSPLIT_WALKS sets the number of seeds.
+TEST_CASE("navigation: a random walk shares each state, and the receiver sees the same") {
+  const char* walks = std::getenv("NETSPLIT_WALKS");
+  std::set<std::string> screens;
+  for (std::uint64_t seed = 1; seed <= (walks != nullptr ? std::stoull(walks) : 4); ++seed) {
+    RandomWalk walk(seed, seed % 2 == 0 ? 390 : 1366, seed % 2 == 0 ? 844 : 768);
+    for (int step = 0; step < 50; ++step) {
+      INFO("seed ", seed, ", step ", step);
+      walk.step();
+      walk.look_around_and_share();
+    }
+    screens.merge(walk.shared_screens);
+  }
+  CHECK(screens.size() == std::variant_size_v<Destination> - 1);
 }
 
 }  // namespace

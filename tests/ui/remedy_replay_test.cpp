@@ -196,7 +196,7 @@ TEST_CASE(
     replay_until_verdict(window);
     window.app->command("play");
     CHECK_FALSE(has_status_within(window, 30, "violated"));
-    const std::string link = window.app->workspace().screen->address(window.app->workspace());
+    const std::string link = window.app->workspace().address();
     open(window, "play-raft");
     REQUIRE(window.app->workspace().open_address(link).ok());
     window.frames(10);

@@ -177,4 +177,20 @@ TEST_CASE("text layout: the first screen and the playgrounds on a phone") {
   check_playgrounds(window);
 }
 
+TEST_CASE("text layout: every figure of a playground, through its main button's moves") {
+  for (const float width : {320.f, 360.f, 560.f, 720.f, 900.f}) {
+    Harness window(width, 600, false, false, {}, width < 400);
+    window.app->command("embed:figure");
+    for (const Scenario& scenario : playgrounds()) {
+      REQUIRE(window.app->open_scenario(scenario.id).ok());
+      for (int move = 0; move < 4; ++move) {
+        window.frames(move == 0 ? 3 : 120, 0.1);
+        check_frame(scenario.id + " at " + std::to_string(static_cast<int>(width)) + " px, move " +
+                    std::to_string(move));
+        window.app->command("next_move");
+      }
+    }
+  }
+}
+
 }  // namespace netsplit::ui::text_layout_test

@@ -31,7 +31,7 @@ export function picture_path(name) {
   return join(folder, `${name}.png`);
 }
 
-function browser_path() {
+export function browser_path() {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
   const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
   const folders = process.env.PATH.split(delimiter);
@@ -44,17 +44,16 @@ function browser_path() {
   throw new Error('No Chromium was found: install it (Debian: chromium) or name it in CHROMIUM.');
 }
 
+export const offline_arguments = ['--no-sandbox', '--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--disable-quic',
+  '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'];
+
 // The system's Chromium, without a window and without a graphics card.
-export const launch = (more_arguments = []) => chromium.launch({
-  executablePath: browser_path(),
-  args: ['--no-sandbox', '--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--disable-quic',
-    '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync', ...more_arguments],
-});
+export const launch = (more_arguments = []) => chromium.launch({ executablePath: browser_path(), args: [...offline_arguments, ...more_arguments] });
 
 // These arguments halve the processor time of opening a page. Without them, Chromium composites on an emulated graphics
 // card, and loads two hidden pages for each window's address bar. The list of features replaces Playwright's own list,
 // so its last two lines repeat the entries that keep the browser off the network and its tabs predictable.
-const test_arguments = ['--disable-gpu-compositing', `--disable-features=${[
+export const test_arguments = ['--disable-gpu-compositing', `--disable-features=${[
   'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess',
   'DialMediaRouteProvider', 'MediaRouter', 'GlobalMediaControls', 'OptimizationHints', 'Translate', 'LensOverlay', 'HttpsUpgrades',
   'PaintHolding', 'RenderDocument', 'DestroyProfileOnBrowserClose', 'AvoidUnnecessaryBeforeUnloadCheckSync',

@@ -58,12 +58,10 @@ lab.test('a reload keeps the step, also of a lesson whose protocol is a script',
   await at.shows((state) => state.page === 1 && state.scenario.id === 'write-skew', 'the same step');
 }, { closed: true });
 
-lab.test('the embed that Share offers shows the lesson', async (at) => {
+lab.test('?lesson shows the lesson of a link that was shared from the lab', async (at) => {
   await at.press('share');
-  await at.press('share.lesson');
-  const [, address] = await at.until(() => at.page.evaluate(async () =>
-    (await navigator.clipboard.readText()).match(/^<iframe src="([^"]+\?lesson#[^"]+)"/)), 'the code is copied');
-  await at.page.goto(address);
+  const [link] = await at.until(() => at.page.evaluate(async () => (await navigator.clipboard.readText()).match(/#v1\..*/)), 'the link is copied');
+  await at.page.goto(`${at.url}?lesson${link}`);
   await at.started({ first_screen: true });
   const state = await at.shows((seen) => seen.view === 'lesson' && has(seen, 'guide.next'), 'the lesson view');
   assert.equal(state.scenario.id, 'lock-gc-pause');

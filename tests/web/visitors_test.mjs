@@ -60,14 +60,16 @@ lab.test('share offers a link, code for a page, a picture and a video', async (a
     const text = await navigator.clipboard.readText();
     return text.startsWith('<iframe') && text;
   }), 'the code is copied');
-  assert.match(code, /^<iframe src="http:\/\/[^"]+\/some\/dir\/\?embed#v1\.[^"]+" width="800" height="450"/);
+  assert.match(code, /^<iframe src="http:\/\/[^"]+\/some\/dir\/\?figure&amp;still=lock-gc-pause#v1\.[^"]+" title="A paused client/);
   const picture = at.page.waitForEvent('download');
+  await at.press('share.part.1');
   await at.press('share.save');
   assert.equal((await picture).suggestedFilename(), 'lock-gc-pause.svg');
   const film = at.page.waitForEvent('download');
+  await at.press('share.part.2');
   await at.press('share.record');
   await at.shows((state) => state.playing && state.time_us > 500_000, 'it has played for half a second');
-  await at.command('pause');
+  await at.page.getByRole('button', { name: 'Stop recording' }).click();
   assert.match((await film).suggestedFilename(), /^netsplit\.(webm|mp4)$/);
 }, clipboard);
 

@@ -82,7 +82,7 @@ std::optional<Status> CatalogueScreen::command(Workspace& workspace, std::string
   return Done{};
 }
 
-std::string CatalogueScreen::address(const Workspace& /*workspace*/) const {
+std::string CatalogueScreen::short_address(const Workspace& /*workspace*/) const {
   return address_of_catalogue(memory_.section);
 }
 

@@ -30,7 +30,7 @@ class CatalogueScreen : public PageScreen {
   std::optional<Status> command(Workspace& workspace, std::string_view name,
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
-  std::string address(const Workspace& workspace) const override;
+  std::string short_address(const Workspace& workspace) const override;
 
  private:
   void show_section(CatalogueSection section);

@@ -241,11 +241,8 @@ Result<std::string> attempt_link(const ChallengePlay& play) {
 Status copy_attempt_link(Workspace& workspace, const ChallengePlay& play) {
   const Result<std::string> link = attempt_link(play);
   if (!link) return link.failure();
-  if (!workspace.host.copy_text) return workspace.say_toast(link.value()), Done{};
-  workspace.host.copy_text(link.value());
-  return workspace.say_toast(phrase("Share link copied. It reproduces this exact run."),
-                             Tone::good),
-         Done{};
+  workspace.copy_link(link.value());
+  return Done{};
 }
 
 // Returns false if the action is not one of those that move the cursor.

@@ -13,6 +13,7 @@
 #include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -25,15 +26,15 @@ struct ChallengePlaces : LessonPlaces {
 
 namespace {
 
-ChallengePlaces challenge_places(const Rect& window, const ChallengePage& page, bool has_editor,
-                                 float parameters_height) {
+ChallengePlaces challenge_places(const Scene& scene, const Rect& window, const ChallengePage& page,
+                                 bool has_editor, float parameters_height) {
   const bool has_little_text = has_editor && !page.result && !page.diagram;
   float text_height = (has_little_text ? 0 : window.h * 0.37f) + parameters_height;
   // Besides the header and the buttons, a phone needs a stage of 392 px to stack the network and
   // the data views.
   const float beside_full_stage = window.h - px(48 + 392 + 60);
   if (beside_full_stage > window.h * 0.33f) text_height = std::min(text_height, beside_full_stage);
-  ChallengePlaces at{lesson_places(window, text_height, false), {}, {}, {}};
+  ChallengePlaces at{lesson_places(scene, window, text_height, false), {}, {}, {}};
   if (has_editor && at.text.x > 0) {
     const float side = std::min(at.text.w, std::round(std::max(px(368), window.w * 0.22f)));
     at.stage.w = at.text.x = at.buttons.x = window.w - side;
@@ -308,7 +309,7 @@ std::string ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage
 void ChallengeScreen::draw(Workspace& workspace, const Rect& window) {
   const ChallengePage page = challenge_page(workspace, play_);
   const ChallengePlaces at =
-      challenge_places(window, page, shows_code(workspace) && workspace.overlay == Overlay::none,
+      challenge_places(workspace, window, page, shows_code(workspace) && !workspace.covers_editor(),
                        page.parameters.empty() ? 0 : std::max(parameters_height_, px(58)));
   workspace.places = {};
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
@@ -425,10 +426,11 @@ void ChallengeScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   out.close(']').close('}');
 }
 
-std::string ChallengeScreen::address(const Workspace& workspace) const {
+std::string ChallengeScreen::short_address(const Workspace& workspace) const {
   const Scenario* listed = find_scenario(play_.reference.id);
-  if (listed != nullptr && *listed == shared_attempt(play_)) return "#" + listed->id;
-  return Screen::address(workspace);
+  const ShareLink shown = link(workspace);
+  const bool is_at_start = shown.cursor_us == 0 && shown.view.empty();
+  return listed != nullptr && is_at_start && *listed == shown.scenario ? "#" + listed->id : "";
 }
 
 ShareLink ChallengeScreen::link(const Workspace& workspace) const {
@@ -436,10 +438,34 @@ ShareLink ChallengeScreen::link(const Workspace& workspace) const {
   link.cursor_step = 0;  // a link without a cursor would be verified as a solution
   if (play_.shown == ChallengePlay::Shown::attempt) link = Screen::link(workspace);
   link.scenario = shared_attempt(play_);
+  LinkView& view = link.view = {};
+  if (play_.is_of_solution) view["solution"] = "";
+  if (!play_.breaks() && (play_.searched || play_.job.is_running())) view["tested"] = "";
+  if (!view.empty() || play_.pane != ChallengePlay::Pane::network)
+    view["pane"] = enumerator_name_of(play_.pane);
+  if (!view.empty()) view["at"] = std::to_string(workspace.timeline->cursor_us());
+  const std::optional<std::size_t> row = counterexample_position(workspace, play_);
+  if (row && play_.pane == ChallengePlay::Pane::messages) view["row"] = std::to_string(*row);
   return link;
 }
 
-void ChallengeScreen::share(Workspace& workspace) { workspace.command("challenge", "share"); }
+// A fix that the sender has tested is tested again, and earns the receiver no credit.
+bool ChallengeScreen::restore(Workspace& workspace, LinkView& view) {
+  const auto act = [&](const std::string& action) {
+    (void)act_in_challenge(workspace, play_, action);
+  };
+  if (workspace.pending_seek) return false;
+  if (take_text(view, "solution")) act("solution");
+  if (take_text(view, "tested") && !play_.breaks()) {
+    act("test");
+    play_.earns_credit = false;
+  }
+  if (play_.job.is_running() || workspace.pending_seek) return false;
+  if (const auto pane = take_text(view, "pane")) act("show=" + *pane);
+  if (const auto time_us = take_text(view, "at")) act("seek=" + *time_us + "us");
+  if (const auto row = take_text(view, "row")) act("row=" + *row);
+  return true;
+}
 
 Status ChallengeScreen::change_code(Workspace& workspace, const std::string& source,
                                     CodeChange change) {

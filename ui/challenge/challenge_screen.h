@@ -30,9 +30,9 @@ class ChallengeScreen : public Screen {
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
 
-  std::string address(const Workspace& workspace) const override;
+  std::string short_address(const Workspace& workspace) const override;
   ShareLink link(const Workspace& workspace) const override;
-  void share(Workspace& workspace) override;
+  bool restore(Workspace& workspace, LinkView& view) override;
   Status change_code(Workspace& workspace, const std::string& source, CodeChange change) override;
   void show_editor(Workspace& workspace, bool is_shown) override;
 

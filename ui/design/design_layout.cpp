@@ -25,6 +25,7 @@ std::optional<DesignNotice> result_summary(const Workspace& workspace, const Des
 }  // namespace
 
 float DesignScreen::own_controls(Workspace& workspace, const Rect& room) {
+  if (workspace.is_picture || (workspace.is_figure && !state_.shows_run)) return room.right();
   const bool is_narrow = workspace.places.top.w < px(700);
   const float right = state_.shows_run ? LabScreen::own_controls(workspace, room) : room.right();
   const std::string_view to_lab = is_narrow        ? t("Lab")
@@ -73,7 +74,7 @@ void DesignScreen::draw_result(Workspace& workspace, const Rect& rect) {
 
 void DesignScreen::draw_code(Workspace& workspace, const Rect& rect) {
   const bool is_covered =
-      workspace.overlay != Overlay::none ||
+      workspace.covers_editor() ||
       (workspace.places.form == Form::narrow && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));
   if (workspace.stage.has_code_editor && !is_covered)
     workspace.places.code = rect;
@@ -164,10 +165,10 @@ void DesignScreen::draw_tabs(Workspace& workspace, const Rect& rect) {
 }
 
 void DesignScreen::draw(Workspace& workspace, const Rect& window) {
-  if (state_.shows_run || workspace.embedded) {
+  if (state_.shows_run || workspace.shows_network_alone()) {
     LabScreen::draw(workspace, window);
   } else {
-    const bool is_narrow = window.w < px(700);
+    const bool is_narrow = window.w < px(workspace.is_figure ? 960 : 700);
     workspace.places = {};
     workspace.places.form = is_narrow ? Form::narrow : Form::wide;
     workspace.places.top = {window.x, window.y, window.w, top_bar_height()};
@@ -176,7 +177,9 @@ void DesignScreen::draw(Workspace& workspace, const Rect& window) {
     if (std::string command = top_bar(workspace, workspace.places.top, bar); !command.empty())
       pressed_ = std::move(command);
     const Rect body = Rect::between({window.x, workspace.places.top.bottom()}, window.max());
-    if (is_narrow)
+    if (workspace.is_picture)
+      draw_result(workspace, body);
+    else if (is_narrow)
       draw_tabs(workspace, body);
     else
       draw_columns(workspace, body);

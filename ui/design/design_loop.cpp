@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/recording/recording.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
@@ -220,6 +221,24 @@ Status DesignLoop::open_counterexample(std::size_t index) {
   set_finding({state_.verdict->design, std::move(run).value(), finding.name.english()});
   wants_finding_ = true;
   return Done{};
+}
+
+void DesignLoop::adopt_finding(std::string_view link, const std::string& property) {
+  const Result<ShareLink> decoded = decode_share_link(link);
+  if (!decoded) return;
+  const Scenario& run = decoded.value().scenario;
+  if (run.setup.code.text == nullptr || is_recording(run.setup)) return;
+  const Result<std::unique_ptr<Session>> made = make_session(run.setup);
+  if (!made) return;
+  Session& session = *made.value();
+  while (session.step(nullptr)) {
+    if (session.steps() > adopted_steps_max) return;
+  }
+  for (const PropertyState& state : session.properties()) {
+    if (state.name != property || state.standing != PropertyStatus::violated) continue;
+    set_finding({declared_design(run), run, property});
+    wants_finding_ = true;
+  }
 }
 
 void DesignLoop::before_edit(Workspace& workspace) {

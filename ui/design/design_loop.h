@@ -5,6 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <tuple>
 
 #include "core/run/timeline.h"
@@ -38,6 +40,9 @@ class DesignLoop {
   // Errors: the verdict has no counterexample with this index.
   Status open_counterexample(std::size_t index);
 
+  // Takes the run in this share link as the finding, but only if it does violate the property.
+  void adopt_finding(std::string_view link, const std::string& property);
+
   // Call these before and after the workspace takes new code.
   void before_edit(Workspace& workspace);
   void after_edit(Workspace& workspace);
@@ -49,6 +54,8 @@ class DesignLoop {
   bool waits_to_replay() const {
     return is_replaying() && wants_finding_ && !job_.is_running() && !throws_by_itself_;
   }
+  // The workspace shows the run that this class wants it to show.
+  bool is_settled() const { return !wants_result_ && (!wants_finding_ || throws_by_itself_); }
   // The code throws in the design's own run, as half-typed code does. The finding then waits.
   bool throws_by_itself() const { return throws_by_itself_; }
   bool has_job() const { return job_.is_running(); }

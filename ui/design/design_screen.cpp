@@ -12,6 +12,7 @@
 #include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
 #include "ui/workspace/explained_run.h"
+#include "ui/workspace/link_view.h"
 
 namespace netsplit::ui {
 namespace {
@@ -20,10 +21,10 @@ constexpr std::int64_t longer_search_factor = 4;
 
 // Any other command acts on the network or the lab's panels, which it then brings into view.
 bool works_beside_result(std::string_view name) {
-  constexpr std::array<std::string_view, 16> names{
-      "check_cancel", "check_command",  "check_save",    "check_set",    "check_share", "code",
-      "copy_picture", "copy_for_issue", "copy_scenario", "handler",      "let_go",      "save",
-      "save_picture", "share",          "every_message", "sequence_step"};
+  constexpr std::array<std::string_view, 17> names{
+      "check_cancel", "check_command",  "check_save",    "check_set",     "check_share",  "code",
+      "copy_picture", "copy_for_issue", "copy_scenario", "handler",       "let_go",       "save",
+      "save_picture", "share",          "record",        "every_message", "sequence_step"};
   if (name == "undo" || name == "redo") return false;  // they can bring back faults made by hand
   return std::count(names.begin(), names.end(), name) > 0 || find_command(name) == nullptr ||
          works_on(ScreenKind::home, name);
@@ -80,6 +81,7 @@ void DesignScreen::advance(Workspace& workspace, double dt_s) {
 Status DesignScreen::change_code(Workspace& workspace, const std::string& source,
                                  CodeChange change) {
   if (change != CodeChange::typed) return LabScreen::change_code(workspace, source, change);
+  workspace.cancel_arrival();
   loop_.before_edit(workspace);
   const Scenario before = request_for(workspace, JobKind::verify).scenario;
   const bool was_verifying = workspace.checker.task(JobKind::verify).job.is_running() &&
@@ -181,19 +183,61 @@ std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_vi
 }
 
 // A replay that passes may lack requests, so a reload must not take it for the design's scenario.
-std::string DesignScreen::address(const Workspace& workspace) const {
-  if (state_.shows_run) return LabScreen::address(workspace);
-  ShareLink link;
-  link.scenario =
+ShareLink DesignScreen::link(const Workspace& workspace) const {
+  ShareLink shown;
+  if (state_.shows_run) {
+    shown = LabScreen::link(workspace);
+    shown.view["design"] = "run";
+    return shown;
+  }
+  shown.scenario =
       shows_failing_run() ? state_.replayed->run : request_for(workspace, JobKind::verify).scenario;
-  return address_of_run(kind(), link);
+  LinkView& view = shown.view;
+  const CheckerTask& task = workspace.checker.task(JobKind::verify);
+  const DesignVerdict* verdict = loop_.current_verdict(workspace);
+  const bool shows_verdict = state_.page == ResultPage::verdict && verdict != nullptr;
+  view["design"] = enumerator_name_of(state_.page);
+  if (shows_verdict || (task.job.is_running() && verdict == nullptr))
+    view["verify"] = std::to_string(task.request.time_ms_max);
+  if (workspace.places.form == Form::narrow) view["tab"] = shows_code_tab_ ? "code" : "result";
+  if (state_.page == ResultPage::steps) describe_sequence_step(workspace, view);
+  if (!state_.finding) return shown;
+  view["property"] = shows_failing_run() ? state_.replayed->property : state_.finding->property;
+  ShareLink finding;
+  finding.scenario = state_.finding->run;
+  if (const Result<std::string> text = encode_share_link(finding); text && !shows_failing_run())
+    view["finding"] = text.value();
+  return shown;
 }
 
-void DesignScreen::share(Workspace& workspace) {
-  if (state_.shows_run || shows_failing_run() || workspace.found_from() < 0)
-    LabScreen::share(workspace);
-  else
-    workspace.copy_address();
+// The receiver replays the finding and verifies the design itself, and then turns to the sender's
+// page if its own results have such a page.
+bool DesignScreen::restore(Workspace& workspace, LinkView& view) {
+  const std::optional<std::string> part = take_text(view, "design");
+  if (part == "run") {
+    loop_.show_run(workspace);
+  } else if (part) {
+    loop_.show_result();
+    view["page"] = *part;
+    workspace.sequence.property = view["property"];
+  }
+  if (state_.shows_run) return LabScreen::restore(workspace, view);
+  if (!loop_.is_settled()) return false;
+  if (const auto finding = take_text(view, "finding"))
+    loop_.adopt_finding(*finding, view["property"]);
+  if (const auto time_ms = take_verification_ms(view)) {
+    loop_.verify(workspace, *time_ms);
+    shows_code_tab_ = false;
+  }
+  if (!loop_.is_settled() || is_checking(workspace) ||
+      explanation_ != workspace.sequence.explanation)
+    return false;
+  if (const auto page = take_text(view, "page"); page == "verdict" || page == "comparison")
+    (void)show(workspace, *page);
+  if (!restore_sequence_step(workspace, view)) return false;
+  const bool has_result = state_.finding || state_.verdict;
+  shows_code_tab_ = take_text(view, "tab").value_or(has_result ? "result" : "code") == "code";
+  return true;
 }
 
 TopBar DesignScreen::location(const Workspace& workspace) const {

@@ -25,8 +25,11 @@ class DesignScreen : public LabScreen {
   std::optional<Status> command(Workspace& workspace, std::string_view name,
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
-  std::string address(const Workspace& workspace) const override;
-  void share(Workspace& workspace) override;
+  ShareLink link(const Workspace& workspace) const override;
+  bool restore(Workspace& workspace, LinkView& view) override;
+  bool is_pictured_as_run() const override {
+    return state_.shows_run || state_.page == ResultPage::steps;
+  }
   Status change_code(Workspace& workspace, const std::string& source, CodeChange change) override;
   void show_editor(Workspace& workspace, bool is_shown) override;
   bool shows_panel(const Workspace& workspace, Panel panel) const override;

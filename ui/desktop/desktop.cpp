@@ -39,11 +39,7 @@ Host Desktop::with_session(Host host) {
 
 void Desktop::connect_host(const Options& options) {
   Host& host = app_.workspace().host;
-  host.copy_text = [this](const std::string& text) {
-    const bool is_link = text.starts_with("#v");
-    copied_bare_link_ = is_link && page_.empty();
-    ImGui::SetClipboardText((is_link ? page_ + text : text).c_str());
-  };
+  host.copy_text = [](const std::string& text) { ImGui::SetClipboardText(text.c_str()); };
   host.page_address = [this] { return page_; };
   host.keep = [this](const std::string&) { keep(); };
   host.kept_now = [this] { return settings_.read_session(); };
@@ -154,10 +150,6 @@ void Desktop::frame(double dt_s) {
   if (prompts_.top() == nullptr) follow_history_keys();
   app_.frame(dt_s);
   documents_.update();
-  if (std::exchange(copied_bare_link_, false)) {
-    app_.workspace().say_toast(
-        phrase("Share link copied. To open it, paste it into a Netsplit window."), Tone::good);
-  }
 }
 
 bool Desktop::animating() const {

@@ -59,7 +59,6 @@ class Desktop {
   std::string own_work_;  // what this window has stored or continued
   std::string dropped_;
   Inputs page_field_;
-  bool copied_bare_link_ = false;
   bool is_closed_ = false;
 };
 

@@ -24,8 +24,8 @@ bool has_share_link(std::string_view text) {
   for (std::size_t at = text.find('v'); at != text.npos; at = text.find('v', at + 1)) {
     const std::string_view before = text.substr(0, at);
     const std::size_t end = text.find_first_not_of("0123456789", at + 1);
-    if ((at == 0 || before.ends_with('#') || before.ends_with("%23")) && end != text.npos &&
-        end > at + 1 && text[end] == '.')
+    if ((at == 0 || before.ends_with('#') || before.ends_with("%23") || screen_named_in(text)) &&
+        end != text.npos && end > at + 1 && text[end] == '.')
       return true;
   }
   return false;

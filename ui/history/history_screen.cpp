@@ -93,7 +93,7 @@ void HistoryScreen::advance(Workspace& workspace, double /*dt_s*/) {
   history_.follow(*workspace.host.jobs);
 }
 
-std::string HistoryScreen::address(const Workspace& /*workspace*/) const {
+std::string HistoryScreen::short_address(const Workspace& /*workspace*/) const {
   return std::string(history_address);
 }
 
@@ -129,9 +129,7 @@ void HistoryScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.canvas = window;
   const std::string key_command = keyboard(workspace);
   const Rect head{window.x, window.y, window.w, top_bar_height()};
-  const std::string command =
-      top_bar(workspace, head,
-              {.title = history_.request.source, .share_tip = t("Copy the result as text")});
+  const std::string command = top_bar(workspace, head, {.title = history_.request.source});
   const Rect rest = Rect::between({window.x, head.bottom()}, window.max());
   if (!history_.view) {
     results(workspace, rest);
@@ -325,15 +323,11 @@ void HistoryScreen::chosen(Column& column) const {
 }
 
 // A history is too large for a share link, so Share copies the checker's report.
-void HistoryScreen::share(Workspace& workspace) {
-  if (!history_.view) return workspace.say_toast(phrase("There is no result to copy."));
-  if (!workspace.host.copy_text)
-    return workspace.say_toast(phrase("There is no clipboard."), Tone::bad);
-  workspace.host.copy_text(history_.request.source + ": " +
-                           std::string(verdict_of(history_.view->ruling).word) + "\n\n" +
-                           translated(history_.view->text));
-  workspace.say_toast(phrase("Copied the result. To share the history itself, send its file."),
-                      Tone::good);
+std::string HistoryScreen::shared_text() const {
+  const std::string head = history_.request.source + ": ";
+  if (!history_.view) return head + std::string(t("There is no result to copy."));
+  return head + std::string(verdict_of(history_.view->ruling).word) + "\n\n" +
+         translated(history_.view->text);
 }
 
 void HistoryScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {

@@ -28,8 +28,8 @@ class HistoryScreen : public PageScreen {
   void advance(Workspace& workspace, double dt_s) override;
   void draw(Workspace& workspace, const Rect& window) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
-  std::string address(const Workspace& workspace) const override;
-  void share(Workspace& workspace) override;
+  std::string short_address(const Workspace& workspace) const override;
+  std::string shared_text() const override;
   bool is_working() const override { return history_.working(); }
 
  private:
@@ -50,7 +50,7 @@ class HistoryScreen : public PageScreen {
   OpenHistory history_;
   HistoryDrawing drawing_;
   Rect overview_;
-  bool moved_ = false;        // since the button went down
+  bool moved_ = false;  // since the button went down
   bool on_overview_ = false;
   std::int64_t in_view_ = -1;  // the operation that was last scrolled to
 };

@@ -146,7 +146,7 @@ void HomeScreen::enter(Workspace& workspace) {
   demo_ = std::make_unique<HomeDemo>(workspace);
 }
 
-std::string HomeScreen::address(const Workspace& /*workspace*/) const {
+std::string HomeScreen::short_address(const Workspace& /*workspace*/) const {
   return std::string(home_address);
 }
 

@@ -19,7 +19,7 @@ class HomeScreen : public PageScreen {
   void write_mirror(JsonBuilder& out, Workspace& /*workspace*/) override {
     demo_->write_state(out);
   }
-  std::string address(const Workspace& workspace) const override;
+  std::string short_address(const Workspace& workspace) const override;
   bool is_moving(const Workspace& /*workspace*/) const override { return demo_->moving(); }
 
  private:

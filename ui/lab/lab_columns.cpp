@@ -44,7 +44,7 @@ void divider_above(const Rect& rect) {
 // The host's editor lies over all that the window draws, so it gives way to what the window lays
 // over its place.
 bool leave_to_code(Workspace& workspace, const Rect& place) {
-  if (!shows_code(workspace) || workspace.overlay != Overlay::none) return false;
+  if (!shows_code(workspace) || workspace.covers_editor()) return false;
   if (workspace.places.form == Form::narrow &&
       (workspace.stage.has_scenario_editor || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)))
     return false;
@@ -124,6 +124,15 @@ void playground_summary(const Scene& scene, Column& column) {
   column.skip(10);
 }
 
+// Free play has no lesson to follow, so changing the network is one of the first things to try.
+void edit_network_button(Workspace& workspace, Column& column) {
+  if (!workspace.scenario.id.empty() || code_of(workspace) != nullptr) return;
+  const ButtonLook look{.icon = Icon::pencil, .label = t("Edit the network")};
+  if (button(workspace.controls, "edit_network", column.take(control_row_height(workspace)), look))
+    workspace.command("edit", "nodes");
+  column.skip(10);
+}
+
 void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
   if (std::exchange(panels.opened, workspace.opened) != workspace.opened &&
       step_index(workspace) == 0)
@@ -135,6 +144,7 @@ void overview_panels(Workspace& workspace, Panels& panels, Column& column) {
       workspace.command("learn", {});
     column.skip(24);
     playground_summary(workspace, column);
+    edit_network_button(workspace, column);
     suggestions_panel(workspace, column);
     linked_feed(workspace, column);
     carried_code_panel(workspace, column);
@@ -156,6 +166,7 @@ void phone_overview(Workspace& workspace, Column& column) {
     knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
     generator_rows(workspace, column);
     column.skip(8);
+    edit_network_button(workspace, column);
     linked_feed(workspace, column);
     playground_summary(workspace, column);
     carried_code_panel(workspace, column);

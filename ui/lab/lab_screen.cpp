@@ -11,6 +11,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
@@ -208,6 +209,53 @@ std::optional<Status> LabScreen::command(Workspace& workspace, std::string_view 
   return Done{};
 }
 
+ShareLink LabScreen::link(const Workspace& workspace) const {
+  ShareLink shown = Screen::link(workspace);
+  LinkView& view = shown.view;
+  if (workspace.pane > 0) view["pane"] = std::to_string(workspace.pane);
+  if (workspace.chart != LowerChart::automatic) view["chart"] = enumerator_name_of(workspace.chart);
+  if (workspace.time_view.axis != Axis::real)
+    view["time_axis"] = enumerator_name_of(workspace.time_view.axis);
+  // The questions that the sender has answered must not hide the run from the receiver.
+  const LessonState& lesson = workspace.lesson;
+  const std::size_t answered = lesson.picked.empty() ? 0 : lesson.picked.rbegin()->first + 1;
+  if (const std::size_t passed = std::max({lesson.passed, step_index(workspace), answered});
+      passed > 0 && !workspace.embedded)
+    view["passed"] = std::to_string(passed);
+  for (std::size_t i = 0; const PlottedValue& value : workspace.views.plotted())
+    view["plot" + std::to_string(i++)] = (value.node.empty() ? "" : value.node + ",") + value.name;
+  const CheckerTask& task = workspace.checker.task(JobKind::verify);
+  if (state_.check_open && workspace.checker.shown == JobKind::verify &&
+      workspace.found_from() < 0 && (task.result || task.job.is_running()) &&
+      is_of_this_run(workspace, JobKind::verify))
+    view["verify"] = std::to_string(task.request.time_ms_max);
+  return shown;
+}
+
+bool LabScreen::restore(Workspace& workspace, LinkView& view) {
+  if (workspace.pending_seek) return false;
+  if (const auto passed = take_number(view, "passed")) {
+    workspace.lesson.passed = static_cast<std::size_t>(
+        std::min<std::int64_t>(*passed, std::ssize(workspace.scenario.lesson)));
+    workspace.lesson.cursor_us = -1;  // makes the lesson follow the run again
+    workspace.refresh();
+  }
+  if (!Screen::restore(workspace, view)) return false;
+  if (const auto pane = take_number(view, "pane"); pane && *pane <= std::ssize(workspace.compared))
+    workspace.pane = static_cast<std::size_t>(*pane);
+  for (const char* command : {"chart", "time_axis"}) {
+    if (const auto argument = take_text(view, command)) workspace.command(command, *argument);
+  }
+  for (int i = 0; const auto value = take_text(view, "plot" + std::to_string(i)); ++i)
+    workspace.command("plot", *value);
+  if (const auto time_ms = take_verification_ms(view);
+      time_ms && !workspace.embedded && is_available(workspace, "verify")) {
+    show_panel(workspace, Panel::checks, true);
+    start_verification(workspace, *time_ms);
+  }
+  return true;
+}
+
 void LabScreen::show_editor(Workspace& workspace, bool is_shown) {
   if (is_shown) state_.sheet = Sheet::lesson;  // a phone shows the editor in this tab
   Screen::show_editor(workspace, is_shown);
@@ -281,12 +329,18 @@ TopBar LabScreen::location(const Workspace& workspace) const {
 }
 
 float LabScreen::own_controls(Workspace& workspace, const Rect& room) {
+  if (workspace.is_figure) return room.right();
   return run_controls(workspace, state_, panels_.seed_field, room);
 }
 
 void LabScreen::draw(Workspace& workspace, const Rect& window) {
   note_withheld(workspace);
   panels_.compare.follow(workspace);
+  if (workspace.is_figure) {
+    TopBar bar = location(workspace);
+    bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
+    return figure_.draw(workspace, bar, panels_.compare.scenes(), window);
+  }
   workspace.places = arrange(workspace, state_, window.w, window.h);
   std::string command;
   if (workspace.places.form == Form::embedded) {

@@ -189,7 +189,8 @@ Result<std::string> lesson_article(const Scenario& scenario, const ArticlePlace&
   content += "<nav class=\"neighbours\" aria-label=\"Other lessons\">\n" +
              neighbour_link(place.previous, "prev", "Previous") +
              neighbour_link(place.next, "next", "Next") + "</nav>\n";
-  return html_document({scenario.title, scenario.summary, "../", writer.style_sheet(), content});
+  return html_document({scenario.title, scenario.summary, "../", writer.style_sheet(), content,
+                        preview_image_url(place.site, scenario.id)});
 }
 
 Result<std::string> lesson_cover(const Scenario& scenario, FigureWriter& writer) {

@@ -16,6 +16,7 @@ struct ArticlePlace {
   std::string index_anchor;  // of the list in learn/index.html that has the lesson
   const Scenario* previous = nullptr;
   const Scenario* next = nullptr;
+  std::string site = {};  // the address of the web app; may be empty
 };
 
 // The whole document for learn/ID/index.html.

@@ -9,7 +9,6 @@ std::string class_attribute(std::string_view css_class) {
   return css_class.empty() ? "" : " class=\"" + xml_escaped(css_class) + "\"";
 }
 
-// Previews have no image and no URL: those must be absolute, and the site does not know its host.
 std::string preview_tags(const HtmlPage& page) {
   const auto tag = [](std::string_view key, std::string_view name, std::string_view content) {
     return "<meta " + std::string(key) + "=\"" + std::string(name) + "\" content=\"" +
@@ -18,7 +17,9 @@ std::string preview_tags(const HtmlPage& page) {
   return tag("name", "description", page.description) + tag("property", "og:type", "article") +
          tag("property", "og:site_name", "Netsplit") + tag("property", "og:title", page.title) +
          tag("property", "og:description", page.description) +
-         tag("name", "twitter:card", "summary") + tag("name", "twitter:title", page.title) +
+         (page.image.empty() ? "" : tag("property", "og:image", page.image)) +
+         tag("name", "twitter:card", page.image.empty() ? "summary" : "summary_large_image") +
+         tag("name", "twitter:title", page.title) +
          tag("name", "twitter:description", page.description);
 }
 
@@ -32,6 +33,10 @@ std::string html_element(std::string_view tag, std::string_view text, std::strin
 std::string html_link(std::string_view address, std::string_view text, std::string_view css_class) {
   return "<a" + class_attribute(css_class) + " href=\"" + xml_escaped(address) + "\">" +
          xml_escaped(text) + "</a>";
+}
+
+std::string preview_image_url(std::string_view site, std::string_view still) {
+  return site.empty() ? "" : std::string(site) + "stills/" + std::string(still) + ".png";
 }
 
 std::string html_anchor(std::string_view name) {

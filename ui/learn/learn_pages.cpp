@@ -19,6 +19,7 @@ using Lessons = std::vector<const Scenario*>;
 constexpr std::size_t term_lessons_max = 3;
 
 struct LearnContents {
+  std::string site;
   Lessons course;
   std::vector<Lessons> chapters;  // none is empty
 };
@@ -136,7 +137,8 @@ Result<std::string> index_document(const LearnContents& contents) {
   }
   out += "<h2 id=\"chapters\">All lessons by chapter</h2>\n";
   for (const Lessons& chapter : contents.chapters) out += folded_chapter_html(chapter);
-  return html_document({title, description, "./", writer.style_sheet(), out});
+  return html_document({title, description, "./", writer.style_sheet(), out,
+                        preview_image_url(contents.site, "home")});
 }
 
 bool explains_term(const Scenario& scenario, std::string_view term) {
@@ -181,19 +183,23 @@ std::string glossary_document(const LearnContents& contents) {
   return html_document({title, description, "../", "",
                         html_element("h1", title) + html_element("p", description, "lead") +
                             R"(<nav class="initials" aria-label="Initial letters">)" + initials +
-                            "</nav>\n<dl class=\"glossary\">\n" + entries + "</dl>\n"});
+                            "</nav>\n<dl class=\"glossary\">\n" + entries + "</dl>\n",
+                        preview_image_url(contents.site, "home")});
 }
 
 }  // namespace
 
-Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> experiments) {
+Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> experiments,
+                                          std::string_view site) {
   const PictureContext context(Theme::light);
-  const LearnContents contents = contents_of(experiments);
+  LearnContents contents = contents_of(experiments);
+  contents.site = site;
   std::vector<SiteFile> files;
   for (const Lessons& chapter : contents.chapters) {
     for (const Scenario* lesson : chapter) {
-      Result<std::string> article =
-          lesson_article(*lesson, article_place(*lesson, chapter, contents.course));
+      ArticlePlace place = article_place(*lesson, chapter, contents.course);
+      place.site = site;
+      Result<std::string> article = lesson_article(*lesson, place);
       if (!article) return article.failure();
       for (const Scenario* variant : experiments) {
         if (variant->lesson.empty() && folded_under(variant->id) == lesson->id)

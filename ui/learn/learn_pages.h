@@ -4,6 +4,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/result.h"
@@ -17,9 +18,10 @@ struct SiteFile {
 };
 
 // The pages link only to the given experiments, which keep their order within a chapter.
-// learn/index.html comes last.
+// learn/index.html comes last. If the site's address is given, the pages name their preview images.
 // Requires: there is no ImGui context, and the language is English.
 // Errors: the first experiment whose run cannot start, or whose task cannot be carried out.
-Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> experiments);
+Result<std::vector<SiteFile>> learn_pages(std::span<const Scenario* const> experiments,
+                                          std::string_view site = {});
 
 }  // namespace netsplit::ui

@@ -19,12 +19,15 @@ Rect LessonPlaces::button_row() const {
           px(compact ? 44 : 48)};
 }
 
-LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only) {
+LessonPlaces lesson_places(const Scene& scene, const Rect& window, float text_height,
+                           bool text_only) {
   LessonPlaces at;
-  at.compact = window.w < px(900) || window.h < px(560);
+  at.compact = scene.is_figure || window.w < px(900) || window.h < px(560);
   at.header = {0, 0, window.w, top_bar_height()};
   const Rect rest{0, at.header.h, window.w, window.h - at.header.h};
-  const float buttons = px(at.compact ? 60 : 92);
+  // A closing stage has no pages to turn in a figure.
+  const bool has_buttons = !scene.is_picture && !(scene.is_figure && scene.has_exercise());
+  const float buttons = has_buttons ? px(at.compact ? 60 : 92) : 0;
   if (window.h > window.w * 0.9f) {
     const float text = text_only
                            ? rest.h - buttons
@@ -61,6 +64,7 @@ std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
 
 std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,
                               const NextAction& next) {
+  if (at.buttons.h <= 0) return {};
   begin_region("lesson buttons", at.buttons, palette().panel);
   const Rect row = at.button_row();
   const Zoom zoom(large_type);
@@ -126,7 +130,7 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   draw::fill(list, {rail.x, rail.y, width_until(reached_us), rail.h}, with_alpha(p.sky, 0.4f),
              px(2));
   draw::fill(list, {rail.x, rail.y, played, rail.h}, p.sky, px(2));
-  list->AddCircleFilled({rail.x + played, track.center().y}, px(6), p.text);
+  Surface(list).disc({rail.x + played, track.center().y}, px(6), p.text);
   return pointed_us;
 }
 

@@ -24,7 +24,8 @@ struct LessonPlaces {
 };
 
 // The text stands beside the stage, or below it in an upright window.
-LessonPlaces lesson_places(const Rect& window, float text_height, bool text_only);
+LessonPlaces lesson_places(const Scene& scene, const Rect& window, float text_height,
+                           bool text_only);
 
 // These three return the command that the reader gave, or nothing.
 // The bar says "Lesson 3 of 20" for a lesson of the course or its closing stage.

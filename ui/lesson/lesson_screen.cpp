@@ -9,6 +9,7 @@
 #include "ui/lesson/lesson_mirror.h"
 #include "ui/lesson/lesson_text.h"
 #include "ui/text/strings.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -78,9 +79,13 @@ std::optional<Status> LessonScreen::command(Workspace& workspace, std::string_vi
   return Done{};
 }
 
-std::string LessonScreen::address(const Workspace& workspace) const {
+bool LessonScreen::is_rewound(const Scene& scene) const {
+  return !guide_->is_moving() && scene.timeline->cursor_us() < scene.stage.transition.to_us;
+}
+
+std::string LessonScreen::short_address(const Workspace& workspace) const {
   const Scenario* listed = find_scenario(workspace.scenario.id);
-  if (listed == nullptr || !(*listed == workspace.scenario)) return Screen::address(workspace);
+  if (listed == nullptr || !(*listed == workspace.scenario) || is_rewound(workspace)) return {};
   const std::size_t page = workspace.lesson.page;
   return "#" + listed->id + (page == 0 ? "" : "/" + std::to_string(page));
 }
@@ -89,10 +94,18 @@ std::string LessonScreen::address(const Workspace& workspace) const {
 ShareLink LessonScreen::link(const Workspace& workspace) const {
   ShareLink link;
   link.scenario = workspace.scenario;
+  if (workspace.lesson.page > 0) link.view["page"] = std::to_string(workspace.lesson.page);
+  if (is_rewound(workspace)) link.view["at"] = std::to_string(workspace.timeline->cursor_us());
   return link;
 }
 
-void LessonScreen::share(Workspace& workspace) { workspace.copy_address(); }
+bool LessonScreen::restore(Workspace& /*workspace*/, LinkView& view) {
+  if (const auto page = take_number(view, "page"))
+    guide_->jump(static_cast<std::size_t>(std::min<std::int64_t>(*page, INT32_MAX)));
+  if (guide_->is_moving()) return false;
+  if (const auto time_us = take_number(view, "at")) guide_->rewind(*time_us);
+  return true;
+}
 
 bool LessonScreen::is_moving(const Workspace& /*workspace*/) const { return guide_->is_moving(); }
 
@@ -165,7 +178,7 @@ void LessonScreen::focus_question(const Scene& scene, Controls& controls) {
 void LessonScreen::draw(Workspace& workspace, const Rect& window) {
   Controls& controls = workspace.controls;
   const LessonPage kind = page_kind(workspace);
-  const LessonPlaces at = lesson_places(window, text_height_,
+  const LessonPlaces at = lesson_places(workspace, window, text_height_,
                                         kind == LessonPage::takeaway || kind == LessonPage::recap);
   const bool has_stage = at.stage.w > 0 && at.stage.h > 0;
   workspace.places = {};

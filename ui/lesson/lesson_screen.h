@@ -26,14 +26,15 @@ class LessonScreen : public Screen {
   std::optional<Status> command(Workspace& workspace, std::string_view name,
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
-  std::string address(const Workspace& workspace) const override;
+  std::string short_address(const Workspace& workspace) const override;
   ShareLink link(const Workspace& workspace) const override;
-  void share(Workspace& workspace) override;
+  bool restore(Workspace& workspace, LinkView& view) override;
   bool is_moving(const Workspace& workspace) const override;
   bool is_seeking(const Workspace& workspace) const override;
   bool has_own_keys() const override { return true; }
 
  private:
+  bool is_rewound(const Scene& scene) const;
   void focus_question(const Scene& scene, Controls& controls);
   std::string draw_text(Scene& scene, Controls& controls, const Rect& rect, bool compact);
   std::string draw_stage(Scene& scene, Controls& controls, const Rect& rect);

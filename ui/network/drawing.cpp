@@ -61,6 +61,7 @@ Surface NetworkDrawing::surface_of(std::size_t index) const {
 }
 
 void NetworkDrawing::draw_ground(const Rect& rect, Surface surface) {
+  if (is_recording_screen()) return;  // the dots would be a third of a still picture's size
   const float gap = px(28);
   const float dot = px(1);
   for (float y = rect.y + gap / 2; y < rect.bottom(); y += gap) {

@@ -64,7 +64,7 @@ constexpr float lane_css = 5;            // messages keep to the right of their 
 // Above it are the tools, on a phone the line that tells the story, and beside others the heading;
 // below it the hints of a first visit, toasts, or a phone's buttons.
 Rect NetworkDrawing::open_within(const Scene& scene, const Rect& rect) const {
-  if (alone || bare || scene.embedded) return rect.grown(-px(6));
+  if (alone || bare || scene.shows_network_alone()) return rect.grown(-px(6));
   const bool narrow = scene.places.form == Form::narrow;
   const bool low_pane = rect.y > scene.places.canvas.y + px(1);
   const bool told = narrow && (head > 0 || !scene.scenario.lesson.empty());
@@ -124,7 +124,7 @@ Rect NetworkDrawing::area_within(const Scene& scene, const Rect& rect) const {
     top = px(many ? 24 : 70);
     bottom = many ? 24.f : logs ? 116.f : 92.f;
   }
-  if (scene.embedded && !alone) {  // nothing floats over it
+  if (scene.shows_network_alone() && !alone) {  // nothing floats over it
     top = std::min(px(56), rect.h * 0.17f);
     bottom = std::min(logs ? 96.f : 76.f, rect.h / px(1) * (logs ? 0.3f : 0.22f));
   }

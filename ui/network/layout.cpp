@@ -157,21 +157,29 @@ void stretch(std::vector<ImVec2>& places) {
     place = {spread(place.x, bounds.x, bounds.w), spread(place.y, bounds.y, bounds.h)};
 }
 
-// Furthest from the nodes that stand already.
-ImVec2 freest_place(const std::vector<ImVec2>& places, const std::vector<bool>& placed,
-                    float aspect) {
+// The place within the cluster that is furthest from its nodes. It does not depend on the window,
+// so that the receiver of a link sees the node where the sender does.
+ImVec2 freest_place(const std::vector<ImVec2>& places, const std::vector<bool>& placed) {
   constexpr int steps = 10;
+  constexpr float aspect = 1.5f;
+  constexpr float extent_min = 600;
+  std::vector<ImVec2> cluster;
+  for (std::size_t k = 0; k < places.size(); ++k) {
+    if (placed[k]) cluster.push_back(places[k]);
+  }
   ImVec2 best{500, 500};
+  if (cluster.empty()) return best;
+  const Rect bounds = bounds_of(cluster);
+  const ImVec2 extent{std::max(bounds.w, extent_min), std::max(bounds.h, extent_min)};
   float most = -1;
   for (int i = 0; i <= steps * steps + 2 * steps; ++i) {
-    const ImVec2 at{static_cast<float>(i % (steps + 1)) * 1000 / steps,
-                    static_cast<float>(i / (steps + 1)) * 1000 / steps};
+    const ImVec2 offset{static_cast<float>(i % (steps + 1)) / steps - 0.5f,
+                        static_cast<float>(i / (steps + 1)) / steps - 0.5f};
+    const ImVec2 at = bounds.center() + ImVec2(offset.x * extent.x, offset.y * extent.y);
     float nearest = 1e9f;
-    for (std::size_t k = 0; k < places.size(); ++k) {
-      const ImVec2 apart = places[k] - at;
-      if (placed[k]) nearest = std::min(nearest, std::hypot(apart.x * aspect, apart.y));
-    }
-    if (nearest <= most) continue;
+    for (const ImVec2 place : cluster)
+      nearest = std::min(nearest, std::hypot((place.x - at.x) * aspect, place.y - at.y));
+    if (length(offset) > 0.55f || nearest < most + 1) continue;
     most = nearest;
     best = at;
   }
@@ -207,7 +215,7 @@ std::vector<ImVec2> place_nodes(const Scenario& scenario, const Session& session
   }
   if (!scenario.positions.empty() && count <= ring_nodes_max) {
     for (std::size_t i = 0; i < places.size(); ++i) {
-      if (!placed[i]) places[i] = freest_place(places, placed, aspect);
+      if (!placed[i]) places[i] = freest_place(places, placed);
       placed[i] = true;
     }
   }

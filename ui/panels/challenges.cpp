@@ -54,14 +54,13 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
   const Result<std::string> text = encode_share_link(link);
   if (!text) return translated(text.error_phrase());
   if (!workspace.host.copy_text) return text.value();
-  workspace.host.copy_text(text.value());
+  workspace.host.copy_text(workspace.url_of(text.value()));
   return std::string(t("The link for players was copied. It contains no solution."));
 }
 
 }  // namespace
 
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column) {
-  if (workspace.is_recording()) return;
   const float height = px(workspace.touch ? 44 : 34);
   column.heading(t("Make a challenge"));
   state.kind = choose_kind(workspace, "share.challenge.kind", column.take(height), state.kind);

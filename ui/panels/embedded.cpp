@@ -27,7 +27,7 @@ void time_rail(Workspace& workspace, const Rect& r) {
   const Rect rail{r.x, r.y + r.h / 2 - px(2), r.w, px(4)};
   draw::fill(list, rail, p.line, px(2));
   draw::fill(list, {rail.x, rail.y, rail.w * part, rail.h}, p.sky, px(2));
-  list->AddCircleFilled({rail.x + rail.w * part, r.y + r.h / 2}, px(touch.held ? 8 : 6), p.sky);
+  Surface(list).disc({rail.x + rail.w * part, r.y + r.h / 2}, px(touch.held ? 8 : 6), p.sky);
 }
 
 }  // namespace
@@ -73,8 +73,8 @@ void short_play_row(Workspace& workspace, const Rect& rect) {
   const ButtonLook full{.label = t("Open full size"), .type = Type::caption};
   const float full_w = button_width(full);
   const Rect at{rect.right() - px(8) - full_w, y, full_w, side};
-  if (workspace.host.open_in_full && button(workspace.controls, "full", at, full))
-    workspace.host.open_in_full();
+  if (workspace.host.open_url && button(workspace.controls, "full", at, full))
+    workspace.open_full_size();
   float x = rect.x + px(64);
   if (code_of(workspace) != nullptr) {
     const ButtonLook code{.icon = Icon::code, .label = t("Code"), .plain = true};

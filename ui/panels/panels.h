@@ -115,6 +115,7 @@ void note_withheld(RunDocument& document);
 void properties_panel(RunDocument& document, Column& column);
 // Only the properties that the lesson's step points at.
 void highlighted_properties(RunDocument& document, Column& column);
+std::string violation_reason(const PropertyState& state);
 float status_height(const Scene& scene, float width);
 void status_line(Workspace& workspace, Column& column);
 

@@ -3,176 +3,213 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
+#include <vector>
 
+#include "core/base/escape.h"
+#include "core/library/library.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
-#include "ui/toolkit/host_letters.h"
 #include "ui/toolkit/inputs.h"
+#include "ui/toolkit/picture_preview.h"
 
 namespace netsplit::ui {
 namespace {
 
-ImU32 ink(picture::Color color) {
-  return IM_COL32(color.rgb >> 16 & 255, color.rgb >> 8 & 255, color.rgb & 255,
-                  static_cast<int>(std::clamp(color.alpha, 0.f, 1.f) * 255));
+constexpr std::array<float, 2> previewed_widths_css{720, 360};
+
+float share_row_height(const Workspace& workspace) { return px(workspace.touch ? 44 : 34); }
+
+void share_note(Column& column, std::string_view text) {
+  column.paragraph(Type::body, mix(palette().muted, palette().text, 0.6f), text);
+  column.skip(8);
 }
 
-// The picture in little: what will be saved, drawn from the same shapes.
-void preview(ImDrawList* list, const picture::Picture& picture, const Rect& rect) {
-  const float by = std::min(rect.w / picture.width, rect.h / picture.height);
-  const ImVec2 from{rect.x + (rect.w - picture.width * by) / 2, rect.y};
-  const auto at = [&](picture::Point p) { return ImVec2(from.x + p.x * by, from.y + p.y * by); };
-  const ImVec2 corner = at({picture.width, picture.height});
-  list->AddRectFilled(from, corner, ink(picture.ground), px(4));
-  list->PushClipRect(from, corner, true);
-  for (const picture::Item& item : picture.items) {
-    const ImU32 fill = ink(item.style.fill);
-    const ImU32 stroke = ink(item.style.stroke);
-    const float line = std::max(item.style.width * by, 0.5f);
-    switch (item.kind) {
-      case picture::Item::Kind::path:
-        for (const picture::Point& point : item.points) list->PathLineTo(at(point));
-        if (item.closed && item.style.fill.alpha > 0) list->PathFillConcave(fill);
-        for (const picture::Point& point : item.points) list->PathLineTo(at(point));
-        list->PathStroke(stroke, item.closed ? ImDrawFlags_Closed : ImDrawFlags_None, line);
-        break;
-      case picture::Item::Kind::circle:
-        if (item.style.fill.alpha > 0)
-          list->AddCircleFilled(at(item.points[0]), item.radius * by, fill);
-        list->AddCircle(at(item.points[0]), item.radius * by, stroke, 0, line);
-        break;
-      case picture::Item::Kind::box: {
-        const ImVec2 low = at({item.box.x, item.box.y});
-        const ImVec2 high = at({item.box.right(), item.box.bottom()});
-        if (item.style.fill.alpha > 0) list->AddRectFilled(low, high, fill, item.radius * by);
-        list->AddRect(low, high, stroke, item.radius * by, 0, line);
-        break;
-      }
-      case picture::Item::Kind::text: {
-        const Face f = face(item.font == picture::Font::mono     ? Type::mono
-                            : item.font == picture::Font::strong ? Type::strong
-                                                                 : Type::body);
-        const float size = std::max(item.size * by * 1.2f, 2.f);
-        const std::string glyphs(as_glyphs(item.text));
-        const float w = f.font->CalcTextSizeA(size, FLT_MAX, 0, glyphs.c_str()).x;
-        ImVec2 place = at(item.points[0]);
-        place.x -= item.anchor == picture::Anchor::start    ? 0
-                   : item.anchor == picture::Anchor::middle ? w / 2
-                                                            : w;
-        list->AddText(f.font, size, {place.x, place.y - size * 0.8f}, fill, glyphs.c_str());
-        break;
-      }
-    }
+// A line that shows what will be copied, and the button that does it.
+void copy_row(Workspace& workspace, Column& column, std::string_view name,
+              const std::string& text) {
+  const ButtonLook look{.icon = Icon::duplicate, .label = t("Copy")};
+  const float width = button_width(look);
+  const Rect row = column.take(share_row_height(workspace));
+  const Rect field{row.x, row.y, row.w - width - px(8), row.h};
+  const Surface surface = ImGui::GetWindowDrawList();
+  draw::card(surface, field, palette().line, palette().ground, px(7));
+  draw::text_in(surface, {field.x + px(10), field.y, field.w - px(20), field.h}, Type::mono_small,
+                palette().muted, std::string_view(text).substr(0, text.find('\n')));
+  if (button(workspace.controls, name, {row.right() - width, row.y, width, row.h}, look) &&
+      workspace.host.copy_text) {
+    workspace.host.copy_text(text);
+    workspace.say_toast(phrase("Copied."));
   }
-  list->PopClipRect();
-  list->AddRect(from, corner, palette().line, px(4));
+  column.skip(12);
 }
 
-void draw_anew(Workspace& workspace, ShareState& state) {
-  const std::uint64_t step = workspace.timeline->cursor_step();
-  if (state.generation == workspace.generation() && state.step == step &&
-      state.drawn_theme == state.theme)
+void link_part(Workspace& workspace, Column& column) {
+  if (const std::string text = workspace.screen->shared_text(); !text.empty()) {
+    column.heading(t("The result (copied). To share the history, send its file."));
+    return copy_row(workspace, column, "share.link", text);
+  }
+  if (workspace.shared_link.empty()) {
+    return share_note(
+        column,
+        workspace.pending_seek
+            ? workspace.seek_text()
+            : std::string(t("This run is too long for a share link. Save it as a file instead.")));
+  }
+  column.heading(t("Link to what you see (copied)"));
+  copy_row(workspace, column, "share.link", workspace.url_of(workspace.shared_link));
+  if (workspace.host.draw_slot)
+    workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
+  // The author of a lesson writes it in the lab, where its readers should not begin.
+  if (workspace.screen->kind() != ScreenKind::lab || workspace.scenario.lesson.empty() ||
+      workspace.lesson.left || find_scenario(workspace.scenario.id) != nullptr)
     return;
-  state.generation = workspace.generation();
-  state.step = step;
-  state.drawn_theme = state.theme;
+  ShareLink lesson;
+  lesson.scenario = workspace.scenario;
+  if (const Result<std::string> address = address_of_link(ScreenKind::lesson, lesson)) {
+    column.heading(t("Link to the start of your lesson"));
+    copy_row(workspace, column, "share.lesson", workspace.url_of(address.value()));
+  }
+}
+
+// A link to a changed scenario of the library names the still picture that precedes the figure.
+std::string figure_html(const Workspace& workspace, const ShareState& state) {
+  std::string query = "?figure";
+  if (state.theme != 0) query += state.theme == 1 ? "&theme=light" : "&theme=dark";
+  const ParsedAddress address = parse_address(workspace.shared_link).value();
+  if (!is_page(workspace.screen->kind()) && !address.is_experiment &&
+      find_scenario(workspace.scenario.id) != nullptr)
+    query += "&still=" + workspace.scenario.id;
+  const std::string title =
+      workspace.screen_title.empty() ? "Netsplit" : workspace.screen_title + " \u2013 Netsplit";
+  return "<iframe src=\"" + xml_escaped(workspace.url_of(query + workspace.shared_link)) +
+         "\" title=\"" + xml_escaped(title) + R"(" width="100%" height=")" +
+         std::to_string(figure_height_css) +
+         R"(" loading="lazy" style="display: block; max-width: 900px; box-sizing: border-box; )"
+         R"(border: 1px solid #8886; border-radius: 10px"></iframe>)";
+}
+
+template <class Action>
+void in_chosen_theme(const ShareState& state, Action action) {
   const Theme before = theme();
   if (state.theme != 0) apply_theme(state.theme == 1 ? Theme::light : Theme::dark);
-  state.picture = workspace.draw_run(workspace);
+  action();
   apply_theme(before);
 }
 
-// A heading, a line that shows what will be copied, and the button that does it.
-bool copied(Workspace& workspace, Column& column, std::string_view name, std::string_view heading,
-            const std::string& text) {
-  column.heading(heading);
-  const ButtonLook look{.icon = Icon::duplicate, .label = t("Copy")};
-  const float w = button_width(look);
-  const Rect r = column.take(px(workspace.touch ? 44 : 34));
-  const Rect shown{r.x, r.y, r.w - w - px(8), r.h};
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  draw::card(list, shown, palette().line, palette().ground, px(7));
-  draw::text_in(list, {shown.x + px(10), shown.y, shown.w - px(20), shown.h}, Type::mono_small,
-                palette().muted, text);
-  const bool pressed = button(workspace.controls, name, {r.right() - w, r.y, w, r.h}, look);
-  if (pressed && workspace.host.copy_text) workspace.host.copy_text(text);
-  column.skip(14);
-  return pressed;
+// Draws the preview, and returns the column for the choices: beside the preview, or below it.
+Column preview_part(Workspace& workspace, ShareState& state, Column& column) {
+  const std::tuple subject{state.part, state.theme, state.width, workspace.generation(),
+                           workspace.timeline->cursor_step()};
+  if (std::exchange(state.previewed, subject) != subject || workspace.screen->is_working() ||
+      is_checking(workspace)) {
+    in_chosen_theme(state, [&] {
+      state.preview = state.part == SharePart::figure
+                          ? workspace.draw_figure(previewed_widths_css.at(state.width))
+                          : workspace.draw_picture();
+    });
+  }
+  const bool is_beside = column.width() >= px(560);
+  const float width = is_beside ? column.width() - px(224) : column.width();
+  const Rect place{column.x(), column.y(), width, std::round(std::min(width / 1.2f, px(340)))};
+  draw_picture_preview(ImGui::GetWindowDrawList(), state.preview, place);
+  workspace.controls.add("share.preview", place);
+  column.advance(place.h + px(12));
+  return is_beside ? Column(place.right() + px(14), place.y, px(210)) : column;
+}
+
+template <std::size_t count>
+void choice_row(Workspace& workspace, Column& column, const std::string& name,
+                const std::array<std::string_view, count>& labels, std::size_t& chosen) {
+  const std::vector<std::string> choices(labels.begin(), labels.end());
+  chosen =
+      segments(workspace.controls, name, column.take(share_row_height(workspace)), choices, chosen);
+  column.skip(8);
+}
+
+void figure_part(Workspace& workspace, ShareState& state, Column& column) {
+  const bool knows_site = !workspace.url_of("").empty();
+  if (knows_site)
+    copy_row(workspace, column, "share.embed", figure_html(workspace, state));
+  else
+    share_note(column, t("The HTML of a figure needs the address of a Netsplit site."));
+  Column choices = preview_part(workspace, state, column);
+  choices.heading(t("Theme"));
+  choice_row(workspace, choices, "share.theme", std::array{t("System"), t("Light"), t("Dark")},
+             state.theme);
+  choices.heading(t("Preview"));
+  choice_row(workspace, choices, "share.width", std::array{t("Laptop"), t("Phone")}, state.width);
+  share_note(choices, t("Paste the HTML into your page. The figure is live, and fits its column."));
+  column.advance(std::max(0.f, choices.y() - column.y()));
 }
 
 void picture_part(Workspace& workspace, ShareState& state, Column& column) {
-  column.heading(t("Picture"));
-  draw_anew(workspace, state);
-  const float h = std::round(column.width() * 0.4f);
-  const Rect at = column.take(h);
-  const float w = std::round(h * state.picture.width / std::max(state.picture.height, 1.f));
-  preview(ImGui::GetWindowDrawList(), state.picture, {at.x, at.y, std::min(w, at.w), h});
-  // Beside the picture where there is room for it.
-  const bool beside = at.w - w > px(150);
-  if (!beside) column.skip(8);
-  Column choices = beside ? Column(at.x + w + px(14), at.y, at.w - w - px(14)) : column;
-  const float row = px(workspace.touch ? 44 : 30);
-  const std::array<std::string, 3> themes{std::string(t("Current")), std::string(t("Light")),
-                                          std::string(t("Dark"))};
-  const std::array<std::string, 2> formats{"SVG", "PNG"};
-  const auto choose = [&](const char* name, auto& options, std::size_t& chosen) {
-    chosen = segments(workspace.controls, name, choices.take(row), options, chosen);
-    choices.skip(8);
-  };
-  choose("share.theme", themes, state.theme);
-  choose("share.format", formats, state.format);
-  const ButtonLook save{.icon = Icon::save, .label = t("Save")};
-  if (button(workspace.controls, "share.save", choices.take(row), save)) {
-    const Theme before = theme();
-    if (state.theme != 0) apply_theme(state.theme == 1 ? Theme::light : Theme::dark);
-    workspace.save_picture(state.format == 1);
-    apply_theme(before);
-  }
-  if (!beside) column.advance(choices.y() - column.y());
-  column.skip(14);
+  Column choices = preview_part(workspace, state, column);
+  choice_row(workspace, choices, "share.theme", std::array{t("Current"), t("Light"), t("Dark")},
+             state.theme);
+  choice_row(workspace, choices, "share.format", std::array<std::string_view, 2>{"SVG", "PNG"},
+             state.format);
+  if (button(workspace.controls, "share.save", choices.take(share_row_height(workspace)),
+             {.icon = Icon::save, .label = t("Save"), .loud = true}))
+    in_chosen_theme(state, [&] { workspace.save_picture(state.format == 1); });
+  column.advance(std::max(0.f, choices.y() - column.y()));
 }
 
-void recording_part(Workspace& workspace, Column& column) {
-  if (!workspace.host.record) return;
-  column.heading(t("Video"));
-  column.paragraph(
-      Type::body, mix(palette().muted, palette().text, 0.6f),
-      t("Plays the run from here and saves a video of the window when playback stops."));
-  column.skip(6);
-  const ButtonLook look{.icon = Icon::play, .label = t("Record a video")};
-  const Rect r = column.take(px(workspace.touch ? 44 : 34));
-  if (!button(workspace.controls, "share.record", {r.x, r.y, button_width(look), r.h}, look))
+void video_part(Workspace& workspace, Column& column) {
+  share_note(column, t("The video shows this screen from now on, and whatever you do in it. It is "
+                       "saved when you press Stop, or when a run that it has started pauses."));
+  const ButtonLook look{.icon = Icon::play, .label = t("Record a video"), .loud = true};
+  const Rect row = column.take(share_row_height(workspace));
+  if (!button(workspace.controls, "share.record", {row.x, row.y, button_width(look), row.h}, look))
     return;
   workspace.overlay = Overlay::none;
   workspace.command("record", {});
+}
+
+void choose_part(Workspace& workspace, ShareState& state, Column& column) {
+  std::vector<SharePart> parts;
+  std::vector<std::string> labels;
+  const auto offer = [&](bool is_offered, SharePart part, std::string_view label) {
+    if (!is_offered) return;
+    parts.push_back(part);
+    labels.emplace_back(label);
+  };
+  const ScreenKind kind = workspace.screen->kind();
+  offer(!workspace.shared_link.empty(), SharePart::figure, t("Figure"));
+  offer(true, SharePart::picture, t("Picture"));
+  offer(static_cast<bool>(workspace.host.record), SharePart::video, t("Video"));
+  offer(!is_page(kind) && kind != ScreenKind::challenge && !workspace.is_recording(),
+        SharePart::challenge, t("Challenge"));
+  const auto chosen =
+      static_cast<std::size_t>(std::find(parts.begin(), parts.end(), state.part) - parts.begin());
+  state.part =
+      parts[segments(workspace.controls, "share.part", column.take(share_row_height(workspace)),
+                     labels, chosen % parts.size())];
+  column.skip(12);
 }
 
 }  // namespace
 
 void share_overlay(Workspace& workspace, ShareState& state, float width, float height) {
   const Dialog dialog = begin_dialog(
-      workspace, "share", {px(640), state.height > 0 ? state.height : px(560)}, {width, height});
-  if (dialog.appears) state.maker.note.clear();
+      workspace, "share", {px(680), state.height > 0 ? state.height : px(600)}, {width, height});
+  if (dialog.appears) {
+    state.maker.note.clear();
+    state.previewed.reset();
+    state.part = SharePart::figure;
+    state.height = 0;
+  }
   draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text, t("Share"));
   Column column(dialog.title.x, dialog.title.bottom() + px(4), dialog.title.w);
-  const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
-  copied(workspace, column, "share.link", t("Share link to this point (copied)"),
-         page + workspace.shared_link);
-  if (workspace.host.draw_slot)
-    workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
-  if (!page.empty())
-    copied(workspace, column, "share.embed", t("Embed code for your page"),
-           "<iframe src=\"" + page + "?embed" + workspace.shared_link +
-               "\" width=\"800\" height=\"450\" title=\"Netsplit\"></iframe>");
-  if (!page.empty() && !workspace.scenario.lesson.empty() && !workspace.lesson.left)
-    copied(workspace, column, "share.lesson", t("Embed the lesson with its questions"),
-           "<iframe src=\"" + page + "?lesson" + workspace.shared_link +
-               "\" width=\"100%\" height=\"640\" title=\"Netsplit\"></iframe>");
-  picture_part(workspace, state, column);
-  recording_part(workspace, column);
-  if (workspace.host.record) column.skip(14);
-  challenge_maker(workspace, state.maker, column);
-  state.height = end_dialog(dialog, column.y());
+  link_part(workspace, column);
+  if (!workspace.pending_seek) {
+    choose_part(workspace, state, column);
+    if (state.part == SharePart::figure) figure_part(workspace, state, column);
+    if (state.part == SharePart::picture) picture_part(workspace, state, column);
+    if (state.part == SharePart::video) video_part(workspace, column);
+    if (state.part == SharePart::challenge) challenge_maker(workspace, state.maker, column);
+  }
+  state.height = std::max(state.height, end_dialog(dialog, column.y()));
 }
 
 }  // namespace netsplit::ui

@@ -1,9 +1,11 @@
-// What can be handed on of the run: a link, code for a page, a picture, a recording; each as it
-// will look.
+// The Share dialog of every screen: a link, a figure for another page, a picture and a video of
+// what the screen shows.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <tuple>
 
 #include "core/picture/picture.h"
 #include "ui/panels/challenges.h"
@@ -11,15 +13,19 @@
 
 namespace netsplit::ui {
 
+enum class SharePart : std::uint8_t { figure, picture, video, challenge };
+
 struct ShareState {
-  std::size_t theme = 0;   // of the picture: as the window has it, light, dark
+  SharePart part = SharePart::figure;
+  std::size_t theme = 0;   // the reader's or the window's, light, dark
+  std::size_t width = 0;   // of the figure's preview: a laptop's column, a phone's
   std::size_t format = 0;  // SVG, PNG
-  picture::Picture picture;
-  // Of which run and moment it is.
-  std::uint64_t generation = UINT64_MAX, step = UINT64_MAX;
-  std::size_t drawn_theme = 0;
+  picture::Picture preview;
+  // The part, theme, width, run and step that the preview shows.
+  std::optional<std::tuple<SharePart, std::size_t, std::size_t, std::uint64_t, std::uint64_t>>
+      previewed;
   ChallengeMakerState maker;
-  float height = 0;  // of the contents, in the last frame
+  float height = 0;  // of the tallest part so far
 };
 
 void share_overlay(Workspace& workspace, ShareState& state, float width, float height);

@@ -65,9 +65,7 @@ RunStatus run_status(const Scene& scene) {
     const PropertyState& state = now[*latest];
     return {Icon::cross, p.vermilion,
             translated(plural(violations, "{} property violated", "{} properties violated")),
-            state.witness.why.empty() ? in_plain_words(translated(state.sentence))
-                                      : translated(state.witness.why_phrase()),
-            latest};
+            violation_reason(state), latest};
   }
   if (is_withheld) return {Icon::question, p.muted, std::string(t("predict first")), {}, {}};
   if (coming) return {Icon::warning, p.orange, std::string(t("A violation follows")), {}, coming};
@@ -110,6 +108,11 @@ void violation_buttons(Workspace& workspace, std::size_t property, Rect row) {
 }
 
 }  // namespace
+
+std::string violation_reason(const PropertyState& state) {
+  return state.witness.why.empty() ? in_plain_words(translated(state.sentence))
+                                   : translated(state.witness.why_phrase());
+}
 
 float status_height(const Scene& scene, float width) {
   const RunStatus status = run_status(scene);

@@ -84,6 +84,8 @@ bool toast_bubble(Workspace& workspace, const Rect& canvas) {
   if (!scene.toast.is_shown(scene.now_s)) return false;
   // The dialogue itself says that the link was copied.
   if (scene.overlay == Overlay::share && scene.toast.tone == Tone::good) return false;
+  // A figure shows passing toasts in its title bar, and a video shows none.
+  if ((scene.is_figure && !scene.toast.stays) || workspace.filming != Filming::off) return false;
   const Palette& p = palette();
   auto strength = 1.f;
   if (!scene.reduced_motion && !scene.toast.stays) {

@@ -21,6 +21,8 @@ class TopBarDrawing {
         right_(rect.right() - px(is_narrow_ ? 2 : 10)) {}
 
   std::string draw(const TopBar& bar) {
+    workspace_.screen_title = bar.title;
+    if (workspace_.is_figure) return draw_figure_head(bar);
     if (!workspace_.embedded) {
       back_button();
       logo();
@@ -29,11 +31,10 @@ class TopBarDrawing {
                                        : is_narrow_        ? t("Lab")
                                                            : t("Open in the lab");
     const ButtonLook lab{.label = lab_label, .plain = is_narrow_};
-    const ButtonLook share{
-        .icon = Icon::share,
-        .label = is_narrow_ ? "" : t("Share"),
-        .tip = bar.share_tip.empty() ? t("Copy a link to what you see") : bar.share_tip,
-        .plain = is_narrow_};
+    const ButtonLook share{.icon = Icon::share,
+                           .label = is_narrow_ ? "" : t("Share"),
+                           .tip = t("Copy a link to what you see"),
+                           .plain = is_narrow_};
     // The places are taken from the right, but Tab must reach the controls from the left.
     const Rect menu_rect = take_right(!workspace_.embedded, height_);
     const Rect share_rect = take_right(!workspace_.embedded, width_of(share));
@@ -42,12 +43,39 @@ class TopBarDrawing {
     location(bar);
     if (lab_rect.w > 0 && button(workspace_.controls, "guide.lab", lab_rect, lab)) open_lab();
     if (share_rect.w > 0 && button(workspace_.controls, "share", share_rect, share))
-      workspace_.screen->share(workspace_);
+      workspace_.open_share_dialog();
     if (menu_rect.w > 0) take(main_menu(workspace_, menu_rect));
     return command_;
   }
 
  private:
+  // A toast would cover the picture, so it takes the place of the title for a moment.
+  std::string draw_figure_head(const TopBar& bar) {
+    const std::string_view open = t("Open full size");
+    const bool has_label = rect_.w >= px(560);
+    const ButtonLook full{.icon = Icon::external,
+                          .label = has_label ? open : "",
+                          .tip = has_label ? "" : open,
+                          .plain = true};
+    const ButtonLook restart{.icon = Icon::restart, .tip = t("Start again"), .plain = true};
+    const bool has_buttons = !workspace_.is_picture;
+    const Rect full_rect = take_right(has_buttons, width_of(full));
+    const Rect restart_rect = take_right(has_buttons, height_);
+    if (bar.own_controls) right_ = bar.own_controls({left_, rect_.y, right_ - left_, rect_.h});
+    const Toast& toast = workspace_.toast;
+    const bool has_news =
+        toast.is_shown(workspace_.now_s) && !toast.stays && !is_recording_screen();
+    const std::string news = has_news ? toast.text() : "";
+    left_ = rect_.x + px(4);
+    location({.title = has_news ? news : bar.title.empty() ? "Netsplit" : bar.title});
+    if (!has_buttons) return {};
+    if (button(workspace_.controls, "figure.restart", restart_rect, restart) &&
+        workspace_.host.restart_figure)
+      workspace_.host.restart_figure();
+    if (button(workspace_.controls, "full", full_rect, full)) workspace_.open_full_size();
+    return {};
+  }
+
   float width_of(const ButtonLook& look) const { return std::max(height_, button_width(look)); }
 
   void take(std::string_view command) {
@@ -70,8 +98,8 @@ class TopBarDrawing {
   void open_lab() {
     if (!workspace_.embedded)
       take("lab");
-    else if (workspace_.host.open_in_full)
-      workspace_.host.open_in_full();
+    else
+      workspace_.open_full_size();
   }
 
   void back_button() {

@@ -16,7 +16,6 @@ struct TopBar {
   std::string_view title = {};
   std::string detail = {};  // such as "Lesson 3 of 20"; it is omitted where there is no room
   bool offers_lab = false;
-  std::string_view share_tip = {};  // if Share does not copy a link
   // Draws the screen's own controls at the right end of `room`. Returns where they begin.
   std::function<float(const Rect& room)> own_controls = {};
 };

@@ -169,7 +169,7 @@ ClosingStagePage closing_stage_page(const Workspace& workspace, const Story& sto
 
 std::string address_before_closing_stage(const Scene& scene) {
   const CourseStep* step = find_in_course(scene.scenario.id);
-  return step == nullptr ? std::string() : address_of_page(*step, 1);
+  return step == nullptr || scene.is_figure ? std::string() : address_of_page(*step, 1);
 }
 
 std::string address_after_closing_stage(const Scene& scene) {

@@ -11,10 +11,12 @@
 #include "ui/lesson/lesson_text.h"
 #include "ui/panels/panels.h"
 #include "ui/playground/closing_controls.h"
+#include "ui/playground/story_figure.h"
 #include "ui/playground/story_panel.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/knobs.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
@@ -207,20 +209,33 @@ std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::strin
   return Done{};
 }
 
-std::string PlaygroundScreen::address(const Workspace& workspace) const {
+// The moment does not matter while an undisturbed playground plays.
+std::string PlaygroundScreen::short_address(const Workspace& workspace) const {
   const Scenario* listed = find_scenario(workspace.scenario.id);
-  if (listed == nullptr) return Screen::address(workspace);
-  Scenario played = workspace.edited();
+  if (listed == nullptr) return {};
+  const ShareLink shown = link(workspace);
+  Scenario played = shown.scenario;
   played.setup.until_us = listed->setup.until_us;
-  return played == *listed ? "#" + listed->id : Screen::address(workspace);
+  const bool is_at_start = shown.cursor_us == played.playground->start_us && shown.view.empty();
+  return played == *listed && (workspace.is_playing() || is_at_start) ? "#" + listed->id : "";
 }
 
-// A plain share link would open an exercise in the lab.
-void PlaygroundScreen::share(Workspace& workspace) {
+ShareLink PlaygroundScreen::link(const Workspace& workspace) const {
+  ShareLink shown = Screen::link(workspace);
+  if (!exercise_)
+    story_.comparison.describe(workspace, shown.view);
+  else if (exercise_->shows_answer)
+    shown.view["answer"] = "";
+  return shown;
+}
+
+bool PlaygroundScreen::restore(Workspace& workspace, LinkView& view) {
+  if (!story_.is_current(workspace) || !Screen::restore(workspace, view)) return false;
   if (exercise_)
-    workspace.copy_address();
+    exercise_->shows_answer = take_text(view, "answer").has_value();
   else
-    Screen::share(workspace);
+    story_.comparison.restore(workspace, view);
+  return true;
 }
 
 void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
@@ -335,6 +350,8 @@ std::string PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStag
 }
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
+  if (workspace.is_figure && !exercise_)
+    return draw_story_figure(workspace, story_, story_stage_, window);
   // Buttons come and go beside the stage, and the stage must not move under the pointer.
   float text_share = exercise_ ? 0.40f : 0.29f;
   if (exercise_ && exercise_->confirmed_us) {
@@ -342,7 +359,7 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
     const Goal& last = workspace.scenario.playground->goals.back();
     text_share = story_.goals.confirmed(workspace) == &last ? 0.29f : 0.35f;
   }
-  LessonPlaces at = lesson_places(window, window.h * text_share, false);
+  LessonPlaces at = lesson_places(workspace, window, window.h * text_share, false);
   workspace.places = {};
   workspace.places.form = at.compact ? Form::narrow : Form::wide;
   workspace.places.canvas = at.stage;

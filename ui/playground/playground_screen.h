@@ -25,8 +25,9 @@ class PlaygroundScreen : public Screen {
   std::optional<Status> command(Workspace& workspace, std::string_view name,
                                 std::string_view argument) override;
   void write_mirror(JsonBuilder& out, Workspace& workspace) override;
-  std::string address(const Workspace& workspace) const override;
-  void share(Workspace& workspace) override;
+  std::string short_address(const Workspace& workspace) const override;
+  ShareLink link(const Workspace& workspace) const override;
+  bool restore(Workspace& workspace, LinkView& view) override;
   bool is_moving(const Workspace& /*workspace*/) const override { return story_.is_busy(); }
   bool has_own_keys() const override { return exercise_.has_value(); }
 

@@ -6,6 +6,7 @@
 #include "core/scenario/remedy.h"
 #include "ui/analysis/frame_budget.h"
 #include "ui/playground/goals.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {
@@ -128,6 +129,7 @@ void RemedyComparison::follow_trial(const Scene& scene) {
 
 void RemedyComparison::show_case(const Scene& scene) {
   outcomes_ = std::make_unique<Outcomes>();
+  outcomes_->revealed_us = std::exchange(shared_revealed_us_, never_us);
   is_case_shown_ = true;
   is_closed_ = false;
   for (Outcomes::Side& side : outcomes_->sides) {
@@ -169,6 +171,25 @@ Outcomes* RemedyComparison::outcomes(const Scene& scene) const {
 std::optional<TrialVerdict> RemedyComparison::verdict() const {
   if (trial_ && trial_->found()) return trial_->found()->verdict;
   return is_busy_ ? std::optional(TrialVerdict::pending) : std::nullopt;
+}
+
+void RemedyComparison::describe(const Scene& scene, LinkView& view) const {
+  if (!trial_ || !is_remedy_on(scene.scenario, scene.session())) return;
+  const Outcomes* shown = outcomes(scene);
+  view["trial"] = std::to_string(shown != nullptr ? since_us_ : scene.timeline->cursor_us());
+  if (shown != nullptr && shown->revealed_us != never_us)
+    view["revealed"] = std::to_string(shown->revealed_us);
+}
+
+void RemedyComparison::restore(const Scene& scene, LinkView& view) {
+  const std::optional<Time> since_us = take_number(view, "trial");
+  if (!since_us || !is_remedy_on(scene.scenario, scene.session())) return;
+  since_us_ = std::min(*since_us, scene.timeline->cursor_us());
+  shared_revealed_us_ = take_number(view, "revealed").value_or(never_us);
+  outcomes_.reset();
+  has_prevented_harm_ = false;
+  open_trial(scene);
+  is_busy_ = true;
 }
 
 Status RemedyComparison::replay(RunDocument& document, const Incident& harm) {

@@ -47,6 +47,10 @@ class RemedyComparison {
   // The remedy has stopped some harm since the settings last changed.
   bool has_prevented_harm() const { return has_prevented_harm_; }
 
+  // A link says only which faults the outcomes are about. The receiver runs the trial again.
+  void describe(const Scene& scene, LinkView& view) const;
+  void restore(const Scene& scene, LinkView& view);
+
   // Switches the remedy on, and plays this harm again. Errors: as switch_remedy.
   Status replay(RunDocument& document, const Incident& harm);
   void end_replay(RunDocument& document);
@@ -60,7 +64,8 @@ class RemedyComparison {
   void follow_replay(RunDocument& document);
 
   OpenRun::RunKey run_{0, -1, 0};
-  Time since_us_ = 0;  // the trial ignores earlier harm
+  Time since_us_ = 0;                   // the trial ignores earlier harm
+  Time shared_revealed_us_ = never_us;  // when the sender of a link first saw the verdict
   std::optional<RemedyTrial> trial_;
   std::unique_ptr<Outcomes> outcomes_;
   bool is_case_shown_ = false;     // `outcomes_` are those of `trial_`

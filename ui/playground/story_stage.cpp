@@ -2,15 +2,16 @@
 
 #include <algorithm>
 #include <array>
+#include <cfloat>
 #include <cmath>
 #include <string>
 #include <utility>
 
+#include "ui/panels/figure_frame.h"
 #include "ui/panels/playground_picture.h"
 #include "ui/playground/event_pair.h"
 #include "ui/playground/story_status.h"
 #include "ui/text/strings.h"
-#include "ui/toolkit/cells.h"
 
 namespace netsplit::ui {
 namespace {
@@ -54,26 +55,6 @@ StoryPlaces story_places(const Scene& scene, const Rect& rect, bool has_outcomes
     at.cards[1] = {first.right() + gap, first.y, first.w, first.h};
   }
   return at;
-}
-
-// Draws the card and its title, and returns the room inside.
-Rect draw_picture_card(Controls& controls, const Rect& card, const std::string& title,
-                       viz::Status tone) {
-  const Palette& p = palette();
-  const Surface surface = ImGui::GetWindowDrawList();
-  const bool is_small = card.h < px(240);
-  const ImU32 ink = cells::ink(tone, p.text);
-  const Icon sign = cells::sign(tone);
-  draw::card(surface, card, sign == Icon::none ? p.line : with_alpha(ink, 0.7f), p.panel, px(10));
-  Rect head{card.x + px(14), card.y + px(is_small ? 3 : 7), card.w - px(24),
-            px(is_small ? 22 : 28)};
-  draw_icon(surface, sign, {head.x + px(7), head.center().y}, px(14), ink);
-  if (sign != Icon::none) head = Rect::between({head.x + px(21), head.y}, head.max());
-  const bool fits = !is_small && draw::text_width(Type::title, title) <= head.w;
-  draw::text_in(surface, head, fits ? Type::title : Type::caption_strong, ink, title);
-  controls.add_text(OutlineRole::heading, title);
-  return Rect::between({card.x + px(4), head.bottom()},
-                       {card.right() - px(4), card.bottom() - px(4)});
 }
 
 void draw_outcomes(Workspace& workspace, Outcomes& outcomes, const std::array<Rect, 2>& cards) {
@@ -122,7 +103,7 @@ void draw_cone_legend(Rect row) {
 
 }  // namespace
 
-// A selection ends when its first event leaves the picture.
+// A selection ends when its first event leaves the picture of the widest window.
 void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
   const Touch touch = touch_area(workspace.controls, "picture", area);
   workspace.controls.describe("picture", t("Select an event"));
@@ -133,7 +114,7 @@ void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
                              workspace, area.contains(pointer) ? pointer : area.center(), area.w));
   }
   const EventIndex first_shown =
-      workspace.timeline->trace().first_after(recent_period(workspace, area.w).from_us);
+      workspace.timeline->trace().first_after(recent_period(workspace, FLT_MAX).from_us);
   if (workspace.selected_event >= first_shown &&
       workspace.selected_event < workspace.session().events())
     return;
@@ -156,8 +137,14 @@ void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
     draw_cone_legend({card.x, card.y + px(7), card.w - px(16), px(24)});
   }
   diagram_.has_axis = !is_selectable;
-  draw_playground_picture(workspace, diagram_, ImGui::GetWindowDrawList(), area,
-                          recent_period(workspace, area.w));
+  Period period = recent_period(workspace, area.w);
+  const Trace& trace = workspace.timeline->trace();
+  for (const EventIndex event : {workspace.selected_event, workspace.compared_events.second}) {
+    // The sender of a link may have selected the event in a wider window.
+    if (event >= trace.first() && event < trace.size() && trace[event].at_us < period.from_us)
+      period = recent_period(workspace, FLT_MAX);
+  }
+  draw_playground_picture(workspace, diagram_, ImGui::GetWindowDrawList(), area, period);
   if (is_selectable)
     choose_event(workspace, area);
   else

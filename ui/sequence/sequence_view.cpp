@@ -60,7 +60,7 @@ class SequenceFooter {
     back_ = {.label = t("Back"), .enabled = row > 0};
     next_ = {.label = t("Next"), .enabled = row + 1 < sequence_row_count(explanation)};
     copy_ = {.label = t("Copy for an issue"), .type = type_};
-    if (fits()) return;
+    if (workspace.is_figure || fits()) return;
     back_ = {.icon = Icon::chevron_left, .tip = t("Back"), .enabled = back_.enabled};
     next_ = {.icon = Icon::chevron_right, .tip = t("Next"), .enabled = next_.enabled};
     has_two_rows_ = !fits();
@@ -76,11 +76,13 @@ class SequenceFooter {
     ButtonRow second(workspace_, view_, top + px(button_gap_css) + row_height());
     first.add(Align::left, "sequence.back", back_, "sequence_step:back");
     first.add(Align::left, "sequence.next", next_, "sequence_step:next");
-    if (switch_control(workspace_.controls, "sequence.every_message",
-                       first.take(Align::left, labelled_switch_width()),
-                       workspace_.sequence.shows_every_message, t("Every message")))
-      workspace_.command("every_message", {});
-    (has_two_rows_ ? second : first).add(Align::right, "sequence.copy", copy_, "copy_for_issue");
+    if (!workspace_.is_figure) {
+      if (switch_control(workspace_.controls, "sequence.every_message",
+                         first.take(Align::left, labelled_switch_width()),
+                         workspace_.sequence.shows_every_message, t("Every message")))
+        workspace_.command("every_message", {});
+      (has_two_rows_ ? second : first).add(Align::right, "sequence.copy", copy_, "copy_for_issue");
+    }
     const std::size_t row = workspace_.sequence.row;
     const std::size_t count = explanation_.steps.size();
     const std::string place =

@@ -240,7 +240,8 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
   constexpr EventIndex events_searched = 256;
   const Trace& trace = scene.timeline->trace();
   constexpr double live_window_s = 10;  // of playback
-  const Time first_step_us = scene.is_live() ? 0 : scene.scenario.lesson.front().at_us;
+  const std::vector<LessonStep>& lesson = scene.scenario.lesson;
+  const Time first_step_us = scene.is_live() || lesson.empty() ? 0 : lesson.front().at_us;
   auto now_us =
       static_cast<double>(std::max({scene.timeline->cursor_us(), first_step_us, Time{100}}));
   double first_us = 0;

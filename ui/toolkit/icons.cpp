@@ -197,6 +197,11 @@ void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 colo
       g.path({{-6.5f, -6}, {-6.5f, 6}, {6.5f, 6}}, false);
       g.path({{-3.5f, 2}, {-0.5f, -2.5f}, {2, 0.5f}, {6, -5}}, false);
       break;
+    case Icon::external:
+      g.path({{-1.5f, -5.5f}, {-6, -5.5f}, {-6, 6}, {5.5f, 6}, {5.5f, 1.5f}}, false);
+      g.path({{2, -6.5f}, {6.5f, -6.5f}, {6.5f, -2}}, false);
+      g.line(6.5f, -6.5f, -0.5f, 0.5f);
+      break;
     case Icon::legend:
       g.ring(-4, -3.8f, 2.3f);
       g.line(1, -3.8f, 7, -3.8f);

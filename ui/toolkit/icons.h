@@ -64,6 +64,7 @@ enum class Icon : std::uint8_t {
   search,
   legend,
   plot,
+  external,
 };
 
 void draw_icon(Surface surface, Icon icon, ImVec2 center, float size, ImU32 color);

@@ -9,6 +9,7 @@
 #include <imgui.h>
 
 #include "core/picture/picture.h"
+#include "ui/toolkit/screen_recording.h"
 #include "ui/toolkit/theme.h"
 
 namespace netsplit::ui {
@@ -23,8 +24,11 @@ picture::Color written(ImU32 color);
 // A reference: cheap to copy, and only as long alive as what it draws on. Lengths are pixels.
 class Surface {
  public:
-  // Null: nothing is drawn, and callers only measure.
-  Surface(ImDrawList* screen) : screen_(screen) {}
+  // Null: nothing is drawn, and callers only measure. During record_screen(), the surface is the
+  // picture that stands in for this list.
+  Surface(ImDrawList* screen)
+      : screen_(is_recording_screen() ? nullptr : screen),
+        picture_(is_recording_screen() ? recorded_layer(screen) : nullptr) {}
   explicit Surface(picture::Picture& picture) : picture_(&picture) {}
 
   explicit operator bool() const { return screen_ != nullptr || picture_ != nullptr; }

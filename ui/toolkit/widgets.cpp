@@ -318,6 +318,10 @@ void begin_region(const char* name, const Rect& rect, ImU32 background, Region k
   ImGui::Begin(name, nullptr, flags);
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
+  if (!is_recording_screen()) return;
+  const Surface surface = ImGui::GetWindowDrawList();
+  surface.clip(rect);
+  surface.fill(rect, background, 0);
 }
 
 void end_region() {
@@ -354,6 +358,8 @@ void Column::paragraph(Type type, ImU32 color, std::string_view text) {
 void Column::begin_card(ImU32 border) {
   splitter_.Split(ImGui::GetWindowDrawList(), 2);
   splitter_.SetCurrentChannel(ImGui::GetWindowDrawList(), 1);
+  if (is_recording_screen())
+    card_item_ = std::ssize(recorded_layer(ImGui::GetWindowDrawList())->items);
   card_top_ = y_;
   card_border_ = border;
   x_ += px(12);
@@ -370,6 +376,10 @@ void Column::end_card() {
   draw::card(list, {x_, card_top_, width_, y_ - card_top_},
              card_border_ != 0 ? card_border_ : palette().line, palette().raised, px(9));
   splitter_.Merge(list);
+  if (is_recording_screen()) {  // the card's fill and frame belong behind its contents
+    std::vector<picture::Item>& items = recorded_layer(list)->items;
+    std::rotate(items.begin() + card_item_, items.end() - 2, items.end());
+  }
   y_ += px(10);
 }
 

@@ -168,6 +168,7 @@ class Column {
  private:
   float x_, y_, width_;
   float card_top_ = 0;
+  std::ptrdiff_t card_item_ = 0;  // the first item of the card in a recorded screen
   ImU32 card_border_ = 0;
   ImDrawListSplitter splitter_;
 };

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include "core/base/inspect.h"
 #include "core/base/names.h"
+#include "core/recording/recording.h"
 
 namespace netsplit::ui {
 namespace {
@@ -37,6 +39,11 @@ std::string address_of_catalogue(CatalogueSection section) {
 ScreenKind screen_of_link(const ShareLink& link) {
   const Scenario& scenario = link.scenario;
   if (scenario.challenge) return ScreenKind::challenge;
+  // The window always names a moment, and the command line never does.
+  const bool names_moment = link.cursor_us > 0 || link.cursor_step >= 0;
+  if (!names_moment && scenario.setup.code.text != nullptr && !is_recording(scenario.setup) &&
+      scenario.id.empty() && scenario.lesson.empty() && !scenario.playground)
+    return ScreenKind::design;
   const bool is_finished = link.hash && !link.unfinished;
   const bool is_playground = scenario.playground && !scenario.playground->exercise &&
                              scenario.lesson.empty() && link.compared.empty() &&
@@ -44,15 +51,21 @@ ScreenKind screen_of_link(const ShareLink& link) {
   return is_playground ? ScreenKind::playground : ScreenKind::lab;
 }
 
-std::string address_of_link(ScreenKind screen, ScreenKind of_link, std::string_view link) {
-  if (screen == of_link && !link.empty()) return std::string(link);
-  const std::string prefix = "#/" + std::string(enumerator_name_of(screen));
-  return link.empty() ? prefix : prefix + "/" + std::string(link.substr(1));
+Result<std::string> address_of_link(ScreenKind screen, ShareLink link) {
+  Result<std::string> text = encode_share_link(link);
+  if (!text && !std::exchange(link.view, {}).empty()) text = encode_share_link(link);
+  if (!text || (screen == screen_of_link(link) && screen != ScreenKind::design)) return text;
+  return "#/" + std::string(enumerator_name_of(screen)) + "/" + text.value().substr(1);
 }
 
-std::string address_of_run(ScreenKind screen, const ShareLink& link) {
-  const Result<std::string> text = encode_share_link(link);
-  return address_of_link(screen, screen_of_link(link), text ? text.value() : std::string());
+std::optional<ScreenKind> screen_named_in(std::string_view text) {
+  for (const std::string_view name : enumerator_names<ScreenKind>()) {
+    for (const char* slash : {"/", "%2F"}) {
+      if (text.find(slash + std::string(name) + slash + "v1.") != text.npos)
+        return enumerator_called<ScreenKind>(name);
+    }
+  }
+  return std::nullopt;
 }
 
 Result<ParsedAddress> parse_address(std::string_view address) {

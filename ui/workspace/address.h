@@ -17,10 +17,11 @@ std::string address_of_catalogue(CatalogueSection section);
 
 // The screen on which a plain share link opens.
 ScreenKind screen_of_link(const ShareLink& link);
-// The share link, preceded by the screen's name if the link alone would open another screen.
-std::string address_of_link(ScreenKind screen, ScreenKind of_link, std::string_view link);
-// The same for a run. If no link can hold the run, the address only names the screen.
-std::string address_of_run(ScreenKind screen, const ShareLink& link);
+// The share link, preceded by the screen's name unless the link alone clearly opens that screen.
+// Errors: the link is too long, even without its view.
+Result<std::string> address_of_link(ScreenKind screen, ShareLink link);
+// The screen that such an address names, even if a mail program has wrapped or escaped it.
+std::optional<ScreenKind> screen_named_in(std::string_view text);
 
 // "#/lab/v1.abc" has the screen `lab` and the rest "v1.abc". "#lock-fenced/3" has no screen.
 struct ParsedAddress {

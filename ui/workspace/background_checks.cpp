@@ -222,23 +222,20 @@ void share_finding(Workspace& workspace, std::size_t index) {
   if (finding->link.empty())
     return workspace.say_toast(
         phrase("This run is too long for a share link. Save it as a file instead."), Tone::bad);
-  if (!workspace.host.copy_text) return workspace.say_toast(finding->link);
-  workspace.host.copy_text(finding->link);
-  workspace.say_toast(phrase("Share link copied. It reproduces this exact run."), Tone::good);
+  workspace.copy_link(finding->link);
 }
 
 void save_finding(Workspace& workspace, std::size_t index) {
   const JobFinding* finding = finding_at(workspace, index);
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
-  std::string name = workspace.checker.task(workspace.checker.shown).request.scenario.id + "-" +
-                     finding->name.english() + ".json";
+  const Scenario& searched = workspace.checker.task(workspace.checker.shown).request.scenario;
+  std::string name = file_stem_of(searched) + "-" + finding->name.english() + ".json";
   for (char& c : name) {
     if (c == ' ' || c == '_') c = '-';
     if (c == '/' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '-';
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   }
-  if (name.front() == '-') name = "found" + name;
   workspace.save_bytes(name, finding->scenario);
 }
 

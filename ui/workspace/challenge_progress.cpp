@@ -19,14 +19,13 @@ std::optional<ShareLink> find_draft(Workspace& workspace, const std::string& id)
 }
 
 void export_progress(Workspace& workspace) {
-  const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
   std::string text = "name,score,par,link\r\n";
   for (const Scenario& one : challenges()) {
     const SolvedChallenge* solved = workspace.saved.solution_of(one.id);
     if (solved == nullptr) continue;
     text += one.id + "," + format_reading(solved->unit, solved->score) + "," +
-            (solved->par < 0 ? "" : format_reading(solved->unit, solved->par)) + ",\"" + page +
-            solved->link + "\"\r\n";
+            (solved->par < 0 ? "" : format_reading(solved->unit, solved->par)) + ",\"" +
+            workspace.url_of(solved->link) + "\"\r\n";
   }
   workspace.save_bytes("netsplit-progress.csv", text);
 }

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/challenge_progress.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/free_play.h"
 #include "ui/workspace/live.h"
 
@@ -294,15 +295,23 @@ Status choose_reading_pace(Workspace& w, std::string_view argument) {
   return w.keep(), Done{};
 }
 
-Status record(Workspace& w, std::string_view) {
+// A screen that does not play the run is filmed while the user works in it.
+Status record(Workspace& w, std::string_view argument) {
+  if (Status known = expect_word(argument, {"", "stop"}); !known) return known;
+  if (argument == "stop" || w.filming != Filming::off) {
+    w.stop_filming();
+    return Done{};
+  }
   if (!w.host.record)
     return Error{phrase(
         "Video export needs a browser. Use \"netsplit draw --frames\" to export single frames.")};
-  if (w.over()) w.seek_time(0);
-  w.play(true);
-  if (!w.is_playing()) return Done{};
+  const bool plays =
+      works_on(w.screen->kind(), "play") && !w.stage.is_code_beside_result && !w.sequence.is_open;
+  if (plays && w.over()) w.seek_time(0);
+  if (plays) w.play(true);
+  if (plays && !w.is_playing()) return Done{};
   w.host.record(true);
-  w.recording = true;
+  w.filming = plays ? Filming::until_paused : Filming::until_stopped;
   return Done{};
 }
 
@@ -362,11 +371,14 @@ Status set_system_theme(Workspace& w, std::string_view argument) {
 }
 
 Status embed(Workspace& w, std::string_view argument) {
-  if (Status known = expect_word(argument, {"", "lesson"}); !known) return known;
+  if (Status known = expect_word(argument, {"", "lesson", "figure"}); !known) return known;
   w.embeds_lesson = argument == "lesson";
   w.hints.shown = false;
   w.embedded = true;
-  if (w.screen->kind() == ScreenKind::playground && !w.has_exercise()) w.go_to(to::Lab{});
+  w.is_figure = argument == "figure";
+  w.awaits_figure = w.is_figure && !w.run_screen;
+  if (!w.is_figure && w.screen->kind() == ScreenKind::playground && !w.has_exercise())
+    w.go_to(to::Lab{});
   return Done{};
 }
 
@@ -401,7 +413,7 @@ Status edit_parameter(Workspace& w, std::string_view argument) {
 }
 
 Status open_manual(Workspace& w, std::string_view) {
-  std::string site = w.host.page_address ? w.host.page_address() : "";
+  std::string site = w.url_of("");
   if (site.empty() || !w.host.open_url)
     return Error{phrase("The manual is part of the web app. Enter its address under Share.")};
   if (site.ends_with(".html")) site.erase(site.rfind('/'));

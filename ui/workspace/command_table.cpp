@@ -116,8 +116,9 @@ const Command playback_commands[] = {
     {.name = "share",
      .act = plain<&Workspace::share>,
      .icon = Icon::share,
-     .title = translatable("Share")},
-    {.name = "record", .act = record},
+     .title = translatable("Share"),
+     .views = in_all_views},
+    {.name = "record", .act = record, .views = in_all_views},
 };
 
 const Command lesson_commands[] = {
@@ -488,7 +489,7 @@ const Command explanation_commands[] = {
      .act = [](Workspace& w, std::string_view) -> Status { return w.copy_picture(); },
      .icon = Icon::picture,
      .title = translatable("Copy the picture"),
-     .views = in_playground},
+     .views = in_lesson | in_playground | in_challenge},
     {.name = "copy_for_issue",
      .act = copy_for_issue,
      .icon = Icon::duplicate,

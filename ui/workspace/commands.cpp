@@ -139,6 +139,9 @@ void press_keys(Workspace& workspace, bool control) {
     if (command.act == nullptr || !is_available(workspace, command)) continue;
     const auto pressed = [&](const Key& key) { return key.control == control && is_pressed(key); };
     if (!std::any_of(command.keys.begin(), command.keys.end(), pressed)) continue;
+    // A figure has only the keys that move through the run.
+    const bool moves = command.name == "toggle_play" || command.name.starts_with("step");
+    if (workspace.is_figure && !moves && command.name != "let_go") continue;
     // A playground opens the lab for a feature that has a name, but not for a stray key.
     const ScreenKind screen = workspace.screen->kind();
     const bool opens_lab = screen == ScreenKind::playground && command.title != nullptr;
@@ -164,7 +167,7 @@ void Workspace::command(std::string_view name, std::string_view argument) {
   if (found == nullptr)
     return say_toast(phrase("There is no command \"{}\".", {name.substr(0, 60)}), Tone::bad);
   if (!works_on(screen->kind(), name)) {
-    if (embeds_lesson) return;  // it has no lab
+    if (embeds_lesson || is_figure) return;  // these keep their screen
     const ScreenKind before = screen->kind();
     const ScreenKind lab = ScreenKind::lab;
     if (!show_run_on(is_page(before) ? run_screen.value_or(lab) : lab)) go_to(to::Lab{});

@@ -83,7 +83,8 @@ bool is_counterexample(const Scenario& scenario) {
 
 void open_on_violation(Workspace& workspace) {
   const Scenario& scenario = workspace.scenario;
-  if (!scenario.lesson.empty() || workspace.embedded || workspace.stage.is_simplified) return;
+  if (!scenario.lesson.empty() || workspace.shows_network_alone() || workspace.stage.is_simplified)
+    return;
   if (!is_counterexample(scenario) && !workspace.is_recording()) return;
   open_sequence(workspace);
   workspace.sequence.needs_violation = true;
@@ -105,6 +106,7 @@ void follow_sequence(Workspace& workspace) {
     return;
   }
   sequence.run = run;
+  sequence.explained_step = workspace.timeline->cursor_step();
   sequence.is_of_finding = workspace.found_from() >= 0;
   sequence.explanation = std::make_shared<const Explanation>(explanation_of(workspace));
   const std::size_t rows = sequence_row_count(*sequence.explanation);
@@ -175,11 +177,11 @@ Status go_to_sequence_step(Workspace& workspace, std::string_view argument) {
 Status copy_for_issue(Workspace& workspace, std::string_view) {
   if (!workspace.host.copy_text) return Error{phrase("There is no clipboard.")};
   const Result<std::string> link = workspace.share_link();
-  const std::string page = workspace.host.page_address ? workspace.host.page_address() : "";
   const SequenceState& sequence = workspace.sequence;
   workspace.host.copy_text(markdown_text(
       sequence.is_open && sequence.explanation ? *sequence.explanation : explanation_of(workspace),
-      translated(workspace.scenario, workspace.scenario.title), link ? page + link.value() : "",
+      translated(workspace.scenario, workspace.scenario.title),
+      link ? workspace.url_of(link.value()) : "",
       [](const Phrase& text) { return translated(text); }));
   workspace.say_toast(phrase("Copied the steps and the diagram as Markdown."), Tone::good);
   return Done{};

@@ -41,9 +41,9 @@ struct Host {
   std::function<void(const std::string& id)> open_design;
   std::function<void(const std::string& id)> download_design;
   std::function<void(const std::string& id)> delete_design;
-  std::function<void(bool)> record;           // films the window; false: saves what was filmed
+  std::function<void(bool)> record;  // films the window; false: saves what was filmed
   std::function<void(const std::string&)> open_url;  // in another tab, or in the browser
-  std::function<void()> open_in_full;  // of a page in a frame: the same run in a page of its own
+  std::function<void()> restart_figure;  // opens the figure's own address again, after this frame
   // Returns the file's name, or "" if the host asks for a path and reports the outcome itself.
   std::function<Result<std::string>(const std::string& name, const std::string& bytes)> save_file;
   // Keeps a text (ui/workspace/saved_session.h) for the next visit, which finds it in `kept`.

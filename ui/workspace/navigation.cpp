@@ -29,6 +29,7 @@ void Workspace::leave_screen() {
   flush_address();
   remember_address();
   screen->leave(*this);
+  arrival.reset();
   stage = {};
   withheld.clear();
   is_held = false;
@@ -37,8 +38,8 @@ void Workspace::leave_screen() {
 
 void Workspace::enter_screen(const Destination& where) {
   // A frame in another page shows a playground without its controls.
-  const bool is_framed_playground = std::holds_alternative<to::Playground>(where) && embedded &&
-                                    !(embeds_lesson && has_exercise());
+  const bool is_framed_playground = std::holds_alternative<to::Playground>(where) &&
+                                    shows_network_alone() && !(embeds_lesson && has_exercise());
   if (make_screen) {
     replaced_screens_.push_back(std::move(screen));
     screen = is_framed_playground ? make_screen(to::Lab{}) : make_screen(where);
@@ -48,6 +49,7 @@ void Workspace::enter_screen(const Destination& where) {
   if (!is_page(screen->kind())) run_screen = screen->kind();
   if (const auto* history = std::get_if<to::History>(&where)) last_history_ = *history;
   last_link.clear();
+  awaits_figure = false;
   if (host.other_run) host.other_run();
   screen->enter(*this);
   touched_s = link_due_s = now_s;
@@ -137,8 +139,7 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
     if (kind == ScreenKind::history)
       say_toast(phrase("An address cannot hold a recorded history. Open its file again."));
   } else if (!rest.empty()) {
-    if (Status done = open_link("#" + std::string(rest), kind); !done) return done;
-    open_code_editor();
+    return open_link("#" + std::string(rest), kind);
   } else if (!run_screen && saved.work.starts_with('{')) {  // the run was too long for a link
     if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
     return show_run_on(kind);
@@ -167,7 +168,7 @@ Status Workspace::open_address(std::string_view address) {
     return_to(*left, is_experiment ? page_in_address(rest) : lesson.page);
     return Done{};
   }
-  if (is_experiment) return open_listed(rest, !embedded || embeds_lesson);
+  if (is_experiment) return open_listed(rest, !shows_network_alone() || embeds_lesson);
   Status done = kind ? open_screen_address(*kind, rest) : open_link(text);
   // The address must keep a link's trace hash, so it is not written again until the run changes.
   if (done && !kind) {

@@ -198,12 +198,15 @@ bool Playback::pass_link() {
     const bool good = compared.outcome == Reproduction::reproduced;
     const bool bad = compared.outcome == Reproduction::differs;
     const Phrase dropped = dropped_parts_text(*goal.compared);
-    say_toast(dropped.empty() ? compared.sentence : compared.sentence + " " + dropped,
-              good  ? Tone::good
-              : bad ? Tone::bad
-                    : Tone::plain);
-    toast.stays = bad || !dropped.empty();
-    toast.offers_verify = bad;
+    // The reader of another page cares only about a mismatch.
+    if (!embedded || bad || !dropped.empty()) {
+      say_toast(dropped.empty() ? compared.sentence : compared.sentence + " " + dropped,
+                good  ? Tone::good
+                : bad ? Tone::bad
+                      : Tone::plain);
+      toast.stays = bad || !dropped.empty();
+      toast.offers_verify = bad && !embedded;
+    }
     const bool names_moment = goal.to_us > 0 || goal.to_step >= 0;
     if (const PropertyState* found = names_moment ? nullptr : counterexample_of(*this))
       goal.to_step = static_cast<std::int64_t>(found->first_step);

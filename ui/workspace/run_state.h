@@ -90,7 +90,8 @@ struct SequenceState {
   std::string property;    // that the user asked about; may be empty
   std::shared_ptr<const Explanation> explanation;  // null until the run has been simulated
   RunKey run;                                      // what the explanation was derived from
-  std::size_t row = 0;                             // the selected one
+  std::uint64_t explained_step = 0;  // the cursor's step when the explanation was derived
+  std::size_t row = 0;               // the selected one
 };
 
 struct RunState {

@@ -1,5 +1,6 @@
 #include "ui/workspace/screen.h"
 
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -11,13 +12,6 @@ std::optional<Status> Screen::command(Workspace& /*workspace*/, std::string_view
   return std::nullopt;
 }
 
-std::string Screen::address(const Workspace& workspace) const {
-  const ShareLink shown = link(workspace);
-  // A frame in another page shows every run in the lab, which is no choice of the user's.
-  const bool is_framed = workspace.embedded && kind_ == ScreenKind::lab;
-  return address_of_run(is_framed ? screen_of_link(shown) : kind_, shown);
-}
-
 ShareLink Screen::link(const Workspace& workspace) const {
   const Timeline& timeline = *workspace.timeline;
   ShareLink link;
@@ -26,12 +20,12 @@ ShareLink Screen::link(const Workspace& workspace) const {
   link.cursor_us = timeline.cursor_us();
   const bool is_at_step = timeline.cursor_us() == workspace.session().now_us();
   link.cursor_step = is_at_step ? static_cast<std::int64_t>(timeline.cursor_step()) : -1;
+  describe_selection(workspace, link.view);
   return link;
 }
 
-void Screen::share(Workspace& workspace) {
-  workspace.share();  // the link is copied at once, and the dialog offers the rest
-  workspace.overlay = Overlay::share;
+bool Screen::restore(Workspace& workspace, LinkView& view) {
+  return restore_selection(workspace, view);
 }
 
 Status Screen::change_code(Workspace& workspace, const std::string& source, CodeChange change) {
@@ -48,7 +42,5 @@ void PageScreen::enter(Workspace& workspace) {
   workspace.pending_seek.reset();
   workspace.effects.clear();
 }
-
-void PageScreen::share(Workspace& workspace) { workspace.copy_address(); }
 
 }  // namespace netsplit::ui

@@ -109,12 +109,16 @@ class Screen {
   // Adds this screen's own keys to the window's JSON mirror.
   virtual void write_mirror(JsonBuilder& /*out*/, Workspace& /*workspace*/) {}
 
-  // Workspace::open_address leads from this address back to the screen as it is now.
-  virtual std::string address(const Workspace& workspace) const;
+  // An address such as "#lock-fenced/3", if that leads back to the screen as it is now. Otherwise
+  // this is empty, and Workspace::address encodes link().
+  virtual std::string short_address(const Workspace& /*workspace*/) const { return {}; }
   // What a share link or a saved file holds.
   virtual ShareLink link(const Workspace& workspace) const;
-  // The top bar's Share button.
-  virtual void share(Workspace& workspace);
+  // Shows what link() has written into the view, and removes each entry that it has used. After a
+  // link has opened, this is called before each advance() until it returns true.
+  virtual bool restore(Workspace& workspace, LinkView& view);
+  // The text that Share copies if no address can hold what the screen shows. Otherwise it is empty.
+  virtual std::string shared_text() const { return {}; }
   // Takes the text of the host's code editor. Errors: the code is invalid; nothing changes then.
   virtual Status change_code(Workspace& workspace, const std::string& source, CodeChange change);
   // Shows or hides the host's code editor.
@@ -127,6 +131,8 @@ class Screen {
                            std::string_view /*field*/) {}
   virtual EditorStatus editor_status(const Workspace& /*workspace*/) const { return {}; }
 
+  // A saved picture shows the run's own diagrams, and not the screen's figure.
+  virtual bool is_pictured_as_run() const { return false; }
   // The variants that are drawn beside the run, for a saved picture.
   virtual std::vector<Scene*> compared_scenes() const { return {}; }
 
@@ -150,8 +156,6 @@ class PageScreen : public Screen {
 
   void enter(Workspace& workspace) override;
   void advance(Workspace& /*workspace*/, double /*dt_s*/) override {}
-  // Copies the address.
-  void share(Workspace& workspace) override;
   bool has_own_keys() const override { return true; }
 };
 

@@ -95,6 +95,9 @@ struct ViewState {
   bool fit_wanted = false;     // the canvas shows the whole network again
   bool embedded = false;       // in a frame of another page
   bool embeds_lesson = false;  // … which shows the lesson view
+  bool is_figure = false;      // … or any screen, laid out for the column of an article
+  bool is_picture = false;     // the figure is drawn to be saved, so it omits its main controls
+  std::string screen_title;    // as the top bar last showed it
   TextSize text_size = TextSize::usual;
   Overlay overlay = Overlay::none;
   // The handler at the cursor of the host's code editor, which outlives any one screen.
@@ -108,6 +111,8 @@ struct ViewState {
   bool reduced_motion = false;  // nothing flies
   double now_s = 0;             // the window's clock
   double touched_s = -1e9;      // last input
+
+  bool shows_network_alone() const { return embedded && !is_figure; }
 };
 
 }  // namespace netsplit::ui

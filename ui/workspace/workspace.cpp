@@ -160,7 +160,7 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   const std::optional<Playground>& playground = parsed.value().playground;
   const bool has_goals = playground && !playground->goals.empty();
   const bool is_design =
-      is_javascript(text) && !playground && parsed.value().lesson.empty() && !embedded;
+      is_javascript(text) && !playground && parsed.value().lesson.empty() && !shows_network_alone();
   const ScreenKind kind = has_goals   ? ScreenKind::playground
                           : is_design ? ScreenKind::design
                                       : ScreenKind::lab;
@@ -185,17 +185,30 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
   const ShareLink& link = decoded.value();
   if (link.scenario.challenge) {
     const bool has_cursor = link.cursor_us > 0 || link.cursor_step >= 0;
-    return start_challenge(
-        {link.scenario, has_cursor ? std::optional(link.cursor_us) : std::nullopt});
+    Status started =
+        start_challenge({link.scenario, has_cursor ? std::optional(link.cursor_us) : std::nullopt});
+    if (started) begin_arrival(link);
+    return started;
   }
+  ScreenKind kind = on.value_or(screen_named_in(text).value_or(screen_of_link(link)));
+  if (kind == ScreenKind::design && shows_network_alone()) kind = ScreenKind::lab;
   // A link to a finished run, as the command line prints, shows that run with its end.
   const bool is_finished = link.hash && !link.unfinished && has_switch(link.scenario.setup);
   const Status started = start(
       link.scenario,
       is_finished ? Timeline::open(link.scenario.setup, make_session, {.open_end = OpenEnd::never})
                   : open_timeline(link.scenario),
-      destination_of(on.value_or(screen_of_link(link)), link.scenario));
-  if (!started || screen->kind() == ScreenKind::lesson) return started;
+      destination_of(kind, link.scenario));
+  if (!started) return started;
+  if (screen->kind() != ScreenKind::lesson) seek_moment_of(link);
+  begin_arrival(link);
+  open_code_editor();
+  return Done{};
+}
+
+void Workspace::seek_moment_of(const ShareLink& link) {
+  const bool names_moment = link.cursor_us > 0 || link.cursor_step >= 0;
+  if (names_moment) stop();
   for (const std::string& variant : link.compared) {
     if (const Status added = compare_with(variant); !added)
       say_toast(added.error_phrase(), Tone::bad);
@@ -209,9 +222,8 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
     toast.stays = true;
   }
   start_seek(std::move(goal));
-  if (link.cursor_us == 0 && link.cursor_step < 0) open_on_violation(*this);
+  if (!names_moment) open_on_violation(*this);
   refresh();
-  return Done{};
 }
 
 void Workspace::advance(double dt_s) {
@@ -220,17 +232,15 @@ void Workspace::advance(double dt_s) {
   if (!is_page(screen->kind())) run_screen = screen->kind();
   take_scenario();
   follow_checks(*this);
-  screen->advance(*this, dt_s);
+  continue_arrival();
+  // The dialog is about the moment at which it was opened.
+  screen->advance(*this, overlay == Overlay::share ? 0 : dt_s);
   follow_sequence(*this);
   hand_out_link();
   note_finished_lesson();
   continue_questions();
-  if (recording && !is_playing()) {
-    recording = false;
-    host.record(false);
-    say_toast(phrase("The video was saved to your downloads."), Tone::good);
-  }
-  if (now_s >= link_due_s && !pending_seek) tell_link();
+  if (filming == Filming::until_paused && !is_playing()) stop_filming();
+  follow_address();
 }
 
 // A library lesson that was read to its end, on its screen or in the lab, is marked as done.
@@ -244,15 +254,6 @@ void Workspace::note_finished_lesson() {
   if (!finished || saved.has_read(scenario.id) || find_scenario(scenario.id) == nullptr) return;
   saved.done.push_back(scenario.id);
   changed();
-}
-
-void Workspace::tell_link() {
-  if (std::exchange(link_due_s, 1e18) > 1e17 || !open()) return;
-  if (std::string address = screen->address(*this); address != last_link) {
-    last_link = std::move(address);
-    if (host.link_changed) host.link_changed(last_link);
-  }
-  keep();
 }
 
 void Workspace::speak(Language language) {

@@ -21,14 +21,24 @@
 
 namespace netsplit::ui {
 
+// A figure has this height at every width, because a frame cannot resize itself.
+inline constexpr int figure_height_css = 600;
+
+// "The lock that lies" becomes "the-lock-that-lies".
+std::string file_stem_of(const Scenario& scenario);
+
+enum class Filming : std::uint8_t { off, until_paused, until_stopped };
+
 struct Workspace : RunDocument {
   Host host;
   Checker checker;
 
-  std::function<picture::Picture(Scene&)> draw_run;  // what draws stands above this
+  // The app sets these, because the drawing code is in higher layers.
+  std::function<picture::Picture()> draw_picture;
+  std::function<picture::Picture(float width_css)> draw_figure;
 
-  SavedSession saved;       // for the next visit
-  bool recording = false;   // until playing stops
+  SavedSession saved;  // for the next visit
+  Filming filming = Filming::off;
   std::string last_link;    // the address, as the host last learned it
   std::string shared_link;  // that the user has copied last
 
@@ -39,6 +49,15 @@ struct Workspace : RunDocument {
   std::optional<ScreenKind> run_screen;
   // The challenge that the open run came from, as the player left it.
   std::optional<to::Challenge> left_challenge;
+
+  // A link that has been opened, until the screen has restored its view or the user acts.
+  struct Arrival {
+    std::string address;
+    LinkView view;
+  };
+  std::optional<Arrival> arrival;
+  // A figure has not opened its address yet, or could not open it.
+  bool awaits_figure = false;
 
   // Shows another screen, and keeps the run. The host gets a new entry in its history.
   void go_to(const Destination& where);
@@ -86,6 +105,12 @@ struct Workspace : RunDocument {
   // Tells the host the address at once, because the user is about to leave it.
   void flush_address();
   void tell_link();  // to the host, if it is due to learn of a change
+  // The address bar and Share both show this. If no link can hold the run, it only names the
+  // screen.
+  std::string address() const;
+  // Takes the present address for granted, so that the host learns only of a later change.
+  void keep_address() { plain_address_ = address(); }
+  void cancel_arrival();
   // The run that the lesson is about, in place of the changed one.
   void show_original();
   // A step of the lesson at the present moment, about the selected node; its title is asked for.
@@ -100,13 +125,24 @@ struct Workspace : RunDocument {
   Status copy_picture();
   // Under this name, or where a person then says.
   void save_bytes(const std::string& name, const std::string& bytes);
-  std::string file_stem() const;  // "The lock that lies" becomes "the-lock-that-lies"
+  std::string file_stem() const { return file_stem_of(scenario); }
 
-  // Simulates as much as the link needs at once; share() takes as many frames as that takes.
+  // The address with the run's hash. This simulates as much as the hash needs at once, whereas
+  // share() takes as many frames as necessary, and then copies the link.
   Result<std::string> share_link();
   void share();
-  // Copies the address of the current screen.
-  void copy_address();
+  void open_share_dialog();
+  // The address appended to that of the web app, if the host knows it.
+  std::string url_of(std::string_view address) const;
+  void copy_link(const std::string& address);
+  // Opens what a frame in another page shows in a tab of its own.
+  void open_full_size() const;
+  void stop_filming();
+  // The host's code editor must not be shown: it would hide a dialog, and a video cannot include
+  // it.
+  bool covers_editor() const {
+    return overlay != Overlay::none || filming != Filming::off || is_recording_screen();
+  }
 
   // Experiments are then told and found in that language too; a page may have to fetch their texts.
   void speak(Language language);
@@ -137,6 +173,15 @@ struct Workspace : RunDocument {
   void note_finished_lesson();
   void bring_back(const UndoState& what);
   void hand_out_link();
+  Result<std::string> encode_address(bool with_hash) const;
+  void seek_moment_of(const ShareLink& link);
+  void begin_arrival(ShareLink link);
+  void continue_arrival();
+  void follow_address();
+
+  std::string plain_address_;  // `last_link` without the run's hash
+  bool was_busy_ = false;
+  double compared_s_ = 0;  // when the address was last compared with the screen
 
   // A replaced screen may still be on the call stack, so it lives until the next frame.
   std::vector<std::unique_ptr<Screen>> replaced_screens_;

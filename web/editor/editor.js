@@ -27,6 +27,7 @@ const root = host.attachShadow({ mode: 'open' });
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(BUNDLED.style);
 root.adoptedStyleSheets = [sheet];
+host.classList.toggle('in-figure', netsplit.framing === 'figure');
 
 const bar = element('div', { id: 'bar', className: 'row' });
 const status = element('div', { id: 'status', role: 'status' });
@@ -218,7 +219,7 @@ function show_opened(takes_focus = true) {
   if (lesson.step >= 0) netsplit.command('design', 'run');  // the lesson is about the network
   follow(netsplit.mirror());
   // A phone's keyboard would cover what there is to read.
-  wants_focus = takes_focus && !matchMedia('(pointer: coarse)').matches;
+  wants_focus = takes_focus && !netsplit.shares_keys && !matchMedia('(pointer: coarse)').matches;
   list_calls();
 }
 
@@ -226,7 +227,9 @@ function show_opened(takes_focus = true) {
 function open_current() {
   const source = Module.ccall('page_code', 'string');
   const record = current_entry() === seen_entry ? undefined : record_of(current_entry());
-  if (source && record && (record.id !== design.id || source !== running)) {
+  if (source && netsplit.framing === 'figure' && !challenge) {
+    take(source);  // a figure that starts again discards the reader's text
+  } else if (source && record && (record.id !== design.id || source !== running)) {
     if (edited) keep();
     take(source, designs.find(record.id) ?? { id: record.id });
     lesson.go_to(record.lesson_step);

@@ -1,5 +1,5 @@
-// Writes the lessons as static pages into the site: `netsplit-learn-pages SITE`. It runs under Node
-// when the site is built.
+// Writes the lessons as static pages, and the still pictures, into the site:
+// `netsplit-learn-pages FOLDER [URL]`. It runs under Node when the site is built.
 #include <cstdio>
 #include <filesystem>
 #include <string>
@@ -8,6 +8,7 @@
 #include "core/library/library.h"
 #include "core/script/engine/script_protocols.h"
 #include "ui/learn/learn_pages.h"
+#include "ui/learn/stills.h"
 
 namespace {
 
@@ -30,7 +31,8 @@ bool write_file(const std::filesystem::path& path, const std::string& text) {
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the build, as it should.
 int main(int count, char** arguments) {
   using namespace netsplit;
-  if (count != 2) return fail("expected one argument, the site's folder");
+  if (count != 2 && count != 3) return fail("expected the site's folder, and optionally its URL");
+  const std::string site = count == 3 ? arguments[2] : "";
   script::run_scripts();
   if (!library_errors().empty()) return fail(library_errors().front());
   std::vector<const Scenario*> experiments;
@@ -38,11 +40,17 @@ int main(int count, char** arguments) {
     experiments.push_back(find_scenario(listed.id));
     if (experiments.back() == nullptr) return fail(listed.id + ": the scenario cannot be read");
   }
-  const auto files = ui::learn_pages(experiments);
-  if (!files) return fail(files.error());
-  for (const ui::SiteFile& file : files.value()) {
-    const std::filesystem::path path = std::filesystem::path(arguments[1]) / file.path;
-    if (!write_file(path, file.text)) return fail("cannot write " + path.string());
+  std::vector<std::string> ids;
+  for (const auto list : {catalogue(), playgrounds(), closing_stages(), challenges()}) {
+    for (const Scenario& listed : list) ids.push_back(listed.id);
+  }
+  for (const auto& files :
+       {ui::still_pictures(ids, !site.empty()), ui::learn_pages(experiments, site)}) {
+    if (!files) return fail(files.error());
+    for (const ui::SiteFile& file : files.value()) {
+      const std::filesystem::path path = std::filesystem::path(arguments[1]) / file.path;
+      if (!write_file(path, file.text)) return fail("cannot write " + path.string());
+    }
   }
   return 0;
 }

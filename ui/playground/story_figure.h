@@ -1,0 +1,12 @@
+// A playground as a figure: its picture, one sentence, the next useful move and the remedy.
+#pragma once
+
+#include "ui/playground/story_stage.h"
+
+namespace netsplit::ui {
+
+// Draws the whole window, and carries out what the reader does.
+void draw_story_figure(Workspace& workspace, const Story& story, StoryStage& stage,
+                       const Rect& window);
+
+}  // namespace netsplit::ui

@@ -1,0 +1,85 @@
+#include "ui/screen_picture.h"
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "ui/panels/panels.h"
+#include "ui/run_picture.h"
+
+namespace netsplit::ui {
+namespace {
+
+void draw_figure_notice(Workspace& workspace, ImVec2 size) {
+  const std::string text = workspace.toast.text();
+  const float width = std::min(size.x - px(48), draw::text_width(Type::title, text) + 1);
+  const float height = draw::paragraph(nullptr, 0, 0, width, Type::title, 0, text);
+  begin_region("figure notice", {0, 0, size.x, size.y}, palette().ground);
+  draw::paragraph(ImGui::GetWindowDrawList(), (size.x - width) / 2, (size.y - height) / 2, width,
+                  Type::title, palette().text, text);
+  workspace.controls.add_text(OutlineRole::text, text);
+  end_region();
+}
+
+// Calls `prepare`, draws the screen, and then restores the view that both have changed.
+picture::Picture record_window(Workspace& workspace, ImVec2 size,
+                               const std::function<void()>& prepare) {
+  const ViewState view = workspace;
+  Controls controls = std::exchange(workspace.controls, {});
+  workspace.controls.touch = controls.touch;
+  workspace.overlay = Overlay::none;
+  prepare();
+  picture::Picture drawn = record_screen(size, [&] {
+    workspace.controls.begin_frame();
+    draw_window(workspace, size, {});
+  });
+  drawn.title = workspace.screen_title;
+  for (const OutlineItem& item : workspace.controls.outline) {
+    if (item.name.empty()) drawn.description += (drawn.description.empty() ? "" : " ") + item.label;
+  }
+  workspace.controls = std::move(controls);
+  static_cast<ViewState&>(workspace) = view;
+  return drawn;
+}
+
+picture::Picture record_figure(Workspace& workspace, float width_css, bool is_picture) {
+  return record_window(workspace, {px(width_css), px(figure_height_css)}, [&] {
+    workspace.embedded = workspace.is_figure = true;
+    workspace.is_picture = is_picture;
+    workspace.toast = {};
+  });
+}
+
+}  // namespace
+
+void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>& draw_dialog) {
+  if (workspace.awaits_figure) return draw_figure_notice(workspace, size);
+  workspace.screen->draw(workspace, {0, 0, size.x, size.y});
+  if (draw_dialog) draw_dialog();
+  // Over a sequence diagram, a toast stays clear of the names and the verdict.
+  Rect toast_place = workspace.places.canvas;
+  if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};
+  if (toast_bubble(workspace, toast_place)) workspace.toast = {};
+}
+
+picture::Picture figure_picture(Workspace& workspace, float width_css) {
+  return record_figure(workspace, width_css, false);
+}
+
+picture::Picture window_picture(Workspace& workspace, ImVec2 size) {
+  return record_window(workspace, size, [] {});
+}
+
+picture::Picture saved_picture(Workspace& workspace) {
+  if (!workspace.screen->is_pictured_as_run()) return record_figure(workspace, 900, true);
+  if (workspace.sequence.is_open && workspace.sequence.explanation)
+    return sequence_picture(workspace, *workspace.sequence.explanation, 1200);
+  const TimeView shown = workspace.time_view;  // the picture fits the diagram to its own width
+  picture::Picture drawn =
+      run_picture(workspace, PicturePart::both, 1200, 800, workspace.screen->compared_scenes());
+  workspace.time_view = shown;
+  return drawn;
+}
+
+}  // namespace netsplit::ui
